@@ -8,10 +8,12 @@ import unittest
 from support import PROJECT
 
 INCLUDE = re.compile(r"^\s*#\s*include\s*<([^>]+)>", re.MULTILINE)
+# Headers of the peer in the benchmark: only `make peer` installs it, and the build does without.
+OPTIONAL = "ns3/"
 
 
 def run(*command, **options):
-    return subprocess.run(command, capture_output=True, text=True, check=True, **options).stdout
+    return subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True, **options).stdout
 
 
 def make(*arguments):
@@ -50,7 +52,7 @@ def headers_read():
     """Every header outside the project that the compiler reads, those that other headers include among them."""
     sources = [path for folder in ("src", "tests") for path in (PROJECT / folder).rglob("*.[ch]pp")]
     texts = [path.read_text() for path in sources]
-    named = sorted({header for text in texts if "#if __has_include(<" not in text for header in INCLUDE.findall(text)})
+    named = sorted({header for text in texts for header in INCLUDE.findall(text) if not header.startswith(OPTIONAL)})
     flags = run("pkg-config", "--cflags", "simgrid", "eigen3", "fmt").split()
     everything = "".join(f"#include <{name}>\n" for name in named)
     rule = run("g++", "-std=c++20", *flags, "-M", "-x", "c++", "-", input=everything)
