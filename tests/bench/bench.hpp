@@ -6,6 +6,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <vector>
@@ -25,6 +26,9 @@ struct Case {
   std::string name;
   std::function<Measurement()> run;
 };
+
+/// The same case on a machine that has no more than so many cores, for it and for the processes that it starts.
+Case on_cores(int cores, Case free);
 
 /// By case, in the order of the row.
 using Medians = std::vector<Measurement>;
@@ -51,6 +55,8 @@ struct Row {
 
 /// The simulator's rate over that of case `other` must reach `limit`.
 Target times_faster(std::size_t other, double limit);
+/// The simulator must not take more than `limit` times as long as case `other`.
+Target times_the_time(std::size_t other, double limit);
 /// The simulator must not take more than `limit` milliseconds.
 Target within_milliseconds(double limit);
 
@@ -61,6 +67,9 @@ class Stopwatch {
  private:
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
 };
+
+/// Agents that ask each other and answer, so many questions each: 2 000 messages for each question.
+Measurement requests_and_replies(std::uint32_t questions);
 
 // One function for each file of rows.
 std::vector<Row> voting_rows();

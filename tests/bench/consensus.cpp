@@ -58,6 +58,7 @@ struct Contender {
       "  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 1 },\n"
       "      consensus_client: { ask: all, retry: 10s } }\n";
   std::string checks = "[agreement, validity, integrity, progress]";
+  double of_pbft = 0;  ///< how much of PBFT's time a decision of 1 000 replicas may take; 0 if they are not compared
 };
 
 Measurement decide(const Contender& contender, std::uint32_t replicas) {
@@ -85,6 +86,11 @@ std::vector<Row> rows_of(const Contender& contender, const std::array<double, 4>
   std::vector<Row> rows;
   for (std::size_t i = 0; i < kReplicas.size(); i++)
     rows.push_back(one_decision(contender, kReplicas[i], limits_ms[i]));
+  if (contender.of_pbft > 0) {
+    rows.back().cases.push_back(decision("PBFT", kReplicas.back(), "modelled"));
+    rows.back().targets.push_back(times_the_time(1, contender.of_pbft));
+    rows.back().repeats = 15;
+  }
   return rows;
 }
 
@@ -106,13 +112,14 @@ Row ed25519(std::uint32_t replicas) {
 std::vector<Row> consensus_rows() {
   std::vector<Row> rows{modelled(4, 0.5), modelled(32, 1), modelled(128, 5), modelled(1000, 200)};
   constexpr std::array kAllToAll{0.5, 1.0, 5.0, 200.0}, kThroughTheLeader{0.5, 0.5, 1.0, 10.0};
-  const Contender hotstuff{"HotStuff", "stack: [hotstuff]"}, tendermint{"Tendermint", "stack: [tendermint]"};
+  const Contender hotstuff{.name = "HotStuff", .group = "stack: [hotstuff]", .of_pbft = 0.1};
+  const Contender tendermint{.name = "Tendermint", .group = "stack: [tendermint]", .of_pbft = 1.3};
   // Patience so long that nothing but an election and one request happens.
   const Contender raft{"Raft",
                        "stack: [raft], raft: { election_timeout: 40min, election_spread: 10min, heartbeat: 30min }",
                        "  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 1 },\n"
                        "      consensus_client: { retry: 2h } }\n",
-                       "[agreement, validity, integrity]"};
+                       "[agreement, validity, integrity]", 0.1};
   const Contender bracha{"Bracha", "stack: [bracha], bracha: { origins: 1 }, workload: { requests: 1 }", "",
                          "[reliable_broadcast]"};
   const std::vector<std::pair<Contender, std::array<double, 4>>> contenders{

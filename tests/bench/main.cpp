@@ -1,6 +1,7 @@
 // conclave_bench [--json FILE] [PART OF A TITLE]: measures the rows and prints the table.
 
 #include <fmt/format.h>
+#include <sched.h>
 #include <sys/resource.h>
 
 #include <algorithm>
@@ -17,12 +18,31 @@
 
 namespace conclave::bench {
 
+Case on_cores(int cores, Case free) {
+  const auto confined = [cores, run = std::move(free.run)] {
+    cpu_set_t allowed{};
+    sched_getaffinity(0, sizeof allowed, &allowed);
+    for (int core = CPU_SETSIZE - 1; CPU_COUNT(&allowed) > cores; core--) CPU_CLR(core, &allowed);
+    if (sched_setaffinity(0, sizeof allowed, &allowed) != 0) throw std::runtime_error("cannot choose the cores");
+    return run();
+  };
+  return {std::move(free.name), confined};
+}
+
 Target times_faster(std::size_t other, double limit) {
   return {.against = other,
           .sense = Target::Sense::at_least,
           .limit = limit,
           .unit = "×",
           .figure = [other](const Medians& medians) { return medians[0].rate() / medians[other].rate(); }};
+}
+
+Target times_the_time(std::size_t other, double limit) {
+  return {.against = other,
+          .sense = Target::Sense::at_most,
+          .limit = limit,
+          .unit = "× the time",
+          .figure = [other](const Medians& medians) { return medians[other].rate() / medians[0].rate(); }};
 }
 
 Target within_milliseconds(double limit) {
@@ -109,6 +129,7 @@ Medians medians_of(const std::vector<Samples>& samples) {
 /// Three significant digits.
 std::string rounded(double value) {
   if (value >= 100) return fmt::format("{:.0f}", value);
+  if (value < 0.2) return fmt::format("{:.3f}", value);
   return value >= 10 ? fmt::format("{:.1f}", value) : fmt::format("{:.2f}", value);
 }
 

@@ -46,6 +46,10 @@ Measurement traced() {
   return decisions(trace.path());
 }
 
+Measurement untraced() {
+  return decisions({});
+}
+
 Measurement start_up() {
   const Scratch results;
   const Stopwatch all;
@@ -65,21 +69,18 @@ Measurement empty_program() {
 std::vector<Row> program_rows() {
   return {{.title = "ten PBFT decisions, n = 128, trace written",
            .counts = "messages",
-           .cases = {{"conclave, trace on", traced}, {"trace off", [] { return decisions({}); }}},
-           .targets = {{.against = 1,
-                        .sense = Target::Sense::at_most,
-                        .limit = 2,
-                        .unit = "× the time",
-                        .figure = [](const Medians& medians) { return medians[0].seconds / medians[1].seconds; }}}},
+           .cases = {{"conclave, trace on", traced}, {"trace off", untraced}},
+           .targets = {times_the_time(1, 1.5)},
+           .repeats = 15},
+          {.title = "ten PBFT decisions, n = 128, trace written on one core",
+           .counts = "messages",
+           .cases = {on_cores(1, {"conclave, trace on", traced}), on_cores(1, {"trace off", untraced})},
+           .targets = {times_the_time(1, 2)},
+           .repeats = 15},
           {.title = "`conclave run pbft_4.yaml`, one request, the whole process",
            .counts = "runs",
            .cases = {{"conclave", start_up}, {"an empty program that links SimGrid", empty_program}},
-           .targets = {within_milliseconds(60),
-                       {.against = 1,
-                        .sense = Target::Sense::at_most,
-                        .limit = 1.15,
-                        .unit = "× the time",
-                        .figure = [](const Medians& medians) { return medians[0].seconds / medians[1].seconds; }}},
+           .targets = {within_milliseconds(60), times_the_time(1, 1.15)},
            .repeats = 25}};
 }
 

@@ -27,15 +27,14 @@ Played play_agents(const std::string& protocol, const std::string& options, cons
 }
 
 Row unicast() {
-  const std::vector<Case> cases{
-      {"conclave", [] { return play_agents("bench_ask", fmt::format("questions: {}", kQuestions)).messages(); }},
-      {"bare heap", [] {
-         return questions_by_heap({kAgents, kSerialisation}, kQuestions);
-       }}};
+  const std::vector<Case> cases{{"conclave", [] { return requests_and_replies(kQuestions); }},
+                                {"bare heap", [] {
+                                   return questions_by_heap({kAgents, kSerialisation}, kQuestions);
+                                 }}};
   return {.title = fmt::format("unicast request-reply, n = {}", kAgents),
           .counts = "messages",
           .cases = cases,
-          .targets = {times_faster(1, 0.5)}};
+          .targets = {times_faster(1, 1)}};
 }
 
 Row timers() {
@@ -63,7 +62,7 @@ Row rounds(const std::string& title, const std::string& bandwidth, std::int64_t 
       {"bare windows", [=] {
          return rounds_by_windows({kAgents, serialisation}, kRounds);
        }}};
-  std::vector<Target> targets{times_faster(1, 2), times_faster(2, 0.3)};
+  std::vector<Target> targets{times_faster(1, 2), times_faster(2, 0.6)};
   for (Case& peer : rounds_by_peers({kAgents, serialisation}, kRounds)) {
     targets.push_back(times_faster(cases.size(), 2));
     cases.push_back(std::move(peer));
@@ -72,6 +71,10 @@ Row rounds(const std::string& title, const std::string& bandwidth, std::int64_t 
 }
 
 }  // namespace
+
+Measurement requests_and_replies(std::uint32_t questions) {
+  return play_agents("bench_ask", fmt::format("questions: {}", questions)).messages();
+}
 
 std::vector<Row> queue_rows() {
   return {unicast(), timers(),

@@ -49,19 +49,17 @@ Measurement bare_decision() {
 
 Row many_replicas() {
   const auto mebibytes = [](const Medians& medians) { return medians[0].peak_mib; };
-  const auto times = [](const Medians& medians) { return medians[1].rate() / medians[0].rate(); };
   const auto speedup = [](const Medians& medians) { return medians[0].seconds / medians[2].seconds; };
-  return {
-      .title = "one PBFT decision, n = 10 000, each message with its own loss and jitter",
-      .counts = "messages",
-      .cases = {{"conclave", [] { return faulty_decision(1); }},
-                {"bare windows", bare_decision},
-                {"two threads", [] { return faulty_decision(2); }}},
-      .targets = {{.against = 1, .sense = Target::Sense::at_most, .limit = 2.5, .unit = "× the time", .figure = times},
-                  {.against = 0, .sense = Target::Sense::at_most, .limit = 300, .unit = "MiB", .figure = mebibytes},
-                  {.against = 2, .sense = Target::Sense::at_least, .limit = 1.9, .unit = "×", .figure = speedup}},
-      .repeats = 3,
-      .alike = 0.02};
+  return {.title = "one PBFT decision, n = 10 000, each message with its own loss and jitter",
+          .counts = "messages",
+          .cases = {{"conclave", [] { return faulty_decision(1); }},
+                    {"bare windows", bare_decision},
+                    {"two threads", [] { return faulty_decision(2); }}},
+          .targets = {times_the_time(1, 2.5),
+                      {.against = 0, .sense = Target::Sense::at_most, .limit = 300, .unit = "MiB", .figure = mebibytes},
+                      {.against = 2, .sense = Target::Sense::at_least, .limit = 1.9, .unit = "×", .figure = speedup}},
+          .repeats = 3,
+          .alike = 0.02};
 }
 
 }  // namespace
@@ -69,13 +67,14 @@ Row many_replicas() {
 std::vector<Row> scale_rows() {
   return {{.title = "100 000 agents gossiping to random receivers",
            .counts = "messages",
-           .cases = {{"conclave", gossip}},
+           .cases = {{"conclave", gossip}, {"request and reply, n = 1000", [] { return requests_and_replies(1600); }}},
            .targets = {{.against = 0,
                         .sense = Target::Sense::at_least,
                         .limit = 2,
                         .unit = "M/s",
-                        .figure = [](const Medians& medians) { return medians[0].rate() / 1e6; }}},
-           .repeats = 3},
+                        .figure = [](const Medians& medians) { return medians[0].rate() / 1e6; }},
+                       times_faster(1, 0.7)},
+           .alike = 0.01},
           {.title = "1 000 000 idle agents on 1 000 hosts, with set-up",
            .counts = "agents",
            .cases = {{"conclave", idle}},
