@@ -11,6 +11,7 @@
 #include "cli/judged_run.hpp"
 #include "cli/scratch.hpp"
 #include "cli/style.hpp"
+#include "core/json.hpp"
 #include "core/units.hpp"
 #include "sweep/workers.hpp"
 #include "trace/output.hpp"
@@ -79,7 +80,7 @@ int compare(const DiffCommand& command) {
   if (command.json) {
     nlohmann::ordered_json out{{"equal", !parting}, {"compared_from", from}, {"compared", compared}};
     if (parting) out["number"] = parting->number, out["a"] = side_json(parting->a), out["b"] = side_json(parting->b);
-    fmt::print("{}\n", out.dump());
+    fmt::print("{}\n", json_line(out));
   } else if (!parting) {
     fmt::print("the two runs are equal, event by event\n");
   } else {

@@ -21,6 +21,7 @@
 #include "cli/shell_word.hpp"
 #include "cli/style.hpp"
 #include "core/hash.hpp"
+#include "core/json.hpp"
 #include "core/user_error.hpp"
 #include "explorer/drawing.hpp"
 #include "explorer/search.hpp"
@@ -242,7 +243,7 @@ std::string explore(const ExploreCommand& command, const Searched& searched, Sea
               {"search_s", progress.seconds()},
               {"interrupted", interrupt_asked.load()}};
   if (result.found) report["found"] = describe(command, searched, rehearsals, *result.found);
-  return report.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return json_line(report);
 }
 
 /// What the timed engine makes of it: the scenario fails the same check, or the search has found nothing that can
@@ -250,9 +251,9 @@ std::string explore(const ExploreCommand& command, const Searched& searched, Sea
 bool confirm(const std::string& file, Json& found) {
   const Scratch scratch;
   const std::filesystem::path folder = scratch.path() / "run";
-  const auto answer = in_child([&] { return run_file(file, {}, {folder, Recording::Trace::plain}).dump(); });
+  const auto answer = in_child([&] { return json_line(run_file(file, {}, {folder, Recording::Trace::plain})); });
   if (!answer) return false;
-  const Json run = Json::parse(*answer);
+  const Json run = parse_json<Json>(*answer);
   const auto& checks = run["checks"];
   if (std::none_of(checks.begin(), checks.end(),
                    [&](const Json& check) { return check["name"] == found["check"] && check["verdict"] == "fail"; }))
@@ -308,7 +309,7 @@ int execute(const ExploreCommand& command) {
     options.remember = [&](const SearchState& state) { write_file(command.state, write_state(state, name)); };
   const auto answer = in_child([&] { return explore(command, searched, options); });
   if (!answer) return kExitInterrupted;  // before it had begun
-  Json report = Json::parse(*answer);
+  Json report = parse_json<Json>(*answer);
   if (report.contains("found")) {
     Json& found = report["found"];
     const std::string& out = command.out;

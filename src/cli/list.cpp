@@ -9,6 +9,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/style.hpp"
+#include "core/json.hpp"
 #include "words/auction/rules.hpp"
 #include "words/consensus/data_context.hpp"
 
@@ -38,7 +39,7 @@ void print_json(const std::vector<ComponentInfo>& rows) {
   nlohmann::ordered_json list = nlohmann::ordered_json::array();
   for (const ComponentInfo& row : rows)
     list.push_back({{"kind", row.kind}, {"name", row.name}, {"family", row.family}, {"summary", row.summary}});
-  fmt::print("{}\n", list.dump());
+  fmt::print("{}\n", json_line(list));
 }
 
 int list(const std::string& wanted, bool json) {

@@ -20,6 +20,7 @@
 #include "cli/shell_word.hpp"
 #include "cli/style.hpp"
 #include "core/diagnostics.hpp"
+#include "core/json.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <numeric>
 
+#include "core/json.hpp"
 #include "core/random.hpp"
 
 namespace conclave {
@@ -29,7 +30,7 @@ const std::map<std::string, std::string, std::less<>> kCheckers{{"echo", "echoes
 constexpr double kCalm_s = 10, kLastReads_s = 12;
 
 std::string quoted(const std::string& text) {
-  return nlohmann::json(text).dump();
+  return json_line(nlohmann::json(text));
 }
 
 std::string duration(double seconds) {

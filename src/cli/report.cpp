@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include "cli/style.hpp"
+#include "core/json.hpp"
 #include "core/units.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/output.hpp"
@@ -117,10 +118,6 @@ Json report_value(const Report& report) {
   out["outcome"] = outcome_value(report);
   if (!report.over_time.is_null()) out["over_time"] = report.over_time;
   return out;
-}
-
-std::string json_line(const Json& value) {
-  return value.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 std::string trace_header(const Scenario& scenario, const RunPlan& plan) {

@@ -43,10 +43,6 @@ struct Report {
 /// The object of `conclave run --json`, a contract with scripts.
 nlohmann::ordered_json report_value(const Report& report);
 
-/// A value as one line of text, where it leaves the program. Bytes that are no UTF-8 (a file may be named by any) are
-/// replaced.
-std::string json_line(const nlohmann::ordered_json& value);
-
 /// Members of the trace's first line that tell which run it is.
 std::string trace_header(const Scenario& scenario, const RunPlan& plan);
 

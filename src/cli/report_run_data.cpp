@@ -13,6 +13,7 @@
 
 #include "cli/report_page.hpp"
 #include "cli/shell_word.hpp"
+#include "core/json.hpp"
 #include "core/params.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
@@ -43,7 +44,7 @@ Json read_json(const fs::path& file) {
   std::ifstream in(file, std::ios::binary);
   if (!in) throw UserError(fmt::format("{}: cannot open the file", file.native()));
   try {
-    return Json::parse(in);
+    return parse_json<Json>(in);
   } catch (const Json::exception& error) {
     throw UserError(fmt::format("{}: damaged: {}", file.native(), error.what()));
   }

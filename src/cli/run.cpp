@@ -24,6 +24,7 @@
 #include "cli/shell_word.hpp"
 #include "cli/style.hpp"
 #include "core/hash.hpp"
+#include "core/json.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "trace/output.hpp"

@@ -15,6 +15,7 @@
 #include "cli/progress.hpp"
 #include "cli/shell_word.hpp"
 #include "cli/style.hpp"
+#include "core/json.hpp"
 #include "core/units.hpp"
 #include "sweep/stop_rule.hpp"
 #include "sweep/units.hpp"
@@ -79,8 +80,8 @@ class Seeds {
 
   void take(const Workers::Ended& run) {
     done_++;
-    Json result =
-        run.crash.empty() ? Json::parse(run.output) : Json{{"failed", {{{"name", "crash"}, {"detail", run.crash}}}}};
+    Json result = run.crash.empty() ? parse_json<Json>(run.output)
+                                    : Json{{"failed", {{{"name", "crash"}, {"detail", run.crash}}}}};
     if (!result["failed"].empty()) failures_.insert(run.tag);
     results_[run.tag] = std::move(result);
   }

@@ -15,6 +15,7 @@
 #include "cli/progress.hpp"
 #include "cli/shell_word.hpp"
 #include "cli/style.hpp"
+#include "core/json.hpp"
 #include "explorer/smaller_document.hpp"
 #include "scenario/yaml.hpp"
 #include "sweep/workers.hpp"
@@ -135,7 +136,7 @@ class Shrinking {
     runs_++;
     if (ended.timed_out || !ended.crash.empty()) return nullptr;
     Json idle;  // one that failed because it had nothing to judge says less than any other
-    for (const Json& check : Json::parse(ended.output)) {
+    for (const Json& check : parse_json<Json>(ended.output)) {
       if (check["verdict"] != "fail") continue;
       const bool wanted =
           reason_.is_null() ? command_.check.empty() || check["name"] == command_.check : reason_of(check) == reason_;

@@ -14,6 +14,7 @@
 #include "cli/shell_word.hpp"
 #include "cli/style.hpp"
 #include "cli/test_junit.hpp"
+#include "core/json.hpp"
 #include "core/units.hpp"
 #include "scenario/load.hpp"
 #include "sweep/workers.hpp"
@@ -71,7 +72,7 @@ class Swarm {
                      {"failed", findings_},
                      {"interrupted", interrupt_asked.load()},
                      {"findings", std::move(shown_)}};
-      fmt::print("{}\n", all.dump(-1, ' ', false, Json::error_handler_t::replace));
+      fmt::print("{}\n", json_line(all));
     } else {
       fmt::print("{} passed, {} failed{}\n", runs_ - findings_, findings_, interrupt_asked ? ", interrupted" : "");
     }

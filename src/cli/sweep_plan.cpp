@@ -7,6 +7,7 @@
 #include "cli/commands.hpp"
 #include "cli/sweep.hpp"
 #include "cli/sweep_campaign.hpp"
+#include "core/json.hpp"
 #include "sweep/where.hpp"
 
 namespace conclave {
@@ -37,7 +38,7 @@ void print_json(const Campaign& campaign, const Where& where) {
                   {"repetitions_max", campaign.sweep.repetitions_max()},
                   {"runs_max", campaign.sweep.runs_max()},
                   {"points", std::move(points)}};
-  fmt::print("{}\n", plan.dump());
+  fmt::print("{}\n", json_line(plan));
 }
 
 int execute(const SweepPlanCommand& command) {

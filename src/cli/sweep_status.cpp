@@ -11,6 +11,7 @@
 #include "cli/sweep.hpp"
 #include "cli/sweep_known.hpp"
 #include "cli/sweep_submission.hpp"
+#include "core/json.hpp"
 #include "sweep/store.hpp"
 #include "sweep/where.hpp"
 
@@ -133,7 +134,7 @@ int execute(const SweepStatusCommand& command) {
                          {"running", parts->running},
                          {"waiting", parts->waiting},
                          {parts->taken_back ? "taken_back" : "lost", parts->lost}};
-    fmt::print("{}\n", status.dump());
+    fmt::print("{}\n", json_line(status));
     return kExitOk;
   }
   fmt::print("{}: {} of {} points have runs, from {} to {} each\n", plan.title, touched, plan.points.size(), *least,

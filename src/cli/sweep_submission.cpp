@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/slurm.hpp"
+#include "core/json.hpp"
 #include "core/user_error.hpp"
 #include "trace/output.hpp"
 
@@ -28,7 +29,7 @@ std::optional<Submission> read_submission(const fs::path& database) {
   const fs::path file = file_of(database);
   std::ifstream stream(file, std::ios::binary);
   if (!stream) return std::nullopt;
-  const Json read = Json::parse(stream, nullptr, false);
+  const Json read = parse_json<Json>(stream, BadJson::discarded);
   try {
     return Submission{.parts = read.at("parts"),
                       .journals = read.at("journals"),
@@ -42,11 +43,10 @@ std::optional<Submission> read_submission(const fs::path& database) {
 
 void write_submission(const fs::path& database, const Submission& submission) {
   Output out(file_of(database));
-  out.write(Json{{"parts", submission.parts},
-                 {"journals", submission.journals},
-                 {"arrays", submission.arrays},
-                 {"merge", submission.merge}}
-                .dump() +
+  out.write(json_line(Json{{"parts", submission.parts},
+                           {"journals", submission.journals},
+                           {"arrays", submission.arrays},
+                           {"merge", submission.merge}}) +
             "\n");
   out.close();
 }

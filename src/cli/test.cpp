@@ -21,6 +21,7 @@
 #include "cli/test_selection.hpp"
 #include "cli/test_tap.hpp"
 #include "cli/test_trials.hpp"
+#include "core/json.hpp"
 #include "core/units.hpp"
 #include "scenario/expect.hpp"
 #include "scenario/shipped.hpp"
@@ -103,7 +104,7 @@ void print_json(const std::vector<TestCase>& cases, const std::map<fs::path, Fol
     list.push_back(std::move(entry));
   }
   const Json all{{"passed", cases.size() - failed}, {"failed", failed}, {"scenarios", std::move(list)}};
-  fmt::print("{}\n", all.dump(-1, ' ', false, Json::error_handler_t::replace));
+  fmt::print("{}\n", json_line(all));
 }
 
 /// Expectations of scenarios that are not there, which --update forgets.

@@ -12,6 +12,7 @@
 #include "cli/judged_run.hpp"
 #include "cli/scratch.hpp"
 #include "cli/shell_word.hpp"
+#include "core/json.hpp"
 #include "sweep/workers.hpp"
 #include "trace/parting.hpp"
 #include "trace/run_folder.hpp"
@@ -32,7 +33,7 @@ fs::path recorded_run(const fs::path& scenario, const std::string& fingerprint) 
   for (const fs::directory_entry& entry : fs::directory_iterator("results", failed)) {
     if (!entry.path().filename().string().starts_with(scenario.stem().string() + "-")) continue;
     std::ifstream stream(entry.path() / kVerdictFile);
-    const nlohmann::json verdict = nlohmann::json::parse(stream, nullptr, false);
+    const nlohmann::json verdict = parse_json<nlohmann::json>(stream, BadJson::discarded);
     if (verdict.is_object() && verdict.value("fingerprint", "") == fingerprint) return entry.path();
   }
   return {};

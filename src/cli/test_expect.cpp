@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/diagnostics.hpp"
+#include "core/json.hpp"
 #include "trace/result_path.hpp"
 
 namespace conclave {
@@ -44,11 +45,11 @@ void judge_value(const ExpectedValue& expected, const SortedJson& results, std::
     return problem(hint.empty() ? "nothing" : fmt::format("nothing; {}", hint));
   }
   if (expected.text) {
-    const std::string text = found->is_string() ? found->get<std::string>() : found->dump();
+    const std::string text = found->is_string() ? found->get<std::string>() : json_line(*found);
     return text == *expected.text ? void() : problem(text);
   }
   const std::optional<double> number = find_number(results, expected.path);
-  if (!number || *number < expected.low || *number > expected.high) problem(found->dump());
+  if (!number || *number < expected.low || *number > expected.high) problem(json_line(*found));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "cli/interrupt.hpp"
 #include "cli/judged_run.hpp"
 #include "cli/test_expect.hpp"
+#include "core/json.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
@@ -27,12 +28,11 @@ std::string run_once(const fs::path& scenario, const Recording& recording) {
           fmt::format("\n  {}: {}", check.at("name").get<std::string>(), check.at("detail").get<std::string>());
   if (const auto expect = load_expect(scenario))
     for (const std::string& problem : unmet(*expect, result)) problems += "\n  " + problem;
-  return SortedJson{{"verdict", result.at("verdict")},
-                    {"fingerprint", result.at("fingerprint")},
-                    {"decisions", result.at("decisions_fingerprint")},
-                    {"failed_checks", failed_checks},
-                    {"unmet", problems}}
-      .dump();
+  return json_line(SortedJson{{"verdict", result.at("verdict")},
+                              {"fingerprint", result.at("fingerprint")},
+                              {"decisions", result.at("decisions_fingerprint")},
+                              {"failed_checks", failed_checks},
+                              {"unmet", problems}});
 }
 
 /// What a run gave, or why it gave nothing.
@@ -43,7 +43,7 @@ Trial read_trial(const Workers::Ended& run, std::string_view which, Duration lim
   } else if (!run.crash.empty()) {
     trial.failure = fmt::format("the run {} failed: {}", which, indented(run.crash, 2));
   } else {
-    const SortedJson result = SortedJson::parse(run.output);
+    const SortedJson result = parse_json<SortedJson>(run.output);
     trial.found = {result.at("verdict"), result.at("fingerprint"), result.at("decisions")};
     trial.failed_checks = result.at("failed_checks");
     trial.unmet = result.at("unmet");

@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include "core/field_transplant.hpp"
+#include "core/json.hpp"
 #include "explorer/drawing.hpp"
 
 namespace conclave {
@@ -68,15 +69,18 @@ std::string write_state(const SearchState& state, const std::string& search) {
     for (const Deviation& deviation : entry.schedule) schedule.push_back(written(deviation));
     entries.push_back({entry.kind, entry.promise, entry.chosen, std::move(schedule)});
   }
-  return Json{{"conclave_search", 1},           {"search", search},
-              {"schedules", state.schedules},   {"single", state.single},
-              {"all_single", state.all_single}, {"generation", state.generation},
-              {"situations", state.situations}, {"entries", std::move(entries)}}
-      .dump();
+  return json_line(Json{{"conclave_search", 1},
+                        {"search", search},
+                        {"schedules", state.schedules},
+                        {"single", state.single},
+                        {"all_single", state.all_single},
+                        {"generation", state.generation},
+                        {"situations", state.situations},
+                        {"entries", std::move(entries)}});
 }
 
 SearchState read_state(const std::string& text, const std::string& search) try {
-  const Json json = Json::parse(text);
+  const Json json = parse_json<Json>(text);
   if (json.at("search") != search) throw std::runtime_error("it belongs to another search");
   SearchState state{.schedules = json.at("schedules"),
                     .single = json.at("single"),

@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/json.hpp"
 #include "core/record.hpp"
 
 namespace conclave {
@@ -11,7 +12,7 @@ using OrderedJson = nlohmann::ordered_json;
 
 /// All fields of a record, or null if there is none.
 inline OrderedJson value_of(const RecordPtr& record) {
-  return record ? OrderedJson::parse(record->json()) : OrderedJson();
+  return record ? parse_json<OrderedJson>(record->json()) : OrderedJson();
 }
 
 }  // namespace conclave

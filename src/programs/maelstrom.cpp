@@ -15,6 +15,7 @@
 #include <set>
 
 #include "core/catalog.hpp"
+#include "core/json.hpp"
 #include "core/user_error.hpp"
 #include "programs/program.hpp"
 #include "programs/virtual_program.hpp"
@@ -118,7 +119,7 @@ class MaelstromNode final : public Protocol {
 
   void hear(const std::string& from, const View& view, const Json& body) {
     const Json line{{"id", heard_++}, {"src", from}, {"dest", names_.of(view.self)}, {"body", body}};
-    program_->hear(line.dump(-1, ' ', false, Json::error_handler_t::replace));
+    program_->hear(json_line(line));
   }
 
   /// Lets the program do all that it does now, and takes over what it has written.
@@ -140,7 +141,7 @@ class MaelstromNode final : public Protocol {
 
   /// One line of the program's output: a message, or a fault.
   void say(const std::string& line, Outbox& out) {
-    Json message = Json::parse(line, nullptr, false);
+    Json message = parse_json<Json>(line, BadJson::discarded);
     if (message.is_discarded()) return refuse("it wrote a line that is no JSON", line, out);
     const auto text = [&message](const char* key) {
       const auto member = message.find(key);

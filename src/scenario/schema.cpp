@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/json.hpp"
 #include "scenario/sections.hpp"
 
 namespace conclave {
@@ -19,7 +20,7 @@ constexpr std::string_view kLinkEndPattern =
 
 /// The options of a component, as a schema.
 Json options_of(const ComponentInfo& component) {
-  Json schema = Json::parse(component.params->schema());
+  Json schema = parse_json<Json>(component.params->schema());
   schema["description"] = component.summary;
   return schema;
 }
@@ -34,7 +35,7 @@ std::vector<ComponentInfo> components_of(std::string_view kind) {
 constexpr const char* kAnyMap = R"({"type":"object"})";
 
 Json group_schema() {
-  Json entry = Json::parse(GroupSection::params().schema());
+  Json entry = parse_json<Json>(GroupSection::params().schema());
   Json names = Json::array();
   for (const std::string_view kind : {LayerKind::kName, ProtocolKind::kName}) {
     for (const ComponentInfo& component : components_of(kind)) {
@@ -57,7 +58,7 @@ Json group_schema() {
 Json fault_schema() {
   Json kinds = Json::array();
   const auto add = [&](const ComponentInfo& component, const std::string& key, const ParamTable& declared) {
-    Json entry = Json::parse(declared.schema());
+    Json entry = parse_json<Json>(declared.schema());
     entry["description"] = component.summary;
     entry["properties"][key] = Json{{"const", component.name}, {"description", component.summary}};
     const Json options = options_of(component);
@@ -69,7 +70,7 @@ Json fault_schema() {
   for (const ComponentInfo& behaviour : components_of(BehaviourKind::kName))
     add(behaviour, "behaviour", FaultSection::params());
   for (const ComponentInfo& rule : components_of(LinkKind::kName)) add(rule, "link", LinkFaultSection::params());
-  return kinds.empty() ? Json::parse(FaultSection::params().schema()) : Json{{"oneOf", kinds}};
+  return kinds.empty() ? parse_json<Json>(FaultSection::params().schema()) : Json{{"oneOf", kinds}};
 }
 
 Json check_schema() {
@@ -88,12 +89,12 @@ Json check_schema() {
 
 std::string ParamType<Selection>::schema() {
   const Json one = {{"type", "string"}, {"pattern", kAgentsPattern}};
-  return Json{{"anyOf", {one, {{"type", "array"}, {"items", one}, {"minItems", 1}}}}}.dump();
+  return json_line(Json{{"anyOf", {one, {{"type", "array"}, {"items", one}, {"minItems", 1}}}}});
 }
 
 std::string ParamType<LinkEnd>::schema() {
   const Json one = {{"type", "string"}, {"pattern", kLinkEndPattern}};
-  return Json{{"anyOf", {one, {{"type", "array"}, {"items", one}, {"minItems", 1}}}}}.dump();
+  return json_line(Json{{"anyOf", {one, {{"type", "array"}, {"items", one}, {"minItems", 1}}}}});
 }
 
 // What an entry of these lists may be is put together from every component that the program has. Only who asks for the
@@ -110,7 +111,7 @@ std::string CheckEntry::schema() {
 
 std::string scenario_schema() {
   Json schema = {{"$schema", "http://json-schema.org/draft-07/schema#"}, {"title", "A Conclave scenario"}};
-  schema.update(Json::parse(ScenarioSection::params().schema()));
+  schema.update(parse_json<Json>(ScenarioSection::params().schema()));
   Json& properties = schema["properties"];
   properties["agents"]["items"] = group_schema();
   properties["faults"]["items"] = fault_schema();
@@ -119,7 +120,7 @@ std::string scenario_schema() {
   properties["platform"]["maxProperties"] = 1;
   properties["agents"]["minItems"] = 1;
   properties["outages"]["items"]["oneOf"] = {{{"required", {"host"}}}, {{"required", {"link"}}}};
-  return schema.dump(2);
+  return json_page(schema);
 }
 
 }  // namespace conclave

@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/json.hpp"
 #include "scenario/workflow.hpp"
 
 namespace conclave {
@@ -33,7 +34,7 @@ class WfCommons {
  private:
   static SortedJson parsed(std::string_view text) {
     try {
-      return SortedJson::parse(text);
+      return parse_json<SortedJson>(text);
     } catch (const SortedJson::parse_error& error) {
       const std::string_view what =
           error.what();  // "[json.exception.parse_error.101] parse error at line 1, column 2: …"
@@ -58,7 +59,7 @@ class WfCommons {
   }
 
   static std::string as_text(const SortedJson& value) {
-    return value.is_string() ? value.get<std::string>() : value.dump();
+    return value.is_string() ? value.get<std::string>() : json_line(value);
   }
 
   double number(const SortedJson& value, const std::string& what) const {

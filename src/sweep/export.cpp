@@ -5,6 +5,8 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "core/json.hpp"
+
 namespace conclave {
 
 namespace {
@@ -172,7 +174,7 @@ std::size_t export_json_lines(const Store& store, const SweepPlan& plan, const E
   const Exporter exporter(store, plan, options);
   std::size_t rows = 0;
   exporter.each_run([&](const RunRecord& run) {
-    out.write(exporter.to_json(run).dump() + "\n");
+    out.write(json_line(exporter.to_json(run)) + "\n");
     rows++;
   });
   return rows;

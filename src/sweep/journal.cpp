@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/hash.hpp"
+#include "core/json.hpp"
 #include "sweep/stop_rule.hpp"
 #include "trace/output.hpp"
 
@@ -25,7 +26,7 @@ using Json = nlohmann::ordered_json;
 constexpr int kJournalFormat = 1;
 
 std::string line_of(const Json& content) {
-  const std::string text = content.dump();
+  const std::string text = json_line(content);
   return fmt::format(R"({{"hash":"{}","line":{}}})"
                      "\n",
                      hash128(text).text(), text);
@@ -119,7 +120,7 @@ std::optional<Json> unpack(std::string_view text) {
     return std::nullopt;
   const std::string_view line = text.substr(begin, text.size() - begin - 1);
   if (hash != hash128(line).text()) return std::nullopt;
-  return Json::parse(line, nullptr, false);
+  return parse_json<Json>(line, BadJson::discarded);
 }
 
 std::string host_name() {

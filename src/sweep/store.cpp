@@ -13,6 +13,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "core/json.hpp"
 #include "sweep/stop_rule.hpp"
 
 namespace conclave {
@@ -76,12 +77,12 @@ constexpr std::string_view kRunColumns =
 std::string parameters_json(const Point& point) {
   Json object = Json::object();  // its keys are sorted: the order in the sweep file does not matter
   for (const Point::Parameter& parameter : point.parameters) object[parameter.path] = parameter.value;
-  return object.dump();
+  return json_line(object);
 }
 
 /// In the order of `paths`.
 Point point_of(const std::string& json, const std::vector<std::string>& paths) {
-  const Json object = Json::parse(json);
+  const Json object = parse_json<Json>(json);
   Point point;
   for (const std::string& path : paths)
     if (object.contains(path)) point.parameters.push_back({path, object[path].get<std::string>()});
@@ -393,8 +394,8 @@ void Store::plan(const SweepPlan& plan) {
                                       {"repetitions", fmt::format("{}", plan.repetitions)},
                                       {"until", text_of(plan.until)},
                                       {"repetitions_least", fmt::format("{}", plan.repetitions_least)},
-                                      {"set", Json(plan.fixed).dump()},
-                                      {"paths", Json(plan.paths).dump()}})
+                                      {"set", json_line(Json(plan.fixed))},
+                                      {"paths", json_line(Json(plan.paths))}})
       parts_->set_meta(name, value);
     parts_->database->exec("UPDATE points SET ordinal = NULL");
     SQLite::Statement insert(*parts_->database,
@@ -431,8 +432,8 @@ SweepPlan Store::plan() const {
     if (const std::string least = parts_->meta("repetitions_least"); !least.empty())
       plan.repetitions_least = static_cast<std::uint32_t>(std::stoul(least));
     if (const std::string fixed = parts_->meta("set"); !fixed.empty())
-      plan.fixed = Json::parse(fixed).get<std::vector<std::string>>();
-    plan.paths = Json::parse(parts_->meta("paths")).get<std::vector<std::string>>();
+      plan.fixed = parse_json<Json>(fixed).get<std::vector<std::string>>();
+    plan.paths = parse_json<Json>(parts_->meta("paths")).get<std::vector<std::string>>();
     SQLite::Statement query(*parts_->database,
                             "SELECT parameters FROM points WHERE ordinal IS NOT NULL ORDER BY ordinal");
     while (query.executeStep()) plan.points.push_back(point_of(query.getColumn(0).getString(), plan.paths));

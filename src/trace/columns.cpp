@@ -6,6 +6,8 @@
 #include <stdexcept>
 #include <utility>
 
+#include "core/json.hpp"
+
 namespace conclave {
 
 namespace {
@@ -46,7 +48,7 @@ void Columns::add_text(std::string_view name, std::string_view text) {
 std::string Columns::pack(nlohmann::ordered_json about) const {
   about["columns"] = listed_;
   // Names that users have given may hold anything: what is no UTF-8 is replaced, never an error.
-  const std::string object = about.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  const std::string object = json_line(about);
   std::string block;
   for (int i = 0; i < 4; i++) block += static_cast<char>(object.size() >> 8 * i & 0xff);
   block += object;

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/json.hpp"
 #include "trace/causal_order.hpp"
 #include "trace/exporters.hpp"
 
@@ -67,7 +68,7 @@ class ShivizWriter {
       case EventKind::emitted: {
         nlohmann::json rest = event.fields.at("record");
         rest.erase("name");
-        return fmt::format("{} {}", title(event), rest.dump(-1, ' ', true));
+        return fmt::format("{} {}", title(event), json_ascii_line(rest));
       }
       default: return title(event);
     }

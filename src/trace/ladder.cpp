@@ -8,6 +8,8 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
+#include "core/json.hpp"
+
 namespace conclave {
 
 namespace {
@@ -57,7 +59,7 @@ void LadderBuilder::observe(const Event& event) {
 
 std::optional<Ladder> read_ladder(const std::filesystem::path& run_folder) {
   std::ifstream stream(run_folder / kLadderFile, std::ios::binary);
-  const nlohmann::json read = nlohmann::json::parse(stream, nullptr, false);
+  const nlohmann::json read = parse_json<nlohmann::json>(stream, BadJson::discarded);
   if (!read.is_object() || !read.contains("rungs")) return std::nullopt;
   Ladder ladder{.stride = read.value("stride", std::uint64_t{0}), .events = read.value("events", std::uint64_t{0})};
   for (const nlohmann::json& rung : read["rungs"]) {

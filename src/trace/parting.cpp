@@ -6,6 +6,7 @@
 #include <deque>
 #include <set>
 
+#include "core/json.hpp"
 #include "core/units.hpp"
 #include "trace/ladder.hpp"
 
@@ -108,7 +109,7 @@ std::string describe(const TraceEvent& event, const Roster& roster) {
   if (event.kind == EventKind::sent) out += " to " + name_of(event.peer, roster);
   out += fmt::format("   t={}", nanoseconds(event.time));
   for (const auto& [key, value] : event.fields.items())
-    if (!kTold.contains(key)) out += fmt::format(" {}={}", key, value.dump());
+    if (!kTold.contains(key)) out += fmt::format(" {}={}", key, json_line(value));
   return out;
 }
 

@@ -5,6 +5,8 @@
 #include <optional>
 #include <stdexcept>
 
+#include "core/json.hpp"
+
 namespace conclave {
 
 namespace {
@@ -20,13 +22,14 @@ const json& member(const json& object, const char* key) {
 std::uint64_t number_of(const json& object, const char* key) {
   const json& value = member(object, key);
   if (!value.is_number_unsigned())
-    throw std::runtime_error(fmt::format("`{}` should be a whole number, and is {}", key, value.dump()));
+    throw std::runtime_error(fmt::format("`{}` should be a whole number, and is {}", key, json_line(value)));
   return value.get<std::uint64_t>();
 }
 
 std::string text_of(const json& object, const char* key) {
   const json& value = member(object, key);
-  if (!value.is_string()) throw std::runtime_error(fmt::format("`{}` should be text, and is {}", key, value.dump()));
+  if (!value.is_string())
+    throw std::runtime_error(fmt::format("`{}` should be text, and is {}", key, json_line(value)));
   return value.get<std::string>();
 }
 
@@ -78,7 +81,7 @@ void parse_details(TraceEvent& event, const Roster& roster) {
 
 TraceEvent parse_trace_event(std::string_view line, const Roster& roster) {
   TraceEvent event;
-  event.fields = json::parse(line);
+  event.fields = parse_json<json>(line);
   if (!event.fields.is_object()) throw std::runtime_error("it is not a JSON object");
   event.time = Time(Duration(static_cast<std::int64_t>(number_of(event.fields, "t"))));
   event.agent = agent_of(event.fields, "agent", roster);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/fault_events.hpp"
+#include "core/json.hpp"
 #include "trace/run_folder.hpp"
 #include "trace/trace_writer.hpp"
 
@@ -25,7 +26,7 @@ TraceReader::TraceReader(const fs::path& file) : lines_(file) {
   std::string_view line;
   if (!lines_.next(line)) lines_.fail("the file is empty");
   try {
-    header_ = nlohmann::json::parse(line);
+    header_ = parse_json<nlohmann::json>(line);
     read_header();
   } catch (const std::runtime_error&) {
     throw;
@@ -39,7 +40,7 @@ void TraceReader::read_header() {
     lines_.fail("not the header of a trace");
   if (header_.at("format") != kTraceFormat)
     lines_.fail(fmt::format("the trace has format {}, and this version of conclave reads format {}",
-                            header_.at("format").dump(), kTraceFormat));
+                            json_line(header_.at("format")), kTraceFormat));
   for (const nlohmann::json& group : header_.at("agents")) {
     const auto first = group.at("first").get<std::uint32_t>();
     if (first != roster_.size()) lines_.fail("the groups of the header do not follow each other");

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "checkers/maelstrom/history.hpp"
+#include "core/json.hpp"
 
 namespace conclave {
 namespace {
@@ -15,9 +16,10 @@ class Echoes final : public HistoryChecker {
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
     for (const HistoryOperation& operation : operations) {
       if (operation.ok() && operation.answered == operation.asked) continue;
-      return violated(fmt::format("{} at {:.6f} s was answered by {}", operation.asked.dump(), seconds(operation.begun),
-                                  operation.ok() ? operation.answered.dump() : operation.problem),
-                      {&operation});
+      return violated(
+          fmt::format("{} at {:.6f} s was answered by {}", json_line(operation.asked), seconds(operation.begun),
+                      operation.ok() ? json_line(operation.answered) : operation.problem),
+          {&operation});
     }
     return {true, fmt::format("{} echoes, each as it was said", operations.size())};
   }
@@ -32,7 +34,7 @@ class UniqueIds final : public HistoryChecker {
     std::map<std::string, const HistoryOperation*> seen;
     for (const HistoryOperation& operation : operations) {
       if (!operation.ok()) continue;
-      const auto [first, fresh] = seen.emplace(operation.answered.dump(), &operation);
+      const auto [first, fresh] = seen.emplace(json_line(operation.answered), &operation);
       if (!fresh)
         return violated(fmt::format("the id {} was given twice, at {:.6f} s and {:.6f} s", first->first,
                                     seconds(std::min(first->second->ended, operation.ended)),

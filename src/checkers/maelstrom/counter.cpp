@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checkers/maelstrom/history.hpp"
+#include "core/json.hpp"
 
 namespace conclave {
 namespace {
@@ -36,7 +37,7 @@ class Counter final : public HistoryChecker {
                                        ? std::to_string(sum)
                                        : fmt::format("{} to {}", sum + *possible.begin(), sum + *possible.rbegin());
       return violated(fmt::format("process {} read {} at the end, where {} was expected", operation.process,
-                                  value.dump(), expected),
+                                  json_line(value), expected),
                       {&operation});
     }
     if (reads == 0) return unknown_verdict("no last read succeeded");

@@ -5,6 +5,7 @@
 
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/maelstrom/register_search.hpp"
+#include "core/json.hpp"
 
 namespace conclave {
 namespace {
@@ -21,7 +22,7 @@ class Linearizable final : public HistoryChecker {
     std::vector<std::string> values{"nothing"};
 
     std::uint32_t number(const Json& value) {
-      const std::string name = value.is_null() ? values[0] : value.dump();
+      const std::string name = value.is_null() ? values[0] : json_line(value);
       const auto place = static_cast<std::size_t>(std::find(values.begin(), values.end(), name) - values.begin());
       if (place == values.size()) values.push_back(name);
       return static_cast<std::uint32_t>(place);
@@ -33,7 +34,7 @@ class Linearizable final : public HistoryChecker {
     std::size_t judged = 0;
     for (const HistoryOperation& operation : operations) {
       if (operation.end == kFail) continue;
-      Key& key = keys[operation.asked[0].dump()];
+      Key& key = keys[json_line(operation.asked[0])];
       const Json& value = operation.ok() ? operation.answered[1] : operation.asked[1];
       RegisterOperation told{.begun = operation.begun, .ended = operation.ended};
       if (operation.function == "cas") {
@@ -61,7 +62,7 @@ class Linearizable final : public HistoryChecker {
  private:
   static std::string text(const HistoryOperation& operation) {
     const Json& value = operation.ok() ? operation.answered[1] : operation.asked[1];
-    return fmt::format("{} {} by process {} from {:.6f} s to {:.6f} s", operation.function, value.dump(),
+    return fmt::format("{} {} by process {} from {:.6f} s to {:.6f} s", operation.function, json_line(value),
                        operation.process, seconds(operation.begun), seconds(operation.ended));
   }
 

@@ -5,6 +5,7 @@
 
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/violation.hpp"
+#include "core/json.hpp"
 
 namespace conclave {
 namespace {
@@ -31,12 +32,13 @@ class Logs final : public HistoryChecker {
     logs_.clear(), wrong_ = {};
     std::size_t sent = 0, polls = 0;
     for (const HistoryOperation& operation : operations)
-      if (operation.function == "send") logs_[name(operation.asked[0])].sends[operation.asked[1].dump()] = &operation;
+      if (operation.function == "send")
+        logs_[name(operation.asked[0])].sends[json_line(operation.asked[1])] = &operation;
     for (const HistoryOperation& operation : operations) {
       if (!operation.ok()) continue;
       if (operation.function == "send") {
         place(operation, name(operation.answered[0]), operation.answered[2].get<std::int64_t>(),
-              operation.answered[1].dump());
+              json_line(operation.answered[1]));
         sent++;
       } else if (operation.function == "poll") {
         read(operation);
@@ -58,7 +60,7 @@ class Logs final : public HistoryChecker {
   /// Where each process was last in each log.
   using Followed = std::map<std::pair<std::uint64_t, std::string>, Place>;
 
-  static std::string name(const Json& key) { return key.is_string() ? key.get<std::string>() : key.dump(); }
+  static std::string name(const Json& key) { return key.is_string() ? key.get<std::string>() : json_line(key); }
   void fail(std::string_view anomaly, std::string_view what, std::initializer_list<const HistoryOperation*> shown) {
     wrong_.note(fmt::format("{}: {}", anomaly, what), shown_by(shown));
   }
@@ -77,7 +79,7 @@ class Logs final : public HistoryChecker {
     for (const auto& [key, messages] : poll.answered.items()) {
       Log& log = logs_[key];
       for (const Json& each : messages) {
-        const std::string message = each[1].dump();
+        const std::string message = json_line(each[1]);
         place(poll, key, each[0].get<std::int64_t>(), message);
         log.reads.emplace(message, &poll);
         log.furthest = std::max(log.furthest, each[0].get<std::int64_t>());

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "checkers/maelstrom/history.hpp"
+#include "core/json.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
@@ -36,7 +37,7 @@ class SetFull final : public HistoryChecker {
     std::vector<Element> elements;
     std::map<std::string, std::size_t> places;
     const auto element = [&](const Json& value) -> Element& {
-      const auto [place, fresh] = places.try_emplace(value.dump(), elements.size());
+      const auto [place, fresh] = places.try_emplace(json_line(value), elements.size());
       if (fresh) elements.push_back({.name = place->first});
       return elements[place->second];
     };

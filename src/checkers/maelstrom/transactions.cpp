@@ -9,6 +9,7 @@
 #include "checkers/maelstrom/dependencies.hpp"
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/violation.hpp"
+#include "core/json.hpp"
 
 namespace conclave {
 
@@ -80,7 +81,7 @@ class Transactions final : public HistoryChecker {
   }
   std::string text(std::uint32_t transaction) const {
     const HistoryOperation& told = *all_[transaction];
-    return fmt::format("{} of process {} at {:.6f} s", steps(told).dump(), told.process, seconds(told.begun));
+    return fmt::format("{} of process {} at {:.6f} s", json_line(steps(told)), told.process, seconds(told.begun));
   }
   /// `writer` is who wrote what was read, where that is a part of it.
   void fail(Isolation forbidden_by, std::string_view anomaly, std::string_view what, std::uint32_t reader,
@@ -98,11 +99,11 @@ class Transactions final : public HistoryChecker {
       std::map<std::string, std::string> latest;  // by key
       for (const Json& step : steps(*all_[i])) {
         if (step[0] == "r") continue;
-        TransactionKey& key = keys_[step[1].dump()];
-        const auto [before, fresh] = latest.try_emplace(step[1].dump(), step[2].dump());
+        TransactionKey& key = keys_[json_line(step[1])];
+        const auto [before, fresh] = latest.try_emplace(json_line(step[1]), json_line(step[2]));
         if (!fresh) key.writes[before->second].last = false;
-        before->second = step[2].dump();
-        key.writes[step[2].dump()] = {i, true};
+        before->second = json_line(step[2]);
+        key.writes[json_line(step[2])] = {i, true};
       }
     }
   }
@@ -112,15 +113,16 @@ class Transactions final : public HistoryChecker {
     for (const Json& step : all_[transaction]->answered) {
       if (step[0] != "r" || !step[2].is_array()) continue;
       std::vector<std::string> read;
-      for (const Json& value : step[2]) read.push_back(value.dump());
+      for (const Json& value : step[2]) read.push_back(json_line(value));
       if (std::set<std::string>(read.begin(), read.end()).size() < read.size())
         fail(Isolation::read_uncommitted, "duplicate elements",
-             fmt::format("key {} in {}", step[1].dump(), text(transaction)), transaction);
-      std::vector<std::string>& order = keys_[step[1].dump()].order;
+             fmt::format("key {} in {}", json_line(step[1]), text(transaction)), transaction);
+      std::vector<std::string>& order = keys_[json_line(step[1])].order;
       if (!std::equal(order.begin(), order.begin() + static_cast<std::ptrdiff_t>(std::min(order.size(), read.size())),
                       read.begin()))
         fail(Isolation::read_committed, "incompatible orders",
-             fmt::format("key {} was read as [{}] and in {}", step[1].dump(), fmt::join(order, ","), text(transaction)),
+             fmt::format("key {} was read as [{}] and in {}", json_line(step[1]), fmt::join(order, ","),
+                         text(transaction)),
              transaction);
       if (read.size() > order.size()) order = std::move(read);
     }
@@ -130,7 +132,7 @@ class Transactions final : public HistoryChecker {
     std::map<std::string, Json> known;     // by key: what the next read must give
     std::map<std::string, Json> appended;  // likewise, its end, where nothing was read before
     for (const Json& step : all_[transaction]->answered) {
-      const std::string key = step[1].dump();
+      const std::string key = json_line(step[1]);
       if (step[0] == "r") {
         const Json read = holds_nothing(key, step[2]) ? Json() : step[2];
         judge_own(transaction, key, read, known, appended);
@@ -175,9 +177,9 @@ class Transactions final : public HistoryChecker {
     const bool list = read.is_array();
     std::vector<std::string> values;
     if (list)
-      for (const Json& value : read) values.push_back(value.dump());
+      for (const Json& value : read) values.push_back(json_line(value));
     else if (!read.is_null())
-      values.push_back(read.dump());
+      values.push_back(json_line(read));
     for (const std::string& value : values) {
       const auto written = about.writes.find(value);
       if (written == about.writes.end())
@@ -224,11 +226,11 @@ class Transactions final : public HistoryChecker {
   /// A register held `before` when the transaction wrote `after`.
   void overwrite(std::uint32_t transaction, const std::string& key, const Json& before, const Json& after) {
     const TransactionKey& about = keys_[key];
-    const auto written = about.writes.find(before.dump());
+    const auto written = about.writes.find(json_line(before));
     if (before.is_null() || written == about.writes.end()) return;
     depend(written->second.transaction, transaction, Dependency::ww,
-           fmt::format("wrote {} to key {}, which was overwritten by", before.dump(), key));
-    overwritten_[{key, before.dump()}].push_back({transaction, after.dump()});
+           fmt::format("wrote {} to key {}, which was overwritten by", json_line(before), key));
+    overwritten_[{key, json_line(before)}].push_back({transaction, json_line(after)});
   }
 
   void add_orders() {
@@ -240,11 +242,12 @@ class Transactions final : public HistoryChecker {
       if (!all_[i]->ok()) continue;
       for (const Json& step : all_[i]->answered) {
         if (step[0] != "r" || step[2].is_structured()) continue;
-        const auto next = overwritten_.find({step[1].dump(), step[2].dump()});
+        const auto next = overwritten_.find({json_line(step[1]), json_line(step[2])});
         if (next == overwritten_.end()) continue;
         for (const auto& [writer, value] : next->second)
-          depend(i, writer, Dependency::rw,
-                 fmt::format("read {} of key {}, overwritten with {} by", step[2].dump(), step[1].dump(), value));
+          depend(
+              i, writer, Dependency::rw,
+              fmt::format("read {} of key {}, overwritten with {} by", json_line(step[2]), json_line(step[1]), value));
       }
     }
     overwritten_.clear();

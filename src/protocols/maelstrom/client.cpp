@@ -12,6 +12,7 @@
 #include <optional>
 
 #include "core/catalog.hpp"
+#include "core/json.hpp"
 #include "protocols/maelstrom/topology.hpp"
 #include "protocols/maelstrom/workload.hpp"
 #include "words/maelstrom/events.hpp"
@@ -148,7 +149,7 @@ class MaelstromClient final : public Protocol {
       const Json code = answer.value("code", Json());
       const bool definite = code.is_number_integer() && is_definite(code.get<int>());
       return end(view, definite ? kFail : kInfo, nullptr,
-                 fmt::format("error {}: {}", code.dump(), answer.value("text", Json("")).dump()), out);
+                 fmt::format("error {}: {}", json_line(code), json_line(answer.value("text", Json("")))), out);
     }
     if (open_->function.empty()) return end(view, kOk, nullptr, {}, out);
     AnswerMeaning meaning = workload_->answered(*open_, answer);

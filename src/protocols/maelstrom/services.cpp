@@ -12,6 +12,7 @@
 #include <set>
 
 #include "core/catalog.hpp"
+#include "core/json.hpp"
 #include "words/maelstrom/messages.hpp"
 
 namespace conclave {
@@ -51,9 +52,9 @@ Change apply(const Json& request, const Json* now, bool may_create) {
   if (!now) return {error_to(request, NodeError::key_does_not_exist, "key does not exist"), {}};
   const Json expected = request.value("from", Json());
   if (*now != expected)
-    return {
-        error_to(request, NodeError::precondition_failed, "expected " + expected.dump() + ", but had " + now->dump()),
-        {}};
+    return {error_to(request, NodeError::precondition_failed,
+                     "expected " + json_line(expected) + ", but had " + json_line(*now)),
+            {}};
   return {reply_to(request, "cas_ok"), request.value("to", Json())};
 }
 
@@ -90,7 +91,7 @@ class KeyValueService final : public Protocol {
   };
 
   Json answer_from_history(const View& view, AgentId client, const Json& request) {
-    const std::string key = request.value("key", Json()).dump();
+    const std::string key = json_line(request.value("key", Json()));
     std::deque<Written>& values = values_[key];
     if (consistency_ == Consistency::sequential) {
       std::uint64_t& seen = seen_[client];
@@ -128,7 +129,7 @@ class KeyValueService final : public Protocol {
     const std::uint64_t source = view.random.below(2);
     merge(replicas_[source], replicas_[1 - source]);
     Replica& replica = replicas_[view.random.below(2)];
-    const std::string key = request.value("key", Json()).dump();
+    const std::string key = json_line(request.value("key", Json()));
     const auto found = replica.values.find(key);
     Change change = apply(request, found == replica.values.end() ? nullptr : &found->second.value, false);
     if (change.written) {

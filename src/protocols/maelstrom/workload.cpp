@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/json.hpp"
+
 namespace conclave {
 
 std::map<std::string, MakeWorkload, std::less<>>& workloads() {
@@ -14,8 +16,8 @@ std::map<std::string, MakeWorkload, std::less<>>& workloads() {
 std::string misfit(const Json& answer, std::string_view type, std::initializer_list<std::string_view> members) {
   const auto given = answer.find("type");
   if (given == answer.end() || *given != type)
-    return fmt::format("an answer of type {} where `{}` was expected", given == answer.end() ? "none" : given->dump(),
-                       type);
+    return fmt::format("an answer of type {} where `{}` was expected",
+                       given == answer.end() ? "none" : json_line(*given), type);
   for (const std::string_view member : members)
     if (!answer.contains(member)) return fmt::format("`{}` without `{}`", type, member);
   for (const auto& [key, value] : answer.items())

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/json.hpp"
+
 namespace conclave {
 
 std::string_view JsonText::member(std::string_view name) const {
@@ -64,7 +66,7 @@ bool show_leaves(Editing& editing, std::string_view name, Json& value) {
 
 template <>
 void Printer::put(const JsonText& value) {
-  Json::accept(value.text) ? void(out_ += value.text) : put(value.text);
+  is_json(value.text) ? void(out_ += value.text) : put(value.text);
 }
 
 template <>

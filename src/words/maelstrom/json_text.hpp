@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/json.hpp"
 #include "core/record.hpp"
 
 namespace conclave {
@@ -16,9 +17,9 @@ struct JsonText {
   std::string text = "null";
 
   JsonText() = default;
-  explicit JsonText(const Json& value) : text(value.dump()) {}
+  explicit JsonText(const Json& value) : text(json_line(value)) {}
   /// Discarded if it is no JSON: bytes that have been changed on the way need not be.
-  Json parse() const { return Json::parse(text, nullptr, false); }
+  Json parse() const { return parse_json<Json>(text, BadJson::discarded); }
   /// What the member `name` of the object is, without quotes if it is a text; empty if there is none. Borrows.
   std::string_view member(std::string_view name) const;
 

@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "core/json.hpp"
 #include "protocols/maelstrom/key_pool.hpp"
 #include "protocols/maelstrom/workload.hpp"
 
@@ -39,7 +40,7 @@ class TransactionWorkload : public Workload {
       same = done[i].is_array() && done[i].size() == 3 && done[i][0] == asked[0] && done[i][1] == asked[1] &&
              (asked[0] == "r" ? fits(done[i][2]) : done[i][2] == asked[2]);
     }
-    if (!same) return BadAnswer{"`txn_ok` with other operations than were asked: " + done.dump()};
+    if (!same) return BadAnswer{"`txn_ok` with other operations than were asked: " + json_line(done)};
     return OperationResult{done};
   }
 
