@@ -14,6 +14,7 @@
 #include "core/protocol.hpp"
 #include "core/random.hpp"
 #include "core/time.hpp"
+#include "engine/copy_id.hpp"
 #include "engine/downlink.hpp"
 #include "engine/timer_table.hpp"
 #include "trace/event_stream.hpp"
@@ -98,14 +99,6 @@ class LongFifo {
 
   Fifo<Item> first_;
   std::unique_ptr<std::deque<Item>> rest_;  ///< null if nothing else waits
-};
-
-/// Which copy of which message it is, wherever it is on its way.
-struct CopyId {
-  AgentId from{};
-  std::uint32_t copy = 0;    ///< 0 the message itself, more what a link rule added
-  std::uint64_t number = 0;  ///< the sender's, of the message
-  Time departed;             ///< when the step that sent it was done
 };
 
 /// A message on its receiver's access link.

@@ -180,14 +180,14 @@ void Arrivals::hold_back() {
 
 void Arrivals::order() {
   sort_by_offset(keys_, room_, [this](std::uint64_t a, std::uint64_t b) {
-    const Broadcast& first = state_.broadcasts[a & kSlotMask];
-    const Broadcast& second = state_.broadcasts[b & kSlotMask];
+    const CopyId& first = state_.broadcasts[a & kSlotMask].id;
+    const CopyId& second = state_.broadcasts[b & kSlotMask].id;
     return std::pair(first.from, first.number) < std::pair(second.from, second.number);
   });
 }
 
 std::int64_t Arrivals::turns_before(const Broadcast& broadcast, const Agent& to) const {
-  const Agent& from = simulation_.agents[index(broadcast.from)];
+  const Agent& from = simulation_.agents[index(broadcast.id.from)];
   const std::int64_t rank = broadcast.to.rank(to.id);
   if (state_.host_agents.empty()) return rank - (broadcast.to.contains(from.id) && from.id < to.id);
   for (const Audience& audience : audiences_)

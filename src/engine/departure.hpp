@@ -5,14 +5,13 @@
 
 #include "core/outbox.hpp"
 #include "core/record.hpp"
-#include "core/time.hpp"
+#include "engine/copy_id.hpp"
 
 namespace conclave {
 
 /// A message that a step has sent.
 struct Departure {
-  Time done;  ///< when the step was
-  std::uint64_t number;
+  CopyId id;
   std::uint64_t bytes;
   const Recipients& to;
   const RecordPtr& body;

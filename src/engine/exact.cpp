@@ -75,23 +75,10 @@ void ExactExecutor::on_arrival(const QueueEntry& entry) {
   Flight& flight = flights_[entry.slot];
   const Flight::Arrival arrival = flight.arrivals[flight.next++];
   const bool last = flight.next == flight.arrivals.size();
-  if (last) {
-    queue_.pop();
-  } else {
-    QueueEntry next = entry;
-    next.time = flight.arrivals[flight.next].tail;
-    next.agent = flight.arrivals[flight.next].to;
-    next.copy = static_cast<std::uint8_t>(flight.arrivals[flight.next].copy);
-    queue_.replace_top(next);
-  }
+  last ? queue_.pop() : queue_.replace_top(flight.entry(entry.slot));
   Agent& to = agent(arrival.to);
-  CopyId id = flight.id;
-  id.copy = arrival.copy;
-  receive(to, {.id = id,
-               .bytes = flight.bytes,
-               .body = flight.body,
-               .local = to.host == agent(id.from).host,
-               .lost = arrival.lost});
+  const bool local = to.host == agent(flight.id.from).host;
+  receive(to, {flight.id.with_copy(arrival.copy), flight.body}, flight.bytes, local, arrival.lost);
   if (last) {
     flight.body.reset();
     flights_.give_back(entry.slot);
@@ -109,13 +96,13 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
   simulation_.largest_message = std::max(simulation_.largest_message, departure.bytes);
   const std::uint32_t slot = flights_.take();
   Flight& flight = flights_[slot];
-  flight.id = {.from = from.id, .number = departure.number, .departed = departure.done};
+  flight.id = departure.id;
   flight.bytes = departure.bytes;
   flight.body = departure.body;
   flight.arrivals.clear();
   flight.next = 0;
   if (simulation_.routes.on_demand()) look_up_routes(from, departure);
-  share_with_incoming(from, departure.done);
+  share_with_incoming(from, departure.id.departed);
   MessageTraffic* const traffic = simulation_.traffic ? &*simulation_.traffic : nullptr;
   if (traffic) traffic->now = now_;
   Wire wire(simulation_, from, departure);
@@ -128,7 +115,7 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
       flight.arrivals.push_back({tail, id, copy, std::nullopt});
     });
   });
-  const Time begins = std::max(departure.done, from.uplink_free);
+  const Time begins = std::max(departure.id.departed, from.uplink_free);
   from.uplink_free = wire.free_at();
   note_sending(from, departure, begins, wire.copies());
   if (traffic && wire.copies() > 0)
@@ -140,13 +127,7 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
   if (!std::is_sorted(flight.arrivals.begin(), flight.arrivals.end(), earlier)) {
     std::sort(flight.arrivals.begin(), flight.arrivals.end(), earlier);
   }
-  queue_.push({.time = flight.arrivals.front().tail,
-               .agent = flight.arrivals.front().to,
-               .what = Occurrence::arrival,
-               .copy = static_cast<std::uint8_t>(flight.arrivals.front().copy),
-               .source = index(from.id),
-               .slot = slot,
-               .number = departure.number});
+  queue_.push(flight.entry(slot));
 }
 
 /// For flows that take the receiver's link, too.
@@ -168,14 +149,14 @@ void ExactExecutor::look_up_routes(const Agent& from, const Departure& departure
 void ExactExecutor::launch_flows(Agent& from, const Departure& departure) {
   const LinkFaults& faults = simulation_.link_faults;
   departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
-    const Envelope envelope{from.id, id, Envelope::identify(from.id, departure.number), departure.done};
-    begin_errand(departure.done, {.kind = Errand::Kind::message,
-                                  .agent = from.id,
-                                  .to = id,
-                                  .id = {.from = from.id, .number = departure.number, .departed = departure.done},
-                                  .body = departure.body,
-                                  .request = StartFlow{0, from.host, agent(id).host, departure.bytes},
-                                  .fate = faults.any() ? faults.judge(*departure.body, envelope) : Fate{}});
+    begin_errand(departure.id.departed,
+                 {.kind = Errand::Kind::message,
+                  .agent = from.id,
+                  .to = id,
+                  .id = departure.id,
+                  .body = departure.body,
+                  .request = StartFlow{0, from.host, agent(id).host, departure.bytes},
+                  .fate = faults.any() ? faults.judge(*departure.body, departure.id.envelope(id)) : Fate{}});
   });
 }
 
@@ -239,17 +220,10 @@ void ExactExecutor::land_flow(const Errand& errand, Time when, bool completed) {
   metrics_.messages_duplicated += copies;
   for (std::uint32_t copy = 0; copy <= copies; copy++) {
     const std::uint32_t slot = incoming_.take();
-    CopyId id = errand.id;
-    id.copy = copy;
+    const CopyId id = errand.id.with_copy(copy);
     incoming_[slot] = {
         {.kind = WaitingInput::Kind::message, .id = id, .body = errand.body}, agent(errand.to).outage, lost};
-    queue_.push({.time = when + errand.fate.gap * copy,
-                 .agent = errand.to,
-                 .what = Occurrence::flow,
-                 .copy = static_cast<std::uint8_t>(copy),
-                 .source = index(errand.agent),
-                 .slot = slot,
-                 .number = errand.id.number});
+    queue_.push(id.entry(Occurrence::flow, when + errand.fate.gap * copy, errand.to, slot));
   }
 }
 

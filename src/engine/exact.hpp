@@ -47,6 +47,12 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
     RecordPtr body;
     std::vector<Arrival> arrivals;  ///< ascending by (tail, to, copy)
     std::size_t next = 0;
+
+    /// Of the next arrival. Requires that there is one.
+    QueueEntry entry(std::uint32_t slot) const {
+      const Arrival& arrival = arrivals[next];
+      return id.with_copy(arrival.copy).entry(Occurrence::arrival, arrival.tail, arrival.to, slot);
+    }
   };
 
   void begin();

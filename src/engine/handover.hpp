@@ -28,15 +28,6 @@ struct Incoming {
   std::optional<DropReason> lost{};  ///< a message that SimGrid could not carry
 };
 
-/// A message whose last bit reaches its receiver now.
-struct Arriving {
-  CopyId id;
-  std::uint64_t bytes;
-  const RecordPtr& body;
-  bool local;  ///< from an agent of the same host: it needs no link
-  std::optional<DropReason> lost;
-};
-
 /// A message at its receiver: what its last events tell.
 struct Carried {
   CopyId id;

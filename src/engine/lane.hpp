@@ -16,11 +16,9 @@ namespace conclave {
 /// A broadcast that has left its sender, one object however many receive it. Each receiver reads it once, in the order
 /// of time, which is none in memory: so it is one cache line.
 struct alignas(64) Broadcast {
-  AgentId from{};
+  CopyId id;
   AgentRange to;
-  std::uint64_t number = 0;
   std::uint64_t bytes = 0;
-  Time departed;      ///< when the step that sent it was done
   Time first_leaves;  ///< when the sender's link begins with the first copy
   RecordPtr body;
 };
@@ -34,6 +32,9 @@ struct alignas(32) Notice {
   std::uint64_t bytes = 0;
   AgentId from{};
   std::uint32_t tally = 0;  ///< what it is a vote for, as its receivers say (core/absorber.hpp); 0 if they do not
+
+  static Notice of(const Broadcast& whole) { return {whole.id.departed, whole.id.number, whole.bytes, whole.id.from}; }
+  CopyId id() const { return {from, 0, number, departed}; }
 };
 static_assert(sizeof(Notice) == 32);
 

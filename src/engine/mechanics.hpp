@@ -42,7 +42,8 @@ class Mechanics {
   /// An occurrence at an agent whose time has come. Requires that it is none of power, arrival and activity.
   void handle(const QueueEntry& entry);
 
-  void receive(Agent& to, const Arriving& message);
+  /// The last bit of a message reaches its receiver now. One that is `local`, of the same host, needs no link.
+  void receive(Agent& to, const Carried& message, std::uint64_t bytes, bool local, std::optional<DropReason> lost);
   Time pass_downlink(Agent& to, const CopyId& id, std::uint64_t bytes);
   void schedule_link(const Agent& agent);
   void share_with_incoming(Agent& from, Time done);
@@ -83,7 +84,7 @@ class Mechanics {
   void send(Agent& from, Time done, const Send& send);
   void encode(const Record& body);
   void transfer(Agent& from, Time done, const Transfer& wanted);
-  Fate fate_of_transfer(const Agent& from, AgentId to, Time done, std::uint64_t number, const RecordPtr& body) const;
+  Fate fate_of_transfer(const CopyId& id, AgentId to, const RecordPtr& body) const;
   void set_timer(Agent& agent, Time deadline, TimerKey key);
   static TimerKey timer_of(const QueueEntry& entry) {
     return {.name = entry.source, .layer = entry.copy, .id = entry.number};
@@ -95,7 +96,7 @@ class Mechanics {
     const Time ends = std::max(begins, from.uplink_free);
     const Duration takes = ends - begins;
     from.sending.busy += takes;
-    if (copies > 0) from.sending.waited += begins - departure.done;
+    if (copies > 0) from.sending.waited += begins - departure.id.departed;
     if (copies > 1) from.sending.waited += (takes - takes / copies) / 2;  // the mean of them
     if (!simulation_.routes.trunks.empty()) trunk_loads_.add(simulation_, from, departure, begins, ends);
   }
@@ -150,12 +151,12 @@ void Mechanics<Derived>::handle(const QueueEntry& entry) {
 }
 
 template <class Derived>
-[[gnu::always_inline]] inline void Mechanics<Derived>::receive(Agent& to, const Arriving& message) {
-  const Carried carried{message.id, message.body};
-  if (!to.running) return drop(to, carried, DropReason::host_off);
-  if (message.lost) return drop(to, carried, *message.lost);
-  const Time finished = message.local ? now_ : pass_downlink(to, message.id, message.bytes);
-  if (finished == now_) return arrive(to, carried);
+[[gnu::always_inline]] inline void Mechanics<Derived>::receive(Agent& to, const Carried& message, std::uint64_t bytes,
+                                                               bool local, std::optional<DropReason> lost) {
+  if (!to.running) return drop(to, message, DropReason::host_off);
+  if (lost) return drop(to, message, *lost);
+  const Time finished = local ? now_ : pass_downlink(to, message.id, bytes);
+  if (finished == now_) return arrive(to, message);
   const bool first = to.link.empty();
   to.link.push({finished, message.id, message.body});
   if (first) schedule_link(to);
@@ -204,12 +205,7 @@ void Mechanics<Derived>::note_sent(Agent& agent) {
 template <class Derived>
 void Mechanics<Derived>::schedule_link(const Agent& agent) {
   const OnLink& next = agent.link.front();
-  derived().schedule({.time = next.finished,
-                      .agent = agent.id,
-                      .what = Occurrence::ready,
-                      .copy = static_cast<std::uint8_t>(next.id.copy),
-                      .source = index(next.id.from),
-                      .number = next.id.number});
+  derived().schedule(next.id.entry(Occurrence::ready, next.finished, agent.id));
 }
 
 template <class Derived>
@@ -394,9 +390,7 @@ void Mechanics<Derived>::drop(Agent& at, const Carried& message, DropReason reas
 template <class Derived>
 Injected Mechanics<Derived>::injected(const Agent& to, const Carried& message) const {
   if (!simulation_.link_faults.any()) return {};
-  const Fate fate = simulation_.link_faults.judge(
-      *message.body,
-      {message.id.from, to.id, Envelope::identify(message.id.from, message.id.number), message.id.departed});
+  const Fate fate = simulation_.link_faults.judge(*message.body, message.id.envelope(to.id));
   return {fate.delay + fate.gap * message.id.copy, message.id.copy};
 }
 
@@ -488,12 +482,12 @@ void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
   if (receivers == 0) return;
   if (send.body.get() != encoded_) encode(*send.body);
   const std::uint64_t bytes = encoded_bytes_;
-  const std::uint64_t number = from.messages++;
-  stream_.sent(from.log, from.id, done, number, send.to, bytes, encoded_content_, send.body);
+  const CopyId id{.from = from.id, .number = from.messages++, .departed = done};
+  stream_.sent(from.log, from.id, done, id.number, send.to, bytes, encoded_content_, send.body);
   metrics_.messages_sent += receivers;
   metrics_.bytes_sent += receivers * bytes;
   metrics_.sent_by_kind.add(*send.body->type, receivers);
-  derived().launch(from, Departure{done, number, bytes, send.to, send.body});
+  derived().launch(from, Departure{id, bytes, send.to, send.body});
 }
 
 template <class Derived>
@@ -508,10 +502,10 @@ void Mechanics<Derived>::encode(const Record& body) {
 
 template <class Derived>
 void Mechanics<Derived>::transfer(Agent& from, Time done, const Transfer& wanted) {
-  const std::uint64_t number = from.messages++;
+  const CopyId id{.from = from.id, .number = from.messages++, .departed = done};
   const std::uint64_t bytes = wanted.bytes + simulation_.scenario.network.header.bytes;
-  stream_.sent(from.log, from.id, done, number, Recipients::one(wanted.to), bytes, hash64(wanted.body->encode().bytes),
-               wanted.body);
+  stream_.sent(from.log, from.id, done, id.number, Recipients::one(wanted.to), bytes,
+               hash64(wanted.body->encode().bytes), wanted.body);
   metrics_.messages_sent++;
   metrics_.transfers++;
   metrics_.bytes_sent += bytes;
@@ -520,18 +514,17 @@ void Mechanics<Derived>::transfer(Agent& from, Time done, const Transfer& wanted
                                 .agent = from.id,
                                 .to = wanted.to,
                                 .work = wanted.key,
-                                .id = {.from = from.id, .number = number, .departed = done},
+                                .id = id,
                                 .body = wanted.body,
                                 .request = StartFlow{0, from.host, agent(wanted.to).host, bytes},
-                                .fate = fate_of_transfer(from, wanted.to, done, number, wanted.body)});
+                                .fate = fate_of_transfer(id, wanted.to, wanted.body)});
 }
 
 /// Bulk data is a stream that sends again what was lost: of all that links do, only a partition stops it.
 template <class Derived>
-Fate Mechanics<Derived>::fate_of_transfer(const Agent& from, AgentId to, Time done, std::uint64_t number,
-                                          const RecordPtr& body) const {
+Fate Mechanics<Derived>::fate_of_transfer(const CopyId& id, AgentId to, const RecordPtr& body) const {
   if (!simulation_.link_faults.any()) return {};
-  const Fate fate = simulation_.link_faults.judge(*body, {from.id, to, Envelope::identify(from.id, number), done});
+  const Fate fate = simulation_.link_faults.judge(*body, id.envelope(to));
   return fate.lost == DropReason::partition ? fate : Fate{};
 }
 

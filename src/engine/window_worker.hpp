@@ -270,8 +270,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
   bool lost_first() const {
     if (coming_.empty() || lost_.front().at != coming_.front().at)
       return coming_.empty() || lost_.front().at < coming_.front().at;
-    const Broadcast& lost = state_.broadcasts[lost_.front().broadcast];
-    const Broadcast& other = state_.broadcasts[coming_.front().broadcast];
+    const CopyId& lost = state_.broadcasts[lost_.front().broadcast].id;
+    const CopyId& other = state_.broadcasts[coming_.front().broadcast].id;
     return coming_.front().through() || std::pair(lost.from, lost.number) < std::pair(other.from, other.number);
   }
 
@@ -283,13 +283,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
   /// Of a broadcast and something of the agent's own at the same time.
   bool arrival_first(const Agent& self, Time at, std::uint32_t slot) const {
-    const Broadcast& broadcast = state_.broadcasts[slot];
-    return QueueEntry{.time = at,
-                      .agent = self.id,
-                      .what = Occurrence::arrival,
-                      .source = index(broadcast.from),
-                      .number = broadcast.number}
-        .before(own_.top());
+    return state_.broadcasts[slot].id.entry(Occurrence::arrival, at, self.id).before(own_.top());
   }
 
   void hand_on(Agent& self, ComingQueue& queue) {
@@ -300,15 +294,14 @@ class WindowWorker : public Mechanics<WindowWorker> {
     const Broadcast& broadcast = state_.broadcasts[next.broadcast];
     if (simulation_.outages.any()) {
       const std::optional<DropReason> on_the_way = lost_on_the_way(broadcast, self);
-      receive(self, {id_of(broadcast), broadcast.bytes, broadcast.body, false, on_the_way ? on_the_way : next.lost()});
+      receive(self, carried(broadcast), broadcast.bytes, false, on_the_way ? on_the_way : next.lost());
     } else if (next.lost()) {
-      const Notice& notice = state_.notices[next.broadcast];
-      drop(self, {{notice.from, 0, notice.number, notice.departed}, broadcast.body}, *next.lost());
+      drop(self, {state_.notices[next.broadcast].id(), broadcast.body}, *next.lost());
     } else {
       const bool at_once = free_now(self);
       arrive(self, carried(broadcast));
       if (self.absorber && at_once && tally_of(next.broadcast).load(kRelaxed) == 0)
-        tally_of(next.broadcast).store(self.absorber->tally_of({broadcast.from, broadcast.body}), kRelaxed);
+        tally_of(next.broadcast).store(self.absorber->tally_of({broadcast.id.from, broadcast.body}), kRelaxed);
     }
   }
 
@@ -390,14 +383,13 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   using Mechanics::carried;
-  static CopyId id_of(const Broadcast& broadcast) { return {broadcast.from, 0, broadcast.number, broadcast.departed}; }
-  static Carried carried(const Broadcast& broadcast) { return {id_of(broadcast), broadcast.body}; }
+  static Carried carried(const Broadcast& broadcast) { return {broadcast.id, broadcast.body}; }
 
   using Mechanics::pass_downlink;
   Time pass_downlink(Agent& to, std::uint32_t slot, Time last_bit) {
     const Broadcast& broadcast = state_.broadcasts[slot];
     now_ = last_bit;
-    return pass_downlink(to, id_of(broadcast), broadcast.bytes);
+    return pass_downlink(to, broadcast.id, broadcast.bytes);
   }
 
   /// For what the link is still busy with when the window ends.
@@ -429,31 +421,27 @@ class WindowWorker : public Mechanics<WindowWorker> {
     while (!coming_.empty()) {
       const Coming next = coming_.pop();
       const Broadcast& broadcast = state_.broadcasts[next.broadcast];
-      to.link.push({next.at, id_of(broadcast), broadcast.body});
+      to.link.push({next.at, broadcast.id, broadcast.body});
     }
     if (idle) schedule_link(to);
   }
 
   std::optional<DropReason> lost_on_the_way(const Broadcast& broadcast, const Agent& to) {
-    const Agent& from = agent(broadcast.from);
+    const Agent& from = agent(broadcast.id.from);
     const Duration turn = serialisation(simulation_, from, broadcast.bytes, broadcast.first_leaves);
     const Time leaves = broadcast.first_leaves + arrivals_.turns_before(broadcast, to) * turn;
     Duration held_back{};
     if (simulation_.link_faults.any()) {
-      held_back = simulation_.link_faults
-                      .judge(*broadcast.body,
-                             {from.id, to.id, Envelope::identify(from.id, broadcast.number), broadcast.departed})
-                      .delay;
+      held_back = simulation_.link_faults.judge(*broadcast.body, broadcast.id.envelope(to.id)).delay;
     }
-    return loss(simulation_, from, to, {broadcast.departed, leaves, leaves + turn, now_ - held_back});
+    return loss(simulation_, from, to, {broadcast.id.departed, leaves, leaves + turn, now_ - held_back});
   }
 
   void land_single(Agent& to, Left& left, const QueueEntry& entry) {
     SingleMessage& message = page_.messages[entry.slot];
     if (!entry.local && !(coming_.empty() && (!left.crossing || left.crossing->empty()))) put_on_link(to, left);
-    const CopyId id{AgentId{entry.source}, entry.copy, entry.number, message.departed};
     const auto lost = entry.lost == 0 ? std::nullopt : std::optional(static_cast<DropReason>(entry.lost - 1));
-    receive(to, {id, message.bytes, message.body, entry.local, lost});
+    receive(to, {CopyId::of(entry, message.departed), message.body}, message.bytes, entry.local, lost);
     message.body.reset();
   }
 
@@ -485,12 +473,12 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void launch(Agent& from, const Departure& departure) {
     largest_message = std::max(largest_message, departure.bytes);
     if (calm_ && (departure.to.is_one() || departure.to.as_list())) return launch_singles<CalmWire>(from, departure);
-    share_with_incoming(from, departure.done);
+    share_with_incoming(from, departure.id.departed);
     if (departure.to.is_one() || departure.to.as_list() || simulation_.routes.narrow(from.host) ||
         simulation_.changing_links.any())
       return launch_singles<Wire>(from, departure);
     // Copies that take longer than any run would overflow a lane's arithmetic: each for itself they saturate.
-    const Time begins = std::max(departure.done, from.uplink_free);
+    const Time begins = std::max(departure.id.departed, from.uplink_free);
     const Duration turn = serialisation(simulation_, from, departure.bytes, begins);
     const bool bearable = turn < kLongestDuration / static_cast<std::int64_t>(simulation_.agents.size()) &&
                           nanoseconds(from.uplink_free) < nanoseconds(kFarFuture) / 2;
@@ -501,19 +489,13 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   void launch_broadcast(Agent& from, const Departure& departure, Duration turn) {
     const AgentRange to = departure.to.as_range();
-    const Time first_leaves = std::max(departure.done, from.uplink_free);
+    const Time first_leaves = std::max(departure.id.departed, from.uplink_free);
     if (simulation_.link_faults.doubles()) launch_further_copies(from, departure);
     std::int64_t copies = departure.to.count(from.id);
     if (!state_.host_agents.empty()) copies -= send_to_mates(from, departure, to);
     from.uplink_free = first_leaves + copies * turn;
     note_sending(from, departure, first_leaves, copies);
-    launched.push_back({.from = from.id,
-                        .to = to,
-                        .number = departure.number,
-                        .bytes = departure.bytes,
-                        .departed = departure.done,
-                        .first_leaves = first_leaves,
-                        .body = departure.body});
+    launched.push_back({departure.id, to, departure.bytes, first_leaves, departure.body});
   }
 
   /// Copies for agents of the same host go over the loopback, each for itself.
@@ -550,7 +532,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     };
     departure.to.is_one() ? launch_to(departure.to.only())  // mostly, and fastest as a part of this
                           : departure.to.each(from.id, [&](AgentId id, std::uint32_t) { launch_to(id); });
-    const Time begins = std::max(departure.done, from.uplink_free);
+    const Time begins = std::max(departure.id.departed, from.uplink_free);
     from.uplink_free = wire.free_at();
     note_sending(from, departure, begins, wire.copies());
   }
@@ -566,17 +548,12 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// Sends one copy on its way, by itself.
   [[gnu::always_inline]] void dispatch(const Agent& from, const Departure& departure, AgentId to, const Wire::Copy& way,
                                        std::uint32_t copy = 0) {
-    const QueueEntry arrival{.time = way.tail,
-                             .agent = to,
-                             .what = Occurrence::arrival,
-                             .copy = static_cast<std::uint8_t>(copy),
-                             .local = simulation_.destinations[index(to)].host == from.host,
-                             .lost = static_cast<std::uint8_t>(way.lost ? 1 + static_cast<int>(*way.lost) : 0),
-                             .source = index(from.id),
-                             .number = departure.number};
+    QueueEntry arrival = departure.id.with_copy(copy).entry(Occurrence::arrival, way.tail, to);
+    arrival.local = simulation_.destinations[index(to)].host == from.host;
+    arrival.lost = static_cast<std::uint8_t>(way.lost ? 1 + static_cast<int>(*way.lost) : 0);
     SingleMessage& message = agents_.contains(to) ? fly(arrival) : hand_out(arrival);
     message.bytes = departure.bytes;
-    message.departed = departure.done;
+    message.departed = departure.id.departed;
     message.body = departure.body;
   }
   /// The same for an agent of another worker.

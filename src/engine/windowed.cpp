@@ -128,16 +128,16 @@ void WindowedExecutor::each_worker(const std::function<void(std::size_t)>& job) 
 }
 
 void WindowedExecutor::join_lane(Broadcast&& broadcast) {
-  const Agent& from = state_.simulation.agents[index(broadcast.from)];
+  const Agent& from = state_.simulation.agents[index(broadcast.id.from)];
   const Access& access = state_.simulation.routes.access[from.host];
   Lane& lane = lane_of(broadcast, serialisation(state_.simulation, from, broadcast.bytes, broadcast.first_leaves));
   const std::int64_t head = nanoseconds(broadcast.first_leaves + access.up_latency);
   const std::uint32_t slot = state_.broadcasts.take();
   if (slot > Arrivals::kSlotMask) throw std::length_error("more broadcasts are in flight than can be told apart");
-  const std::uint64_t identity = Envelope::identify(from.id, broadcast.number);
-  lane.entries.push_back({head, index(from.id), from.host, slot, identity, broadcast.departed});
+  const std::uint64_t identity = Envelope::identify(from.id, broadcast.id.number);
+  lane.entries.push_back({head, index(from.id), from.host, slot, identity, broadcast.id.departed});
   state_.notices.resize(state_.broadcasts.made());
-  state_.notices[slot] = {broadcast.departed, broadcast.number, broadcast.bytes, broadcast.from};
+  state_.notices[slot] = Notice::of(broadcast);
   state_.broadcasts[slot] = std::move(broadcast);
 }
 

@@ -85,7 +85,7 @@ class WireOf {
       : simulation_(simulation),
         from_(from),
         departure_(departure),
-        leaves_(std::max(departure.done, from.uplink_free)),
+        leaves_(std::max(departure.id.departed, from.uplink_free)),
         cut_(!kCalm && simulation.link_faults.cuts(from.id)),
         serialisation_(kCalm ? simulation.routes.access[from.host].up.of(departure.bytes)
                              : serialisation(simulation, from, departure.bytes, leaves_)),
@@ -95,8 +95,9 @@ class WireOf {
 
   [[gnu::always_inline]] Copy next(AgentId to) {  // every message by itself comes this way
     const Destination& destination = simulation_.destinations[index(to)];
-    Copy copy = destination.host == from_.host ? Copy{departure_.done + simulation_.routes.loopback, std::nullopt, {}}
-                                               : cross(to, destination);  // agents of one host need no link
+    Copy copy = destination.host == from_.host
+                    ? Copy{departure_.id.departed + simulation_.routes.loopback, std::nullopt, {}}
+                    : cross(to, destination);  // agents of one host need no link
     if (!kCalm && faults_) befall(copy, to);
     return copy;
   }
@@ -108,8 +109,7 @@ class WireOf {
 
  private:
   [[gnu::noinline]] void befall(Copy& copy, AgentId to) const {
-    copy.fate = simulation_.link_faults.judge(
-        *departure_.body, {from_.id, to, Envelope::identify(from_.id, departure_.number), departure_.done});
+    copy.fate = simulation_.link_faults.judge(*departure_.body, departure_.id.envelope(to));
     copy.tail = std::min(copy.tail + copy.fate.delay, kFarFuture);
     if (!copy.lost) copy.lost = copy.fate.lost;
   }
@@ -136,7 +136,7 @@ class WireOf {
 
   [[gnu::noinline]] std::optional<DropReason> lost_until(Time tail, AgentId to) const {
     return loss(simulation_, from_, simulation_.agents[index(to)],
-                {departure_.done, leaves_, leaves_ + serialisation_, tail});
+                {departure_.id.departed, leaves_, leaves_ + serialisation_, tail});
   }
 
   /// When a copy leaves as if nothing but its own size were to hold it up behind the access link: a link there that is
