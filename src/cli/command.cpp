@@ -8,11 +8,11 @@
 #include <filesystem>
 #include <limits>
 #include <map>
-#include <thread>
 
 #include "cli/commands.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
+#include "engine/cores.hpp"
 #include "scenario/shipped.hpp"
 
 namespace conclave {
@@ -139,8 +139,8 @@ Option Command::changes(std::string name, std::vector<std::string>& values, std:
   return Option(option->expected(1)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll));
 }
 Option Command::jobs(unsigned& value) const {
-  value = std::max(1u, std::thread::hardware_concurrency());
-  return option("--jobs", value, "runs at a time (default: the number of cores)").between(1, 1024);
+  value = usable_cores();
+  return option("--jobs", value, "runs at a time (default: the cores that it may use)").between(1, 1024);
 }
 Option Command::time_limit(Duration& value) const {
   const auto read = [&value](const std::string& written) {

@@ -10,7 +10,6 @@
 #include <chrono>
 #include <limits>
 #include <optional>
-#include <thread>
 
 #include "cli/commands.hpp"
 #include "cli/given_scenario.hpp"
@@ -27,6 +26,7 @@
 #include "core/json.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
+#include "engine/cores.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -87,7 +87,7 @@ int run_scenario(const RunCommand& command, const Scenario& scenario) {
   hear_interrupts();  // not earlier: SimGrid installs a handler too
   Progress progress(std::chrono::seconds(1));
   RunOptions options{.threads = command.threads};
-  options.aside = !command.no_trace && std::thread::hardware_concurrency() > command.threads;
+  options.aside = !command.no_trace && usable_cores() > command.threads;
   options.poll = [&](Time now) {
     progress.show(now, scenario.stop_at);
     return interrupt_asked.load();

@@ -11,10 +11,10 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
-#include <thread>
 
 #include "bench/bench.hpp"
 #include "bench/process.hpp"
+#include "engine/cores.hpp"
 
 namespace conclave::bench {
 
@@ -209,14 +209,13 @@ void print_head() {
       "windows:\n"
       "no contention at the receiver, no agents, no records; only the times of deliveries.\n"
       "\n",
-      std::thread::hardware_concurrency(), load_now());
+      usable_cores(), load_now());
   print_line("work", "conclave", "compared with", "figure", "target", "");
   print_line("---", "---", "---", "---:", "---:", "---");
 }
 
 void run_bench(const std::string& json_file, const std::string& part) {
-  nlohmann::ordered_json json{
-      {"cores", std::thread::hardware_concurrency()}, {"load", load_now()}, {"compiler", __VERSION__}};
+  nlohmann::ordered_json json{{"cores", usable_cores()}, {"load", load_now()}, {"compiler", __VERSION__}};
   print_head();
   for (const Row& row : all_rows()) {
     if (row.title.find(part) == std::string::npos) continue;

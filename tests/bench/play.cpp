@@ -2,8 +2,8 @@
 
 #include <optional>
 #include <stdexcept>
-#include <thread>
 
+#include "engine/cores.hpp"
 #include "scenario/load.hpp"
 #include "trace/trace_writer.hpp"
 
@@ -43,7 +43,7 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
     file.emplace(trace);
     writer.emplace(*file, R"({"scenario":"benchmark"})", scenario.roster);
     options.observers.push_back(&*writer);
-    options.aside = std::thread::hardware_concurrency() > threads;  // as `conclave run` does
+    options.aside = usable_cores() > threads;  // as `conclave run` does
   }
   played.result = run.start(options);
   if (file) file->close();

@@ -1,0 +1,18 @@
+// The machine that the simulator itself runs on.
+#pragma once
+
+#include <sched.h>
+
+#include <algorithm>
+#include <thread>
+
+namespace conclave {
+
+/// How many cores this process may run on. A job of a cluster or a container often has few of its machine's.
+inline unsigned usable_cores() {
+  cpu_set_t allowed{};
+  if (sched_getaffinity(0, sizeof allowed, &allowed) == 0) return static_cast<unsigned>(CPU_COUNT(&allowed));
+  return std::max(1u, std::thread::hardware_concurrency());  // more than such a set holds
+}
+
+}  // namespace conclave
