@@ -19,12 +19,21 @@ class DurationHistogram {
   static constexpr std::string_view kWithin = "3.2 %";
 
   void add(Duration value) {
-    const auto ns = static_cast<std::uint64_t>(value.count());
-    buckets_[bucket(ns)]++;
-    count_++;
-    sum_ += ns;
-    least_ = std::min(least_, ns);
-    most_ = std::max(most_, ns);
+    add(1, [value](std::size_t) { return value; });
+  }
+  /// The same for so many, which `nth` gives by position, each once and in order: the sums stay in registers.
+  template <class Nth>
+  [[gnu::always_inline]] void add(std::size_t count, const Nth& nth) {
+    std::uint64_t sum = sum_, least = least_, most = most_;
+    for (std::size_t i = 0; i < count; i++) {
+      const auto ns = static_cast<std::uint64_t>(nth(i).count());
+      buckets_[bucket(ns)]++;
+      sum += ns;
+      least = std::min(least, ns);
+      most = std::max(most, ns);
+    }
+    count_ += count;
+    sum_ = sum, least_ = least, most_ = most;
   }
   void merge(const DurationHistogram& other);
   std::uint64_t count() const { return count_; }
@@ -37,8 +46,7 @@ class DurationHistogram {
  private:
   static constexpr int kSubBits = 5;
   static constexpr std::size_t bucket(std::uint64_t ns) {
-    if (ns < (1u << (kSubBits + 1))) return ns;
-    const int exponent = 63 - std::countl_zero(ns) - kSubBits;
+    const int exponent = (63 ^ std::countl_zero(ns | 1u << kSubBits)) - kSubBits;  // 0 for the smallest
     return (static_cast<std::size_t>(exponent) << kSubBits) + (ns >> exponent);
   }
   static std::uint64_t upper_end(std::size_t bucket);

@@ -20,7 +20,13 @@ class Memo {
   /// What `compute` gave the first time. Threads that ask at once may all compute, and get the same.
   template <class Compute>
   T get(Compute&& compute) const {
-    if (state_.load(std::memory_order_acquire) == State::kept) return value_;
+    return state_.load(std::memory_order_acquire) == State::kept ? value_ : get_first(compute);
+  }
+
+ private:
+  /// Apart, so that get() is small enough to become part of its callers.
+  template <class Compute>
+  [[gnu::noinline]] T get_first(Compute& compute) const {
     T computed = compute();
     State expected = State::empty;
     if (state_.compare_exchange_strong(expected, State::writing, std::memory_order_relaxed)) {
@@ -30,7 +36,6 @@ class Memo {
     return computed;
   }
 
- private:
   enum class State : std::uint8_t { empty, writing, kept };
   mutable std::atomic<State> state_{State::empty};
   mutable T value_{};

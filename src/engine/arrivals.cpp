@@ -14,7 +14,8 @@ void Arrivals::open(Time begins, Time ends, AgentRange agents) {
     first = std::min(first, std::max(index(to.first), index(agents.first)));
     last = std::max(last, std::min(index(to.first) + to.count, index(agents.first) + agents.count));
   };
-  for (const Audience& audience : audiences_) reach(audience.to);
+  for (const Audience& audience : audiences_)
+    for (const Audience::Member& member : audience.lanes) reach(member.reached);
   if (const AgentRange late = late_.reached(); late.count > 0) reach(late);
   reached_ = {AgentId{first}, first < last ? last - first : 0};
   for (Audience& audience : audiences_) count_before(audience, first);
@@ -23,13 +24,14 @@ void Arrivals::open(Time begins, Time ends, AgentRange agents) {
 void Arrivals::choose_lanes() {
   audiences_.clear();
   for (const Lane& lane : state_.lanes) {
-    if (lane.entries.empty() || Time(Duration(lane.entries.front().head) + lane.soonest) >= ends_) continue;
+    const AgentRange reached = lane.reached(begins_, ends_, state_.mates_max);
+    if (reached.count == 0) continue;
     auto audience =
         std::find_if(audiences_.begin(), audiences_.end(), [&](const Audience& known) { return known.to == lane.to; });
     if (audience == audiences_.end()) audience = audiences_.insert(audience, Audience{lane.to, {}, {}});
     const auto earlier = [](const Lane::Entry& a, const Lane::Entry& b) { return a.departed < b.departed; };
     const auto [first, last] = std::minmax_element(lane.entries.begin(), lane.entries.end(), earlier);
-    audience->lanes.push_back({lane, first->departed, last->departed});
+    audience->lanes.push_back({lane, reached, first->departed, last->departed});
   }
 }
 
@@ -42,11 +44,12 @@ void Arrivals::count_before(Audience& audience, std::uint32_t first) const {
 void Arrivals::search(const Agent& to) {
   for (Audience& audience : audiences_) {
     if (!audience.to.contains(to.id)) continue;
-    for (const Audience::Member& member : audience.lanes) gather(member, audience.before, to);
+    for (const Audience::Member& member : audience.lanes)
+      if (member.reached.contains(to.id)) gather(member, audience.before, to);
     if (!audience.before.empty()) audience.before[to.host]++;
   }
   late_.collect(to.id, keys_);
-  order();
+  if (keys_.size() > 1) order();
 }
 
 /// Appends a key for each broadcast of the lane that reaches `to` in the window.

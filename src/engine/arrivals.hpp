@@ -87,6 +87,7 @@ class Arrivals {
   struct Audience {
     struct Member {
       const Lane& lane;
+      AgentRange reached;   ///< in this window, at most
       Time first_departed;  ///< of its broadcasts
       Time last_departed;
     };

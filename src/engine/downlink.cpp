@@ -4,16 +4,17 @@ namespace conclave {
 
 Downlink::Stretch Downlink::pass_apart(Stretch latest, Duration takes, Time last_bit, Duration reach) {
   latest_ = latest;
-  idle_for(takes, last_bit) ? pass_idle(takes, last_bit, reach)
-                            : static_cast<void>(pass(takes, {last_bit - takes, last_bit}, reach));
+  pass(takes, {last_bit - takes, last_bit}, reach);
   return latest_;
 }
 
-void Downlink::make_room(Time before) {
+void Downlink::make_room(Time before, std::size_t least) {
   const std::size_t size = earlier_.size();
-  std::erase_if(earlier_, [&](const Stretch& stretch) { return stretch.until < before; });
+  const auto over = [before](const Stretch& stretch) { return stretch.until < before; };
+  earlier_.erase(earlier_.begin(), std::find_if(earlier_.rbegin(), earlier_.rend(), over).base());
   // Unless half of them go, more room costs less than moving the others again and again.
   if (2 * earlier_.size() > size) earlier_.reserve(2 * size);
+  earlier_.reserve(least);
 }
 
 /// Fills free time backwards from the last bit, and joins the stretches between which none is left.

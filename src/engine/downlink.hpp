@@ -60,8 +60,10 @@ class Downlink {
     /// The same as pass() for a message whose first bit comes `takes` before the last.
     [[gnu::always_inline]] Time pass(Duration takes, Time last_bit, Duration reach) {
       const Time first_bit = last_bit - takes;
-      const bool behind = first_bit >= latest_.from && first_bit < latest_.until;
-      if (behind) {
+      if (first_bit >= latest_.until) {
+        link_.keep(latest_, last_bit - reach, kRoomOfTurns);
+        latest_ = {first_bit, last_bit};
+      } else if (first_bit >= latest_.from) {
         latest_.until = std::min(latest_.until + takes, kFarFuture);
       } else {
         latest_ = link_.pass_apart(latest_, takes, last_bit, reach);
@@ -70,6 +72,8 @@ class Downlink {
     }
 
    private:
+    /// Where a stretch follows each of many messages, old ones are forgotten so many at a time.
+    static constexpr std::size_t kRoomOfTurns = 16;
     Downlink& link_;
     Stretch latest_;
   };
@@ -85,16 +89,14 @@ class Downlink {
 
  private:
   /// Remembers a stretch behind which time is free, if any message to come can have been there before this time.
-  void keep(const Stretch& stretch, Time before) {
-    stretch.until < before ? earlier_.clear() : keep_all(stretch, before);
-  }
-  [[gnu::noinline]] void keep_all(const Stretch& stretch, Time before) {
-    if (earlier_.size() == earlier_.capacity()) make_room(before);
+  [[gnu::always_inline]] void keep(Stretch stretch, Time before, std::size_t room_least = 1) {
+    if (stretch.until < before) return earlier_.clear();
+    if (earlier_.size() == earlier_.capacity()) make_room(before, room_least);
     earlier_.push_back(stretch);
   }
   /// What latest_ becomes.
   Stretch pass_apart(Stretch latest, Duration takes, Time last_bit, Duration reach);
-  void make_room(Time before);
+  void make_room(Time before, std::size_t least);
   Time fit_in(Duration takes, const Presence& message, Duration reach);
 
   Stretch latest_;

@@ -5,6 +5,7 @@
 // reach d in a window are neighbours.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -57,6 +58,20 @@ struct Lane {
   // latest.
   Duration soonest{};
   Duration latest{};
+
+  /// The receivers that a broadcast may reach from `begins` until before `ends`. Copies leave one after the other, so
+  /// of a leader's many followers that is a few at a time. Up to `mates_max` of those before a receiver take no turn.
+  AgentRange reached(Time begins, Time ends, std::int64_t mates_max) const {
+    if (entries.empty()) return {};
+    const Duration until_end = ends - Time(Duration(entries.front().head) + soonest);
+    if (until_end <= Duration::zero()) return {};
+    if (serialisation == Duration::zero()) return to;
+    const Duration until_last = Time(Duration(entries.back().head) + latest) - begins;
+    const std::int64_t count = to.count;
+    const std::int64_t end = std::min(count, until_end / serialisation + mates_max);
+    const std::int64_t first = std::clamp<std::int64_t>(count - until_last / serialisation, 0, end);
+    return {agent(index(to.first) + first), static_cast<std::uint32_t>(end - first)};
+  }
 };
 
 }  // namespace conclave

@@ -371,12 +371,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
         stream_.keep_run(self.log, self.id, taken, nth,
                          [&](std::size_t i) { return state_.broadcasts[first[i].broadcast].body->type; });
       }
-      // A processor has time to count them while it waits for one link of the hash chain after the other.
-      stream_.delivered(self.log, taken, [&](std::size_t i) {
-        const Delivery each = nth(i);
-        metrics_.latency.add(each.latency);
-        return each;
-      });
+      stream_.delivered(self.log, taken, nth, metrics_.latency);
       metrics_.messages_delivered += taken;
       now_ = first[taken - 1].at;
     }

@@ -10,6 +10,7 @@
 #include <span>
 #include <vector>
 
+#include "core/duration_histogram.hpp"
 #include "core/event.hpp"
 #include "core/hash.hpp"
 #include "core/outbox.hpp"
@@ -72,15 +73,17 @@ class EventStream {
     log.events++;
   }
   /// The same for a run of so many messages, which `nth` gives by position. Requires that who wants to see them is
-  /// served by keep_run().
+  /// served by keep_run(). A processor has time to count their latencies while it waits for one link of the hash chain
+  /// after the other.
   template <class Nth>
-  static void delivered(EventLog& log, std::size_t count, const Nth& nth) {
+  static void delivered(EventLog& log, std::size_t count, const Nth& nth, DurationHistogram& latencies) {
     Hash128 chain = log.chain;
-    for (std::size_t i = 0; i < count; i++) {
+    latencies.add(count, [&](std::size_t i) {
       const Delivery each = nth(i);
       chain = extended(chain, EventKind::delivered, each.time, each.from, each.message,
                        static_cast<std::uint64_t>(each.latency.count()));
-    }
+      return each.latency;
+    });
     log.chain = chain;
     log.events += count;
   }

@@ -187,18 +187,19 @@ std::uint32_t Tendermint::tally_of(const Message& message) const {
 
 std::size_t Tendermint::absorb(std::span<const Ballot> run) {
   std::array<Count, 2> counts;  // prevotes and precommits for one proposal, whose numbers follow each other
-  const auto counted = [&](const Ballot& ballot) {
-    if (ballot.tally == too_late_) return true;
+  std::size_t taken = 0;
+  for (; taken < run.size(); taken++) {
+    const Ballot ballot = run[taken];
+    if (ballot.tally == too_late_) continue;
     Count& count = counts[ballot.tally % 2];
     if (count.tally != ballot.tally) count = count_of(ballot.tally);
-    if (!count.votes || count.votes->count() + 1 == quorum_) return false;
+    if (!count.votes || count.votes->count() + 1 == quorum_) break;
     const std::uint32_t rank = replicas_.rank(ballot.from);
-    furthest_[rank] = std::max(furthest_[rank], round_);
+    if (round_ > 0) furthest_[rank] = std::max(furthest_[rank], round_);
     count.heard->add(rank, n_);
     count.votes->count(rank, n_);
-    return true;
-  };
-  return static_cast<std::size_t>(std::find_if_not(run.begin(), run.end(), counted) - run.begin());
+  }
+  return taken;
 }
 
 Tendermint::Count Tendermint::count_of(std::uint32_t tally) {
