@@ -55,7 +55,8 @@ include(src/cmake/together.cmake)
 # Object libraries: components register themselves, and an archive's linker would drop files that nobody calls.
 file(GLOB CORE_SOURCES CONFIGURE_DEPENDS src/core/*.cpp)
 add_library(conclave_core OBJECT ${CORE_SOURCES})
-target_link_libraries(conclave_core PUBLIC conclave_options)
+target_link_libraries(conclave_core PUBLIC conclave_options nlohmann_json::nlohmann_json)
+target_precompile_headers(conclave_core PRIVATE <chrono> <fstream> <set> <sstream> <variant> <fmt/format.h> <nlohmann/json.hpp>)
 conclave_compile_together(conclave_core)
 
 # Components that know nothing of the contract of protocols are in a library of their own: a change there does not compile
@@ -67,8 +68,8 @@ file(GLOB_RECURSE COMPONENT_SOURCES CONFIGURE_DEPENDS src/protocols/*.cpp src/be
 list(REMOVE_ITEM COMPONENT_SOURCES ${PLAIN_SOURCES})
 add_library(conclave_components OBJECT ${COMPONENT_SOURCES})
 # A component is a small file under large headers: half the time of a whole build without the precompiled ones.
-target_precompile_headers(conclave_plain_components PRIVATE <algorithm> <map> <set> <fmt/core.h> [["core/checker.hpp"]]
-                                                     [["core/component.hpp"]])
+target_precompile_headers(conclave_plain_components PRIVATE <algorithm> <map> <set> <fmt/format.h> <nlohmann/json.hpp>
+                                                     [["core/checker.hpp"]] [["core/component.hpp"]])
 target_precompile_headers(conclave_components PRIVATE <algorithm> <map> <set> <fmt/core.h> [["core/behaviour.hpp"]])
 foreach(target conclave_plain_components conclave_components)
   target_link_libraries(${target} PUBLIC conclave_options Eigen3::Eigen PkgConfig::LEMON nlohmann_json::nlohmann_json)
@@ -109,7 +110,9 @@ add_executable(conclave ${CLI_SOURCES})
 target_compile_definitions(conclave PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(conclave PRIVATE conclave_core conclave_plain_components conclave_components conclave_scenario conclave_trace
                                        conclave_engine conclave_sweep conclave_explorer CLI11::CLI11)
-target_precompile_headers(conclave PRIVATE <nlohmann/json.hpp> <fmt/format.h>)
+foreach(target conclave conclave_scenario conclave_trace conclave_sweep conclave_explorer)
+  target_precompile_headers(${target} REUSE_FROM conclave_core)
+endforeach()
 foreach(target conclave conclave_scenario conclave_sweep)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)  # no speed is needed here
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)

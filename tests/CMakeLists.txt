@@ -5,7 +5,6 @@ include(doctest OPTIONAL)
 add_library(conclave_test_options INTERFACE)
 target_compile_options(conclave_test_options INTERFACE $<$<CONFIG:Release>:-O0>)
 target_include_directories(conclave_test_options INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
-target_precompile_headers(conclave_test_options INTERFACE <doctest/doctest.h> <fmt/format.h> <nlohmann/json.hpp>)
 target_link_libraries(conclave_test_options INTERFACE doctest::doctest)
 
 # Files are compiled some at a time, which takes a third of the time. Tests of one thing often name their helpers alike, so
@@ -31,15 +30,24 @@ function(conclave_compile_tests_together target groups)
   endif()
 endfunction()
 
-set_source_files_properties(main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)  # it says what doctest.h is to define
-set_source_files_properties(source_dir.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON
-                            COMPILE_DEFINITIONS CONCLAVE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+set_source_files_properties(source_dir.cpp PROPERTIES COMPILE_DEFINITIONS CONCLAVE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+
+# What programs of tests share: doctest's runner, the lab's world, and a precompiled header.
+add_library(conclave_test_main OBJECT main.cpp source_dir.cpp)
+target_link_libraries(conclave_test_main PUBLIC conclave_options conclave_test_options)
+file(GLOB LAB_SOURCES lab/rehearsal.cpp lab/words.cpp lab/world.cpp)
+add_library(conclave_lab OBJECT ${LAB_SOURCES})
+target_link_libraries(conclave_lab PUBLIC conclave_options conclave_test_options)
+target_precompile_headers(conclave_lab PRIVATE <deque> <set> <doctest/doctest.h> <fmt/format.h> <nlohmann/json.hpp>
+                                               [["core/behaviour.hpp"]] [["core/checker.hpp"]])
 
 # Unit tests and lab notebooks: everything but the engine, so they run under sanitizers at full speed.
 file(GLOB UNIT_SOURCES CONFIGURE_DEPENDS unit/*.cpp lab/*.cpp)
-add_executable(conclave_unit main.cpp source_dir.cpp ${UNIT_SOURCES} fuzz/properties.cpp)
+list(REMOVE_ITEM UNIT_SOURCES ${LAB_SOURCES})
+add_executable(conclave_unit ${UNIT_SOURCES} fuzz/properties.cpp)
 target_link_libraries(conclave_unit PRIVATE conclave_core conclave_plain_components conclave_components
-                                            conclave_scenario conclave_trace conclave_sweep conclave_test_options)
+                                            conclave_scenario conclave_trace conclave_sweep conclave_lab conclave_test_main)
+target_precompile_headers(conclave_unit REUSE_FROM conclave_lab)
 list(FILTER UNIT_SOURCES INCLUDE REGEX /unit/)
 conclave_compile_tests_together(conclave_unit 12 ${UNIT_SOURCES})
 add_test(NAME unit COMMAND conclave_unit)
@@ -47,9 +55,10 @@ set_tests_properties(unit PROPERTIES COST 100)  # those that take long begin fir
 
 # The engine: SimGrid runs once per process, so each test case is a process.
 file(GLOB ENGINE_TEST_SOURCES CONFIGURE_DEPENDS engine/*.cpp)
-add_executable(conclave_engine_test main.cpp source_dir.cpp ${ENGINE_TEST_SOURCES})
+add_executable(conclave_engine_test ${ENGINE_TEST_SOURCES})
 target_link_libraries(conclave_engine_test PRIVATE conclave_core conclave_plain_components conclave_components
-                                                   conclave_scenario conclave_trace conclave_engine conclave_test_options)
+                                                   conclave_scenario conclave_trace conclave_engine conclave_test_main)
+target_precompile_headers(conclave_engine_test REUSE_FROM conclave_lab)
 conclave_compile_tests_together(conclave_engine_test 4 ${ENGINE_TEST_SOURCES})
 # Test names hold no comma or semicolon: doctest and CMake would split them there.
 doctest_discover_tests(conclave_engine_test TEST_PREFIX "engine: ")

@@ -1,27 +1,17 @@
 #include "core/outbox.hpp"
 
-#include <algorithm>
 #include <stdexcept>
 
 namespace conclave {
 
-namespace {
-
-[[gnu::noinline]] void make_room(std::vector<Effect>& effects) {
-  if (effects.size() >= kEffectsPerStepMax)
-    throw std::length_error("a protocol asked for more than 2^22 effects in one step");
-  effects.reserve(std::clamp<std::size_t>(2 * effects.size(), 1, kEffectsPerStepMax));
-}
-
-}  // namespace
-
 template <class Wanted>
 [[gnu::always_inline]] inline void Outbox::add(Wanted&& effect) {
-  while (effects_.size() == effects_.capacity()) [[unlikely]] make_room(effects_);
+  if (effects_.size() >= kEffectsPerStepMax)
+    throw std::length_error("a protocol asked for more than 2^22 effects in one step");
   effects_.emplace_back(std::forward<Wanted>(effect));
 }
 
-[[gnu::flatten]] void Outbox::send(AgentId to, RecordPtr body) {
+void Outbox::send(AgentId to, RecordPtr body) {
   add(Send{Recipients::one(to), std::move(body)});
 }
 void Outbox::broadcast(AgentRange to, RecordPtr body) {

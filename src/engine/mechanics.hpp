@@ -92,7 +92,7 @@ class Mechanics {
   void cancel_timer(Agent& agent, TimerKey key);
 
   /// For a message of which so many copies have been put on the sender's link, from this time on.
-  void note_sending(Agent& from, const Departure& departure, Time begins, std::int64_t copies) {
+  [[gnu::always_inline]] void note_sending(Agent& from, const Departure& departure, Time begins, std::int64_t copies) {
     const Time ends = std::max(begins, from.uplink_free);
     const Duration takes = ends - begins;
     from.sending.busy += takes;

@@ -92,6 +92,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
   struct Left {
     std::unique_ptr<Backlog> crossing;  ///< null before the first: most agents never have one
     Time due = kNever;                  ///< the agenda says so at this time
+
+    bool empty() const { return !crossing || crossing->empty(); }
   };
 
   /// Of those whose page is open: all that broadcasts may reach and all that have something of their own to do, in
@@ -105,6 +107,11 @@ class WindowWorker : public Mechanics<WindowWorker> {
     while (at < order_.size() || reach < reached_end) {
       std::uint32_t next = reach < reached_end ? reach : ~std::uint32_t{0};
       if (at < order_.size()) next = std::min(next, agent_at(at));
+      if (next != reach && is_only_arrival(at)) {
+        if (simulation_.agents.size() > kCachedAgents) fetch_ahead(at);
+        run_only_arrival(entry_at(at++));
+        continue;
+      }
       for (; at < order_.size() && agent_at(at) == next; at++) {
         if (simulation_.agents.size() > kCachedAgents) fetch_ahead(at);
         own_.push(entry_at(at));
@@ -145,6 +152,22 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   // One agent, one window. What arrives goes through the link first, as far as nothing of the agent's own comes
   // between. What comes of that is handed over between what the agent has to do of its own.
+
+  /// Whether a message is all that its receiver has on the page, and nothing of a broadcast is left on its link.
+  bool is_only_arrival(std::size_t at) const {
+    if (at + 1 < order_.size() && agent_at(at + 1) == agent_at(at)) return false;
+    const QueueEntry& entry = entry_at(at);
+    return entry.what == Occurrence::arrival && entry.time < ends_ && left_[agents_.rank(entry.agent)].empty();
+  }
+  /// Then it needs no queue. Requires that no broadcast reaches the agent in this window.
+  void run_only_arrival(const QueueEntry& entry) {
+    Agent& self = agent(entry.agent);
+    running_ = self.id;
+    now_ = entry.time;
+    receive_single(self, entry);
+    if (!own_.empty()) run_agent(self);
+    running_ = kNobody;
+  }
 
   void run_agent(Agent& self) {
     running_ = self.id;
@@ -401,7 +424,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
   /// Sees to it that the agent runs again when its link lets the next one through.
   void leave(const Agent& self, Left& left) {
-    if (!left.crossing || left.crossing->empty()) return;
+    if (left.empty()) return;
     const Time due = left.crossing->next();
     links_busy_until_ = std::max(links_busy_until_, left.crossing->last());
     if (!self.link.empty() || left.due == due) return;  // the agent's own link says when to go on
@@ -433,8 +456,11 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   void land_single(Agent& to, Left& left, const QueueEntry& entry) {
+    if (!entry.local && !(coming_.empty() && left.empty())) put_on_link(to, left);
+    receive_single(to, entry);
+  }
+  void receive_single(Agent& to, const QueueEntry& entry) {
     SingleMessage& message = page_.messages[entry.slot];
-    if (!entry.local && !(coming_.empty() && (!left.crossing || left.crossing->empty()))) put_on_link(to, left);
     const auto lost = entry.lost == 0 ? std::nullopt : std::optional(static_cast<DropReason>(entry.lost - 1));
     receive(to, {CopyId::of(entry, message.departed), message.body}, message.bytes, entry.local, lost);
     message.body.reset();
@@ -465,9 +491,16 @@ class WindowWorker : public Mechanics<WindowWorker> {
     return state_.window_of(time);
   }
 
-  void launch(Agent& from, const Departure& departure) {
+  [[gnu::always_inline]] void launch(Agent& from, const Departure& departure) {
     largest_message = std::max(largest_message, departure.bytes);
-    if (calm_ && (departure.to.is_one() || departure.to.as_list())) return launch_singles<CalmWire>(from, departure);
+    if (!calm_ || !departure.to.is_one()) return launch_any(from, departure);
+    CalmWire wire(simulation_, from, departure);  // most go so, and fastest as a part of the step
+    dispatch(from, departure, departure.to.only(), wire.next(departure.to.only()));
+    note_launched(from, departure, wire);
+  }
+
+  [[gnu::noinline]] void launch_any(Agent& from, const Departure& departure) {
+    if (calm_ && departure.to.as_list()) return launch_singles<CalmWire>(from, departure);
     share_with_incoming(from, departure.id.departed);
     if (departure.to.is_one() || departure.to.as_list() || simulation_.routes.narrow(from.host) ||
         simulation_.changing_links.any())
@@ -527,6 +560,10 @@ class WindowWorker : public Mechanics<WindowWorker> {
     };
     departure.to.is_one() ? launch_to(departure.to.only())  // mostly, and fastest as a part of this
                           : departure.to.each(from.id, [&](AgentId id, std::uint32_t) { launch_to(id); });
+    note_launched(from, departure, wire);
+  }
+  template <class AnyWire>
+  [[gnu::always_inline]] void note_launched(Agent& from, const Departure& departure, const AnyWire& wire) {
     const Time begins = std::max(departure.id.departed, from.uplink_free);
     from.uplink_free = wire.free_at();
     note_sending(from, departure, begins, wire.copies());

@@ -16,10 +16,10 @@ target_link_libraries(conclave_bugs PRIVATE conclave_bug_protocols conclave_core
 conclave_finds_files(conclave_bugs ${PROJECT_SOURCE_DIR})
 
 # The published runs, played by hand: they break the original, and not what is repaired.
-set_source_files_properties(../main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)  # it says what doctest.h is to define
-add_executable(conclave_bugs_test ../main.cpp ../lab/rehearsal.cpp ../lab/words.cpp ../lab/world.cpp ${BUG_TESTS})
+add_executable(conclave_bugs_test ${BUG_TESTS})
 target_link_libraries(conclave_bugs_test PRIVATE conclave_bug_protocols conclave_core conclave_plain_components conclave_components
-                                                 conclave_test_options)
+                                                 conclave_lab conclave_test_main)
+target_precompile_headers(conclave_bugs_test REUSE_FROM conclave_lab)
 add_test(NAME "bugs: published runs" COMMAND conclave_bugs_test)
 
 # Without a fault, every rule passes.

@@ -9,6 +9,13 @@
 # in the mutants, and in `conclave_unmutated`, which must pass every scenario that kills a mutant: otherwise the kill
 # would prove nothing.
 
+# Each is linked by itself, for which gold takes a third of the usual linker's time.
+include(CheckLinkerFlag)
+check_linker_flag(CXX -fuse-ld=gold CONCLAVE_HAS_GOLD)
+if(CONCLAVE_HAS_GOLD)
+  add_link_options(-fuse-ld=gold)
+endif()
+
 set(PARTS conclave_core conclave_plain_components conclave_components conclave_scenario conclave_trace conclave_engine conclave_sweep
           conclave_explorer)
 set(LIBRARIES "")
@@ -25,9 +32,9 @@ add_library(conclave_adversaries OBJECT ${ADVERSARIES})
 target_include_directories(conclave_adversaries PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(conclave_adversaries PRIVATE conclave_options)
 # What runs for a moment: what counts is compiling it.
-set(OPTIONS -O1 $<TARGET_PROPERTY:conclave_components,COMPILE_OPTIONS>)
+set(OPTIONS -O0 $<TARGET_PROPERTY:conclave_components,COMPILE_OPTIONS>)
 target_compile_options(conclave_adversaries PRIVATE ${OPTIONS})
-target_precompile_headers(conclave_adversaries PRIVATE <algorithm> <map> <set> <fmt/core.h> [["core/behaviour.hpp"]])
+target_precompile_headers(conclave_adversaries PRIVATE <algorithm> <deque> <map> <set> <fmt/core.h> [["core/behaviour.hpp"]])
 
 # In the program those are compiled together, so a mutant would find the original beside its own.
 if(CONCLAVE_TOGETHER)
