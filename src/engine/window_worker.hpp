@@ -54,6 +54,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void run(std::int64_t window, Time begins, Time ends) {
     begins_ = begins;
     ends_ = ends;
+    handed_out_ = 0;
     agenda_.turn(window);
     arrivals_.open(begins, ends, agents_);
     while (const std::optional<AgentRange> some = agenda_.take(page_)) {
@@ -64,15 +65,13 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   /// How many messages its agents have sent to other workers' in this window.
-  std::size_t handed_out() const {
-    std::size_t count = 0;
-    for (const auto& singles : outgoing) count += singles.size();
-    return count;
-  }
+  std::size_t handed_out() const { return handed_out_; }
   /// Takes what another worker's agents have sent to its own.
   void accept(std::vector<Single>& singles) {
     for (Single& single : singles) fly(single.arrival) = std::move(single.message);
     singles.clear();
+    constexpr std::size_t kKeptMost = 256;  // each pair of workers has such a list, and its rush at another time
+    if (singles.capacity() > kKeptMost) singles.shrink_to_fit();
   }
 
   /// As in Arrivals.
@@ -591,6 +590,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// The same for an agent of another worker.
   SingleMessage& hand_out(const QueueEntry& arrival) {
     const std::size_t share = (simulation_.agents.size() + outgoing.size() - 1) / outgoing.size();
+    handed_out_++;
     return outgoing[index(arrival.agent) / share].emplace_back(Single{arrival, {}}).message;
   }
 
@@ -609,6 +609,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   // The window, and at first the one before all others.
   Time begins_;
   Time ends_;
+  std::size_t handed_out_ = 0;
   Page page_;                         ///< what its agents have to do of their own, or some of them
   AgentRange page_of_;                ///< those
   std::vector<std::uint64_t> order_;  ///< of the page, by agent
