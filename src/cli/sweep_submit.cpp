@@ -10,6 +10,7 @@
 #include "cli/sweep_campaign.hpp"
 #include "cli/sweep_known.hpp"
 #include "cli/sweep_submission.hpp"
+#include "core/utf8.hpp"
 
 namespace conclave {
 
@@ -57,6 +58,10 @@ class SweepSubmit {
     if (command.parts > 0) next_.parts = command.parts;
     if (!command.journals.empty()) next_.journals = command.journals;
     if (next_.journals.empty()) next_.journals = default_journals(campaign.sweep.name).string();
+    if (!command.dry_run &&
+        find_bad_byte(next_.journals) != std::string_view::npos)  // what was submitted is kept as JSON
+      throw UserError(
+          fmt::format("{}: the name of this folder is no UTF-8: give another with `--journals`", next_.journals));
     if (next_.parts == 0) throw UserError("`--jobs N` is missing: in how many parts shall it be done?");
   }
 
