@@ -27,8 +27,8 @@ struct Case {
   std::function<Measurement()> run;
 };
 
-/// The same case on a machine that has no more than so many cores, for it and for the processes that it starts.
-Case on_cores(int cores, Case free);
+/// The same case on a machine that has one core.
+Case on_one_core(Case free);
 
 /// By case, in the order of the row.
 using Medians = std::vector<Measurement>;

@@ -18,12 +18,11 @@
 
 namespace conclave::bench {
 
-Case on_cores(int cores, Case free) {
-  const auto confined = [cores, run = std::move(free.run)] {
+Case on_one_core(Case free) {
+  const auto confined = [run = std::move(free.run)] {
     cpu_set_t allowed{};
-    sched_getaffinity(0, sizeof allowed, &allowed);
-    for (int core = CPU_SETSIZE - 1; CPU_COUNT(&allowed) > cores; core--) CPU_CLR(core, &allowed);
-    if (sched_setaffinity(0, sizeof allowed, &allowed) != 0) throw std::runtime_error("cannot choose the cores");
+    CPU_SET(sched_getcpu(), &allowed);
+    if (sched_setaffinity(0, sizeof allowed, &allowed) != 0) throw std::runtime_error("cannot stay on one core");
     return run();
   };
   return {std::move(free.name), confined};

@@ -74,7 +74,7 @@ std::vector<Row> program_rows() {
            .repeats = 15},
           {.title = "ten PBFT decisions, n = 128, trace written on one core",
            .counts = "messages",
-           .cases = {on_cores(1, {"conclave, trace on", traced}), on_cores(1, {"trace off", untraced})},
+           .cases = {on_one_core({"conclave, trace on", traced}), on_one_core({"trace off", untraced})},
            .targets = {times_the_time(1, 2)},
            .repeats = 15},
           {.title = "`conclave run pbft_4.yaml`, one request, the whole process",
