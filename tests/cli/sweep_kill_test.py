@@ -20,10 +20,10 @@ def is_alive(pid):
 
 
 class Kill(Sweeps):
-    def start(self, *arguments):
+    def start(self, *arguments, **options):
         run = subprocess.Popen([PROGRAM, "sweep", "run", "sweep.yaml", *arguments], cwd=self.folder,
                                env=clean_environment(), stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                               start_new_session=True)
+                               start_new_session=True, **options)
         self.addCleanup(end, run)
         return run
 
@@ -70,6 +70,13 @@ class Kill(Sweeps):
         run.kill()
         run.wait()
         wait_until(lambda: not any(is_alive(pid) for pid in pids), "its runs to end with it")
+
+    def test_on_one_core_has_one_run_at_a_time(self):
+        self.write("tiny.yaml", ENDLESS)
+        run = self.start(preexec_fn=lambda: os.sched_setaffinity(0, {min(os.sched_getaffinity(0))}))
+        wait_until(lambda: len(self.children(run)) >= 2, "a run, and what it is forked from")
+        time.sleep(0.3)  # others would begin
+        self.assertEqual(2, len(self.children(run)))
 
     def test_by_ctrl_c_says_how_to_go_on(self):
         self.write("tiny.yaml", ENDLESS)

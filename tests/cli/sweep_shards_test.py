@@ -30,6 +30,15 @@ class Shards(Sweeps):
         self.merge()  # again: nothing twice
         self.assertEqual(self.export(), self.export("merged.sqlite"))
 
+    def test_of_a_folder_whose_name_is_no_utf8(self):
+        old = self.folder / os.fsdecode("Münster".encode("latin-1"))
+        old.mkdir()
+        for name in ("sweep.yaml", "tiny.yaml"):
+            shutil.copy(self.folder / name, old)
+        self.assertIn("M\ufffdnster", self.expect(OK, self.conclave("sweep", "plan", old / "sweep.yaml", "--json")).stdout)
+        self.expect(OK, self.conclave("sweep", "run", old / "sweep.yaml", "--shard", "1/1", "--journals", "shards"))
+        self.assertIn("12 runs of 1 journal", self.merge().stdout)
+
     def test_of_job_arrays(self):
         slurm = {"SLURM_ARRAY_TASK_MIN": "5", "SLURM_ARRAY_TASK_MAX": "7", "SLURM_ARRAY_TASK_STEP": "2",
                  "SLURM_ARRAY_TASK_COUNT": "2"}

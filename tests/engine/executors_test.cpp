@@ -69,6 +69,13 @@ TEST_CASE("executors agree with several agents a host") {
   compare("platform: { star: { hosts: 7, latency: 200us, spread: 13us, bandwidth: 50Mbps } }\n" + agents(30));
 }
 
+TEST_CASE("executors agree where a broadcast takes many windows to leave") {
+  for (const int hosts : {2, 5, 24})
+    compare(
+        fmt::format("platform: {{ star: {{ hosts: {}, latency: 30us, spread: 9us, bandwidth: 20Mbps }} }}\n", hosts) +
+        agents(24));
+}
+
 TEST_CASE("executors agree with busy agents") {
   compare("platform: { star: { hosts: 12, latency: 150us, bandwidth: 1Gbps } }\n" + agents(24, ", handling: 90us"));
 }

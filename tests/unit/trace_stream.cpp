@@ -89,7 +89,13 @@ TEST_CASE("messages that an agent was given in a run are told as they were, howe
   const RecordType* const type = nullptr;
   const auto nth = [&](std::size_t i) { return run[i]; };
   stream.keep_run(log, agent(9), run.size(), nth, [&](std::size_t) { return type; });
-  EventStream::delivered(log, run.size(), nth);
+  DurationHistogram latencies;
+  EventStream::delivered(log, run.size(), nth, latencies);
+  CHECK(latencies.count() == 3);
+  CHECK(latencies.least() == 1ns);
+  CHECK(latencies.percentile(50) == 3ns);
+  CHECK(latencies.most() == 2h);
+  CHECK(latencies.mean() == 40min + 1ns);
   stream.settle(Time(4h));
   CHECK(reader.told.size() == 2);
   stream.settle(kNever);
