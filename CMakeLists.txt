@@ -56,7 +56,6 @@ include(src/cmake/together.cmake)
 file(GLOB CORE_SOURCES CONFIGURE_DEPENDS src/core/*.cpp)
 add_library(conclave_core OBJECT ${CORE_SOURCES})
 target_link_libraries(conclave_core PUBLIC conclave_options nlohmann_json::nlohmann_json)
-target_precompile_headers(conclave_core PRIVATE <chrono> <fstream> <set> <sstream> <variant> <fmt/format.h> <nlohmann/json.hpp>)
 conclave_compile_together(conclave_core)
 
 # Components that know nothing of the contract of protocols are in a library of their own: a change there does not compile
@@ -110,9 +109,14 @@ add_executable(conclave ${CLI_SOURCES})
 target_compile_definitions(conclave PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(conclave PRIVATE conclave_core conclave_plain_components conclave_components conclave_scenario conclave_trace
                                        conclave_engine conclave_sweep conclave_explorer CLI11::CLI11)
-foreach(target conclave conclave_scenario conclave_trace conclave_sweep conclave_explorer)
-  target_precompile_headers(${target} REUSE_FROM conclave_core)
+# Those that are optimised alike share a precompiled header: that of the one whose macros all of them have.
+foreach(target conclave_core conclave_scenario)
+  target_precompile_headers(${target} PRIVATE <chrono> <fstream> <set> <sstream> <variant> <fmt/format.h> <nlohmann/json.hpp>)
 endforeach()
+target_precompile_headers(conclave_trace REUSE_FROM conclave_core)
+target_precompile_headers(conclave_explorer REUSE_FROM conclave_core)
+target_precompile_headers(conclave_sweep REUSE_FROM conclave_scenario)
+target_precompile_headers(conclave REUSE_FROM conclave_scenario)
 foreach(target conclave conclave_scenario conclave_sweep)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)  # no speed is needed here
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)

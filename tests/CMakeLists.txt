@@ -38,8 +38,7 @@ target_link_libraries(conclave_test_main PUBLIC conclave_options conclave_test_o
 file(GLOB LAB_SOURCES lab/rehearsal.cpp lab/words.cpp lab/world.cpp)
 add_library(conclave_lab OBJECT ${LAB_SOURCES})
 target_link_libraries(conclave_lab PUBLIC conclave_options conclave_test_options)
-target_precompile_headers(conclave_lab PRIVATE <deque> <set> <doctest/doctest.h> <fmt/format.h> <nlohmann/json.hpp>
-                                               [["core/behaviour.hpp"]] [["core/checker.hpp"]])
+target_precompile_headers(conclave_lab PRIVATE <deque> <set> <doctest/doctest.h> <fmt/format.h> <nlohmann/json.hpp>)
 
 # Unit tests and lab notebooks: everything but the engine, so they run under sanitizers at full speed.
 file(GLOB UNIT_SOURCES CONFIGURE_DEPENDS unit/*.cpp lab/*.cpp)

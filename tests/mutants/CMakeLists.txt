@@ -32,7 +32,7 @@ add_library(conclave_adversaries OBJECT ${ADVERSARIES})
 target_include_directories(conclave_adversaries PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(conclave_adversaries PRIVATE conclave_options)
 # What runs for a moment: what counts is compiling it.
-set(OPTIONS -O0 $<TARGET_PROPERTY:conclave_components,COMPILE_OPTIONS>)
+set(OPTIONS -Og $<TARGET_PROPERTY:conclave_components,COMPILE_OPTIONS>)
 target_compile_options(conclave_adversaries PRIVATE ${OPTIONS})
 target_precompile_headers(conclave_adversaries PRIVATE <algorithm> <deque> <map> <set> <fmt/core.h> [["core/behaviour.hpp"]])
 
