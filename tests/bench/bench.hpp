@@ -30,7 +30,7 @@ struct Case {
 /// The same case on a machine that has one core.
 Case on_one_core(Case free);
 
-/// By case, in the order of the row.
+/// By case, in the order of the row: of all turns, or of one.
 using Medians = std::vector<Measurement>;
 
 struct Target {

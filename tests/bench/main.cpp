@@ -14,6 +14,7 @@
 
 #include "bench/bench.hpp"
 #include "bench/process.hpp"
+#include "core/median.hpp"
 #include "engine/cores.hpp"
 
 namespace conclave::bench {
@@ -111,8 +112,7 @@ std::vector<Samples> measure(const Row& row) {
 double median(const Samples& samples, double Measurement::*what) {
   std::vector<double> values;
   for (const Measurement& sample : samples) values.push_back(sample.*what);
-  std::sort(values.begin(), values.end());
-  return values[values.size() / 2];
+  return conclave::median(std::move(values));
 }
 
 Medians medians_of(const std::vector<Samples>& samples) {
@@ -121,6 +121,18 @@ Medians medians_of(const std::vector<Samples>& samples) {
     medians.push_back({median(some, &Measurement::seconds), some.front().work, median(some, &Measurement::peak_mib)});
   }
   return medians;
+}
+
+/// The median of the figures of all turns. A machine changes its speed from second to second, so the medians of two
+/// cases may be of different speeds, where neighbours in one turn mostly are not.
+double figure_of(const Target& target, const std::vector<Samples>& samples) {
+  std::vector<double> figures;
+  for (std::size_t repeat = 0; repeat < samples[0].size(); repeat++) {
+    Medians turn;
+    for (const Samples& some : samples) turn.push_back(some[repeat]);
+    figures.push_back(target.figure(turn));
+  }
+  return conclave::median(std::move(figures));
 }
 
 // The table.
@@ -153,12 +165,12 @@ void print_line(std::string_view work, std::string_view ours, std::string_view o
 }
 
 /// A line for each target.
-void print_row(const Row& row, const Medians& medians) {
+void print_row(const Row& row, const std::vector<Samples>& samples, const Medians& medians) {
   const double work = medians[0].work;
   const std::string amount = work > 1 ? fmt::format(" ({} {})", count_text(work), row.counts) : "";
   for (const Target& target : row.targets) {
     const bool first = &target == &row.targets.front();
-    const double figure = target.figure(medians);
+    const double figure = figure_of(target, samples);
     const std::string other =
         target.against == 0 ? ""
                             : fmt::format("{}: {}", row.cases[target.against].name, describe(medians[target.against]));
@@ -180,7 +192,7 @@ nlohmann::ordered_json json_of(const Row& row, const std::vector<Samples>& sampl
     json["cases"].push_back(std::move(one));
   }
   for (const Target& target : row.targets) {
-    const double figure = target.figure(medians);
+    const double figure = figure_of(target, samples);
     json["targets"].push_back({{"against", target.against == 0 ? "" : row.cases[target.against].name},
                                {"figure", figure},
                                {target.sense == Target::Sense::at_least ? "at_least" : "at_most", target.limit},
@@ -220,7 +232,7 @@ void run_bench(const std::string& json_file, const std::string& part) {
     if (row.title.find(part) == std::string::npos) continue;
     const std::vector<Samples> samples = measure(row);
     const Medians medians = medians_of(samples);
-    print_row(row, medians);
+    print_row(row, samples, medians);
     json["rows"].push_back(json_of(row, samples, medians));
   }
   if (json_file.empty()) return;
