@@ -17,6 +17,7 @@
 #include "core/units.hpp"
 #include "engine/simgrid_engine.hpp"
 #include "sweep/journal.hpp"
+#include "sweep/nurseries.hpp"
 #include "sweep/schedule.hpp"
 #include "sweep/where.hpp"
 #include "trace/output.hpp"
@@ -71,7 +72,11 @@ class SweepRun {
         shard_(shard),
         points_(chosen(campaign, where, shard)),
         schedule_(campaign.sweep, points_),
-        workers_(command.jobs, campaign.sweep.time_limit, campaign.sweep.memory_limit.value_or(ByteCount{0}).bytes) {}
+        workers_(std::min<std::uint64_t>(command.jobs, schedule_.left()),
+                 {.prepare = [this] { prepare_runs(); },
+                  .job = [this](std::size_t number) { return run_task(task_of(number)); },
+                  .time_limit = campaign.sweep.time_limit,
+                  .memory_limit_bytes = campaign.sweep.memory_limit.value_or(ByteCount{0}).bytes}) {}
 
   /// Throws StoreError and OutputError.
   int run() {
@@ -153,19 +158,21 @@ class SweepRun {
     run.key = run_key(campaign_.plan.provenance, campaign_.sweep.points[task.point], run.seed);
   }
 
-  /// A task as a number, for the nursery.
+  /// A task as a number, for the nurseries.
   std::size_t number_of(const SweepTask& task) const {
     return task.repetition * campaign_.sweep.points.size() + task.point;
+  }
+  SweepTask task_of(std::size_t number) const {
+    const std::size_t points = campaign_.sweep.points.size();
+    return {number % points, static_cast<std::uint32_t>(number / points)};
   }
   /// What is the same in every run is done once.
   void prepare_runs() const {
     prepare_engine();
     if (!points_.empty()) resolved_key(campaign_, campaign_.sweep.points[points_[0]], campaign_.seed(0));
   }
-  std::string run_number(std::size_t number) const {
-    const std::size_t points = campaign_.sweep.points.size();
-    const auto repetition = static_cast<std::uint32_t>(number / points);
-    return run_point(campaign_, campaign_.sweep.points[number % points], campaign_.seed(repetition));
+  std::string run_task(const SweepTask& task) const {
+    return run_point(campaign_, campaign_.sweep.points[task.point], campaign_.seed(task.repetition));
   }
 
   bool start_next() {
@@ -177,16 +184,13 @@ class SweepRun {
       known(*run);
       return true;
     }
-    const std::size_t tag = tags_++;
-    under_way_[tag] = *task;
-    workers_.start(tag, nursery_, number_of(*task));
+    workers_.add(number_of(*task));
     return true;
   }
 
   void take(const std::vector<Workers::Ended>& all) {
     for (const Workers::Ended& ended : all) {
-      const SweepTask task = under_way_.at(ended.tag);
-      under_way_.erase(ended.tag);
+      const SweepTask task = task_of(ended.tag);
       RunRecord run = record_of(ended, missing_);
       place(run, task);
       for (const Metric& metric : run.metrics) found_.insert(metric.name);
@@ -256,16 +260,13 @@ class SweepRun {
   Schedule schedule_;
   std::optional<KnownRuns> of_journals_;  ///< of a shard
   bool of_other_designs_ = false;         ///< runs are there whose results may be those of others
-  Nursery nursery_{[this] { prepare_runs(); }, [this](std::size_t number) { return run_number(number); }};
-  Workers workers_;
+  Nurseries workers_;
   Progress progress_;
-  std::map<std::size_t, SweepTask> under_way_;
   std::vector<RunRecord> to_store_;
   Clock::time_point stored_at_;
   std::map<std::string, std::string> missing_;  ///< metrics that some run did not have, with hints
   std::set<std::string> found_;                 ///< metrics that some run had
   std::set<std::string> warned_;                ///< metrics that were said to be missing
-  std::size_t tags_ = 0;
   std::uint64_t done_ = 0;
   std::uint64_t failed_ = 0;
   std::uint64_t known_ = 0;

@@ -14,6 +14,8 @@ namespace {
 
 constexpr int kFailed = 3;
 
+}  // namespace
+
 void write_all(int file, std::string_view text) {
   while (!text.empty()) {
     const ssize_t written = ::write(file, text.data(), text.size());
@@ -23,12 +25,14 @@ void write_all(int file, std::string_view text) {
   }
 }
 
-}  // namespace
-
-void be_child(const std::function<std::string()>& job, pid_t parent, int output, int errors) {
+void belong_to(pid_t parent) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (::getppid() != parent) ::_exit(kFailed);  // it died before this was set
   ::setpgid(0, 0);                              // Ctrl-C reaches the parent's group: it decides what becomes of this
+}
+
+void be_child(const std::function<std::string()>& job, pid_t parent, int output, int errors) {
+  belong_to(parent);
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) std::signal(signal, SIG_DFL);
   ::dup2(errors, STDOUT_FILENO);
   ::dup2(errors, STDERR_FILENO);

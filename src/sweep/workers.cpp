@@ -92,31 +92,21 @@ bool Workers::idle() const {
 
 void Workers::start(std::size_t tag, const Job& job) {
   std::fflush(nullptr);
-  launch(tag, [&](const Pipes& pipes) {
-    const pid_t parent = ::getpid();
-    const pid_t child = ::fork();
-    if (child < 0) fail("start a run");
-    if (child > 0) return child;
-    for (const auto& other : children_)
-      for (auto& channel : other->channels) channel.close();
-    for (const auto& ends : pipes) ::close(ends[0]);
-    be_child(job, parent, pipes[0][1], pipes[1][1]);
-  });
-}
-
-void Workers::start(std::size_t tag, Nursery& nursery, std::size_t number) {
-  launch(tag, [&](const Pipes& pipes) { return nursery.start(number, pipes[0][1], pipes[1][1]); });
-}
-
-template <class Fork>
-void Workers::launch(std::size_t tag, const Fork& fork) {
   Pipes pipes;
   for (auto& ends : pipes)
     if (::pipe2(ends.data(), O_CLOEXEC) != 0) fail("make a pipe");
   auto child = std::make_unique<Child>();
   child->tag = tag;
   child->started = Clock::now();
-  child->pid = fork(pipes);
+  const pid_t parent = ::getpid();
+  child->pid = ::fork();
+  if (child->pid < 0) fail("start a run");
+  if (child->pid == 0) {
+    for (const auto& other : children_)
+      for (auto& channel : other->channels) channel.close();
+    for (const auto& ends : pipes) ::close(ends[0]);
+    be_child(job, parent, pipes[0][1], pipes[1][1]);
+  }
   for (std::size_t i = 0; i < pipes.size(); i++) {
     ::close(pipes[i][1]);
     child->channels[i].file = pipes[i][0];

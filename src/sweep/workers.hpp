@@ -9,8 +9,6 @@
 #include <string>
 #include <vector>
 
-#include "sweep/nursery.hpp"
-
 namespace conclave {
 
 class Workers {
@@ -39,8 +37,6 @@ class Workers {
   bool idle() const;
   /// Requires !full(). Throws std::runtime_error when no process can be made.
   void start(std::size_t tag, const Job& job);
-  /// The same with the nursery's job of that number.
-  void start(std::size_t tag, Nursery& nursery, std::size_t number);
   /// Those that have ended; waits for one if there is none, but not for long.
   std::vector<Ended> wait();
   /// Passes on that somebody wants all this to end: Ctrl-C does not reach the jobs.
@@ -48,8 +44,6 @@ class Workers {
 
  private:
   struct Child;
-  template <class Fork>
-  void launch(std::size_t tag, const Fork& fork);
   /// Kills those that hold too much.
   void look_at_memory();
   void finish(Child& child, bool timed_out, std::vector<Ended>& ended);

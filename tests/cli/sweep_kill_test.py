@@ -19,6 +19,15 @@ def is_alive(pid):
         return False
 
 
+def children(pid):
+    listed = subprocess.run(["ps", "-o", "pid=", "--ppid", str(pid)], capture_output=True, text=True)
+    return [int(child) for child in listed.stdout.split()]
+
+
+def runs_of(sweep):
+    return [run for nursery in children(sweep.pid) for run in children(nursery)]
+
+
 class Kill(Sweeps):
     def start(self, *arguments, **options):
         run = subprocess.Popen([PROGRAM, "sweep", "run", "sweep.yaml", *arguments], cwd=self.folder,
@@ -26,10 +35,6 @@ class Kill(Sweeps):
                                start_new_session=True, **options)
         self.addCleanup(end, run)
         return run
-
-    def children(self, run):
-        listed = subprocess.run(["ps", "-o", "pid=", "--ppid", str(run.pid)], capture_output=True, text=True)
-        return listed.stdout.split()
 
     def stored(self, database):
         try:
@@ -65,23 +70,34 @@ class Kill(Sweeps):
     def test_leaves_no_run_behind(self):
         self.write("tiny.yaml", ENDLESS)
         run = self.start("--jobs", "2")
-        wait_until(lambda: len(self.children(run)) == 3, "two runs, and what they are forked from")
-        pids = self.children(run)
+        wait_until(lambda: len(runs_of(run)) == 2, "two runs")
+        pids = children(run.pid) + runs_of(run)
         run.kill()
         run.wait()
+        wait_until(lambda: not any(is_alive(pid) for pid in pids), "its runs to end with it")
+
+    def test_of_what_starts_its_runs_ends_it_with_a_reason(self):
+        self.write("tiny.yaml", ENDLESS)
+        run = self.start("--jobs", "2")
+        wait_until(lambda: len(runs_of(run)) == 2, "two runs")
+        pids = runs_of(run)
+        os.kill(children(run.pid)[0], signal.SIGKILL)
+        _, errors = run.communicate(timeout=TIME_LIMIT_S)
+        self.assertEqual(3, run.returncode)
+        self.assertIn(b"a process that starts the runs has been killed", errors)
         wait_until(lambda: not any(is_alive(pid) for pid in pids), "its runs to end with it")
 
     def test_on_one_core_has_one_run_at_a_time(self):
         self.write("tiny.yaml", ENDLESS)
         run = self.start(preexec_fn=lambda: os.sched_setaffinity(0, {min(os.sched_getaffinity(0))}))
-        wait_until(lambda: len(self.children(run)) >= 2, "a run, and what it is forked from")
+        wait_until(lambda: runs_of(run), "a run")
         time.sleep(0.3)  # others would begin
-        self.assertEqual(2, len(self.children(run)))
+        self.assertEqual(1, len(runs_of(run)))
 
     def test_by_ctrl_c_says_how_to_go_on(self):
         self.write("tiny.yaml", ENDLESS)
         run = self.start("--jobs", "2")
-        wait_until(lambda: len(self.children(run)) == 3, "two runs, and what they are forked from")
+        wait_until(lambda: len(runs_of(run)) == 2, "two runs")
         time.sleep(0.2)  # they begin to simulate
         os.killpg(run.pid, signal.SIGINT)  # as a terminal does: its runs hear it, too
         output, _ = run.communicate(timeout=TIME_LIMIT_S)
