@@ -45,6 +45,7 @@ struct KeyRing::Keys {
     return signature;
   }
 
+  inline static std::atomic<std::uint32_t> rings = 0;
   const Stream secrets;
   const std::size_t count;
   std::once_flag allocated;
@@ -52,7 +53,7 @@ struct KeyRing::Keys {
 };
 
 KeyRing::KeyRing(SignatureScheme scheme, std::uint64_t seed, std::size_t agents)
-    : scheme_(scheme), keys_(std::make_unique<Keys>(seed, agents)) {
+    : scheme_(scheme), number_(++Keys::rings), keys_(std::make_unique<Keys>(seed, agents)) {
   if (sodium_init() < 0) throw std::runtime_error("libsodium could not be initialised");
 }
 
@@ -119,7 +120,8 @@ RecordPtr Crypto::sign_again(const Record& record) {
 bool Crypto::check(const Record& record, const Signature& signature) const {
   Record::Checked known = record.checked.load(std::memory_order_relaxed);
   if (known == Record::Checked::no) {
-    known = ring_->valid(signature, signed_bytes(record)) ? Record::Checked::valid : Record::Checked::invalid;
+    const bool valid = record.signed_by_ring == ring_->number_ || ring_->valid(signature, signed_bytes(record));
+    known = valid ? Record::Checked::valid : Record::Checked::invalid;
     record.checked.store(known, std::memory_order_relaxed);
   }
   return known == Record::Checked::valid;

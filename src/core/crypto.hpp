@@ -52,6 +52,7 @@ class KeyRing {
 
   struct Keys;
   const SignatureScheme scheme_;
+  const std::uint32_t number_;  ///< among the rings of this process, from 1
   const std::unique_ptr<Keys> keys_;
 };
 
@@ -72,12 +73,15 @@ class Crypto {
  public:
   Crypto(const KeyRing& ring, AgentId self, CryptoCost cost) : ring_(&ring), signer_(ring, self), cost_(cost) {}
 
-  /// The record with its field `signature` filled in.
+  /// The record with its field `signature` filled in. This very object needs no arithmetic to be verified with the same
+  /// key ring; a copy does, for it may have been altered.
   template <class Kind>
   std::shared_ptr<const Kind> sign(Kind record) {
     record.signature = signer_.sign(signed_bytes(record));
     spent_ += cost_.sign;
-    return share(std::move(record));
+    std::shared_ptr<Kind> made = std::make_shared<Kind>(std::move(record));
+    made->signed_by_ring = ring_->number_;
+    return made;
   }
 
   /// The same for a record whose kind is not known here: a copy of which every signature that is to cover the record is

@@ -77,12 +77,15 @@ struct Record {
   /// Memo of a signature check, which is a pure function of the record. See Crypto::verify.
   enum class Checked : std::uint8_t { no, valid, invalid };
   mutable std::atomic<Checked> checked{Checked::no};
+  /// The number of the key ring that has signed this very object, or 0. See Crypto::sign.
+  std::uint32_t signed_by_ring = 0;
 
   explicit Record(const RecordType& kind) : type(&kind) {}
   Record(const Record& other) : type(other.type) {}  // a copy may be altered: it carries no memo
   Record& operator=(const Record& other) {
     type = other.type;
     checked.store(Checked::no, std::memory_order_relaxed);
+    signed_by_ring = 0;
     return *this;
   }
   ~Record() = default;

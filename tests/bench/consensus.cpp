@@ -29,18 +29,14 @@ Case decision(std::string name, std::uint32_t replicas, const char* signatures) 
   return {std::move(name), [=] { return Measurement{play_decision(replicas, signatures).loop_seconds, 1}; }};
 }
 
-/// One signature and one verification for each distinct message: request, pre-prepare, prepares, commits and replies.
-Measurement sign_and_verify(std::uint32_t replicas) {
+/// The keys, and a signature for each distinct message: request, pre-prepare, prepares, commits and replies.
+Measurement sign_alone(std::uint32_t replicas) {
   const std::uint32_t messages = 1 + 1 + (replicas - 1) + replicas + replicas;
   const std::string text(80, 'x');  // as long as a vote
   const KeyRing ring(SignatureScheme::ed25519, 1, replicas);
-  for (std::uint32_t i = 0; i < replicas; i++) Signer(ring, agent(i)).sign(text);  // makes the keys
   const Stopwatch loop;
-  std::uint32_t valid = 0;
-  for (std::uint32_t i = 0; i < messages; i++) {
-    valid += ring.valid(Signer(ring, agent(i % replicas)).sign(text), text);
-  }
-  return {loop.seconds(), valid == messages ? 1.0 : 0.0};
+  for (std::uint32_t i = 0; i < messages; i++) Signer(ring, agent(i % replicas)).sign(text);
+  return {loop.seconds(), 1};
 }
 
 Row modelled(std::uint32_t replicas, double limit_ms) {
@@ -102,7 +98,7 @@ Row ed25519(std::uint32_t replicas) {
           .counts = "decisions",
           .cases = {decision("conclave", replicas, "ed25519"),
                     decision("crypto modelled", replicas, "modelled"),
-                    {"its signatures alone", [=] { return sign_and_verify(replicas); }}},
+                    {"its signatures alone", [=] { return sign_alone(replicas); }}},
           .targets = {
               {.against = 2, .sense = Target::Sense::at_most, .limit = 1.5, .unit = "×", .figure = beyond_modelled}}};
 }

@@ -62,6 +62,15 @@ TEST_CASE("what is signed verifies, as its signer's and as nobody else's") {
     CHECK(bob.verify(*vote, agent(0)));
     CHECK(!bob.verify(*vote, agent(1)));
     CHECK(alice.verify(*vote, agent(0)));
+    CHECK(bob.verify(TestVote(*vote), agent(0)));  // a copy, by arithmetic
+  });
+}
+
+TEST_CASE("what was signed with keys of somebody's own making does not verify") {
+  with_both_schemes([](const KeyRing& ring) {
+    const KeyRing own(ring.scheme(), 8, 3);
+    const auto forged = Crypto(own, agent(0), kCost).sign(TestVote{.view = 3});
+    CHECK(!Crypto(ring, agent(1), kCost).verify(*forged, agent(0)));
   });
 }
 
