@@ -124,6 +124,10 @@ foreach(target conclave conclave_scenario conclave_sweep)
   endif()
 endforeach()
 conclave_compile_together(conclave)
+if(NOT CONCLAVE_SANITIZE)  # its library must be the first
+  include(src/cmake/load_order.cmake)
+  conclave_order_libraries(conclave)
+endif()
 
 include(src/cmake/ConclaveProgram.cmake)
 include(src/cmake/library.cmake)

@@ -1,0 +1,15 @@
+# Half of a short run is the loader's: it looks for each symbol in one library after the other, and most are of the ns-3 that
+# some builds of SimGrid bring. Named first, those libraries are searched first. Nothing is loaded that would not be anyway.
+function(conclave_order_libraries program)
+  list(GET SIMGRID_LINK_LIBRARIES 0 simgrid)
+  get_filename_component(folder ${simgrid} DIRECTORY)
+  execute_process(COMMAND ${CMAKE_OBJDUMP} -p ${simgrid} OUTPUT_VARIABLE needed ERROR_QUIET)
+  foreach(part core wifi internet)
+    if(needed MATCHES "NEEDED +(libns3-${part}\\.so[.0-9]*)")
+      if(EXISTS ${folder}/${CMAKE_MATCH_1})
+        target_link_options(${program} PRIVATE -Wl,--push-state,--no-as-needed,${folder}/${CMAKE_MATCH_1},--pop-state)
+        set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${folder}/${CMAKE_MATCH_1})
+      endif()
+    endif()
+  endforeach()
+endfunction()
