@@ -4,17 +4,10 @@
 
 namespace conclave {
 
-Agenda::Epoch& Agenda::add_far(std::int64_t window, const QueueEntry& entry) {
-  Epoch& epoch = far_.try_emplace(window / kEpoch, Epoch{window, {}, {}}).first->second;
+QueueEntry& Agenda::far_room(std::int64_t window) {
+  Epoch& epoch = far_.try_emplace(window / kEpoch, Epoch{window, {}}).first->second;
   epoch.first = std::min(epoch.first, window);
-  epoch.entries.push_back({window, entry});
-  return epoch;
-}
-
-SingleMessage& Agenda::add_far_arrival(std::int64_t window, const QueueEntry& arrival) {
-  Epoch& epoch = add_far(window, arrival);
-  epoch.entries.back().entry.slot = static_cast<std::uint32_t>(epoch.messages.size());
-  return epoch.messages.emplace_back();
+  return epoch.entries.emplace_back(Epoch::Entry{window, {}}).entry;
 }
 
 /// Gives pages to what has become near.
@@ -22,13 +15,7 @@ void Agenda::enter(std::int64_t epoch) {
   epoch_ = epoch;
   while (!far_.empty() && far_.begin()->first <= epoch + 1) {
     Epoch& near = far_.begin()->second;
-    for (const auto& [window, entry] : near.entries) {
-      if (entry.what == Occurrence::arrival) {
-        add_arrival(page(window, entry.agent), entry) = std::move(near.messages[entry.slot]);
-      } else {
-        add(page(window, entry.agent), entry);
-      }
-    }
+    for (const auto& [window, entry] : near.entries) add(window, entry);
     far_.erase(far_.begin());
   }
 }
@@ -54,16 +41,9 @@ std::optional<std::int64_t> Agenda::first() const {
 
 void Agenda::divide(Leaf& leaf) {
   leaf.parts.resize((agents_.count + part_ - 1) / part_);
-  for (std::size_t i = 0; i < leaf.page.entries.size(); i++) {
-    const QueueEntry& entry = leaf.page.entries[i];
-    Page& part = leaf.parts[agents_.rank(entry.agent) / part_];
-    if (entry.what == Occurrence::arrival) {
-      add_arrival(part, entry) = std::move(leaf.page.messages[entry.slot]);
-    } else {
-      add(part, entry);
-    }
-  }
-  clear(leaf.page);
+  for (std::size_t i = 0; i < leaf.page.size(); i++)
+    leaf.parts[agents_.rank(leaf.page[i].agent) / part_].add(entries_) = leaf.page[i];
+  leaf.page.clear(entries_);
 }
 
 void Agenda::turn(std::int64_t window) {
@@ -75,7 +55,7 @@ void Agenda::turn(std::int64_t window) {
 }
 
 std::optional<AgentRange> Agenda::take(Page& page) {
-  clear(page);
+  page.clear(entries_);
   const std::size_t at = taken_++;
   if (current_.parts.empty()) {
     if (at > 0) return std::nullopt;

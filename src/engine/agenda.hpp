@@ -16,19 +16,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/event.hpp"
-#include "core/record.hpp"
 #include "engine/event_queue.hpp"
 
 namespace conclave {
-
-/// A message to one agent. The entry that announces its arrival says from whom, to whom, which one, when and whether.
-/// 32 bytes: many are on their way at a time.
-struct SingleMessage {
-  std::uint64_t bytes = 0;
-  Time departed;
-  RecordPtr body;
-};
 
 /// Items in the order in which they were written, in blocks that come from a store and go back to it: nothing is copied
 /// when it grows, and memory that was touched once is touched again.
@@ -105,10 +95,7 @@ class Blocks {
 };
 
 /// What happens in one window, in no order.
-struct Page {
-  Blocks<QueueEntry> entries;
-  Blocks<SingleMessage> messages;  ///< by slot of the entries that are arrivals
-};
+using Page = Blocks<QueueEntry>;
 
 /// Sorts by the upper halves, which are ranks below `agents`; equal ones stay in their order if they ascend.
 void sort_by_rank(std::vector<std::uint64_t>& order, std::uint32_t agents, std::vector<std::uint64_t>& scratch);
@@ -129,19 +116,10 @@ class Agenda {
       : agents_(agents), part_(std::max(kPartLeast, (agents.count + kPartsMost - 1) / kPartsMost)) {}
 
   /// Requires window >= next().
-  void add(std::int64_t window, const QueueEntry& entry) {
-    is_near(window) ? static_cast<void>(add(page(window, entry.agent), entry))
-                    : static_cast<void>(add_far(window, entry));
-  }
-  /// A message will arrive: before anything else is added, it is to be written where this says. Requires
-  /// window >= next().
-  [[gnu::always_inline]] SingleMessage& add_arrival(std::int64_t window, const QueueEntry& arrival) {
-    return is_near(window) ? add_arrival(page(window, arrival.agent), arrival) : add_far_arrival(window, arrival);
-  }
-  /// On a page that has been taken.
-  [[gnu::always_inline]] SingleMessage& add_arrival(Page& page, const QueueEntry& arrival) {
-    add(page, arrival).slot = static_cast<std::uint32_t>(page.messages.size());
-    return page.messages.add(messages_);
+  [[gnu::always_inline]] void add(std::int64_t window, const QueueEntry& entry) { room(window, entry.agent) = entry; }
+  /// The same for an entry that is to be written where this says, before anything else is added.
+  [[gnu::always_inline]] QueueEntry& room(std::int64_t window, AgentId agent) {
+    return is_near(window) ? page(window, agent).add(entries_) : far_room(window);
   }
 
   /// The first window that has a page with something on it.
@@ -172,24 +150,19 @@ class Agenda {
     std::vector<Page> parts;  ///< none, or by rank of the agent, part_ agents each
   };
 
-  QueueEntry& add(Page& page, const QueueEntry& entry) { return page.entries.add(entries_) = entry; }
-  bool is_near(std::int64_t window) const { return window / kEpoch <= epoch_ + 1; }
+  bool is_near(std::int64_t window) const { return window < (epoch_ + 2) * kEpoch; }
   /// Where to write what happens at an agent. Requires is_near(window).
   [[gnu::always_inline]] Page& page(std::int64_t window, AgentId agent) {
     written_[static_cast<std::size_t>(window) % kNear / 64] |= bit(window);
     Leaf& leaf = near_[static_cast<std::size_t>(window) % kNear];
     if (leaf.parts.empty()) [[likely]] {
-      if (agents_.count <= part_ || leaf.page.entries.size() < kPageMost) [[likely]]
+      if (agents_.count <= part_ || leaf.page.size() < kPageMost) [[likely]]
         return leaf.page;
       divide(leaf);
     }
     return leaf.parts[agents_.rank(agent) / part_];
   }
   void divide(Leaf& leaf);
-  void clear(Page& page) {
-    page.entries.clear(entries_);
-    page.messages.clear(messages_);
-  }
   void enter(std::int64_t epoch);
 
   /// What is to happen in an epoch without pages.
@@ -200,10 +173,8 @@ class Agenda {
     };
     std::int64_t first;
     std::vector<Entry> entries;
-    std::vector<SingleMessage> messages;  ///< by slot of the entries that are arrivals
   };
-  Epoch& add_far(std::int64_t window, const QueueEntry& entry);
-  SingleMessage& add_far_arrival(std::int64_t window, const QueueEntry& arrival);
+  QueueEntry& far_room(std::int64_t window);
 
   const AgentRange agents_;
   const std::uint32_t part_;  ///< agents that share a page when it is divided
@@ -215,7 +186,6 @@ class Agenda {
   std::size_t taken_ = 0;                            ///< pages of it
   std::map<std::int64_t, Epoch> far_;
   Blocks<QueueEntry>::Store entries_;
-  Blocks<SingleMessage>::Store messages_;
 };
 
 }  // namespace conclave

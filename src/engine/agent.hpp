@@ -68,37 +68,41 @@ class Fifo {
 template <class Item>
 class LongFifo {
  public:
-  bool empty() const { return first_.empty(); }
-  const Item& front() const { return first_.front(); }
+  bool empty() const { return !items_; }
+  const Item& front() const { return items_->first.front(); }
   void push(Item item) {
-    if (!rest_ && first_.size() == kFirstMax) rest_ = std::make_unique<std::deque<Item>>();
-    rest_ ? rest_->push_back(std::move(item)) : first_.push(std::move(item));
+    if (!items_) items_ = std::make_unique<Items>();
+    auto& [first, rest] = *items_;
+    if (!rest && first.size() == kFirstMax) rest = std::make_unique<std::deque<Item>>();
+    rest ? rest->push_back(std::move(item)) : first.push(std::move(item));
   }
   /// Who has nothing left keeps no memory: others can use it.
   Item pop() {
-    Item item = first_.pop();
-    if (first_.empty()) rest_ ? fetch() : clear();
+    Item item = items_->first.pop();
+    if (items_->first.empty()) items_->rest ? fetch() : clear();
     return item;
   }
-  void clear() {
-    first_ = {};
-    rest_.reset();
-  }
+  void clear() { items_.reset(); }
   template <class Visit>
   void each(Visit&& visit) const {
-    first_.each(visit);
-    if (rest_) std::for_each(rest_->begin(), rest_->end(), visit);
+    if (!items_) return;
+    items_->first.each(visit);
+    if (items_->rest) std::for_each(items_->rest->begin(), items_->rest->end(), visit);
   }
 
  private:
   static constexpr std::size_t kFirstMax = 256;
   void fetch() {
-    for (; !rest_->empty() && first_.size() < kFirstMax; rest_->pop_front()) first_.push(std::move(rest_->front()));
-    if (rest_->empty()) rest_.reset();
+    auto& [first, rest] = *items_;
+    for (; !rest->empty() && first.size() < kFirstMax; rest->pop_front()) first.push(std::move(rest->front()));
+    if (rest->empty()) rest.reset();
   }
 
-  Fifo<Item> first_;
-  std::unique_ptr<std::deque<Item>> rest_;  ///< null if nothing else waits
+  struct Items {
+    Fifo<Item> first;
+    std::unique_ptr<std::deque<Item>> rest;  ///< null if nothing else waits
+  };
+  std::unique_ptr<Items> items_;  ///< null if nothing waits: agents are small, and more of them stay in the cache
 };
 
 /// A message on its receiver's access link.

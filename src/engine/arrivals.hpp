@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/event.hpp"
 #include "core/sort_by_offset.hpp"
 #include "engine/lane.hpp"
 #include "engine/late_arrivals.hpp"

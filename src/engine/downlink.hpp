@@ -35,7 +35,7 @@ class Downlink {
   /// True if the link is free for the `takes` up to a message's last bit: then nothing is in its way.
   bool idle_for(Duration takes, Time last_bit) const { return last_bit - takes >= latest_.until; }
   /// Requires idle_for(takes, last_bit): the message is through with its last bit. `reach` is as in pass().
-  void pass_idle(Duration takes, Time last_bit, Duration reach) {
+  [[gnu::always_inline]] void pass_idle(Duration takes, Time last_bit, Duration reach) {
     keep(latest_, last_bit - reach);
     latest_ = {last_bit - takes, last_bit};
   }

@@ -475,7 +475,7 @@ template <class Derived>
 
 template <class Derived>
 void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
-  if (send.to.is_one() && index(send.to.only()) >= simulation_.agents.size()) {
+  if (send.to.is_one() && index(send.to.only()) >= simulation_.destinations.size()) {
     throw std::out_of_range("a protocol sends to an agent that does not exist");
   }
   const std::uint32_t receivers = send.to.count(from.id);

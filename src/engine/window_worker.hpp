@@ -16,6 +16,7 @@
 #include "engine/backlog.hpp"
 #include "engine/coming.hpp"
 #include "engine/mechanics.hpp"
+#include "engine/single_messages.hpp"
 #include "engine/wire.hpp"
 
 namespace conclave {
@@ -23,10 +24,10 @@ namespace conclave {
 /// Runs a contiguous part of the agents. All that it writes to is its own or its agents'.
 class WindowWorker : public Mechanics<WindowWorker> {
  public:
-  /// A message to one agent, and the entry that announces its arrival.
-  struct Single {
-    QueueEntry arrival;
-    SingleMessage message;
+  /// Messages to single agents of another worker.
+  struct Singles {
+    std::vector<QueueEntry> arrivals;
+    std::vector<SingleMessage> messages;  ///< by slot of the arrivals
   };
 
   WindowWorker(WindowState& state, AgentRange agents, EventStream& stream, std::size_t workers)
@@ -59,19 +60,25 @@ class WindowWorker : public Mechanics<WindowWorker> {
     arrivals_.open(begins, ends, agents_);
     while (const std::optional<AgentRange> some = agenda_.take(page_)) {
       page_of_ = *some;
-      order_by_agent(page_.entries, page_of_, order_, scratch_order_);
+      order_by_agent(page_, page_of_, order_, scratch_order_);
       run_agents();
     }
+    messages_.shrink();
   }
 
   /// How many messages its agents have sent to other workers' in this window.
   std::size_t handed_out() const { return handed_out_; }
   /// Takes what another worker's agents have sent to its own.
-  void accept(std::vector<Single>& singles) {
-    for (Single& single : singles) fly(single.arrival) = std::move(single.message);
-    singles.clear();
+  void accept(Singles& singles) {
+    for (QueueEntry& arrival : singles.arrivals) {
+      const SingleMessage& message = singles.messages[arrival.slot];
+      arrival.slot = messages_.add(message.body, message.departed, message.bytes);
+      schedule(arrival);
+    }
+    singles.arrivals.clear();
+    singles.messages.clear();
     constexpr std::size_t kKeptMost = 256;  // each pair of workers has such a list, and its rush at another time
-    if (singles.capacity() > kKeptMost) singles.shrink_to_fit();
+    if (singles.arrivals.capacity() > kKeptMost) singles = {};
   }
 
   /// As in Arrivals.
@@ -82,7 +89,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   Metrics metrics;
   std::uint64_t largest_message = 0;          ///< that its agents have sent
   std::vector<Broadcast> launched;            ///< by its agents in this window
-  std::vector<std::vector<Single>> outgoing;  ///< by the worker that has the receiver
+  std::vector<Singles> outgoing;              ///< by the worker that has the receiver
 
  private:
   friend class Mechanics<WindowWorker>;
@@ -107,15 +114,16 @@ class WindowWorker : public Mechanics<WindowWorker> {
       std::uint32_t next = reach < reached_end ? reach : ~std::uint32_t{0};
       if (at < order_.size()) next = std::min(next, agent_at(at));
       if (next != reach && is_only_arrival(at)) {
-        if (simulation_.agents.size() > kCachedAgents) fetch_ahead(at);
+        fetch_ahead(at);
         run_only_arrival(entry_at(at++));
         continue;
       }
       for (; at < order_.size() && agent_at(at) == next; at++) {
-        if (simulation_.agents.size() > kCachedAgents) fetch_ahead(at);
+        fetch_ahead(at);
         own_.push(entry_at(at));
       }
       if (next == reach) reach++;
+      if (reach < reached_end) fetch_protocol(simulation_.agents[reach]);
       run_agent(agent(AgentId{next}));
     }
   }
@@ -123,30 +131,35 @@ class WindowWorker : public Mechanics<WindowWorker> {
   std::uint32_t agent_at(std::size_t at) const {
     return index(page_of_.first) + static_cast<std::uint32_t>(order_[at] >> 32);
   }
-  const QueueEntry& entry_at(std::size_t at) const { return page_.entries[static_cast<std::uint32_t>(order_[at])]; }
+  const QueueEntry& entry_at(std::size_t at) const { return page_[static_cast<std::uint32_t>(order_[at])]; }
 
   /// So many agents stay in the cache from window to window.
   static constexpr std::uint32_t kCachedAgents = 2048;
 
-  /// What the agents after this one will need: they are many, and it lies wherever it was made. First the agent and the
-  /// entry are fetched, and when they are there what they point to, step by step.
+  /// What the agents after this one will need: they are many, and it lies wherever it was made. First the entry
+  /// is fetched, and when it is there what it points to, step by step.
   [[gnu::always_inline]] void fetch_ahead(std::size_t at) const {  // GCC 12 drops a call that only prefetches
     constexpr std::size_t kAhead = 8;
     constexpr std::ptrdiff_t kCacheLine = 64;
-    if (at + 2 * kAhead < order_.size()) {
-      __builtin_prefetch(&entry_at(at + 2 * kAhead));
-      const auto* later = reinterpret_cast<const char*>(&simulation_.agents[agent_at(at + 2 * kAhead)]);
-      for (std::size_t line = 0; line < sizeof(Agent); line += kCacheLine) __builtin_prefetch(later + line);
-    }
-    if (at + kAhead / 2 < order_.size())
-      if (const QueueEntry& next = entry_at(at + kAhead / 2); next.what == Occurrence::arrival)
-        __builtin_prefetch(page_.messages[next.slot].body.get());
-    if (at + kAhead >= order_.size()) return;
-    const Agent& soon = simulation_.agents[agent_at(at + kAhead)];
+    if (simulation_.destinations.size() <= kCachedAgents || at + 3 * kAhead >= order_.size()) return;
+    const QueueEntry &later = entry_at(at + 2 * kAhead), &entry = entry_at(at + kAhead / 2);
+    if (later.what == Occurrence::arrival) __builtin_prefetch(&messages_[later.slot]);
+    if (entry.what == Occurrence::arrival) __builtin_prefetch(messages_[entry.slot].body.get());
+    __builtin_prefetch(&entry_at(at + 3 * kAhead));
+    const auto* whole = reinterpret_cast<const char*>(&simulation_.agents[index(later.agent)]);
+#pragma GCC unroll 8
+    for (std::size_t line = 0; line < sizeof(Agent); line += kCacheLine) __builtin_prefetch(whole + line);
+    const Agent& soon = simulation_.agents[index(entry.agent)];
     __builtin_prefetch(soon.protocol.get());
-    const QueueEntry& entry = entry_at(at + kAhead);
-    if (entry.what == Occurrence::arrival) __builtin_prefetch(&page_.messages[entry.slot]);
     if (entry.what == Occurrence::timer) soon.timers.fetch_ahead(timer_of(entry));
+  }
+
+  /// Who hears one broadcast in a window has mostly left the cache since the last one.
+  [[gnu::always_inline]] static void fetch_protocol(const Agent& next) {
+    constexpr std::ptrdiff_t kCacheLine = 64, kUsualBytes = 768;
+    const auto* state = reinterpret_cast<const char*>(next.protocol.get());
+#pragma GCC unroll 12
+    for (std::ptrdiff_t line = 0; line < kUsualBytes; line += kCacheLine) __builtin_prefetch(state + line);
   }
 
   // One agent, one window. What arrives goes through the link first, as far as nothing of the agent's own comes
@@ -164,15 +177,32 @@ class WindowWorker : public Mechanics<WindowWorker> {
     running_ = self.id;
     now_ = entry.time;
     receive_single(self, entry);
-    if (!own_.empty()) run_agent(self);
+    if (!own_.empty()) run_alone(self);
+    running_ = kNobody;
+  }
+
+  /// What it has to do of its own. Requires that no broadcast reaches it in this window, or is left on its link.
+  void run_alone(Agent& self) {
+    running_ = self.id;
+    while (!own_.empty() && own_.top().time < ends_) {
+      const QueueEntry entry = own_.top();
+      own_.pop();
+      now_ = entry.time;
+      entry.what == Occurrence::arrival ? receive_single(self, entry) : handle(entry);
+    }
+    own_.clear();
     running_ = kNobody;
   }
 
   void run_agent(Agent& self) {
-    running_ = self.id;
     Left& left = left_[index(self.id) - index(agents_.first)];
-    let_through(left, ends_);
     found_ = arrivals_.find(self);
+    found_.size() == 0 && left.empty() ? run_alone(self) : run_with_broadcasts(self, left);
+  }
+
+  [[gnu::noinline]] void run_with_broadcasts(Agent& self, Left& left) {
+    running_ = self.id;
+    let_through(left, ends_);
     landed_ = 0;
     for (;;) {
       if (landed_ < found_.size()) land(self, left);
@@ -322,8 +352,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
     } else {
       const bool at_once = free_now(self);
       arrive(self, carried(broadcast));
-      if (self.absorber && at_once && tally_of(next.broadcast).load(kRelaxed) == 0)
-        tally_of(next.broadcast).store(self.absorber->tally_of({broadcast.id.from, broadcast.body}), kRelaxed);
+      if (!self.absorber || !at_once || tally_of(next.broadcast).load(kRelaxed) != 0) return;
+      if (const std::uint32_t tally = self.absorber->tally_of({broadcast.id.from, broadcast.body}))
+        tally_of(next.broadcast).store(tally, kRelaxed);
     }
   }
 
@@ -459,24 +490,16 @@ class WindowWorker : public Mechanics<WindowWorker> {
     receive_single(to, entry);
   }
   void receive_single(Agent& to, const QueueEntry& entry) {
-    SingleMessage& message = page_.messages[entry.slot];
+    const SingleMessage& message = messages_[entry.slot];
     const auto lost = entry.lost == 0 ? std::nullopt : std::optional(static_cast<DropReason>(entry.lost - 1));
     receive(to, {CopyId::of(entry, message.departed), message.body}, message.bytes, entry.local, lost);
-    message.body.reset();
+    messages_.arrived(entry.slot);
   }
 
   // What Mechanics asks for.
 
   void schedule(const QueueEntry& entry) {
     happens_now(entry) ? own_.push(entry) : agenda_.add(window_to_come(entry.time), entry);
-  }
-
-  /// The message that arrives so is to be written where this says, at once.
-  [[gnu::always_inline]] SingleMessage& fly(const QueueEntry& arrival) {
-    if (!happens_now(arrival)) return agenda_.add_arrival(window_to_come(arrival.time), arrival);
-    SingleMessage& message = agenda_.add_arrival(page_, arrival);
-    own_.push(page_.entries.back());  // to itself, and sooner than to anyone else
-    return message;
   }
 
   /// In this window, at the agent that runs.
@@ -579,19 +602,27 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// Sends one copy on its way, by itself.
   [[gnu::always_inline]] void dispatch(const Agent& from, const Departure& departure, AgentId to, const Wire::Copy& way,
                                        std::uint32_t copy = 0) {
-    QueueEntry arrival = departure.id.with_copy(copy).entry(Occurrence::arrival, way.tail, to);
-    arrival.local = simulation_.destinations[index(to)].host == from.host;
-    arrival.lost = static_cast<std::uint8_t>(way.lost ? 1 + static_cast<int>(*way.lost) : 0);
-    SingleMessage& message = agents_.contains(to) ? fly(arrival) : hand_out(arrival);
-    message.bytes = departure.bytes;
-    message.departed = departure.id.departed;
-    message.body = departure.body;
+    const auto arrival = [&](std::uint32_t slot) __attribute__((always_inline)) {
+      QueueEntry entry = departure.id.with_copy(copy).entry(Occurrence::arrival, way.tail, to, slot);
+      entry.local = simulation_.destinations[index(to)].host == from.host;
+      entry.lost = static_cast<std::uint8_t>(way.lost ? 1 + static_cast<int>(*way.lost) : 0);
+      return entry;
+    };
+    if (!agents_.contains(to)) return hand_out(arrival(0), departure);
+    const std::uint32_t slot = messages_.add(departure.body, departure.id.departed, departure.bytes);
+    if (to == running_) [[unlikely]]
+      return schedule(arrival(slot));  // that can be sooner than to anyone else
+    QueueEntry& room = agenda_.room(window_to_come(way.tail), to);
+    room = arrival(slot);
   }
   /// The same for an agent of another worker.
-  SingleMessage& hand_out(const QueueEntry& arrival) {
+  [[gnu::noinline]] void hand_out(const QueueEntry& arrival, const Departure& departure) {
     const std::size_t share = (simulation_.agents.size() + outgoing.size() - 1) / outgoing.size();
+    auto& [arrivals, messages] = outgoing[index(arrival.agent) / share];
+    if (messages.empty() || messages.back().body != departure.body || messages.back().departed != departure.id.departed)
+      messages.push_back({departure.body, departure.id.departed, departure.bytes & SingleMessage::kBytesMost});
+    arrivals.emplace_back(arrival).slot = static_cast<std::uint32_t>(messages.size() - 1);
     handed_out_++;
-    return outgoing[index(arrival.agent) / share].emplace_back(Single{arrival, {}}).message;
   }
 
   [[noreturn]] void begin_errand(Time, Errand&&) {
@@ -603,6 +634,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   const bool calm_;
   const AgentRange agents_;
   Agenda agenda_;
+  SingleMessages messages_;
   std::vector<Left> left_;  ///< by rank in agents_
   Time links_busy_until_;
 

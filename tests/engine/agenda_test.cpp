@@ -15,8 +15,7 @@ namespace {
 
 constexpr AgentRange kAgents{agent(100), 5000};
 
-/// What the pages of a window say: the number of each entry, and of an arrival the bytes of its message, which were
-/// made the same.
+/// What the pages of a window say: the number of each entry.
 std::vector<std::uint64_t> contents(Agenda& agenda, std::int64_t window) {
   std::vector<std::uint64_t> numbers;
   Page page;
@@ -25,9 +24,8 @@ std::vector<std::uint64_t> contents(Agenda& agenda, std::int64_t window) {
   while (const std::optional<AgentRange> some = agenda.take(page)) {
     CHECK(some->first == kAgents[agents]);
     agents += some->count;
-    for (std::size_t i = 0; i < page.entries.size(); i++) {
-      const QueueEntry& entry = page.entries[i];
-      if (entry.what == Occurrence::arrival) CHECK(page.messages[entry.slot].bytes == entry.number);
+    for (std::size_t i = 0; i < page.size(); i++) {
+      const QueueEntry& entry = page[i];
       CHECK(some->contains(entry.agent));
       numbers.push_back(entry.number);
     }
@@ -43,11 +41,6 @@ QueueEntry draw_entry(Random& random, std::uint64_t number) {
           .number = number};
 }
 
-void put(Agenda& agenda, std::int64_t window, const QueueEntry& entry) {
-  if (entry.what != Occurrence::arrival) return agenda.add(window, entry);
-  agenda.add_arrival(window, entry) = {.bytes = entry.number};
-}
-
 }  // namespace
 
 TEST_CASE("each window gets what was put on its page and no other") {
@@ -59,7 +52,7 @@ TEST_CASE("each window gets what was put on its page and no other") {
     for (std::uint64_t i = random.below(6); i > 0; i--) {
       const std::uint64_t reach[] = {3, 70, 1'000, 1'100, 5'000};
       const std::int64_t window = agenda.next() + static_cast<std::int64_t>(random.below(reach[random.below(5)]));
-      put(agenda, window, draw_entry(random, number));
+      agenda.add(window, draw_entry(random, number));
       model[window].push_back(number++);
     }
     REQUIRE(agenda.first().has_value() == !model.empty());
@@ -81,7 +74,7 @@ TEST_CASE("a page with much on it is divided among the agents") {
   for (const std::int64_t window : {0, 1'500, 9'000}) {  // near, and further and further off
     std::vector<std::uint64_t> numbers;
     for (std::uint64_t number = 0; number < 50'000; number++) {
-      put(agenda, window, draw_entry(random, number));
+      agenda.add(window, draw_entry(random, number));
       numbers.push_back(number);
     }
     CHECK(contents(agenda, window) == numbers);
