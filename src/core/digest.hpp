@@ -23,7 +23,7 @@ struct Digest {
   static Digest of(std::string_view content);
   auto operator<=>(const Digest&) const = default;
   /// Every vote that arrives is compared a few times, so this is four words and no call.
-  bool operator==(const Digest& other) const {
+  [[gnu::always_inline]] bool operator==(const Digest& other) const {
     const auto difference = [&](std::size_t at) {
       std::uint64_t mine, others;
       std::memcpy(&mine, bytes.data() + at, sizeof mine);

@@ -4,42 +4,46 @@
 
 namespace conclave {
 
-template <class Wanted>
-[[gnu::always_inline]] inline void Outbox::add(Wanted&& effect) {
+template <class Make>
+[[gnu::always_inline]] inline void Outbox::add(const Make& make) {
   if (effects_.size() >= kEffectsPerStepMax)
     throw std::length_error("a protocol asked for more than 2^22 effects in one step");
-  effects_.emplace_back(std::forward<Wanted>(effect));
+  // What is made first and then moved is read in other pieces than it was written in, and the processor waits for that.
+  using Wanted = decltype(make());
+  struct InPlace {
+    const Make& make;
+    [[gnu::always_inline]] operator Wanted() const { return make(); }
+  };
+  effects_.emplace_back(std::in_place_type<Wanted>, InPlace{make});
 }
 
 void Outbox::send(AgentId to, RecordPtr body) {
-  add(Send{Recipients::one(to), std::move(body)});
+  add([&] { return Send{Recipients::one(to), std::move(body)}; });
 }
 void Outbox::broadcast(AgentRange to, RecordPtr body) {
-  add(Send{Recipients::range(to), std::move(body)});
+  add([&] { return Send{Recipients::range(to), std::move(body)}; });
 }
 void Outbox::multicast(std::vector<AgentId> to, RecordPtr body) {
-  add(Send{Recipients::list(std::move(to)), std::move(body)});
+  add([&] { return Send{Recipients::list(std::move(to)), std::move(body)}; });
 }
 void Outbox::set_timer(TimerKey key, Duration after) {
-  add(SetTimer{key, after});
+  add([&] { return SetTimer{key, after}; });
 }
 void Outbox::cancel_timer(TimerKey key) {
-  add(CancelTimer{key});
+  add([&] { return CancelTimer{key}; });
 }
 void Outbox::compute(WorkKey key, std::uint64_t flops) {
-  add(Compute{key, flops});
+  add([&] { return Compute{key, flops}; });
 }
 void Outbox::transfer(WorkKey key, AgentId to, std::uint64_t bytes, RecordPtr body) {
-  add(Transfer{key, to, bytes, std::move(body)});
+  add([&] { return Transfer{key, to, bytes, std::move(body)}; });
 }
 void Outbox::emit_record(RecordPtr event) {
-  add(Emit{std::move(event)});
+  add([&] { return Emit{std::move(event)}; });
 }
 
 void Outbox::put(Effect effect) {
-  // Moving a variant looks up what to do; most effects are messages.
-  Send* send = std::get_if<Send>(&effect);
-  send ? add(std::move(*send)) : add(std::move(effect));
+  std::visit([this](auto& wanted) { add([&] { return std::move(wanted); }); }, effect);
 }
 
 void Outbox::clear() {

@@ -134,9 +134,9 @@ class Outbox {
 
  private:
   void emit_record(RecordPtr event);
-  /// Makes it where it stays.
-  template <class Wanted>
-  void add(Wanted&& effect);
+  /// Has an effect made where it stays.
+  template <class Make>
+  void add(const Make& make);
 
   std::vector<Effect> effects_;
   Duration spent_{};

@@ -168,7 +168,7 @@ class EventStream {
   void keep_sent(const EventLog& log, AgentId self, Time time, std::uint64_t message, AgentId peer, std::uint64_t bytes,
                  const RecordPtr& body);
   void note(EventLog& log, Event&& event);
-  void keep(const EventLog& log, Event&& event) {
+  [[gnu::always_inline]] void keep(const EventLog& log, Event&& event) {
     event.number = log.events;
     waiting_.add(std::move(event));
   }

@@ -48,7 +48,7 @@ void OrderedEvents::sort() {
 /// usual, this is faster than a sort that hopes for an even spread.
 void OrderedEvents::sort_places() {
   constexpr int kDigitBitsMost = 11;
-  static thread_local std::vector<std::uint64_t> sorted;  // room that is used again
+  static thread_local Room<std::uint64_t> sorted;  // room that is used again
   const int digits = (bits_ + kDigitBitsMost - 1) / kDigitBitsMost;
   if (digits == 0) return;
   const int digit_bits = (bits_ + digits - 1) / digits;

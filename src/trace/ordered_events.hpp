@@ -29,7 +29,7 @@ class OrderedEvents {
 
   PackedEvents events_;
   /// When they happened (the upper half, from the first on) and where they stand (the lower half).
-  std::vector<std::uint64_t> places_;
+  Room<std::uint64_t> places_;
   int bits_ = 0;  ///< of the longest offset
   bool sorted_ = false;
 };

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -16,6 +17,14 @@ struct Delivery {
   std::uint64_t message;
   Duration latency;
 };
+
+/// Leaves new items as the memory has them, for each is written at once. Requires items that are nothing but bytes.
+template <class Item>
+struct Uncleared : std::allocator<Item> {
+  void construct(Item*) noexcept {}
+};
+template <class Item>
+using Room = std::vector<Item, Uncleared<Item>>;
 
 /// Events in a third of their room. Most are messages that have arrived, or say something, and short: what does not fit
 /// stands apart.
@@ -41,15 +50,21 @@ class PackedEvents {
     return packed.form == Form::whole ? wholes_[packed.number].number : packed.number;
   }
 
-  void add(Event&& event) {
+  [[gnu::always_inline]] void add(Event&& event) {
     times_.push_back(event.time);
     const bool fits = (event.number | event.message | event.amount) <= kShortMax &&
                       event.held_back == Duration::zero() && event.copy == 0 && (!event.record || event.message == 0);
     if (!fits) return shorts_.push_back(put_apart(std::move(event)));
-    shorts_.push_back({event.type, event.agent, event.peer, static_cast<std::uint32_t>(event.number),
-                       static_cast<std::uint32_t>(event.message), static_cast<std::uint32_t>(event.amount), event.kind,
-                       Form::bare});
-    if (event.record) put_record(std::move(event.record), shorts_.back());
+    Short& packed = shorts_.emplace_back();
+    packed = {event.type,
+              event.agent,
+              event.peer,
+              static_cast<std::uint32_t>(event.number),
+              static_cast<std::uint32_t>(event.message),
+              static_cast<std::uint32_t>(event.amount),
+              event.kind,
+              Form::bare};
+    if (event.record) put_record(std::move(event.record), packed);
   }
   /// So many messages that an agent was given, to which link rules did nothing: its events from `number` on. `nth`
   /// gives each by position, `type` its kind.
@@ -108,8 +123,8 @@ class PackedEvents {
   template <class Nth>
   void arrange(std::size_t count, const Nth& nth) {
     constexpr std::size_t kAhead = 16;  // events were written agent by agent: each would be waited for
-    static thread_local std::vector<Short> shorts;
-    static thread_local std::vector<Time> times;  // room that is used again
+    static thread_local Room<Short> shorts;
+    static thread_local Room<Time> times;  // room that is used again
     shorts.resize(count);
     times.resize(count);
     for (std::size_t i = 0; i < count; i++) {
@@ -152,8 +167,8 @@ class PackedEvents {
     records_.push_back(std::move(record));
   }
 
-  std::vector<Time> times_;
-  std::vector<Short> shorts_;
+  Room<Time> times_;
+  Room<Short> shorts_;
   std::vector<RecordPtr> records_;
   std::vector<Event> wholes_;
 };

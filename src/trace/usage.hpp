@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/time.hpp"
@@ -38,9 +39,13 @@ inline constexpr std::size_t kUsesListed = 32;
 /// Those that were used most, most of all first, in the order given where that is equal.
 template <class Use>
 std::vector<Use> busiest(std::vector<Use> uses) {
-  std::stable_sort(uses.begin(), uses.end(), [](const Use& a, const Use& b) { return a.most() > b.most(); });
-  if (uses.size() > kUsesListed) uses.resize(kUsesListed);
-  return uses;
+  std::vector<std::pair<double, std::size_t>> ranks(uses.size());
+  for (std::size_t i = 0; i < uses.size(); i++) ranks[i] = {-uses[i].most(), i};
+  const auto end = ranks.begin() + static_cast<std::ptrdiff_t>(std::min(uses.size(), kUsesListed));
+  std::partial_sort(ranks.begin(), end, ranks.end());
+  std::vector<Use> listed;
+  for (auto rank = ranks.begin(); rank != end; ++rank) listed.push_back(std::move(uses[rank->second]));
+  return listed;
 }
 
 }  // namespace conclave
