@@ -60,6 +60,9 @@ Target times_the_time(std::size_t other, double limit);
 /// The simulator must not take more than `limit` milliseconds.
 Target within_milliseconds(double limit);
 
+/// That case of that row, in a process of its own.
+Measurement measure_apart(const std::string& title, const std::string& name);
+
 class Stopwatch {
  public:
   double seconds() const { return std::chrono::duration<double>(std::chrono::steady_clock::now() - start_).count(); }

@@ -53,6 +53,14 @@ Target within_milliseconds(double limit) {
           .figure = [](const Medians& medians) { return medians[0].seconds * 1e3; }};
 }
 
+Measurement measure_apart(const std::string& title, const std::string& name) {
+  const std::string text = output_of({"/proc/self/exe", "--measure", title, name});
+  Measurement measured;
+  if (std::sscanf(text.c_str(), "%lf %lf %lf", &measured.seconds, &measured.work, &measured.peak_mib) != 3)
+    throw std::runtime_error("no measurement: " + text);
+  return measured;
+}
+
 namespace {
 
 using Samples = std::vector<Measurement>;
@@ -88,19 +96,12 @@ int measure_here(const std::string& title, const std::string& name) {
   return 1;
 }
 
-Measurement measure(const Row& row, const Case& wanted) {
-  const std::string text = output_of({"/proc/self/exe", "--measure", row.title, wanted.name});
-  Measurement measured;
-  if (std::sscanf(text.c_str(), "%lf %lf %lf", &measured.seconds, &measured.work, &measured.peak_mib) != 3)
-    throw std::runtime_error("no measurement: " + text);
-  return measured;
-}
-
 /// By case. They take turns.
 std::vector<Samples> measure(const Row& row) {
   std::vector<Samples> samples(row.cases.size());
   for (int repeat = 0; repeat < row.repeats; repeat++)
-    for (std::size_t i = 0; i < row.cases.size(); i++) samples[i].push_back(measure(row, row.cases[i]));
+    for (std::size_t i = 0; i < row.cases.size(); i++)
+      samples[i].push_back(measure_apart(row.title, row.cases[i].name));
   for (std::size_t i = 1; i < samples.size(); i++) {
     if (std::abs(samples[i].front().work - samples[0].front().work) > row.alike * samples[0].front().work)
       throw std::runtime_error(fmt::format("{}: {} {} by {}, {} by {}", row.title, samples[0].front().work, row.counts,

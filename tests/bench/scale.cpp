@@ -1,5 +1,7 @@
 // Rows of many agents.
 
+#include <future>
+
 #include "bench/bench.hpp"
 #include "bench/loops.hpp"
 #include "bench/play.hpp"
@@ -47,19 +49,32 @@ Measurement bare_decision() {
                              {.lost_in_1024 = 10, .late_most_ns = 1'000'000});
 }
 
+constexpr const char* kManyReplicas = "one PBFT decision, n = 10 000, each message with its own loss and jitter";
+
+/// What the machine's second core is worth: the time for each of two runs that share nothing, and happen at once.
+Measurement side_by_side() {
+  auto other = std::async(std::launch::async, [] { return measure_apart(kManyReplicas, "conclave"); });
+  const Measurement one = measure_apart(kManyReplicas, "conclave"), two = other.get();
+  return {one.work / (one.rate() + two.rate()), one.work};
+}
+
 Row many_replicas() {
+  const auto of_machine = [](const Medians& medians) { return medians[0].seconds / medians[3].seconds; };
   const auto mebibytes = [](const Medians& medians) { return medians[0].peak_mib; };
   const auto speedup = [](const Medians& medians) { return medians[0].seconds / medians[2].seconds; };
-  return {.title = "one PBFT decision, n = 10 000, each message with its own loss and jitter",
-          .counts = "messages",
-          .cases = {{"conclave", [] { return faulty_decision(1); }},
-                    {"bare windows", bare_decision},
-                    {"two threads", [] { return faulty_decision(2); }}},
-          .targets = {times_the_time(1, 2.5),
-                      {.against = 0, .sense = Target::Sense::at_most, .limit = 300, .unit = "MiB", .figure = mebibytes},
-                      {.against = 2, .sense = Target::Sense::at_least, .limit = 1.9, .unit = "×", .figure = speedup}},
-          .repeats = 3,
-          .alike = 0.02};
+  return {
+      .title = kManyReplicas,
+      .counts = "messages",
+      .cases = {{"conclave", [] { return faulty_decision(1); }},
+                {"bare windows", bare_decision},
+                {"two threads", [] { return faulty_decision(2); }},
+                {"two processes at once, each run", side_by_side}},
+      .targets = {times_the_time(1, 2.5),
+                  {.against = 0, .sense = Target::Sense::at_most, .limit = 300, .unit = "MiB", .figure = mebibytes},
+                  {.against = 2, .sense = Target::Sense::at_least, .limit = 1.9, .unit = "×", .figure = speedup},
+                  {.against = 3, .sense = Target::Sense::at_least, .limit = 1.9, .unit = "×", .figure = of_machine}},
+      .repeats = 5,
+      .alike = 0.02};
 }
 
 }  // namespace
