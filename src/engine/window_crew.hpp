@@ -17,8 +17,9 @@ namespace conclave {
 class WindowCrew {
  public:
   /// Requires threads >= 1.
-  WindowCrew(std::size_t workers, unsigned threads) : errors_(workers), go_(threads), done_(threads) {
-    for (unsigned i = 1; i < threads; i++) threads_.emplace_back([this] { serve(); });
+  WindowCrew(std::size_t workers, unsigned threads)
+      : errors_(workers), taken_(workers), count_(threads), go_(threads), done_(threads) {
+    for (unsigned i = 1; i < threads; i++) threads_.emplace_back([this, i] { serve(i); });
   }
   ~WindowCrew() {
     job_ = nullptr;
@@ -29,30 +30,32 @@ class WindowCrew {
   /// Calls job(i) for each worker by its place, in parallel; rethrows the first error.
   void together(const std::function<void(std::size_t)>& job) {
     job_ = &job;
-    next_.store(0, std::memory_order_relaxed);
+    for (std::atomic_flag& taken : taken_) taken.clear(std::memory_order_relaxed);
     go_.arrive_and_wait();
-    work();
+    work(0);
     done_.arrive_and_wait();
     for (std::exception_ptr& error : errors_)
       if (error) std::rethrow_exception(std::exchange(error, nullptr));
   }
 
  private:
-  void serve() {
+  void serve(std::size_t thread) {
     for (;;) {
       go_.arrive_and_wait();
       if (!job_) return;
-      work();
+      work(thread);
       done_.arrive_and_wait();
     }
   }
 
-  /// Takes one worker after the other until none is left.
-  void work() {
-    for (std::size_t i = 0; (i = next_.fetch_add(1, std::memory_order_relaxed)) < errors_.size();) attempt(i);
+  /// First the same workers as always, whose memory is near this core; then what the others have left, from the end.
+  void work(std::size_t thread) {
+    for (std::size_t i = thread; i < taken_.size(); i += count_) attempt(i);
+    for (std::size_t i = taken_.size(); i-- > 0;) attempt(i);
   }
 
   void attempt(std::size_t i) {
+    if (taken_[i].test_and_set(std::memory_order_relaxed)) return;
     try {
       (*job_)(i);
     } catch (...) {
@@ -61,8 +64,9 @@ class WindowCrew {
   }
 
   std::vector<std::exception_ptr> errors_;  ///< by worker
+  std::vector<std::atomic_flag> taken_;     ///< by worker
+  const std::size_t count_;                 ///< of threads
   const std::function<void(std::size_t)>* job_ = nullptr;
-  std::atomic<std::size_t> next_{0};
   std::barrier<> go_;
   std::barrier<> done_;
   std::vector<std::thread> threads_;
