@@ -41,7 +41,7 @@ MpiDefault=none
 SelectType=select/cons_tres
 SelectTypeParameters=CR_CPU
 SchedulerParameters=sched_interval=2,bf_interval=2,batch_sched_delay=0,sched_min_interval=0
-ReturnToService=2
+ReturnToService=0
 KillWait=2
 SlurmdParameters=config_overrides
 {nodes}
@@ -108,6 +108,13 @@ class Cluster:
 
     def start_node(self, name):
         self._daemon("slurmd", "-D", "-f", self.environment["SLURM_CONF"], "-N", name, name=name)
+
+    def revive_node(self, name):
+        """No node returns by itself: Slurm would take a late answer of a dead one for that."""
+        self.ask("scontrol", "update", f"nodename={name}", "state=resume")
+        self.start_node(name)
+        wait_until(lambda: self.ask("sinfo", "--noheader", "--Node", f"--nodes={name}", "--format=%T").split() == ["idle"],
+                   f"{name} to be back")
 
     def kill_node(self, name):
         """As if its machine had lost power: the daemon ends, and with it what it has started."""

@@ -47,7 +47,7 @@ class OnSlurm(Sweeps):
         wait_until(lambda: any(".partial" in name for name in self.files()) and
                    self.cluster.ask("squeue", "--noheader", "--states=R", "--nodelist=n1"), "a part on the first node")
         self.cluster.kill_node("n1")
-        self.addCleanup(self.cluster.start_node, "n1")
+        self.addCleanup(self.cluster.revive_node, "n1")
 
     def expect_every_point_once(self):
         self.run_sweep("--db", "here.sqlite")
