@@ -167,8 +167,9 @@ class Causal final : public Layer {
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
     if (key.name == kAsk) return ask(view, out);
     for (const auto& [name, ranges] : std::exchange(undeclared_, {}))
-      ranges.each(
-          [&](std::uint64_t first, std::uint64_t below) { declare_gone(name.first, name.second, first, below, out); });
+      ranges.each([&, &lane = name](std::uint64_t first, std::uint64_t below) {
+        declare_gone(lane.first, lane.second, first, below, out);
+      });
   }
 
  private:

@@ -45,7 +45,7 @@ class Declarations {
   /// The timer has fired.
   void say_again(Outbox& out) {
     for (const auto& [to, ranges] : std::exchange(unsaid_, {}))
-      ranges.each([&](std::uint64_t first, std::uint64_t below) { say(to, first, below, out); });
+      ranges.each([&, &lane = to](std::uint64_t first, std::uint64_t below) { say(lane, first, below, out); });
   }
 
   /// A layer outside has ended the message under this number. What was never tried found no room: its declaration would
