@@ -2,29 +2,30 @@
 
 namespace conclave {
 
-void Arrivals::open(Time begins, Time ends, AgentRange agents) {
+void Arrivals::open(Time begins, Time ends) {
   window_ = state_.window_of(begins);
   begins_ = begins;
   ends_ = ends;
   choose_lanes();
   late_.open(window_);
-  std::uint32_t first = index(agents.first) + agents.count;
-  std::uint32_t last = index(agents.first);
+  fans_.open(window_);
+  std::uint32_t first = index(agents_.first) + agents_.count;
+  std::uint32_t last = index(agents_.first);
   const auto reach = [&](const AgentRange& to) {
-    first = std::min(first, std::max(index(to.first), index(agents.first)));
-    last = std::max(last, std::min(index(to.first) + to.count, index(agents.first) + agents.count));
+    first = std::min(first, std::max(index(to.first), index(agents_.first)));
+    last = std::max(last, std::min(index(to.first) + to.count, index(agents_.first) + agents_.count));
   };
   for (const Audience& audience : audiences_)
     for (const Audience::Member& member : audience.lanes) reach(member.reached);
-  if (const AgentRange late = late_.reached(); late.count > 0) reach(late);
   reached_ = {AgentId{first}, first < last ? last - first : 0};
   for (Audience& audience : audiences_) count_before(audience, first);
+  find_next();
 }
 
 void Arrivals::choose_lanes() {
   audiences_.clear();
   for (const Lane& lane : state_.lanes) {
-    const AgentRange reached = lane.reached(begins_, ends_, state_.mates_max);
+    const AgentRange reached = lane.reached(begins_, ends_, state_.mates.most());
     if (reached.count == 0) continue;
     auto audience =
         std::find_if(audiences_.begin(), audiences_.end(), [&](const Audience& known) { return known.to == lane.to; });
@@ -36,19 +37,24 @@ void Arrivals::choose_lanes() {
 }
 
 void Arrivals::count_before(Audience& audience, std::uint32_t first) const {
-  if (state_.host_agents.empty()) return;
-  audience.before.assign(state_.host_agents.size(), 0);
+  if (state_.mates.most() == 1 || reached_.count == 0) return;
+  audience.before.assign(simulation_.routes.access.size(), 0);
   for (std::uint32_t i = index(audience.to.first); i < first; i++) audience.before[simulation_.destinations[i].host]++;
 }
 
 void Arrivals::search(const Agent& to) {
-  for (Audience& audience : audiences_) {
-    if (!audience.to.contains(to.id)) continue;
-    for (const Audience::Member& member : audience.lanes)
-      if (member.reached.contains(to.id)) gather(member, audience.before, to);
-    if (!audience.before.empty()) audience.before[to.host]++;
+  if (reached_.contains(to.id)) {
+    for (Audience& audience : audiences_) {
+      if (!audience.to.contains(to.id)) continue;
+      for (const Audience::Member& member : audience.lanes)
+        if (member.reached.contains(to.id)) gather(member, audience.before, to);
+      if (!audience.before.empty()) audience.before[to.host]++;
+    }
+    reached_ = {agent(index(to.id) + 1), reached_.count - 1};
   }
   late_.collect(to.id, keys_);
+  if (fans_.next() == to.id) fans_.collect(keys_);
+  find_next();
   if (keys_.size() > 1) order();
 }
 
@@ -73,7 +79,7 @@ void Arrivals::gather(const Audience::Member& member, const std::vector<std::uin
   const std::int64_t begins = nanoseconds(begins_);
   const std::int64_t first_head = begins - rank * turn - most.count();
   const std::int64_t last_head =
-      nanoseconds(ends_) - least.count() - std::max<std::int64_t>(0, rank - state_.mates_max) * turn;
+      nanoseconds(ends_) - least.count() - std::max<std::int64_t>(0, rank - state_.mates.most()) * turn;
   const auto earlier = [](const Lane::Entry& entry, std::int64_t head) { return entry.head < head; };
   const auto first = std::lower_bound(lane.entries.begin(), lane.entries.end(), first_head, earlier);
   const auto last = std::lower_bound(first, lane.entries.end(), last_head, earlier);
@@ -187,19 +193,6 @@ void Arrivals::order() {
     const CopyId& second = state_.broadcasts[b & kSlotMask].id;
     return std::pair(first.from, first.number) < std::pair(second.from, second.number);
   });
-}
-
-std::int64_t Arrivals::turns_before(const Broadcast& broadcast, const Agent& to) const {
-  const Agent& from = simulation_.agents[index(broadcast.id.from)];
-  const std::int64_t rank = broadcast.to.rank(to.id);
-  if (state_.host_agents.empty()) return rank - (broadcast.to.contains(from.id) && from.id < to.id);
-  for (const Audience& audience : audiences_)
-    if (audience.to == broadcast.to) return rank - audience.before[from.host];
-  // A late copy, whose lane has nothing else for this window.
-  std::int64_t mates = 0;
-  for (const AgentId id : AgentRange{broadcast.to.first, static_cast<std::uint32_t>(rank)})
-    mates += simulation_.destinations[index(id)].host == from.host;
-  return rank - mates;
 }
 
 }  // namespace conclave

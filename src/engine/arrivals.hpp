@@ -1,6 +1,6 @@
 // Which broadcasts reach an agent in a window, in the order in which their last bits do. Nothing of this is stored
 // while they are on their way: it is computed from the lanes for one agent after the other. Only of copies that link
-// rules hold back there is a note (late_arrivals.hpp).
+// rules hold back there is a note (late_arrivals.hpp). Broadcasts that are in no lane come by themselves (fans.hpp).
 #pragma once
 
 #include <algorithm>
@@ -13,40 +13,30 @@
 
 #include "core/event.hpp"
 #include "core/sort_by_offset.hpp"
-#include "engine/lane.hpp"
+#include "engine/fans.hpp"
 #include "engine/late_arrivals.hpp"
-#include "engine/pool.hpp"
-#include "engine/simulation.hpp"
+#include "engine/window_state.hpp"
 
 namespace conclave {
 
-/// What all workers read within a window, and nobody writes.
-struct WindowState {
-  Simulation& simulation;
-  Duration lookahead;  ///< length of a window: the smallest latency
-  std::vector<Lane> lanes{};
-  Pool<Broadcast> broadcasts{};
-  std::vector<Notice> notices{};             ///< by slot of the broadcast
-  std::vector<std::uint32_t> host_agents{};  ///< how many agents each host has; empty when none has more than one
-  std::int64_t mates_max = 1;                ///< most agents on one host
-
-  /// The window's number at an instant.
-  std::int64_t window_of(Time time) const { return nanoseconds(time) / lookahead.count(); }
-};
-
 class Arrivals {
  public:
-  explicit Arrivals(const WindowState& state) : state_(state), simulation_(state.simulation) {}
+  Arrivals(const WindowState& state, AgentRange agents)
+      : state_(state), simulation_(state.simulation), agents_(agents), fans_(state, agents) {}
 
-  /// Begins a window: chooses the lanes that have something for it. Agents of `agents` come one after the other.
-  void open(Time begins, Time ends, AgentRange agents);
-  /// The agents that broadcasts may reach in the window.
-  AgentRange reached() const { return reached_; }
-  /// The first window to come for which a copy has been held back.
-  std::optional<std::int64_t> next_late() const { return late_.first(); }
+  /// As in Fans.
+  void add(const Fan& fan, std::int64_t window) { fans_.add(fan, window); }
+  /// Begins a window: chooses the lanes that have something for it.
+  void open(Time begins, Time ends);
+  /// The next agent that broadcasts may reach in the window, in ascending order, or kNobody.
+  AgentId next() const { return next_; }
+  /// The first window to come in which something can arrive that is in no lane.
+  std::optional<std::int64_t> next_due() const { return sooner(late_.first(), fans_.first()); }
   /// All copies of a broadcast that have been held back have arrived after this time, or in the window after that in
   /// which they would have arrived.
-  Time late_until(std::uint32_t slot) const { return slot < late_until_.size() ? late_until_[slot] : Time(); }
+  Time late_until(std::uint32_t slot) const {
+    return std::max(fans_.late_until(slot), slot < late_until_.size() ? late_until_[slot] : Time());
+  }
   /// What reaches an agent, by position in the order of time, and where times are equal of sender and number.
   class Found {
    public:
@@ -67,21 +57,12 @@ class Arrivals {
     Time begins_;
     std::span<const std::uint64_t> keys_;
   };
-  /// Requires that the agents of reached() come in ascending order, all of them. What is found is borrowed until the
-  /// next search.
+  /// Requires an agent that is not beyond next(). What is found is borrowed until the next search.
   Found find(const Agent& to) {
     keys_.clear();
-    if (reached_.contains(to.id)) search(to);
+    if (to.id == next_) search(to);
     return {begins_, keys_};
   }
-
-  /// How many copies of a broadcast leave before that for `to`.
-  std::int64_t turns_before(const Broadcast& broadcast, const Agent& to) const;
-
-  // A key of 64 bits stands for an arrival: the offset in the window, why it is lost (0 if it is not, else its
-  // DropReason and 1), and the slot of the broadcast.
-  static constexpr int kSlotBits = 29;
-  static constexpr std::uint32_t kSlotMask = (1u << kSlotBits) - 1;
 
  private:
   /// The lanes that have something for this window, to one range of receivers.
@@ -99,6 +80,7 @@ class Arrivals {
     std::vector<std::uint32_t> before;
   };
   void choose_lanes();
+  void find_next() { next_ = std::min({reached_.count > 0 ? reached_.first : kNobody, late_.next(), fans_.next()}); }
   void search(const Agent& to);
   void count_before(Audience& audience, std::uint32_t first) const;
   void gather(const Audience::Member& member, const std::vector<std::uint32_t>& before, const Agent& to);
@@ -115,11 +97,14 @@ class Arrivals {
 
   const WindowState& state_;
   const Simulation& simulation_;
+  const AgentRange agents_;
+  Fans fans_;
   std::int64_t window_ = 0;
   Time begins_;
   Time ends_;
   std::vector<Audience> audiences_;
-  AgentRange reached_;
+  AgentRange reached_;  ///< by lanes, at most, and still to be searched for
+  AgentId next_ = kNobody;
   std::vector<std::uint64_t> keys_;
   std::vector<std::int64_t> after_head_;
   CopyBatch judged_;

@@ -18,7 +18,7 @@ namespace conclave {
 
 class LateArrivals {
  public:
-  /// Keeps keys of arrivals in that window (arrivals.hpp). Requires a window after the one that was opened last.
+  /// Keeps keys of arrivals in that window (window_state.hpp). Requires a window after the one that was opened last.
   void keep(std::int64_t window, AgentId to, std::span<const std::uint64_t> keys) {
     if (!written_ || written_window_ != window) written_ = &pages_[written_window_ = window];
     if (written_->runs.empty() || written_->runs.back().to != to) begin_run(to);
@@ -45,13 +45,9 @@ class LateArrivals {
     std::sort(open_.runs.begin(), open_.runs.end(),
               [](const Run& a, const Run& b) { return std::pair(a.to, a.first) < std::pair(b.to, b.first); });
   }
-  /// The agents from the first to the last that have something in the window.
-  AgentRange reached() const {
-    if (open_.runs.empty()) return {};
-    const AgentId first = open_.runs.front().to;
-    return {first, index(open_.runs.back().to) - index(first) + 1};
-  }
-  /// Appends the keys of what comes to the agent. Requires that all agents of reached() come in ascending order.
+  /// The next agent that has something in the window, in ascending order, or kNobody.
+  AgentId next() const { return next_ < open_.runs.size() ? open_.runs[next_].to : kNobody; }
+  /// Appends the keys of what comes to the agent. Requires that it is not beyond next().
   void collect(AgentId to, std::vector<std::uint64_t>& keys) {
     for (; next_ < open_.runs.size() && open_.runs[next_].to == to; next_++) {
       const Run& run = open_.runs[next_];

@@ -38,43 +38,47 @@ class WindowWorker : public Mechanics<WindowWorker> {
         agenda_(agents),
         left_(agents.count),
         begins_(-state.lookahead),
-        arrivals_(state) {
+        arrivals_(state, agents) {
     outgoing.resize(workers);
   }
 
   void prepare_all() {
     for (const AgentId id : agents_) prepare(agent(id));
+    note_due();
   }
 
-  /// The next window in which one of its agents has something of its own to do.
-  std::optional<std::int64_t> next_due() const {
-    const std::optional<std::int64_t> own = agenda_.first(), late = arrivals_.next_late();
-    return own && late ? std::min(own, late) : own ? own : late;
-  }
+  /// The next window in which one of its agents has something to do that is in no lane.
+  std::optional<std::int64_t> next_due() const { return due_; }
 
   void run(std::int64_t window, Time begins, Time ends) {
     begins_ = begins;
     ends_ = ends;
     handed_out_ = 0;
+    inputs_before_ = all_inputs();
     agenda_.turn(window);
-    arrivals_.open(begins, ends, agents_);
+    arrivals_.open(begins, ends);
     while (const std::optional<AgentRange> some = agenda_.take(page_)) {
       page_of_ = *some;
       order_by_agent(page_, page_of_, order_, scratch_order_);
       run_agents();
     }
     messages_.shrink();
+    note_due();
   }
 
+  /// How many messages, timers and requests its agents have taken in this window.
+  std::uint64_t inputs() const { return all_inputs() - inputs_before_; }
   /// How many messages its agents have sent to other workers' in this window.
   std::size_t handed_out() const { return handed_out_; }
   /// Takes what another worker's agents have sent to its own.
   void accept(Singles& singles) {
+    if (singles.arrivals.empty()) return;
     for (QueueEntry& arrival : singles.arrivals) {
       const SingleMessage& message = singles.messages[arrival.slot];
       arrival.slot = messages_.add(message.body, message.departed, message.bytes);
       schedule(arrival);
     }
+    note_due();
     singles.arrivals.clear();
     singles.messages.clear();
     constexpr std::size_t kKeptMost = 256;  // each pair of workers has such a list, and its rush at another time
@@ -82,6 +86,10 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   /// As in Arrivals.
+  void accept(const Fan& fan, std::int64_t window) {
+    arrivals_.add(fan, window);
+    due_ = sooner(due_, arrivals_.next_due());
+  }
   Time late_until(std::uint32_t slot) const { return arrivals_.late_until(slot); }
   /// What broadcasts have brought to its agents' links so far is through by then.
   Time links_busy_until() const { return links_busy_until_; }
@@ -102,17 +110,17 @@ class WindowWorker : public Mechanics<WindowWorker> {
     bool empty() const { return !crossing || crossing->empty(); }
   };
 
+  std::uint64_t all_inputs() const { return metrics.messages_delivered + metrics.timers_fired + metrics.requests; }
+  void note_due() { due_ = sooner(agenda_.first(), arrivals_.next_due()); }
+
   /// Of those whose page is open: all that broadcasts may reach and all that have something of their own to do, in
   /// ascending order.
   void run_agents() {
-    const AgentRange reached = arrivals_.reached();
-    std::uint32_t reach = std::max(index(reached.first), index(page_of_.first));
-    const std::uint32_t reached_end =
-        std::min(index(reached.first) + reached.count, index(page_of_.first) + page_of_.count);
-    std::size_t at = 0;
-    while (at < order_.size() || reach < reached_end) {
-      std::uint32_t next = reach < reached_end ? reach : ~std::uint32_t{0};
-      if (at < order_.size()) next = std::min(next, agent_at(at));
+    const std::uint32_t end = index(page_of_.first) + page_of_.count;
+    for (std::size_t at = 0;;) {
+      const std::uint32_t reach = index(arrivals_.next());
+      const std::uint32_t next = at < order_.size() ? std::min(reach, agent_at(at)) : reach;
+      if (next >= end) return;
       if (next != reach && is_only_arrival(at)) {
         fetch_ahead(at);
         run_only_arrival(entry_at(at++));
@@ -122,8 +130,6 @@ class WindowWorker : public Mechanics<WindowWorker> {
         fetch_ahead(at);
         own_.push(entry_at(at));
       }
-      if (next == reach) reach++;
-      if (reach < reached_end) fetch_protocol(simulation_.agents[reach]);
       run_agent(agent(AgentId{next}));
     }
   }
@@ -197,6 +203,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void run_agent(Agent& self) {
     Left& left = left_[index(self.id) - index(agents_.first)];
     found_ = arrivals_.find(self);
+    if (arrivals_.next() != kNobody) fetch_protocol(agent(arrivals_.next()));
     found_.size() == 0 && left.empty() ? run_alone(self) : run_with_broadcasts(self, left);
   }
 
@@ -477,7 +484,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   std::optional<DropReason> lost_on_the_way(const Broadcast& broadcast, const Agent& to) {
     const Agent& from = agent(broadcast.id.from);
     const Duration turn = serialisation(simulation_, from, broadcast.bytes, broadcast.first_leaves);
-    const Time leaves = broadcast.first_leaves + arrivals_.turns_before(broadcast, to) * turn;
+    const Time leaves = broadcast.first_leaves + state_.mates.turns_before(to.id, broadcast.to, from.host) * turn;
     Duration held_back{};
     if (simulation_.link_faults.any()) {
       held_back = simulation_.link_faults.judge(*broadcast.body, broadcast.id.envelope(to.id)).delay;
@@ -542,7 +549,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     const Time first_leaves = std::max(departure.id.departed, from.uplink_free);
     if (simulation_.link_faults.doubles()) launch_further_copies(from, departure);
     std::int64_t copies = departure.to.count(from.id);
-    if (!state_.host_agents.empty()) copies -= send_to_mates(from, departure, to);
+    if (state_.mates.most() > 1) copies -= send_to_mates(from, departure, to);
     from.uplink_free = first_leaves + copies * turn;
     note_sending(from, departure, first_leaves, copies);
     launched.push_back({departure.id, to, departure.bytes, first_leaves, departure.body});
@@ -550,11 +557,10 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   /// Copies for agents of the same host go over the loopback, each for itself.
   std::int64_t send_to_mates(const Agent& from, const Departure& departure, const AgentRange& to) {
-    if (state_.host_agents[from.host] < 2) return 0;
     std::int64_t mates = 0;
     Wire wire(simulation_, from, departure);
-    for (const AgentId id : to) {
-      if (id == from.id || simulation_.destinations[index(id)].host != from.host) continue;
+    for (const AgentId id : state_.mates.among(to, from.host)) {
+      if (id == from.id) continue;
       mates++;
       const Wire::Copy first = wire.next(id);
       dispatch(from, departure, id, first);
@@ -637,11 +643,13 @@ class WindowWorker : public Mechanics<WindowWorker> {
   SingleMessages messages_;
   std::vector<Left> left_;  ///< by rank in agents_
   Time links_busy_until_;
+  std::optional<std::int64_t> due_;
 
   // The window, and at first the one before all others.
   Time begins_;
   Time ends_;
   std::size_t handed_out_ = 0;
+  std::uint64_t inputs_before_ = 0;
   Page page_;                         ///< what its agents have to do of their own, or some of them
   AgentRange page_of_;                ///< those
   std::vector<std::uint64_t> order_;  ///< of the page, by agent

@@ -25,12 +25,8 @@ std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulatio
 
 WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned threads)
     : state_{.simulation = simulation, .lookahead = std::min(simulation.routes.smallest_latency, kLookaheadMax)},
+      extremes_(simulation),
       poll_(std::move(poll)) {
-  std::vector<std::uint32_t> per_host(simulation.routes.access.size());
-  std::uint32_t most = 0;
-  for (const Agent& each : simulation.agents) most = std::max(most, ++per_host[each.host]);
-  state_.mates_max = most;
-  if (most > 1) state_.host_agents = std::move(per_host);
   constexpr std::size_t kWorkersPerThread = 16;
   const std::size_t count =
       std::min<std::size_t>(threads == 1 ? 1 : threads * kWorkersPerThread, simulation.agents.size());
@@ -90,20 +86,48 @@ void WindowedExecutor::run_window(std::int64_t window) {
   const Time begins(state_.lookahead * window);
   const Time ends = std::min(begins + state_.lookahead, state_.simulation.stop_at + Duration(1));
   now_ = begins;
-  each_worker([&](std::size_t i) { workers_[i]->run(window, begins, ends); });
+  run_workers(window, begins, ends);
   merge();
   drop_landed(begins + state_.lookahead);
   state_.simulation.stream.collect();
   if (state_.simulation.stream.crowded()) state_.simulation.stream.settle(begins + state_.lookahead);
 }
 
+/// Most windows hold less than it costs to wake the other threads. So after a light one this thread begins alone, and
+/// calls them when it has found enough to do.
+void WindowedExecutor::run_workers(std::int64_t window, Time begins, Time ends) {
+  const bool lanes =
+      std::any_of(state_.lanes.begin(), state_.lanes.end(), [](const Lane& lane) { return !lane.entries.empty(); });
+  const auto is_due = [&](std::size_t i) { return lanes || workers_[i]->next_due() == window; };
+  ran_.clear();
+  for (std::size_t i = 0; i < workers_.size(); i++)
+    if (is_due(i)) ran_.push_back(workers_[i].get());
+  constexpr std::uint64_t kSharedLeast = 64;
+  std::size_t alone = 0;
+  for (std::uint64_t found = 0; alone < workers_.size() && std::max(found, inputs_) < kSharedLeast; alone++) {
+    if (!is_due(alone)) continue;
+    workers_[alone]->run(window, begins, ends);
+    found += workers_[alone]->inputs();
+  }
+  if (alone < workers_.size()) {
+    each_worker([&](std::size_t i) {
+      if (i >= alone && is_due(i)) workers_[i]->run(window, begins, ends);
+    });
+  }
+  inputs_ = 0;
+  for (const WindowWorker* worker : ran_) inputs_ += worker->inputs();
+}
+
 /// What was sent in the window joins what is in flight. The order here decides nothing: lanes are sorted, queues order
 /// by content.
 void WindowedExecutor::merge() {
+  std::int64_t at_once = 0;
+  for (const WindowWorker* worker : ran_) at_once += std::ssize(worker->launched);
+  fans_.clear();
   std::uint64_t& largest = state_.simulation.largest_message;
-  for (const auto& worker : workers_) {
+  for (WindowWorker* worker : ran_) {
     largest = std::max(largest, worker->largest_message);
-    for (Broadcast& broadcast : worker->launched) join_lane(std::move(broadcast));
+    for (Broadcast& broadcast : worker->launched) put_in_flight(std::move(broadcast), at_once);
     worker->launched.clear();
   }
   for (Lane& lane : state_.lanes) {
@@ -113,13 +137,17 @@ void WindowedExecutor::merge() {
     }
   }
   std::size_t handed_out = 0;
-  for (const auto& worker : workers_) handed_out += worker->handed_out();
+  for (const WindowWorker* worker : ran_) handed_out += worker->handed_out();
   const auto accept = [&](std::size_t to) {
-    for (const auto& from : workers_) workers_[to]->accept(from->outgoing[to]);
+    for (const Fan& fan : fans_) workers_[to]->accept(fan, last_window_ + 1);
+    if (handed_out == 0) return;
+    for (WindowWorker* from : ran_)
+      if (from->handed_out() > 0) workers_[to]->accept(from->outgoing[to]);
   };
   constexpr std::size_t kSharedLeast = 4096;  // fewer take less time than it takes to wake the other threads
-  if (handed_out >= kSharedLeast) return each_worker(accept);
-  for (std::size_t to = 0; handed_out > 0 && to < workers_.size(); to++) accept(to);
+  const std::size_t work = handed_out + fans_.size() * workers_.size();
+  if (work >= kSharedLeast) return each_worker(accept);
+  for (std::size_t to = 0; work > 0 && to < workers_.size(); to++) accept(to);
 }
 
 /// Calls job(i) for each worker by its place, on all threads.
@@ -127,15 +155,34 @@ void WindowedExecutor::each_worker(const std::function<void(std::size_t)>& job) 
   crew_ ? crew_->together(job) : job(0);
 }
 
-void WindowedExecutor::join_lane(Broadcast&& broadcast) {
+/// In a lane each receiver looks at a broadcast in every window in which it might come, and that is cheap only where
+/// those are few, or one search finds many. `at_once` broadcasts were sent in its window. Nothing but speed hangs on
+/// the answer.
+bool WindowedExecutor::worth_a_lane(const Broadcast& broadcast, Duration turn, std::int64_t at_once) const {
+  constexpr std::int64_t kLooksMost = 8, kFoundLeast = 2;
+  const Duration unsure_when = extremes_.core_most - extremes_.core_least + state_.mates.most() * turn;
+  const Duration unsure_who =
+      unsure_when + extremes_.down_most - extremes_.down_least + extremes_.slowest.of(broadcast.bytes);
+  if (unsure_who < state_.lookahead && broadcast.to.count * turn / state_.lookahead < kLooksMost) return true;
+  return unsure_when / state_.lookahead < kLooksMost && unsure_who / state_.lookahead < at_once / kFoundLeast;
+}
+
+void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once) {
   const Agent& from = state_.simulation.agents[index(broadcast.id.from)];
-  const Access& access = state_.simulation.routes.access[from.host];
-  Lane& lane = lane_of(broadcast, serialisation(state_.simulation, from, broadcast.bytes, broadcast.first_leaves));
-  const std::int64_t head = nanoseconds(broadcast.first_leaves + access.up_latency);
+  const Duration turn = serialisation(state_.simulation, from, broadcast.bytes, broadcast.first_leaves);
+  const Time head = broadcast.first_leaves + state_.simulation.routes.access[from.host].up_latency;
   const std::uint32_t slot = state_.broadcasts.take();
-  if (slot > Arrivals::kSlotMask) throw std::length_error("more broadcasts are in flight than can be told apart");
-  const std::uint64_t identity = Envelope::identify(from.id, broadcast.id.number);
-  lane.entries.push_back({head, index(from.id), from.host, slot, identity, broadcast.id.departed});
+  if (slot > kSlotMask) throw std::length_error("more broadcasts are in flight than can be told apart");
+  if (worth_a_lane(broadcast, turn, at_once)) {
+    const std::uint64_t identity = Envelope::identify(from.id, broadcast.id.number);
+    lane_of(broadcast, turn)
+        .entries.push_back({nanoseconds(head), index(from.id), from.host, slot, identity, broadcast.id.departed});
+  } else {
+    fans_.push_back({head, turn, from.host, slot});
+    const Duration latest = extremes_.core_most + extremes_.down_most + extremes_.slowest.of(broadcast.bytes);
+    // Its rays are followed in the next window at the earliest, also where all receivers are on the sender's host.
+    fanned_.emplace(std::max(head + broadcast.to.count * turn + latest, now_ + state_.lookahead), slot);
+  }
   state_.notices.resize(state_.broadcasts.made());
   state_.notices[slot] = Notice::of(broadcast);
   state_.broadcasts[slot] = std::move(broadcast);
@@ -171,15 +218,18 @@ void WindowedExecutor::drop_landed(Time before) {
   for (const auto& worker : workers_) busy_until = std::max(busy_until, worker->links_busy_until());
   // Copies that are late by one window have no note of their own.
   const Time held_back = state_.simulation.link_faults.any() ? before + state_.lookahead - Duration(1) : Time();
+  const auto wait_for_late = [&](std::uint32_t slot) {
+    Time late_until = held_back;
+    for (const auto& worker : workers_) late_until = std::max(late_until, worker->late_until(slot));
+    late_.emplace(late_until, slot);
+  };
+  for (; !fanned_.empty() && fanned_.begin()->first < before; fanned_.erase(fanned_.begin()))
+    wait_for_late(fanned_.begin()->second);
   for (Lane& lane : state_.lanes) {
     const std::int64_t oldest = nanoseconds(before - lane.latest);
     const auto first = std::find_if(lane.entries.begin(), lane.entries.end(),
                                     [&](const Lane::Entry& entry) { return entry.head >= oldest; });
-    for (auto entry = lane.entries.begin(); entry != first; ++entry) {
-      Time late_until = held_back;
-      for (const auto& worker : workers_) late_until = std::max(late_until, worker->late_until(entry->broadcast));
-      late_.emplace(late_until, entry->broadcast);
-    }
+    for (auto entry = lane.entries.begin(); entry != first; ++entry) wait_for_late(entry->broadcast);
     lane.entries.erase(lane.entries.begin(), first);
   }
   for (; !late_.empty() && late_.begin()->first < before; late_.erase(late_.begin()))

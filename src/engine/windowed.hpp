@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "engine/executor.hpp"
+#include "engine/route_extremes.hpp"
 #include "engine/window_worker.hpp"
 
 namespace conclave {
@@ -51,17 +52,23 @@ class WindowedExecutor final : public Executor {
  private:
   std::optional<std::int64_t> next_window() const;
   void run_window(std::int64_t window);
+  void run_workers(std::int64_t window, Time begins, Time ends);
   void merge();
   void each_worker(const std::function<void(std::size_t)>& job);
   Lane& lane_of(const Broadcast& broadcast, Duration turn);
-  void join_lane(Broadcast&& broadcast);
+  void put_in_flight(Broadcast&& broadcast, std::int64_t at_once);
+  bool worth_a_lane(const Broadcast& broadcast, Duration turn, std::int64_t at_once) const;
   void drop_landed(Time before);
 
   WindowState state_;
+  const RouteExtremes extremes_;
   const Poll poll_;
   Time now_;
   bool interrupted_ = false;
   std::int64_t last_window_ = -1;
+  std::vector<Fan> fans_;  ///< sent in this window
+  /// Broadcasts that are in no lane, by when they would have arrived everywhere.
+  std::multimap<Time, std::uint32_t> fanned_;
   /// Broadcasts that would have arrived everywhere, but link rules may hold copies back until then.
   std::multimap<Time, std::uint32_t> late_;
   /// A broadcast that has arrived everywhere, though links may still be busy with it.
@@ -71,6 +78,9 @@ class WindowedExecutor final : public Executor {
   };
   std::deque<Landed> landed_;  ///< ascending
   std::vector<std::unique_ptr<WindowWorker>> workers_;
+  std::vector<WindowWorker*> ran_;  ///< in this window
+  /// That their agents took. Before the first window: all are about to start.
+  std::uint64_t inputs_ = state_.simulation.agents.size();
   std::unique_ptr<WindowCrew> crew_;  ///< only with several workers
 };
 

@@ -90,6 +90,27 @@ std::vector<Row> rows_of(const Contender& contender, const std::array<double, 4>
   return rows;
 }
 
+/// Several agents a host, so windows are as short as the loopback, and a broadcast is under way for thousands of them.
+Row around_the_world(const Contender& contender) {
+  const auto by = [&](const char* executor) {
+    const std::string yaml = fmt::format(
+        "platform: {{ regions: {{ names: [a, b, c], hosts: 70,\n"
+        "  round_trips: [[2ms, 70ms, 200ms], [70ms, 3ms, 150ms], [200ms, 150ms, 4ms]] }} }}\n"
+        "crypto: {{ signatures: modelled }}\n"
+        "agents:\n"
+        "  - {{ group: replica, count: 1000, {} }}\n"
+        "{}"
+        "checks: {}\n"
+        "executor: {}\n",
+        contender.group, contender.clients, contender.checks, executor);
+    return [yaml] { return play(yaml).messages(); };
+  };
+  return {.title = fmt::format("one {} decision, n = 1000 on 210 hosts in three regions", contender.name),
+          .counts = "messages",
+          .cases = {{"conclave", by("automatic")}, {"the exact executor", by("exact")}},
+          .targets = {times_the_time(1, 1)}};
+}
+
 Row ed25519(std::uint32_t replicas) {
   const auto beyond_modelled = [](const Medians& medians) {
     return (medians[0].seconds - medians[1].seconds) / medians[2].seconds;
@@ -122,6 +143,8 @@ std::vector<Row> consensus_rows() {
       {hotstuff, kThroughTheLeader}, {tendermint, kAllToAll}, {raft, kThroughTheLeader}, {bracha, kAllToAll}};
   for (const auto& [contender, limits] : contenders)
     for (Row& row : rows_of(contender, limits)) rows.push_back(std::move(row));
+  rows.push_back(around_the_world({.name = "PBFT", .group = "stack: [pbft]"}));
+  rows.push_back(around_the_world(hotstuff));
   for (const std::uint32_t replicas : {32u, 128u, 1000u}) rows.push_back(ed25519(replicas));
   return rows;
 }

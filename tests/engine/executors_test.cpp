@@ -239,6 +239,56 @@ TEST_CASE("executors agree on whatever is drawn: 75 to 99") {
   compare_drawn(75);
 }
 
+namespace {
+
+/// Some agents tell a stretch of the others, or all, and a few of those answer in the same way.
+void heralds(const View& view, const Input& input, Outbox& out) {
+  if (view.random.drawn() > 30 || view.random.below(std::holds_alternative<Start>(input) ? 12 : 150) != 0) return;
+  const auto first = static_cast<std::uint32_t>(view.random.below(view.peers.count));
+  const auto count = static_cast<std::uint32_t>(1 + view.random.below(view.peers.count - first));
+  const auto size = static_cast<std::uint32_t>(48u << view.random.below(10));
+  out.broadcast(view.random.below(2) == 0 ? view.peers : AgentRange{view.peers[first], count}, parcel(size));
+}
+
+}  // namespace
+
+TEST_CASE("executors agree on broadcasts to hundreds that are spread over many windows") {
+  const std::string star = "platform: { star: { hosts: 90, latency: 100us, spread: 70us } }\n";
+  const std::string regions =
+      "platform: { regions: { names: [a, b, c], hosts: 30,\n"
+      "  round_trips: [[1ms, 20ms, 31ms], [20ms, 2ms, 47ms], [31ms, 47ms, 3ms]] } }\n";
+  int seed = 0;
+  for (const std::string& world : {star, regions, star + "outages: [ { host: host-1, at: 300us, until: 9ms } ]\n",
+                                   regions + "stop_at: 15555us\n"}) {
+    for (const std::string& faults : {std::string(), every_link_rule(300)}) {
+      const std::string yaml = world + agents(300) + faults + fmt::format("seed: {}\n", ++seed);
+      CAPTURE(yaml);
+      const std::string exact = all_of(yaml, heralds, "exact", 1);
+      CHECK(exact.size() > 100);
+      CHECK(exact.find("\"messages_delivered\":0,") == std::string::npos);
+      for (const unsigned threads : {1u, 2u}) CHECK(all_of(yaml, heralds, "windowed", threads) == exact);
+    }
+  }
+}
+
+TEST_CASE("no windows are spent on waiting for a broadcast that crosses an ocean") {
+  const auto announce = [](const View& view, const Input& input, Outbox& out) {
+    if (std::holds_alternative<Start>(input) && index(view.self) == 0) out.broadcast(view.peers, parcel(100));
+  };
+  int windows = 0;
+  const auto count = [&](Time) {
+    windows++;
+    return false;
+  };
+  const Recording run = play(
+      "platform: { regions: { names: [a, b], hosts: 2, round_trips: [[1ms, 160ms], [160ms, 1ms]] } }\n"
+      "executor: windowed\n" +
+          agents(8),
+      announce, count);
+  CHECK(run.result.metrics.messages_delivered == 7);
+  CHECK(windows == 4);  // the start; the sender's host, its region, the other one
+}
+
 TEST_CASE("windows are refused where they cannot work") {
   const std::string star = "platform: { star: { hosts: 2 } }\nexecutor: windowed\n";
   const std::string two = "agents: [ { group: actor, count: 2, stack: [test_actor] } ]\n";
