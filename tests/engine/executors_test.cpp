@@ -4,6 +4,8 @@
 #include <doctest/doctest.h>
 #include <fmt/core.h>
 
+#include <cstdio>
+
 #include "engine/stage.hpp"
 
 using namespace conclave;
@@ -269,6 +271,30 @@ TEST_CASE("executors agree on broadcasts to hundreds that are spread over many w
       for (const unsigned threads : {1u, 2u}) CHECK(all_of(yaml, heralds, "windowed", threads) == exact);
     }
   }
+}
+
+TEST_CASE("executors agree where each host has a link of another speed and length") {
+  constexpr int kHosts = 40;
+  Random random(Stream(1, "links"));
+  std::string parts, routes;
+  for (int i = 0; i < kHosts; i++) {
+    parts += fmt::format(
+        "<host id='h{0}' speed='1Gf'/><link id='l{0}' bandwidth='{1}Mbps' latency='{2}us' "
+        "sharing_policy='SPLITDUPLEX'/>\n",
+        i, 1 << random.below(12), 900 + random.below(200));
+    routes += fmt::format("<route src='h{0}' dst='hub'><link_ctn id='l{0}' direction='UP'/></route>\n", i);
+  }
+  const std::string path =
+      write_platform("<zone id='z' routing='Floyd'><router id='hub'/>" + parts + routes + "</zone>");
+  for (const std::uint32_t count : {kHosts, 2 * kHosts}) {
+    for (const int seed : {1, 2, 3}) {
+      const std::string yaml = fmt::format("platform: {{ file: {} }}\nseed: {}\n", path, seed) + agents(count);
+      CAPTURE(yaml);
+      for (const Act& act : {Act(heralds), Act(chatter)})
+        CHECK(all_of(yaml, act, "windowed", 1) == all_of(yaml, act, "exact", 1));
+    }
+  }
+  std::remove(path.c_str());
 }
 
 TEST_CASE("no windows are spent on waiting for a broadcast that crosses an ocean") {

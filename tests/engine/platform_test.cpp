@@ -59,15 +59,6 @@ PlatformFile shipped(const std::string& name) {
   return {source_dir() + "/platforms/" + name};
 }
 
-std::string write_platform(const std::string& body) {
-  const std::string path =
-      fmt::format("{}/conclave-platform-{}.xml", std::filesystem::temp_directory_path().string(), getpid());
-  std::ofstream(path) << "<?xml version='1.0'?>\n<!DOCTYPE platform SYSTEM \"https://simgrid.org/simgrid.dtd\">\n"
-                      << "<platform version=\"4.1\">\n"
-                      << body << "\n</platform>\n";
-  return path;
-}
-
 /// What running two agents on a platform file says.
 std::string refusal_of_platform(const std::string& body, const std::string& more = "") {
   const std::string path = write_platform(body);

@@ -1,8 +1,12 @@
 #include "engine/stage.hpp"
 
 #include <doctest/doctest.h>
+#include <fmt/core.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
 
 #include "core/catalog.hpp"
 #include "source_dir.hpp"
@@ -109,6 +113,15 @@ std::string in_child(const std::function<std::string()>& work) {
   waitpid(child, &status, 0);
   CHECK(WIFEXITED(status));
   return text;
+}
+
+std::string write_platform(const std::string& body) {
+  const std::string path =
+      fmt::format("{}/conclave-platform-{}.xml", std::filesystem::temp_directory_path().string(), getpid());
+  std::ofstream(path) << "<?xml version='1.0'?>\n<!DOCTYPE platform SYSTEM \"https://simgrid.org/simgrid.dtd\">\n"
+                      << "<platform version=\"4.1\">\n"
+                      << body << "\n</platform>\n";
+  return path;
 }
 
 std::string refusal(const std::string& yaml) {

@@ -61,6 +61,9 @@ std::vector<std::vector<Event>> rehearse_twice_and_play(const std::string& yaml,
 /// well.
 std::string in_child(const std::function<std::string()>& work);
 
+/// Writes a platform file of this process around the body, and returns its path. The caller removes it.
+std::string write_platform(const std::string& body);
+
 /// What a scenario's errors are, from the loader or the platform.
 std::string refusal(const std::string& yaml);
 
