@@ -1,0 +1,103 @@
+#!/usr/bin/python3
+"""Compares the examples and tables of the manual with the program's current output, or rewrites them.
+
+    tests/docs/pages.py build/conclave                            compare all pages
+    tests/docs/pages.py build/conclave --update docs/pipeline.md  rewrite one page
+
+marked_blocks.py describes the markers. Commands find the given binary as `conclave`. A tutorial runs in an empty folder. Any
+other page runs in a folder with links to the folders of the source tree.
+"""
+
+import argparse
+import difflib
+import os
+import pathlib
+import shutil
+import sys
+import tempfile
+
+from marked_blocks import PageError, Shell, execute_page, has_markers
+
+PROJECT = pathlib.Path(__file__).resolve().parents[2]
+LINKED_FOLDERS = ("analysis", "docs", "platforms", "scenarios", "tests")
+TUTORIAL = PROJECT / "docs/tutorial.md"
+PROTOCOL_TUTORIAL = PROJECT / "docs/tutorial-protocol.md"  # compiles against the installed library
+
+
+def all_pages() -> list[pathlib.Path]:
+    return sorted([*PROJECT.glob("*.md"), *PROJECT.glob("docs/**/*.md"), *PROJECT.glob("platforms/*.md")])
+
+
+def marked_pages() -> list[pathlib.Path]:
+    return [page for page in all_pages() if has_markers(page.read_text(encoding="utf-8"))]
+
+
+def is_installed(program: pathlib.Path) -> bool:
+    return (program.parent.parent / "lib/cmake/Conclave").is_dir()
+
+
+def environment_for(program: pathlib.Path, scratch: pathlib.Path) -> dict[str, str]:
+    """The environment of a user who has installed the program. A binary that is not installed gets a temporary prefix."""
+    prefix = program.parent.parent
+    modules = list(prefix.glob("lib/python3*/*-packages"))
+    if not is_installed(program):
+        prefix, modules = scratch / "prefix", [PROJECT / "analysis"]
+        (prefix / "bin").mkdir(parents=True)
+        (prefix / "share").mkdir()
+        shutil.copy(program, prefix / "bin/conclave")  # it locates shipped files relative to its real path
+        (prefix / "share/conclave").symlink_to(PROJECT)
+    environment = {key: value for key, value in os.environ.items() if key not in ("CI", "GITHUB_ACTIONS")}
+    path = [str(prefix / "bin"), os.path.dirname(sys.executable), os.environ["PATH"]]
+    return environment | {"PATH": os.pathsep.join(path), "PYTHONPATH": os.pathsep.join(map(str, modules)),
+                          "CONCLAVE": str(prefix / "bin/conclave"), "CMAKE_PREFIX_PATH": str(prefix),
+                          "PYTHONDONTWRITEBYTECODE": "1"}
+
+
+def current_text(page: pathlib.Path, program: pathlib.Path, slow: bool = False) -> str:
+    """The page with the output of this program."""
+    with tempfile.TemporaryDirectory(prefix="conclave-page-") as name:
+        scratch = pathlib.Path(name).resolve()
+        folder = scratch / "work"
+        folder.mkdir()
+        if page not in (TUTORIAL, PROTOCOL_TUTORIAL):
+            for linked in LINKED_FOLDERS:
+                (folder / linked).symlink_to(PROJECT / linked)
+        return execute_page(page.read_text(encoding="utf-8"), Shell(folder, environment_for(program, scratch)), slow)
+
+
+def difference(page: pathlib.Path, current: str) -> str:
+    """A unified diff from the page to its current text; empty if the page is up to date."""
+    stored = page.read_text(encoding="utf-8")
+    return "".join(difflib.unified_diff(stored.splitlines(True), current.splitlines(True), page.name, "current output"))
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program", type=pathlib.Path, help="the conclave binary, built or installed")
+    parser.add_argument("pages", type=pathlib.Path, nargs="*", help="default: all pages with markers")
+    parser.add_argument("--update", action="store_true", help="rewrite the pages instead of comparing them")
+    parser.add_argument("--slow", action="store_true", help="also run the blocks that are marked as slow")
+    arguments = parser.parse_intermixed_args()
+    program = arguments.program.resolve()
+    pages = [page.resolve() for page in arguments.pages] or marked_pages()
+    if not arguments.pages and not is_installed(program):
+        pages = [page for page in pages if page != PROTOCOL_TUTORIAL]
+        print(f"{PROTOCOL_TUTORIAL.name}: left out, because it needs an installed binary")
+    failed = False
+    for page in pages:
+        try:
+            current = current_text(page, program, arguments.slow)
+        except PageError as error:
+            print(f"{page.name}: {error}")
+            failed = True
+            continue
+        changes = difference(page, current)
+        if changes and arguments.update:
+            page.write_text(current, encoding="utf-8")
+        failed = failed or (bool(changes) and not arguments.update)
+        print(f"{page.name}: " + ("up to date" if not changes else "rewritten" if arguments.update else f"stale\n{changes}"))
+    return int(failed)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
