@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.22)
-project(conclave VERSION 0.1.0 LANGUAGES CXX)
+project(conclave VERSION 0.2.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -9,6 +9,14 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release or RelWithDebInfo" FORCE)
+endif()
+
+option(CONCLAVE_CCACHE "Use ccache if it is installed" ON)
+find_program(CCACHE_PROGRAM ccache)
+if(CONCLAVE_CCACHE AND CCACHE_PROGRAM AND PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+  # Without this setting, ccache does not cache files that use precompiled headers.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
+                                  ${CCACHE_PROGRAM})
 endif()
 
 option(CONCLAVE_SANITIZE "Build with the address and undefined-behaviour sanitizers" OFF)
@@ -36,7 +44,7 @@ target_compile_options(conclave_options INTERFACE -Wall -Wextra -Wpedantic -Wsha
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_options(conclave_options INTERFACE -Wno-restrict)  # false alarms on std::string in GCC 12 (PR 105651)
 endif()
-target_include_directories(conclave_options INTERFACE ${PROJECT_SOURCE_DIR}/src)
+target_include_directories(conclave_options INTERFACE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/src/compat)
 target_link_libraries(conclave_options INTERFACE fmt::fmt PkgConfig::SODIUM PkgConfig::XXHASH Threads::Threads)
 if(CONCLAVE_FUZZ)
   set(CONCLAVE_SANITIZE ON)
@@ -50,13 +58,13 @@ if(CONCLAVE_SANITIZE)
   target_link_options(conclave_options INTERFACE -fsanitize=address,undefined)
 endif()
 
-include(src/cmake/together.cmake)
+include(src/cmake/unity.cmake)
 
 # Object libraries: components register themselves, and an archive's linker would drop files that nobody calls.
 file(GLOB CORE_SOURCES CONFIGURE_DEPENDS src/core/*.cpp)
 add_library(conclave_core OBJECT ${CORE_SOURCES})
 target_link_libraries(conclave_core PUBLIC conclave_options nlohmann_json::nlohmann_json)
-conclave_compile_together(conclave_core)
+conclave_unity_build(conclave_core)
 
 # Components that know nothing of the contract of protocols are in a library of their own: a change there does not compile
 # them again.
@@ -75,55 +83,69 @@ foreach(target conclave_plain_components conclave_components)
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     target_compile_options(${target} PRIVATE -Wno-array-bounds -Wno-stringop-overflow)  # GCC 12 forgets in a
   endif()  # precompiled header that std::string is a system's, and alarms falsely
-  conclave_compile_together(${target})
+  conclave_unity_build(${target})
 endforeach()
 
-file(GLOB SCENARIO_SOURCES CONFIGURE_DEPENDS src/scenario/*.cpp)
-add_library(conclave_scenario OBJECT ${SCENARIO_SOURCES})
-target_link_libraries(conclave_scenario PUBLIC conclave_options yaml-cpp Boost::headers nlohmann_json::nlohmann_json)
-conclave_compile_together(conclave_scenario)
+# One object library for each folder of src/. CONCLAVE_MODEL holds the protocols and checkers; CONCLAVE_PARTS holds all
+# of Conclave except the command line.
+set(CONCLAVE_MODEL conclave_core conclave_plain_components conclave_components)
+set(CONCLAVE_PARTS ${CONCLAVE_MODEL})
+function(conclave_part name sources)
+  add_library(conclave_${name} OBJECT ${sources})
+  target_link_libraries(conclave_${name} PUBLIC conclave_options nlohmann_json::nlohmann_json ${ARGN})
+  conclave_unity_build(conclave_${name})
+  set(CONCLAVE_PARTS ${CONCLAVE_PARTS} conclave_${name} PARENT_SCOPE)
+endfunction()
 
-file(GLOB TRACE_SOURCES CONFIGURE_DEPENDS src/trace/*.cpp)
-add_library(conclave_trace OBJECT ${TRACE_SOURCES})
-target_link_libraries(conclave_trace PUBLIC conclave_options PkgConfig::ZSTD nlohmann_json::nlohmann_json)
-conclave_compile_together(conclave_trace)
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/scenario/*.cpp)
+conclave_part(scenario "${SOURCES}" yaml-cpp Boost::headers)
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/trace/*.cpp)
+conclave_part(trace "${SOURCES}" PkgConfig::ZSTD)
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/engine/*.cpp)
+conclave_part(engine "${SOURCES}" PkgConfig::SIMGRID)
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/process/*.cpp)
+conclave_part(process "${SOURCES}" Boost::headers)
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/run/*.cpp)
+set_source_files_properties(src/run/time_series.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+conclave_part(run "${SOURCES}" Boost::headers)
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/regression/*.cpp)
+conclave_part(regression "${SOURCES}" Boost::headers)
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/sweep/*.cpp)
+set_source_files_properties(src/sweep/store.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # its `Json` is another type
+conclave_part(sweep "${SOURCES}" SQLiteCpp Boost::headers)
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/explorer/*.cpp)
+conclave_part(explorer "${SOURCES}")
+file(GLOB SOURCES CONFIGURE_DEPENDS src/report/*.cpp)
+conclave_part(report "${SOURCES}")
 
-file(GLOB ENGINE_SOURCES CONFIGURE_DEPENDS src/engine/*.cpp)
-add_library(conclave_engine OBJECT ${ENGINE_SOURCES})
-target_link_libraries(conclave_engine PUBLIC conclave_options PkgConfig::SIMGRID)
-target_precompile_headers(conclave_engine PRIVATE <simgrid/s4u.hpp>)
-conclave_compile_together(conclave_engine)
+# The command line, with `main` and the replaced operator new.
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/cli/*.cpp)
+add_executable(conclave ${SOURCES})
+target_link_libraries(conclave PRIVATE ${CONCLAVE_PARTS} CLI11::CLI11)
+# The allocator is on the path of every message, and the parser's headers take longer to compile than all commands.
+set_source_files_properties(src/cli/allocator.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
+set_source_files_properties(src/cli/allocator.cpp src/cli/main.cpp src/cli/command.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+conclave_unity_build(conclave)
 
-file(GLOB SWEEP_SOURCES CONFIGURE_DEPENDS src/sweep/*.cpp)
-add_library(conclave_sweep OBJECT ${SWEEP_SOURCES})
-target_link_libraries(conclave_sweep PUBLIC conclave_options SQLiteCpp Boost::headers nlohmann_json::nlohmann_json)
-conclave_compile_together(conclave_sweep)
-
-file(GLOB EXPLORER_SOURCES CONFIGURE_DEPENDS src/explorer/*.cpp)
-add_library(conclave_explorer OBJECT ${EXPLORER_SOURCES})
-target_link_libraries(conclave_explorer PUBLIC conclave_options nlohmann_json::nlohmann_json)
-conclave_compile_together(conclave_explorer)
-
-file(GLOB CLI_SOURCES CONFIGURE_DEPENDS src/cli/*.cpp)
-add_executable(conclave ${CLI_SOURCES})
-target_compile_definitions(conclave PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
-target_link_libraries(conclave PRIVATE conclave_core conclave_plain_components conclave_components conclave_scenario conclave_trace
-                                       conclave_engine conclave_sweep conclave_explorer CLI11::CLI11)
-# Those that are optimised alike share a precompiled header: that of the one whose macros all of them have.
+# Parts that are optimised alike share a precompiled header.
 foreach(target conclave_core conclave_scenario)
   target_precompile_headers(${target} PRIVATE <chrono> <fstream> <set> <sstream> <variant> <fmt/format.h> <nlohmann/json.hpp>)
 endforeach()
-target_precompile_headers(conclave_trace REUSE_FROM conclave_core)
-target_precompile_headers(conclave_explorer REUSE_FROM conclave_core)
-target_precompile_headers(conclave_sweep REUSE_FROM conclave_scenario)
-target_precompile_headers(conclave REUSE_FROM conclave_scenario)
-foreach(target conclave conclave_scenario conclave_sweep)
+target_precompile_headers(conclave_engine PRIVATE <simgrid/s4u.hpp>)
+foreach(target conclave_trace conclave_explorer conclave_report)
+  target_precompile_headers(${target} REUSE_FROM conclave_core)
+endforeach()
+set(CONCLAVE_TOOLS conclave conclave_process conclave_run conclave_regression conclave_sweep)
+foreach(target ${CONCLAVE_TOOLS})
+  target_precompile_headers(${target} REUSE_FROM conclave_scenario)
+  target_compile_definitions(${target} PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
+endforeach()
+foreach(target conclave_scenario ${CONCLAVE_TOOLS})
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)  # no speed is needed here
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     target_compile_options(${target} PRIVATE -Wno-maybe-uninitialized)  # GCC 12 alarms falsely on std::string with -O1
   endif()
 endforeach()
-conclave_compile_together(conclave)
 if(NOT CONCLAVE_SANITIZE)  # its library must be the first
   include(src/cmake/load_order.cmake)
   conclave_order_libraries(conclave)

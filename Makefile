@@ -95,6 +95,11 @@ peer: ## the same voting in the event loop of ns-3, which this installs (libns3-
 	@$(MAKE) --no-print-directory build TARGET="--target conclave_bench"
 	@$(BUILD)/tests/conclave_bench "broadcast rounds"
 
+SCENARIOS ?= 10000
+envelope: TARGET := --target conclave
+envelope: build ## generated scenarios at default options (SCENARIOS=10000): all work completes, traffic is bounded
+	@/usr/bin/python3 tests/envelope/envelope.py $(BUILD)/conclave --count $(SCENARIOS) --jobs $(JOBS)
+
 MESSAGES ?= 1000000
 closed-forms: TARGET := --target conclave
 closed-forms: build ## delivery against closed forms (MESSAGES=1000000 of each); writes build/closed_forms.json
@@ -172,11 +177,11 @@ pictures: build ## draw the pictures of the documentation again
 	@$(BUILD)/conclave report scenarios/byzantine/two_faced_f_plus_1.yaml -o docs/report.svg
 
 page: page-tools ## build the page of reports again, which is part of the program (CHECK=--check: only compare); takes Node and npm
-	@cd analysis/report && node build.mjs $(CHECK)
+	@cd src/report/web && node build.mjs $(CHECK)
 
 page-tools:
 	@if ! command -v npm >/dev/null; then $(MAKE) --no-print-directory node; fi
-	@cd analysis/report && npm ci --no-audit --no-fund --silent
+	@cd src/report/web && npm ci --no-audit --no-fund --silent
 
 node:
 	$(call install,nodejs npm)

@@ -7,29 +7,6 @@ target_compile_options(conclave_test_options INTERFACE $<$<CONFIG:Release>:-O0>)
 target_include_directories(conclave_test_options INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(conclave_test_options INTERFACE doctest::doctest)
 
-# Files are compiled some at a time, which takes a third of the time. Tests of one thing often name their helpers alike, so
-# chance says who goes with whom, and those whose names are in the way stay ALONE.
-set(ALONE checker_.* outcome.* delivery_chaos delivery_parts hierarchy_parts trace_shiviz executors_test outage_test rehearsal_test)
-list(JOIN ALONE "|" ALONE)
-function(conclave_compile_tests_together target groups)
-  if(NOT CONCLAVE_TOGETHER)
-    return()
-  endif()
-  foreach(source ${ARGN})
-    get_filename_component(name ${source} NAME_WE)
-    string(MD5 chance ${name})
-    string(SUBSTRING ${chance} 0 7 chance)
-    math(EXPR group "0x${chance} % ${groups}")
-    if(NOT name MATCHES "^(${ALONE})$")
-      set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
-    endif()
-  endforeach()
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    target_compile_options(${target} PRIVATE -Wno-subobject-linkage)  # takes the files for headers
-  endif()
-endfunction()
-
 set_source_files_properties(source_dir.cpp PROPERTIES COMPILE_DEFINITIONS CONCLAVE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 # What programs of tests share: doctest's runner, the lab's world, and a precompiled header.
@@ -40,26 +17,26 @@ add_library(conclave_lab OBJECT ${LAB_SOURCES})
 target_link_libraries(conclave_lab PUBLIC conclave_options conclave_test_options)
 target_precompile_headers(conclave_lab PRIVATE <deque> <set> <doctest/doctest.h> <fmt/format.h> <nlohmann/json.hpp>)
 
-# Unit tests and lab notebooks: everything but the engine, so they run under sanitizers at full speed.
-file(GLOB UNIT_SOURCES CONFIGURE_DEPENDS unit/*.cpp lab/*.cpp)
-list(REMOVE_ITEM UNIT_SOURCES ${LAB_SOURCES})
-add_executable(conclave_unit ${UNIT_SOURCES} fuzz/properties.cpp)
-target_link_libraries(conclave_unit PRIVATE conclave_core conclave_plain_components conclave_components
-                                            conclave_scenario conclave_trace conclave_sweep conclave_lab conclave_test_main)
+# Unit tests and lab notebooks: they do not start the engine, so they share one process.
+set(CONCLAVE_UNIT_FOLDERS "" CACHE STRING "Folders of tests/unit to build, separated by commas; all if empty")
+file(GLOB_RECURSE UNIT_SOURCES CONFIGURE_DEPENDS unit/*.cpp)
+if(CONCLAVE_UNIT_FOLDERS)
+  string(REPLACE "," "|" folders ${CONCLAVE_UNIT_FOLDERS})
+  list(FILTER UNIT_SOURCES INCLUDE REGEX "/unit/(${folders})/")
+endif()
+file(GLOB NOTEBOOK_SOURCES CONFIGURE_DEPENDS lab/*.cpp)
+list(REMOVE_ITEM NOTEBOOK_SOURCES ${LAB_SOURCES})
+add_executable(conclave_unit ${UNIT_SOURCES} ${NOTEBOOK_SOURCES} fuzz/properties.cpp)
+target_link_libraries(conclave_unit PRIVATE ${CONCLAVE_PARTS} conclave_lab conclave_test_main)
 target_precompile_headers(conclave_unit REUSE_FROM conclave_lab)
-list(FILTER UNIT_SOURCES INCLUDE REGEX /unit/)
-conclave_compile_tests_together(conclave_unit 12 ${UNIT_SOURCES})
 add_test(NAME unit COMMAND conclave_unit)
 set_tests_properties(unit PROPERTIES COST 100)  # those that take long begin first: nobody waits for them at the end
 
 # The engine: SimGrid runs once per process, so each test case is a process.
 file(GLOB ENGINE_TEST_SOURCES CONFIGURE_DEPENDS engine/*.cpp)
 add_executable(conclave_engine_test ${ENGINE_TEST_SOURCES})
-target_link_libraries(conclave_engine_test PRIVATE conclave_core conclave_plain_components conclave_components
-                                                   conclave_scenario conclave_trace conclave_engine conclave_test_main)
+target_link_libraries(conclave_engine_test PRIVATE ${CONCLAVE_PARTS} conclave_test_main)
 target_precompile_headers(conclave_engine_test REUSE_FROM conclave_lab)
-conclave_compile_tests_together(conclave_engine_test 4 ${ENGINE_TEST_SOURCES})
-# Test names hold no comma or semicolon: doctest and CMake would split them there.
 doctest_discover_tests(conclave_engine_test TEST_PREFIX "engine: ")
 
 # The benchmark: compiled like the program itself. `make bench` builds and runs it.
@@ -72,8 +49,7 @@ target_compile_definitions(conclave_bench PRIVATE CONCLAVE_SOURCE_DIR="${PROJECT
                                                   CONCLAVE_PROGRAM="$<TARGET_FILE:conclave>"
                                                   CONCLAVE_EMPTY_PROGRAM="$<TARGET_FILE:conclave_bench_empty>")
 target_include_directories(conclave_bench PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(conclave_bench PRIVATE conclave_core conclave_plain_components conclave_components
-                                             conclave_scenario conclave_trace conclave_engine)
+target_link_libraries(conclave_bench PRIVATE ${CONCLAVE_PARTS})
 find_library(NS3_CORE ns3-core)
 if(NS3_CORE)
   target_link_libraries(conclave_bench PRIVATE ${NS3_CORE})
@@ -87,6 +63,9 @@ add_subdirectory(cli)
 add_subdirectory(mutants)
 add_subdirectory(bugs)
 add_subdirectory(installed)
+if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/envelope/CMakeLists.txt)
+  add_subdirectory(envelope)
+endif()
 add_test(NAME scenarios COMMAND conclave test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 add_test(NAME "closed forms of delivery"
          COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/analysis/closed_forms.py --program $<TARGET_FILE:conclave>

@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "cli/commands.hpp"
-#include "cli/shell_word.hpp"
+#include "process/shell_word.hpp"
 
 namespace conclave {
 

@@ -8,12 +8,12 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/commands.hpp"
-#include "cli/judged_run.hpp"
-#include "cli/scratch.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
-#include "sweep/workers.hpp"
+#include "process/scratch.hpp"
+#include "process/workers.hpp"
+#include "run/judged_run.hpp"
 #include "trace/output.hpp"
 #include "trace/parting.hpp"
 

@@ -12,24 +12,24 @@
 #include <stdexcept>
 
 #include "cli/commands.hpp"
-#include "cli/found_document.hpp"
-#include "cli/in_child.hpp"
-#include "cli/interrupt.hpp"
-#include "cli/judged_run.hpp"
 #include "cli/progress.hpp"
-#include "cli/scratch.hpp"
-#include "cli/shell_word.hpp"
 #include "cli/style.hpp"
 #include "core/hash.hpp"
 #include "core/json.hpp"
 #include "core/user_error.hpp"
-#include "explorer/drawing.hpp"
+#include "explorer/counterexample_file.hpp"
+#include "explorer/schedule_generator.hpp"
 #include "explorer/search.hpp"
 #include "explorer/shrink.hpp"
+#include "process/in_child.hpp"
+#include "process/interrupt.hpp"
+#include "process/scratch.hpp"
+#include "process/shell_word.hpp"
+#include "report/causal_trace.hpp"
+#include "report/phrases.hpp"
+#include "run/judged_run.hpp"
 #include "scenario/named_file.hpp"
 #include "scenario/yaml.hpp"
-#include "trace/chronicle.hpp"
-#include "trace/phrases.hpp"
 #include "trace/trace_writer.hpp"
 
 namespace conclave {
@@ -59,9 +59,9 @@ struct ExploreCommand {
 
 /// The scenario as it is searched: few requests at once, and time for the protocol to go on after the faults.
 struct Searched {
-  std::vector<std::string> set;     ///< what makes it so, `patient` included
-  std::optional<Scenario> quick;    ///< for most plays
-  std::optional<Scenario> patient;  ///< for those that fail: protocols wait longer and longer
+  std::vector<std::string> set;      ///< what makes it so, `extended` included
+  std::optional<Scenario> quick;     ///< for most plays
+  std::optional<Scenario> extended;  ///< for those that fail: protocols wait longer and longer
   std::string errors;
 };
 
@@ -112,7 +112,7 @@ Searched prepare(const ExploreCommand& command) {
   };
   searched.quick = load_scenario(command.file, {.set = give_time(stop_at)}).scenario;
   searched.set = give_time(std::min(stop_at * kPatience, kLongestDuration));
-  searched.patient = load_scenario(command.file, {.set = searched.set}).scenario;
+  searched.extended = load_scenario(command.file, {.set = searched.set}).scenario;
   return searched;
 }
 
@@ -177,10 +177,10 @@ std::string good_file(const std::string& out) {
 }
 
 /// What was found, small, and how it came to that.
-Json describe(const ExploreCommand& command, const Searched& searched, Rehearsals& rehearsals, const Schedule& found) {
+Json describe(const ExploreCommand& command, const Searched& searched, ScheduleRunner& runner, const Schedule& found) {
   const Scenario& scenario = *searched.quick;
-  const Schedule schedule = shrink(rehearsals, found);
-  const Play play = rehearsals.play(schedule);
+  const Schedule schedule = shrink(runner, found);
+  const Execution play = runner.play(schedule);
   const Failure& failure = *play.failure;
   const std::string& check = scenario.checks[failure.check].name;
   const Value faults = as_faults(schedule, scenario.roster);
@@ -192,7 +192,7 @@ Json describe(const ExploreCommand& command, const Searched& searched, Rehearsal
   for (const Value& fault : faults.items) out["faults"].push_back(flow_text(fault));
   Value document = with_faults(command, searched, faults, play.cut_at);
   expect_failure(document, check, failure.verdict.detail);
-  if (const auto no_return = point_of_no_return(rehearsals, schedule)) {
+  if (const auto no_return = point_of_no_return(runner, schedule)) {
     Value& expect = *document.find("expect");
     expect.set("lost_from", Value::scalar(text(no_return->at - kStartOfRun)));
     out["no_return_s"] = seconds(no_return->at);
@@ -200,7 +200,7 @@ Json describe(const ExploreCommand& command, const Searched& searched, Rehearsal
     out["continuations"] = no_return->continuations;
     if (no_return->last_good) {
       const Time end = *no_return->last_good + Duration(1);
-      Value good = with_faults(command, searched, rehearsals.faults_until(schedule, end));
+      Value good = with_faults(command, searched, runner.faults_until(schedule, end));
       good.set("seed", Value::scalar(fmt::format("{}", scenario.seed + no_return->good_number)));
       out["last_good_s"] = seconds(*no_return->last_good);
       out["good_scenario"] = page(command, good);
@@ -220,19 +220,19 @@ std::string explore(const ExploreCommand& command, const Searched& searched, Sea
   const Scenario& scenario = *searched.quick;
   const Run run(scenario);
   hear_interrupts();
-  Rehearsals rehearsals(scenario, *searched.patient, run);
+  ScheduleRunner runner(scenario, *searched.extended, run);
   Progress progress(std::chrono::seconds(1));
   options.enough = [&](std::uint64_t schedules) {
     progress.show([&] { return fmt::format("{} schedules", schedules); });
     return interrupt_asked || (command.seconds > 0 && progress.seconds() >= static_cast<double>(command.seconds));
   };
-  const SearchResult result = search(rehearsals, options);
+  const SearchResult result = search(runner, options);
   progress.clear();
   if (!result.crashes.empty()) throw std::runtime_error("a play crashed: " + result.crashes.front());
 
   Json situations = Json::object();
   for (std::size_t i = 0; i < kSituations; i++)
-    situations[std::string(describe(static_cast<Situation>(i)))] = result.state.situations[i];
+    situations[std::string(describe(static_cast<CoverageGoal>(i)))] = result.state.situations[i];
   Json report{{"file", command.file},
               {"schedules", result.state.schedules},
               {"single", result.state.single},
@@ -242,7 +242,7 @@ std::string explore(const ExploreCommand& command, const Searched& searched, Sea
               {"situations", std::move(situations)},
               {"search_s", progress.seconds()},
               {"interrupted", interrupt_asked.load()}};
-  if (result.found) report["found"] = describe(command, searched, rehearsals, *result.found);
+  if (result.found) report["found"] = describe(command, searched, runner, *result.found);
   return json_line(report);
 }
 
@@ -259,7 +259,7 @@ bool confirm(const std::string& file, Json& found) {
                    [&](const Json& check) { return check["name"] == found["check"] && check["verdict"] == "fail"; }))
     throw std::logic_error(fmt::format("{} fails `{}` in rehearsal only", file, found["check"].get<std::string>()));
   if (found.contains("no_return_ns"))
-    found["no_return"] = what_happened(Chronicle(folder / kTraceFile), found["no_return_ns"]);
+    found["no_return"] = what_happened(CausalTrace(folder / kTraceFile), found["no_return_ns"]);
   return true;
 }
 

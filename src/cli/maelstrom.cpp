@@ -11,17 +11,17 @@
 #include <filesystem>
 
 #include "cli/commands.hpp"
-#include "cli/interrupt.hpp"
-#include "cli/judged_run.hpp"
-#include "cli/maelstrom_scenario.hpp"
 #include "cli/progress.hpp"
-#include "cli/report.hpp"
-#include "cli/second_run.hpp"
-#include "cli/shell_word.hpp"
+#include "cli/run_summary.hpp"
 #include "cli/style.hpp"
 #include "core/diagnostics.hpp"
 #include "core/json.hpp"
 #include "core/user_error.hpp"
+#include "process/interrupt.hpp"
+#include "process/shell_word.hpp"
+#include "run/determinism_check.hpp"
+#include "run/judged_run.hpp"
+#include "scenario/maelstrom_scenario.hpp"
 
 namespace conclave {
 

@@ -9,8 +9,8 @@
 #include <exception>
 
 #include "cli/commands.hpp"
-#include "cli/shell_word.hpp"
 #include "core/diagnostics.hpp"
+#include "process/shell_word.hpp"
 
 namespace conclave {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "cli/commands.hpp"
-#include "cli/shell_word.hpp"
+#include "process/shell_word.hpp"
 
 namespace conclave {
 

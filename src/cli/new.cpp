@@ -12,9 +12,9 @@
 #include <memory>
 
 #include "cli/commands.hpp"
-#include "cli/shell_word.hpp"
 #include "core/component.hpp"
 #include "core/user_error.hpp"
+#include "process/shell_word.hpp"
 #include "scenario/shipped.hpp"
 #include "trace/output.hpp"
 

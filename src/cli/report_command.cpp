@@ -8,12 +8,12 @@
 #include <vector>
 
 #include "cli/commands.hpp"
-#include "cli/judged_run.hpp"
-#include "cli/report_page.hpp"
-#include "cli/scratch.hpp"
-#include "cli/shell_word.hpp"
 #include "core/units.hpp"
-#include "sweep/workers.hpp"
+#include "process/scratch.hpp"
+#include "process/shell_word.hpp"
+#include "process/workers.hpp"
+#include "report/report_page.hpp"
+#include "run/judged_run.hpp"
 
 namespace conclave {
 

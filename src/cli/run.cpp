@@ -12,21 +12,21 @@
 #include <optional>
 
 #include "cli/commands.hpp"
-#include "cli/given_scenario.hpp"
-#include "cli/interrupt.hpp"
-#include "cli/judged_run.hpp"
-#include "cli/memory_estimate.hpp"
 #include "cli/progress.hpp"
-#include "cli/report.hpp"
 #include "cli/run_seeds.hpp"
-#include "cli/second_run.hpp"
-#include "cli/shell_word.hpp"
+#include "cli/run_summary.hpp"
 #include "cli/style.hpp"
 #include "core/hash.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "engine/cores.hpp"
+#include "process/interrupt.hpp"
+#include "process/shell_word.hpp"
+#include "run/determinism_check.hpp"
+#include "run/given_scenario.hpp"
+#include "run/judged_run.hpp"
+#include "run/memory_estimate.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {

@@ -10,16 +10,16 @@
 #include <set>
 
 #include "cli/commands.hpp"
-#include "cli/interrupt.hpp"
-#include "cli/judged_run.hpp"
 #include "cli/progress.hpp"
-#include "cli/shell_word.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
+#include "process/interrupt.hpp"
+#include "process/shell_word.hpp"
+#include "process/workers.hpp"
+#include "run/judged_run.hpp"
 #include "sweep/stop_rule.hpp"
 #include "sweep/units.hpp"
-#include "sweep/workers.hpp"
 #include "trace/result_path.hpp"
 
 namespace conclave {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/given_scenario.hpp"
+#include "run/given_scenario.hpp"
 
 namespace conclave {
 

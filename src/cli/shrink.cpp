@@ -9,16 +9,16 @@
 #include <stdexcept>
 
 #include "cli/commands.hpp"
-#include "cli/found_document.hpp"
-#include "cli/interrupt.hpp"
-#include "cli/judged_run.hpp"
 #include "cli/progress.hpp"
-#include "cli/shell_word.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
-#include "explorer/smaller_document.hpp"
+#include "explorer/counterexample_file.hpp"
+#include "explorer/shrink_scenario.hpp"
+#include "process/interrupt.hpp"
+#include "process/shell_word.hpp"
+#include "process/workers.hpp"
+#include "run/judged_run.hpp"
 #include "scenario/yaml.hpp"
-#include "sweep/workers.hpp"
 
 namespace conclave {
 

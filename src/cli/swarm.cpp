@@ -9,15 +9,15 @@
 #include <thread>
 
 #include "cli/commands.hpp"
-#include "cli/interrupt.hpp"
-#include "cli/judged_run.hpp"
-#include "cli/shell_word.hpp"
 #include "cli/style.hpp"
-#include "cli/test_junit.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
+#include "process/interrupt.hpp"
+#include "process/shell_word.hpp"
+#include "process/workers.hpp"
+#include "regression/test_junit.hpp"
+#include "run/judged_run.hpp"
 #include "scenario/load.hpp"
-#include "sweep/workers.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {

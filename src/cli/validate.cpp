@@ -5,8 +5,8 @@
 #include <memory>
 
 #include "cli/commands.hpp"
-#include "cli/given_scenario.hpp"
 #include "cli/style.hpp"
+#include "run/given_scenario.hpp"
 
 namespace conclave {
 

@@ -24,7 +24,7 @@ endfunction()
 #   set(checker NAME)         the check that must fail
 #
 # Files are named from the folder of the CMakeLists.txt that calls this.
-set(CONCLAVE_MUTANTS ${CMAKE_CURRENT_LIST_DIR} CACHE INTERNAL "where apply_card.cmake and mutant_test.py are")
+set(CONCLAVE_MUTANTS ${CMAKE_CURRENT_LIST_DIR} CACHE INTERNAL "where apply_mutation.cmake and mutant_test.py are")
 function(conclave_mutant program card)
   macro(replace)  # matters when the card is applied
   endmacro()
@@ -34,8 +34,8 @@ function(conclave_mutant program card)
   add_custom_command(
     OUTPUT ${mutated}
     COMMAND ${CMAKE_COMMAND} -DCARD=${CMAKE_CURRENT_SOURCE_DIR}/${card} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}
-            -DOUTPUT=${mutated} -P ${CONCLAVE_MUTANTS}/apply_card.cmake
-    DEPENDS ${card} ${source} ${CONCLAVE_MUTANTS}/apply_card.cmake
+            -DOUTPUT=${mutated} -P ${CONCLAVE_MUTANTS}/apply_mutation.cmake
+    DEPENDS ${card} ${source} ${CONCLAVE_MUTANTS}/apply_mutation.cmake
     VERBATIM)
   get_target_property(sources ${program} SOURCES)
   list(REMOVE_ITEM sources ${source})

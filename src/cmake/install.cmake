@@ -14,7 +14,7 @@ program_tells(conclave.1 manual)
 program_tells(conclave completion bash)
 program_tells(_conclave completion zsh)
 program_tells(conclave.fish completion fish)
-add_custom_target(conclave_installable ALL DEPENDS ${TEXTS} conclave conclave_library)
+add_custom_target(conclave_installable ALL DEPENDS ${TEXTS} conclave conclave_library conclave_main)
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME conclave)
 install(TARGETS conclave RUNTIME DESTINATION bin)
@@ -23,6 +23,8 @@ install(DIRECTORY scenarios platforms analysis DESTINATION share/conclave
         PATTERN __pycache__ EXCLUDE PATTERN results EXCLUDE)
 install(PROGRAMS tests/programs/node.py DESTINATION share/conclave/tests/programs)  # scenarios/programs/ runs it
 install(FILES ${TOLD}/scenario.schema.json DESTINATION share/conclave)
+install(DIRECTORY docs DESTINATION share/doc/conclave PATTERN templates EXCLUDE)
+install(FILES README.md CHANGELOG.md DESTINATION share/doc/conclave)
 install(FILES LICENSE DESTINATION share/doc/conclave RENAME copyright)
 install(FILES ${TOLD}/conclave.1 DESTINATION share/man/man1)
 install(FILES ${TOLD}/conclave DESTINATION share/bash-completion/completions)
@@ -30,14 +32,15 @@ install(FILES ${TOLD}/_conclave DESTINATION share/zsh/site-functions)
 install(FILES ${TOLD}/conclave.fish DESTINATION share/fish/vendor_completions.d)
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME conclave-dev)
-install(TARGETS conclave_library ARCHIVE DESTINATION lib)
+install(TARGETS conclave_library conclave_main ARCHIVE DESTINATION lib)
 foreach(header ${PUBLIC_HEADERS})
   get_filename_component(folder ${header} DIRECTORY)
+  string(REGEX REPLACE "^compat/" "" folder ${folder})  # forwarding headers keep their released paths
   install(FILES src/${header} DESTINATION include/conclave/${folder})
 endforeach()
 install(FILES ${HEADERS_FIT}.hpp DESTINATION include/conclave/core)
-write_basic_package_version_file(${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake COMPATIBILITY SameMinorVersion)
-install(FILES src/cmake/ConclaveConfig.cmake src/cmake/ConclaveProgram.cmake src/cmake/apply_card.cmake src/cmake/mutant_test.py
+write_basic_package_version_file(${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+install(FILES src/cmake/ConclaveConfig.cmake src/cmake/ConclaveProgram.cmake src/cmake/apply_mutation.cmake src/cmake/mutant_test.py
         ${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake
         DESTINATION lib/cmake/Conclave)
 

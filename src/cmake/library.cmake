@@ -1,39 +1,46 @@
-# Conclave::Conclave: all of the program as a library, which conclave_program() links. Installed, ConclaveConfig.cmake
-# makes the same target.
+# The libraries that other projects link. After installation, ConclaveConfig.cmake defines the same targets.
+#
+#   Conclave::Library    everything except the command line, for programs that have their own `main`
+#   Conclave::Conclave   the same with the command line and `main`; conclave_program() links it
 
-# The headers that components of others may include; what runs them is nobody else's.
+# The installed headers: those that components may include, and the API.
 file(GLOB_RECURSE PUBLIC_HEADERS CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/src
-     src/core/*.hpp src/words/*.hpp src/protocols/*.hpp src/behaviours/*.hpp src/links/*.hpp src/checkers/*.hpp)
+     src/core/*.hpp src/words/*.hpp src/protocols/*.hpp src/behaviours/*.hpp src/links/*.hpp src/checkers/*.hpp
+     src/compat/*.hpp src/run/api.hpp)
 list(TRANSFORM PUBLIC_HEADERS PREPEND ${PROJECT_SOURCE_DIR}/src/ OUTPUT_VARIABLE HEADER_FILES)
 set(HEADERS_FIT ${PROJECT_BINARY_DIR}/headers_fit)
 add_custom_command(
   OUTPUT ${HEADERS_FIT}.hpp ${HEADERS_FIT}.cpp
   COMMAND ${CMAKE_COMMAND} -DSOURCES=${PROJECT_SOURCE_DIR}/src "-DHEADERS=${PUBLIC_HEADERS}" -DVERSION=${PROJECT_VERSION}
-          -DOUTPUT=${HEADERS_FIT} -P ${PROJECT_SOURCE_DIR}/src/cmake/headers_fit.cmake
-  DEPENDS ${HEADER_FILES} ${PROJECT_SOURCE_DIR}/src/cmake/headers_fit.cmake
+          -DOUTPUT=${HEADERS_FIT} -P ${PROJECT_SOURCE_DIR}/src/cmake/abi_check.cmake
+  DEPENDS ${HEADER_FILES} ${PROJECT_SOURCE_DIR}/src/cmake/abi_check.cmake
   VERBATIM)
 
-set(OBJECTS $<TARGET_OBJECTS:conclave>)
-foreach(part core plain_components components scenario trace engine sweep explorer)
-  list(APPEND OBJECTS $<TARGET_OBJECTS:conclave_${part}>)
-endforeach()
-add_library(conclave_library STATIC ${HEADERS_FIT}.cpp ${OBJECTS})
+list(TRANSFORM CONCLAVE_PARTS REPLACE ".+" "$<TARGET_OBJECTS:\\0>" OUTPUT_VARIABLE CONCLAVE_OBJECTS)
+add_library(conclave_library STATIC ${HEADERS_FIT}.cpp ${CONCLAVE_OBJECTS})
 set_target_properties(conclave_library PROPERTIES OUTPUT_NAME conclave)
+add_library(conclave_main STATIC $<TARGET_OBJECTS:conclave>)
+set_target_properties(conclave_main PROPERTIES LINKER_LANGUAGE CXX)
+add_dependencies(conclave_main conclave)
 
-# Whole, because components register themselves: a linker takes from an archive only what somebody calls.
-add_library(conclave_whole INTERFACE)
-add_library(Conclave::Conclave ALIAS conclave_whole)
-add_dependencies(conclave_whole conclave_library)
-target_compile_features(conclave_whole INTERFACE cxx_std_20)
-target_compile_options(conclave_whole INTERFACE -ffp-contract=off)
-target_include_directories(conclave_whole INTERFACE ${PROJECT_SOURCE_DIR}/src)
-target_link_libraries(conclave_whole INTERFACE
-  -Wl,--whole-archive $<TARGET_FILE:conclave_library> -Wl,--no-whole-archive
-  PkgConfig::SIMGRID PkgConfig::SODIUM PkgConfig::XXHASH PkgConfig::ZSTD fmt::fmt yaml-cpp SQLiteCpp
-  nlohmann_json::nlohmann_json Eigen3::Eigen Threads::Threads)
-if(CONCLAVE_SANITIZE)
-  target_compile_options(conclave_whole INTERFACE -fsanitize=address,undefined)
-  target_link_options(conclave_whole INTERFACE -fsanitize=address,undefined)
-endif()
-set_target_properties(conclave_whole PROPERTIES INTERFACE_LINK_DEPENDS $<TARGET_FILE:conclave_library>
-                                                CONCLAVE_SHARE ${PROJECT_SOURCE_DIR})
+# Archives are linked whole, because components register themselves and a linker would drop files that nothing calls.
+function(conclave_linkable_target target alias)
+  add_library(${target} INTERFACE)
+  add_library(${alias} ALIAS ${target})
+  add_dependencies(${target} ${ARGN})
+  list(TRANSFORM ARGN REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE archives)
+  target_compile_features(${target} INTERFACE cxx_std_20)
+  target_compile_options(${target} INTERFACE -ffp-contract=off)
+  target_include_directories(${target} INTERFACE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/src/compat)
+  target_link_libraries(${target} INTERFACE
+    -Wl,--whole-archive ${archives} -Wl,--no-whole-archive
+    PkgConfig::SIMGRID PkgConfig::SODIUM PkgConfig::XXHASH PkgConfig::ZSTD fmt::fmt yaml-cpp SQLiteCpp
+    nlohmann_json::nlohmann_json Eigen3::Eigen Threads::Threads)
+  if(CONCLAVE_SANITIZE)
+    target_compile_options(${target} INTERFACE -fsanitize=address,undefined)
+    target_link_options(${target} INTERFACE -fsanitize=address,undefined)
+  endif()
+  set_target_properties(${target} PROPERTIES INTERFACE_LINK_DEPENDS "${archives}" CONCLAVE_SHARE ${PROJECT_SOURCE_DIR})
+endfunction()
+conclave_linkable_target(conclave_whole Conclave::Conclave conclave_library conclave_main)
+conclave_linkable_target(conclave_without_main Conclave::Library conclave_library)

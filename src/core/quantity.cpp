@@ -10,8 +10,6 @@ namespace conclave {
 
 namespace {
 
-using Kind = Quantity::Kind;
-
 /// Steps of a probability: fine enough for `0.000001%`.
 constexpr double kProbabilitySteps = 1e8;
 
@@ -42,7 +40,7 @@ std::uint64_t steps_of(Probability value) {
 }
 
 template <class Unit>
-std::optional<Quantity> read(std::string_view text, Kind kind) {
+std::optional<Quantity> read(std::string_view text, Quantity::Kind kind) {
   Unit value{};
   if (parse(text, value)) return std::nullopt;
   return Quantity{kind, steps_of(value)};
@@ -60,31 +58,31 @@ std::string trimmed(std::string decimal) {
 double Quantity::number() const {
   const auto value = static_cast<double>(steps);
   switch (kind) {
-    case Kind::number: return value / static_cast<double>(Factor::kOne);
-    case Kind::probability: return value / kProbabilitySteps;
+    case Quantity::Kind::number: return value / static_cast<double>(Factor::kOne);
+    case Quantity::Kind::probability: return value / kProbabilitySteps;
     default: return value;
   }
 }
 
 std::optional<Quantity> parse_quantity(std::string_view text) {
-  if (const auto integer = read_integer(text)) return Quantity{Kind::integer, *integer};
-  if (auto number = read<Factor>(text, Kind::number)) return number;
-  if (auto duration = read<Duration>(text, Kind::duration)) return duration;
-  if (auto size = read<ByteCount>(text, Kind::size)) return size;
-  if (auto bandwidth = read<Bandwidth>(text, Kind::bandwidth)) return bandwidth;
-  if (auto speed = read<ComputeSpeed>(text, Kind::speed)) return speed;
-  return read<Probability>(text, Kind::probability);
+  if (const auto integer = read_integer(text)) return Quantity{Quantity::Kind::integer, *integer};
+  if (auto number = read<Factor>(text, Quantity::Kind::number)) return number;
+  if (auto duration = read<Duration>(text, Quantity::Kind::duration)) return duration;
+  if (auto size = read<ByteCount>(text, Quantity::Kind::size)) return size;
+  if (auto bandwidth = read<Bandwidth>(text, Quantity::Kind::bandwidth)) return bandwidth;
+  if (auto speed = read<ComputeSpeed>(text, Quantity::Kind::speed)) return speed;
+  return read<Probability>(text, Quantity::Kind::probability);
 }
 
 std::string text(const Quantity& quantity) {
   switch (quantity.kind) {
-    case Kind::integer: return fmt::format("{}", quantity.steps);
-    case Kind::number: return text(Factor{quantity.steps});
-    case Kind::duration: return text(Duration(static_cast<std::int64_t>(quantity.steps)));
-    case Kind::size: return text(ByteCount{quantity.steps});
-    case Kind::bandwidth: return text(Bandwidth{quantity.steps});
-    case Kind::speed: return text(ComputeSpeed{quantity.steps});
-    case Kind::probability: break;
+    case Quantity::Kind::integer: return fmt::format("{}", quantity.steps);
+    case Quantity::Kind::number: return text(Factor{quantity.steps});
+    case Quantity::Kind::duration: return text(Duration(static_cast<std::int64_t>(quantity.steps)));
+    case Quantity::Kind::size: return text(ByteCount{quantity.steps});
+    case Quantity::Kind::bandwidth: return text(Bandwidth{quantity.steps});
+    case Quantity::Kind::speed: return text(ComputeSpeed{quantity.steps});
+    case Quantity::Kind::probability: break;
   }
   constexpr std::uint64_t kPercent = 1'000'000;
   return trimmed(fmt::format("{}.{:06}", quantity.steps / kPercent, quantity.steps % kPercent)) + "%";
@@ -98,8 +96,9 @@ std::optional<QuantityRange> parse_range(std::string_view text) {
   if (!low || !high) return std::nullopt;
   for (Quantity* end : {&*low, &*high}) {
     const Quantity& other = end == &*low ? *high : *low;
-    if (end->kind == Kind::integer && other.kind == Kind::number && end->steps <= Factor::kOne * 1000)
-      *end = {Kind::number, end->steps * Factor::kOne};
+    if (end->kind == Quantity::Kind::integer && other.kind == Quantity::Kind::number &&
+        end->steps <= Factor::kOne * 1000)
+      *end = {Quantity::Kind::number, end->steps * Factor::kOne};
   }
   if (low->kind != high->kind || low->steps > high->steps) return std::nullopt;
   return QuantityRange{*low, *high};

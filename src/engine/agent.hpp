@@ -15,7 +15,7 @@
 #include "core/random.hpp"
 #include "core/time.hpp"
 #include "engine/copy_id.hpp"
-#include "engine/downlink.hpp"
+#include "engine/network/downlink.hpp"
 #include "engine/timer_table.hpp"
 #include "trace/event_stream.hpp"
 

@@ -9,9 +9,9 @@
 
 #include "core/diagnostics.hpp"
 #include "core/stack.hpp"
-#include "engine/placement.hpp"
-#include "engine/platform.hpp"
-#include "engine/route_table.hpp"
+#include "engine/platform/placement.hpp"
+#include "engine/platform/platform.hpp"
+#include "engine/platform/route_table.hpp"
 
 namespace conclave {
 
@@ -361,7 +361,8 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   }
   note_destinations(placed, *simulation);
   if (flows_beside_messages(scenario))
-    simulation->traffic = {.up = std::vector<Crossings>(hosts.size()), .down = std::vector<Crossings>(hosts.size())};
+    simulation->traffic = {.up = std::vector<LinkTraffic>(hosts.size()),
+                           .down = std::vector<LinkTraffic>(hosts.size())};
   add_agents(HostFacts(scenario, profiles, hosts, placed, simulation->routes), placed, *simulation);
   return simulation;
 }

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/profiles.hpp"
+#include "engine/platform/profiles.hpp"
 #include "engine/simulation.hpp"
 
 namespace simgrid::s4u {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "engine/wire.hpp"
+#include "engine/network/wire.hpp"
 
 namespace conclave {
 

@@ -5,8 +5,8 @@
 #include <functional>
 #include <vector>
 
+#include "engine/network/trunk_loads.hpp"
 #include "engine/simulation.hpp"
-#include "engine/trunk_loads.hpp"
 
 namespace conclave {
 

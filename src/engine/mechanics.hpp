@@ -16,10 +16,10 @@
 #include "engine/departure.hpp"
 #include "engine/event_queue.hpp"
 #include "engine/handover.hpp"
+#include "engine/network/trunk_loads.hpp"
+#include "engine/network/wire.hpp"
 #include "engine/pool.hpp"
 #include "engine/simulation.hpp"
-#include "engine/trunk_loads.hpp"
-#include "engine/wire.hpp"
 
 namespace conclave {
 

@@ -13,11 +13,11 @@
 #include "engine/build.hpp"
 #include "engine/exact.hpp"
 #include "engine/memory.hpp"
-#include "engine/probe.hpp"
-#include "engine/simgrid_engine.hpp"
-#include "engine/usage.hpp"
-#include "engine/windowed.hpp"
-#include "engine/world.hpp"
+#include "engine/network/usage.hpp"
+#include "engine/platform/probe.hpp"
+#include "engine/platform/simgrid_engine.hpp"
+#include "engine/platform/world.hpp"
+#include "engine/windowed/windowed.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 
 #include "core/checker.hpp"
 #include "core/hash.hpp"
-#include "engine/platform.hpp"
+#include "engine/platform/platform.hpp"
 #include "scenario/scenario.hpp"
 #include "trace/metrics.hpp"
 

@@ -24,11 +24,11 @@ constexpr AgentSet only(AgentId id) {
 }
 
 /// A number that a message must have, or any.
-struct Asked {
+struct NumberFilter {
   static constexpr std::uint64_t kAny = ~std::uint64_t{0};
   std::uint64_t number = kAny;
   bool any() const { return number == kAny; }
-  auto operator<=>(const Asked&) const = default;
+  auto operator<=>(const NumberFilter&) const = default;
 };
 
 /// Trivially copyable, so that processes of one program can hand each other schedules.
@@ -47,14 +47,14 @@ struct Deviation {
   AgentId agent = kNobody;           ///< the sender, kNobody for all senders and for `part`; of a lie the liar
   AgentSet others = 0;               ///< at the other end
   const RecordType* kind = nullptr;  ///< of the messages; nullptr for all
-  Asked view;
+  NumberFilter view;
   std::uint64_t further_views = 0;  ///< the same for so many that follow, or all of them
   static constexpr std::uint64_t kAllFurther = ~std::uint64_t{0} >> 1;
-  Asked slot;
-  Asked nth;      ///< of such messages of a sender; not of `tell`
-  Time at{};      ///< of `restart`
-  Duration by{};  ///< of `restart` how long it is off; of `delay`; of `lose` and `part` after what time it arrives
-                  ///< after all, if not zero
+  NumberFilter slot;
+  NumberFilter nth;  ///< of such messages of a sender; not of `tell`
+  Time at{};         ///< of `restart`
+  Duration by{};     ///< of `restart` how long it is off; of `delay`; of `lose` and `part` after what time it arrives
+                     ///< after all, if not zero
   std::string_view field{};  ///< of `alter`; the name outlives the program's catalogs
   std::string_view says{};   ///< likewise: `nothing`, `one`, `earlier`
 

@@ -6,8 +6,8 @@
 #include <set>
 #include <type_traits>
 
-#include "explorer/drawing.hpp"
-#include "sweep/workers.hpp"
+#include "explorer/schedule_generator.hpp"
+#include "process/workers.hpp"
 
 namespace conclave {
 
@@ -89,8 +89,8 @@ Seen::Seen(const std::string& bytes) {
 
 class Search {
  public:
-  Search(Rehearsals& rehearsals, const SearchOptions& options)
-      : rehearsals_(rehearsals), options_(options), workers_(options.jobs, kJobLimit) {}
+  Search(ScheduleRunner& runner, const SearchOptions& options)
+      : runner_(runner), options_(options), workers_(options.jobs, kJobLimit) {}
 
   SearchResult run() {
     if (options_.known) state_ = *options_.known;
@@ -98,10 +98,10 @@ class Search {
       known_.insert(state_.entries[i].kind);
       by_promise_[state_.entries[i].promise].push_back(i);
     }
-    const Play undisturbed = rehearsals_.play({});
+    const Execution undisturbed = runner_.play({});
     if (state_.schedules == 0) {
       state_.schedules = 1;
-      learn({undisturbed.kind, undisturbed.promise(), {}});
+      learn({undisturbed.kind, undisturbed.fitness(), {}});
     }
     if (undisturbed.failure) {
       result_.found = Schedule();
@@ -133,9 +133,9 @@ class Search {
     cut_short_ = true;
   }
 
-  void all_single(const Play& undisturbed) {
+  void all_single(const Execution& undisturbed) {
     const std::vector<Deviation> all =
-        single_deviations(undisturbed.occasions, rehearsals_.scenario().roster, options_.liars, rehearsals_.hop());
+        single_deviations(undisturbed.occasions, runner_.scenario().roster, options_.liars, runner_.hop());
     std::size_t next = state_.single;
     while (next < all.size() && !over()) {
       const std::size_t first = next;
@@ -170,11 +170,11 @@ class Search {
       Seen seen;
       for (std::size_t i = job * kParents; i < std::min(parents.size(), (job + 1) * kParents); i++) {
         const Schedule& parent = state_.entries[parents[i]].schedule;
-        const Play play = rehearsals_.play(parent);
+        const Execution play = runner_.play(parent);
         // Who is off loses what comes: not where nothing may be lost.
-        const AgentSet restartable = options_.kept > Duration::zero() ? 0 : rehearsals_.sound();
-        Drawing drawing(play, restartable, rehearsals_.scenario().roster, options_.liars, rehearsals_.hop(),
-                        Random(draws.child(i)));
+        const AgentSet restartable = options_.kept > Duration::zero() ? 0 : runner_.sound();
+        ScheduleGenerator drawing(play, restartable, runner_.scenario().roster, options_.liars, runner_.hop(),
+                                  Random(draws.child(i)));
         const std::size_t children = std::min<std::size_t>(kChildren, left - i * kChildren);
         for (std::size_t child = 0; child < children && !seen.failing; child++)
           try_out(child_of(parent, drawing, child), seen);
@@ -184,7 +184,7 @@ class Search {
     });
   }
 
-  Schedule child_of(const Schedule& parent, Drawing& drawing, std::size_t child) const {
+  Schedule child_of(const Schedule& parent, ScheduleGenerator& drawing, std::size_t child) const {
     switch (options_.method) {
       case SearchMethod::varied: return drawing.vary(parent);
       case SearchMethod::by_view: return child % 2 == 0 ? drawing.go_on(parent) : drawing.draw(Vocabulary::all);
@@ -220,14 +220,14 @@ class Search {
     if (options_.kept > Duration::zero())
       for (Deviation& deviation : schedule)
         if (deviation.loses()) deviation.by = options_.kept;
-    const Play play = rehearsals_.play(schedule);
+    const Execution play = runner_.play(schedule);
     seen.plays++;
     for (std::size_t i = 0; i < kSituations; i++) seen.situations[i] += play.situations >> i & 1u;
     if (play.failure) {
       seen.failing = std::move(schedule);
     } else if (!known_.contains(play.kind)) {
       known_.insert(play.kind);  // of this process
-      seen.novel.push_back({play.kind, play.promise(), std::move(schedule)});
+      seen.novel.push_back({play.kind, play.fitness(), std::move(schedule)});
     }
   }
 
@@ -265,7 +265,7 @@ class Search {
     state_.entries.push_back({std::move(each.schedule), each.kind, each.promise});
   }
 
-  Rehearsals& rehearsals_;
+  ScheduleRunner& runner_;
   const SearchOptions& options_;
   Workers workers_;
   std::set<std::uint64_t> known_;                                     ///< kinds of plays
@@ -277,8 +277,8 @@ class Search {
 
 }  // namespace
 
-SearchResult search(Rehearsals& rehearsals, const SearchOptions& options) {
-  return Search(rehearsals, options).run();
+SearchResult search(ScheduleRunner& runner, const SearchOptions& options) {
+  return Search(runner, options).run();
 }
 
 }  // namespace conclave

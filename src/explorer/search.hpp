@@ -40,6 +40,6 @@ struct SearchResult {
   std::vector<std::string> crashes;  ///< how processes ended that should not have
 };
 
-SearchResult search(Rehearsals& rehearsals, const SearchOptions& options);
+SearchResult search(ScheduleRunner& runner, const SearchOptions& options);
 
 }  // namespace conclave

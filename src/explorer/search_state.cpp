@@ -6,7 +6,7 @@
 
 #include "core/field_transplant.hpp"
 #include "core/json.hpp"
-#include "explorer/drawing.hpp"
+#include "explorer/schedule_generator.hpp"
 
 namespace conclave {
 

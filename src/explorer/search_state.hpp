@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "explorer/rehearsals.hpp"
+#include "explorer/schedule_runner.hpp"
 
 namespace conclave {
 

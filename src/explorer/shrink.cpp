@@ -8,10 +8,10 @@ constexpr std::uint32_t kContinuations = 100;
 
 }  // namespace
 
-Schedule shrink(Rehearsals& rehearsals, Schedule schedule) {
-  const Failure failure = *rehearsals.play(schedule).failure;
+Schedule shrink(ScheduleRunner& runner, Schedule schedule) {
+  const Failure failure = *runner.play(schedule).failure;
   const auto still_fails = [&](const Schedule& smaller) {
-    const Play play = rehearsals.play(smaller);
+    const Execution play = runner.play(smaller);
     return play.failure && play.failure->same_as(failure);
   };
   for (bool smaller = true; smaller;) {
@@ -25,7 +25,7 @@ Schedule shrink(Rehearsals& rehearsals, Schedule schedule) {
     }
   }
   for (Deviation& deviation : schedule) {
-    for (std::uint32_t i = 0; i < rehearsals.scenario().roster.size(); i++) {
+    for (std::uint32_t i = 0; i < runner.scenario().roster.size(); i++) {
       const AgentSet before = deviation.others;
       deviation.others &= ~only(agent(i));
       if (deviation.others != before && (deviation.others == 0 || !still_fails(schedule))) deviation.others = before;
@@ -34,15 +34,15 @@ Schedule shrink(Rehearsals& rehearsals, Schedule schedule) {
   return schedule;
 }
 
-std::optional<NoReturn> point_of_no_return(Rehearsals& rehearsals, const Schedule& schedule) {
-  const Play whole = rehearsals.play(schedule);
+std::optional<NoReturn> point_of_no_return(ScheduleRunner& runner, const Schedule& schedule) {
+  const Execution whole = runner.play(schedule);
   std::optional<Time> last_good;
   std::uint32_t good_number = 0;
   for (const Time moment : whole.moments) {
     // Faults end just behind it: what it does to the messages of this moment still counts.
     std::uint32_t failed = 0;
     while (failed < kContinuations) {
-      const Play play = rehearsals.play_until(schedule, moment + Duration(1), failed);
+      const Execution play = runner.play_until(schedule, moment + Duration(1), failed);
       if (!play.failure || play.failure->check != whole.failure->check) break;
       failed++;
     }

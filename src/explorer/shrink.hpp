@@ -5,24 +5,24 @@
 #include <cstdint>
 #include <optional>
 
-#include "explorer/rehearsals.hpp"
+#include "explorer/schedule_runner.hpp"
 
 namespace conclave {
 
 /// Takes away deviations, and receivers of those that are left, as long as the same check fails on the same subject.
 /// Requires that the schedule fails.
-Schedule shrink(Rehearsals& rehearsals, Schedule schedule);
+Schedule shrink(ScheduleRunner& runner, Schedule schedule);
 
 /// From `at` on all continuations without further faults fail.
 struct NoReturn {
   Time at;
   std::optional<Time>
       last_good;  ///< the moment before, from which at least one went well; nothing if `at` is the first
-  std::uint64_t good_number = 0;  ///< of that continuation, for Rehearsals::play_until()
+  std::uint64_t good_number = 0;  ///< of that continuation, for ScheduleRunner::play_until()
   std::uint32_t continuations = 0;
 };
 
 /// Nothing if even after the last moment something could go well.
-std::optional<NoReturn> point_of_no_return(Rehearsals& rehearsals, const Schedule& schedule);
+std::optional<NoReturn> point_of_no_return(ScheduleRunner& runner, const Schedule& schedule);
 
 }  // namespace conclave

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "explorer/drawing.hpp"
+#include "explorer/schedule_generator.hpp"
 
 namespace conclave {
 
@@ -11,13 +11,13 @@ namespace {
 
 class ViewByView {
  public:
-  ViewByView(const std::vector<Occasion>& occasions, const Roster& roster, std::uint32_t liars, Random& random,
+  ViewByView(const std::vector<InjectionPoint>& occasions, const Roster& roster, std::uint32_t liars, Random& random,
              Vocabulary vocabulary)
       : twins_(vocabulary == Vocabulary::twins),
         group_(searched_group(roster)),
         replicas_(set_of(group_.agents)),
         random_(random) {
-    for (const Occasion& occasion : occasions) learn(occasion);
+    for (const InjectionPoint& occasion : occasions) learn(occasion);
     if (liars > 0 && (twins_ || chance(60))) liar_ = group_.agents[random_.below(group_.agents.count)];
   }
 
@@ -99,7 +99,7 @@ class ViewByView {
                      .agent = from,
                      .others = chance(50) ? all_but_one() : some(replicas_),
                      .kind = any(phases_),
-                     .slot = {chance(25) ? 1 + random_.below(2) : Asked::kAny}};
+                     .slot = {chance(25) ? 1 + random_.below(2) : NumberFilter::kAny}};
   }
 
   AgentSet draw_island() { return chance(50) ? some(replicas_) : 0; }
@@ -110,7 +110,7 @@ class ViewByView {
     std::uint64_t count;
   };
 
-  void learn(const Occasion& occasion) {
+  void learn(const InjectionPoint& occasion) {
     if (!group_.agents.contains(occasion.from)) {
       requests_.push_back({occasion.from, occasion.kind, occasion.count});
     } else if (!occasion.view.any()) {
@@ -191,7 +191,7 @@ class ViewByView {
 
 }  // namespace
 
-Schedule draw_view_by_view(const std::vector<Occasion>& occasions, const Roster& roster, std::uint32_t liars,
+Schedule draw_view_by_view(const std::vector<InjectionPoint>& occasions, const Roster& roster, std::uint32_t liars,
                            Random& random, Vocabulary vocabulary, const Schedule* beginning) {
   ViewByView views(occasions, roster, liars, random, vocabulary);
   return beginning ? views.go_on(*beginning) : views.draw();

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/random.hpp"
-#include "explorer/rehearsals.hpp"
+#include "explorer/schedule_runner.hpp"
 
 namespace conclave {
 
@@ -14,7 +14,7 @@ enum class Vocabulary { all, twins };
 
 /// `occasions` are those of any play: they say which kinds of messages there are. At most `liars` agents lie. With a
 /// `beginning`, the views before some later one are as there.
-Schedule draw_view_by_view(const std::vector<Occasion>& occasions, const Roster& roster, std::uint32_t liars,
+Schedule draw_view_by_view(const std::vector<InjectionPoint>& occasions, const Roster& roster, std::uint32_t liars,
                            Random& random, Vocabulary vocabulary, const Schedule* beginning = nullptr);
 
 }  // namespace conclave

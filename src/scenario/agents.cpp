@@ -7,7 +7,7 @@
 
 #include "scenario/auctions.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/job_file.hpp"
+#include "scenario/import/job_file.hpp"
 #include "scenario/program_group.hpp"
 
 namespace conclave {

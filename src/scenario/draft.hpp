@@ -11,7 +11,7 @@
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "core/value.hpp"
-#include "scenario/option_tables.hpp"
+#include "scenario/import/option_tables.hpp"
 #include "scenario/scenario.hpp"
 #include "scenario/sections.hpp"
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "scenario/draft.hpp"
+#include "scenario/import/round_trip_table.hpp"
 #include "scenario/named_file.hpp"
-#include "scenario/round_trip_table.hpp"
 
 namespace conclave {
 

@@ -156,7 +156,7 @@ struct OutageSection {
   static const ParamTable& params();
 };
 
-/// How the results tell the course of the run, see cli/course.hpp.
+/// How the results tell the course of the run, see run/time_series.hpp.
 struct OverTimeSection {
   Duration every{};
   Duration after{};
@@ -185,7 +185,7 @@ struct Scenario {
   std::vector<CheckerCatalog::Chosen> checks;
   std::vector<std::string> expected_to_pass;  ///< checkers that `expect` names so, even if they find nothing to judge
 
-  Roster roster;   ///< the groups' agents, faulty ones marked
+  Roster roster;  ///< the groups' agents, faulty ones marked
   /// Not marked: whom a fault may find at a moment of the protocol, such as whoever is elected. They are honest until
   /// then.
   std::set<AgentId> suspects;

@@ -4,7 +4,7 @@
 
 #include <simgrid/s4u.hpp>
 
-#include "engine/zones.hpp"
+#include "engine/platform/zones.hpp"
 
 namespace conclave::bench {
 

@@ -11,14 +11,12 @@ target_include_directories(conclave_bug_protocols PRIVATE ${PROJECT_SOURCE_DIR}/
 target_link_libraries(conclave_bug_protocols PUBLIC conclave_options)
 
 add_executable(conclave_bugs $<TARGET_OBJECTS:conclave>)
-target_link_libraries(conclave_bugs PRIVATE conclave_bug_protocols conclave_core conclave_plain_components conclave_components
-                                            conclave_scenario conclave_trace conclave_engine conclave_sweep conclave_explorer)
+target_link_libraries(conclave_bugs PRIVATE conclave_bug_protocols ${CONCLAVE_PARTS})
 conclave_finds_files(conclave_bugs ${PROJECT_SOURCE_DIR})
 
 # The published runs, played by hand: they break the original, and not what is repaired.
 add_executable(conclave_bugs_test ${BUG_TESTS})
-target_link_libraries(conclave_bugs_test PRIVATE conclave_bug_protocols conclave_core conclave_plain_components conclave_components
-                                                 conclave_lab conclave_test_main)
+target_link_libraries(conclave_bugs_test PRIVATE conclave_bug_protocols ${CONCLAVE_PARTS} conclave_lab conclave_test_main)
 target_precompile_headers(conclave_bugs_test REUSE_FROM conclave_lab)
 add_test(NAME "bugs: published runs" COMMAND conclave_bugs_test)
 

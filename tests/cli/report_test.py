@@ -136,10 +136,10 @@ class Refused(CliTest):
 
 
 class Source(unittest.TestCase):
-    """The page in the program is the one that its source gives. It takes Node, and `npm ci` in analysis/report."""
+    """The page in the program is the one that its source gives. It takes Node, and `npm ci` in src/report/web."""
 
     def test_is_what_was_built(self):
-        source = PROJECT / "analysis/report"
+        source = PROJECT / "src/report/web"
         if shutil.which("node") and (source / "node_modules").is_dir():
             result = subprocess.run(["node", "build.mjs", "--check"], cwd=source, capture_output=True, text=True)
             self.assertEqual(OK, result.returncode, result.stderr)

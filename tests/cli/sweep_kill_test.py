@@ -25,7 +25,7 @@ def children(pid):
 
 
 def runs_of(sweep):
-    return [run for nursery in children(sweep.pid) for run in children(nursery)]
+    return [run for server in children(sweep.pid) for run in children(server)]
 
 
 class Kill(Sweeps):

@@ -1,6 +1,6 @@
 // The agenda gives out, window by window, what was put into it, near or far.
 
-#include "engine/agenda.hpp"
+#include "engine/windowed/agenda.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "engine/backlog.hpp"
+#include "engine/windowed/backlog.hpp"
 
 #include <doctest/doctest.h>
 

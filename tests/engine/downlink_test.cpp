@@ -1,6 +1,6 @@
 // What a receiver's link makes of messages of any size, against the same link played nanosecond by nanosecond.
 
-#include "engine/downlink.hpp"
+#include "engine/network/downlink.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,6 +1,6 @@
 // Platforms: placement, the route table against SimGrid's own routes, and what is refused.
 
-#include "engine/platform.hpp"
+#include "engine/platform/platform.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/core.h>
@@ -11,9 +11,9 @@
 #include <simgrid/s4u.hpp>
 
 #include "core/random.hpp"
-#include "engine/placement.hpp"
-#include "engine/platform_file.hpp"
-#include "engine/route_table.hpp"
+#include "engine/platform/placement.hpp"
+#include "engine/platform/platform_file.hpp"
+#include "engine/platform/route_table.hpp"
 #include "engine/stage.hpp"
 #include "source_dir.hpp"
 
@@ -447,9 +447,8 @@ TEST_CASE("a limit of an agent's link holds for flows while it lasts") {
 
 TEST_CASE("a limit holds for flows whatever a profile does to the link") {
   const ProfileFile profile("0.25 2000000\n0.75 8000000\n1.5 1000000\n");
-  const std::string path = write_platform(
-      kTwoHosts + "<link id='l' bandwidth='4MBps' latency='1ms' bandwidth_file='" + profile.name +
-      "'/><route src='a' dst='b'><link_ctn id='l'/></route></zone>");
+  const std::string path = write_platform(kTwoHosts + "<link id='l' bandwidth='4MBps' latency='1ms' bandwidth_file='" +
+                                          profile.name + "'/><route src='a' dst='b'><link_ctn id='l'/></route></zone>");
   const RemovedAtLast file{path};
   const Recording run = play("platform: { file: " + path +
                                  " }\nagents: [ { group: actor, count: 2, stack: [test_actor] } ]\n"

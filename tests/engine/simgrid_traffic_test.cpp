@@ -11,7 +11,7 @@
 #include <sstream>
 
 #include "core/random.hpp"
-#include "engine/platform.hpp"
+#include "engine/platform/platform.hpp"
 #include "engine/stage.hpp"
 
 using namespace conclave;

@@ -1,6 +1,6 @@
 // Each copy of a message finds what it was sent with, and a body goes when its last copy has arrived.
 
-#include "engine/single_messages.hpp"
+#include "engine/windowed/single_messages.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-# Mutants: the program with one deliberate fault in it, which a checker must find. A card (NAME.cmake) says
+# Mutants: the program with one deliberate fault in it, which a checker must find. A card (FAMILY/NAME.cmake) says
 #
 #   set(source FILE)          the source file, from the project's folder
 #   replace([[A]] [[B]])      A, which must be there exactly once, becomes B; any number of these
@@ -16,18 +16,27 @@ if(CONCLAVE_HAS_GOLD)
   add_link_options(-fuse-ld=gold)
 endif()
 
-set(PARTS conclave_core conclave_plain_components conclave_components conclave_scenario conclave_trace conclave_engine conclave_sweep
-          conclave_explorer)
 set(LIBRARIES "")
-set(OBJECTS $<TARGET_OBJECTS:conclave>)
-foreach(part ${PARTS})
+foreach(part ${CONCLAVE_PARTS})
   get_target_property(libraries ${part} INTERFACE_LINK_LIBRARIES)
   list(APPEND LIBRARIES ${libraries})
-  list(APPEND OBJECTS $<TARGET_OBJECTS:${part}>)
 endforeach()
 list(REMOVE_DUPLICATES LIBRARIES)
+set(OBJECTS $<TARGET_OBJECTS:conclave> ${CONCLAVE_OBJECTS})
 
-file(GLOB ADVERSARIES CONFIGURE_DEPENDS *.cpp)
+macro(replace)  # matters when the card is applied, see src/cmake/apply_mutation.cmake
+endmacro()
+
+file(GLOB CARDS CONFIGURE_DEPENDS */*.cmake)
+set(MUTATED "")
+foreach(card ${CARDS})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${card})
+  include(${card})
+  list(APPEND MUTATED ${PROJECT_SOURCE_DIR}/${source})
+endforeach()
+list(REMOVE_DUPLICATES MUTATED)
+
+file(GLOB_RECURSE ADVERSARIES CONFIGURE_DEPENDS *.cpp)
 add_library(conclave_adversaries OBJECT ${ADVERSARIES})
 target_include_directories(conclave_adversaries PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(conclave_adversaries PRIVATE conclave_options)
@@ -36,33 +45,43 @@ set(OPTIONS -Og $<TARGET_PROPERTY:conclave_components,COMPILE_OPTIONS>)
 target_compile_options(conclave_adversaries PRIVATE ${OPTIONS})
 target_precompile_headers(conclave_adversaries PRIVATE <algorithm> <deque> <map> <set> <fmt/core.h> [["core/behaviour.hpp"]])
 
-# In the program those are compiled together, so a mutant would find the original beside its own.
+# The program has one object for each folder, and a mutant must leave out a single file. So the folders that hold mutated
+# files are compiled again here: those files separately, and the others as one unit.
 if(CONCLAVE_TOGETHER)
-  add_library(conclave_one_by_one OBJECT ${CONCLAVE_MUTATED})
-  target_link_libraries(conclave_one_by_one PRIVATE conclave_components)
-  target_compile_options(conclave_one_by_one PRIVATE ${OPTIONS})
-  target_precompile_headers(conclave_one_by_one REUSE_FROM conclave_adversaries)
-  set(OBJECTS "$<FILTER:${OBJECTS},EXCLUDE,_mutated>" $<TARGET_OBJECTS:conclave_one_by_one>)
+  set(RECOMPILED "")
+  set(GROUPS "")
+  foreach(source ${MUTATED})
+    get_filename_component(folder ${source} DIRECTORY)
+    file(GLOB neighbours ${folder}/*.cpp)
+    list(APPEND RECOMPILED ${neighbours})
+    conclave_unity_group(${source} group)
+    list(APPEND GROUPS ${group})
+  endforeach()
+  list(REMOVE_DUPLICATES RECOMPILED)
+  list(REMOVE_DUPLICATES GROUPS)
+  list(JOIN GROUPS "|" GROUPS)
+  set_source_files_properties(${MUTATED} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  add_library(conclave_mutable_folders OBJECT ${RECOMPILED})
+  target_link_libraries(conclave_mutable_folders PRIVATE ${LIBRARIES})
+  target_compile_options(conclave_mutable_folders PRIVATE ${OPTIONS})
+  target_precompile_headers(conclave_mutable_folders REUSE_FROM conclave_adversaries)
+  conclave_unity_build(conclave_mutable_folders)
+  set(OBJECTS "$<FILTER:${OBJECTS},EXCLUDE,/unity_(${GROUPS})_cxx>" $<TARGET_OBJECTS:conclave_mutable_folders>)
 endif()
 
 add_executable(conclave_unmutated $<TARGET_OBJECTS:conclave_adversaries> ${OBJECTS})
 target_link_libraries(conclave_unmutated PRIVATE ${LIBRARIES})
 
-macro(replace)  # matters when the card is applied, see src/cmake/apply_card.cmake
-endmacro()
-
 set(CHECKERS "")
-file(GLOB CARDS CONFIGURE_DEPENDS *.cmake)
 foreach(card ${CARDS})
   get_filename_component(name ${card} NAME_WE)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${card})
   include(${card})
   set(mutated ${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp)
   add_custom_command(
     OUTPUT ${mutated}
     COMMAND ${CMAKE_COMMAND} -DCARD=${card} -DROOT=${PROJECT_SOURCE_DIR} -DOUTPUT=${mutated} -P
-            ${PROJECT_SOURCE_DIR}/src/cmake/apply_card.cmake
-    DEPENDS ${card} ${PROJECT_SOURCE_DIR}/${source} ${PROJECT_SOURCE_DIR}/src/cmake/apply_card.cmake
+            ${PROJECT_SOURCE_DIR}/src/cmake/apply_mutation.cmake
+    DEPENDS ${card} ${PROJECT_SOURCE_DIR}/${source} ${PROJECT_SOURCE_DIR}/src/cmake/apply_mutation.cmake
     COMMENT "Mutating ${source}: ${name}"
     VERBATIM)
   string(REPLACE "." "\\." original "/${source}.o")

@@ -151,7 +151,7 @@ struct FallbackExecuted : RecordOf<FallbackExecuted> {
 };
 
 /// An assignment of roles to agents together with the problem that it solves and, if it claims to be optimal, the dual
-/// solution that proves it: see checkers/assignment_certificate.cpp for the arithmetic.
+/// solution that proves it: see checkers/hierarchy/assignment_certificate.cpp for the arithmetic.
 struct AssignmentCertified : RecordOf<AssignmentCertified> {
   static constexpr std::string_view kName = "assignment_certified";
   static constexpr bool kDecision = true;

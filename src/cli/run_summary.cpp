@@ -1,0 +1,108 @@
+#include "cli/run_summary.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+
+#include "cli/style.hpp"
+#include "core/units.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Relative if it lies below the current folder, as the user would name it.
+std::string as_typed(const std::string& folder) {
+  std::error_code none;
+  const std::filesystem::path relative =
+      std::filesystem::path(folder).lexically_relative(std::filesystem::current_path(none));
+  return relative.empty() || *relative.begin() == ".." ? folder : relative.string();
+}
+
+std::string per_second(std::uint64_t count, double wall_s) {
+  return rounded_count(static_cast<std::uint64_t>(static_cast<double>(count) / std::max(wall_s, 1e-6)));
+}
+
+/// Hosts that are busy for less of the time are nobody's bottleneck.
+constexpr double kBusy = 0.1;
+
+/// Where time went: what messages waited for, and who was busiest. Empty if nobody was busy.
+std::string use_text(const Metrics& metrics) {
+  std::string waited;
+  const auto add = [&](Duration mean, std::string_view what) {
+    if (mean > Duration::zero()) waited += fmt::format("{}{} {}", waited.empty() ? "" : ", ", rounded(mean), what);
+  };
+  add(metrics.waited_to_leave, "to leave");
+  add(metrics.waited_to_come_in, "to come in");
+  add(metrics.waited_to_be_handled, "for a free agent");
+  if (waited.empty() || metrics.hosts.empty() || metrics.hosts.front().most() < kBusy) return {};
+  const HostUse& busiest = metrics.hosts.front();
+  const auto share = [&](double use) { return use == busiest.most(); };
+  const std::string_view doing = share(busiest.sending)     ? "sent"
+                                 : share(busiest.receiving) ? "received"
+                                 : share(busiest.handling)  ? "handled inputs"
+                                                            : "computed";
+  return fmt::format("waited {} on average · {} {} {:.0f} % of the time", waited, busiest.host, doing,
+                     busiest.most() * 100);
+}
+
+}  // namespace
+
+std::string report_text(const Report& report, bool colour) {
+  const Style style(colour);
+  const Scenario& scenario = report.scenario;
+  const Metrics& metrics = report.result.metrics;
+  std::string out = fmt::format("{}\n", style.bold(scenario.title));
+  out += style.dim(fmt::format("{}, seed {}: {} agents on {} hosts, {} executor ({})\nnetwork: {}; SimGrid {}\n\n",
+                               scenario.file.string(), scenario.seed, scenario.roster.size(), report.plan.hosts,
+                               report.plan.executor, report.plan.executor_reason, report.plan.network,
+                               report.plan.simgrid_version));
+  for (const std::string& warning : report.result.warnings) out += fmt::format("  warning: {}\n", warning);
+  if (!report.result.warnings.empty()) out += '\n';
+  for (const std::string& fault : scenario.drawn) out += fmt::format("  drawn: {}\n", fault);
+  if (!scenario.drawn.empty()) out += '\n';
+  std::size_t width = 11;
+  for (const CheckResult& check : report.checks) width = std::max(width, check.name.size());
+  for (const CheckResult& check : report.checks) {
+    out += fmt::format("  {} {:<{}}  {}\n", check.verdict.holds ? style.green("✔") : style.red("✘"), check.name, width,
+                       check.verdict.detail);
+  }
+  if (report.checks.empty()) out += "  no checks: nothing was judged\n";
+  for (const std::string& warning : report.warnings) out += fmt::format("  {} warning: {}\n", style.red("!"), warning);
+  out += '\n';
+  const auto line = [&](std::string_view name, std::string_view text) {
+    out += fmt::format("    {:<{}}  {}\n", name, width, text);
+  };
+  for (const OutcomeResult& outcome : report.outcomes)
+    if (!outcome.summary.empty()) line(outcome.family, outcome.summary);
+  for (const auto& [work, course] : report.over_time.items()) {
+    const auto mean = course["latency_ns"]["mean"].get<std::int64_t>();
+    line(work, fmt::format("{:.4g} done a second, {:.4g} open at a time, {} each, after {}",
+                           course["done_per_s"].get<double>(), course["open"].get<double>(), rounded(Duration(mean)),
+                           rounded(scenario.over_time->after)));
+  }
+  line("messages", fmt::format("{} sent, {} delivered, {} dropped · {}", rounded_count(metrics.messages_sent),
+                               rounded_count(metrics.messages_delivered), rounded_count(metrics.dropped()),
+                               rounded_bytes(metrics.bytes_sent)));
+  if (metrics.latency.count() > 0) {
+    line("", fmt::format("latency {} median, {} p99 (within {}), {} worst", rounded(metrics.latency.percentile(50)),
+                         rounded(metrics.latency.percentile(99)), DurationHistogram::kWithin,
+                         rounded(metrics.latency.most())));
+  }
+  if (const std::string use = use_text(metrics); !use.empty()) line("", use);
+  line("time",
+       fmt::format("{} simulated in {:.3f} s · {} deliveries/s", rounded(report.result.last_event.time_since_epoch()),
+                   report.wall_time_s, per_second(metrics.messages_delivered, report.wall_time_s)));
+  line("fingerprint", report.result.fingerprint.text());
+  line("results", as_typed(report.folder));
+  const std::string verdict = report.verdict();
+  out += fmt::format("\n{}", verdict == "pass"   ? style.green("PASS")
+                             : verdict == "fail" ? style.red("FAIL")
+                                                 : style.red("INTERRUPTED"));
+  out += fmt::format("   {}\n", style.dim("again: " + report.command));
+  return out;
+}
+
+}  // namespace conclave

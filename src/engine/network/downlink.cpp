@@ -1,0 +1,52 @@
+#include "engine/network/downlink.hpp"
+
+namespace conclave {
+
+Downlink::Stretch Downlink::pass_apart(Stretch latest, Duration takes, Time last_bit, Duration reach) {
+  latest_ = latest;
+  pass(takes, {last_bit - takes, last_bit}, reach);
+  return latest_;
+}
+
+void Downlink::make_room(Time before, std::size_t least) {
+  const std::size_t size = earlier_.size();
+  const auto over = [before](const Stretch& stretch) { return stretch.until < before; };
+  earlier_.erase(earlier_.begin(), std::find_if(earlier_.rbegin(), earlier_.rend(), over).base());
+  // Unless half of them go, more room costs less than moving the others again and again.
+  if (2 * earlier_.size() > size) earlier_.reserve(2 * size);
+  earlier_.reserve(least);
+}
+
+/// Fills free time backwards from the last bit, and joins the stretches between which none is left.
+Time Downlink::fit_in(Duration takes, const Presence& message, Duration reach) {
+  if (latest_.until < message.last_bit) {
+    keep(latest_, message.last_bit - reach);
+    latest_ = {message.last_bit, message.last_bit};
+  }
+  for (;;) {
+    const Time free_since = earlier_.empty() ? message.first_bit : std::max(message.first_bit, earlier_.back().until);
+    if (latest_.from > free_since) {
+      const Duration used = std::min(takes, latest_.from - free_since);
+      latest_.from -= used;
+      takes -= used;
+    }
+    if (takes == Duration::zero() || earlier_.empty() || latest_.from > earlier_.back().until) break;
+    latest_.from = earlier_.back().from;
+    earlier_.pop_back();
+  }
+  return latest_.until = std::min(latest_.until + takes, kFarFuture);
+}
+
+Duration Downlink::fill(Time from, Time until) {
+  Duration taken{};
+  Stretch filled{from, until};
+  for (earlier_.push_back(latest_); !earlier_.empty() && earlier_.back().until >= from; earlier_.pop_back()) {
+    const Stretch& last = earlier_.back();
+    taken += std::max(Duration::zero(), std::min(last.until, until) - std::max(last.from, from));
+    filled = {std::min(last.from, filled.from), std::max(last.until, filled.until)};
+  }
+  latest_ = filled;
+  return taken;
+}
+
+}  // namespace conclave

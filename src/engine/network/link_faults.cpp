@@ -1,0 +1,255 @@
+#include "engine/network/link_faults.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "core/distribution.hpp"
+#include "engine/platform/placement.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The same cuts one after the other: where several hold, the slowest.
+std::vector<BandwidthCut> in_turn(const std::vector<BandwidthCut>& cuts) {
+  const auto faster_first = [](const SerialisationRate& a, const SerialisationRate& b) {
+    return a != b && slower(a, b) == b;
+  };
+  std::multimap<Time, std::pair<bool, SerialisationRate>> changes;  // true where a cut begins
+  for (const BandwidthCut& cut : cuts) {
+    if (cut.from >= cut.until) continue;
+    changes.emplace(cut.from, std::pair(true, cut.rate));
+    changes.emplace(cut.until, std::pair(false, cut.rate));
+  }
+  std::multiset<SerialisationRate, decltype(faster_first)> holding(faster_first);
+  std::vector<BandwidthCut> ordered;
+  for (auto change = changes.begin(); change != changes.end();) {
+    const Time now = change->first;
+    for (; change != changes.end() && change->first == now; ++change) {
+      const auto& [begins, rate] = change->second;
+      begins ? static_cast<void>(holding.insert(rate)) : static_cast<void>(holding.erase(holding.find(rate)));
+    }
+    if (!holding.empty()) ordered.push_back({now, change->first, *holding.rbegin()});
+  }
+  return ordered;
+}
+
+}  // namespace
+
+void LinkEnds::add(const LinkSide& side, std::uint32_t bit, std::uint32_t agents,
+                   const std::vector<std::string>& hosts) {
+  if (side.everyone()) by_agent_.add(0, agents, bit);
+  for (const AgentRange range : side.agents) by_agent_.add(index(range.first), index(range.first) + range.count, bit);
+  for (const std::string& pattern : side.hosts) {
+    const std::vector<std::uint32_t> called = hosts_called(pattern, hosts, "faults");
+    for (std::size_t i = 0; i < called.size();) {
+      const std::uint32_t first = called[i];
+      std::uint32_t end = first;
+      while (i < called.size() && called[i] == end) i++, end++;
+      by_host_.add(first, end, bit);
+    }
+  }
+}
+
+LinkScope::LinkScope(const LinkFault& fault, std::uint32_t agents, const std::vector<std::string>& hosts,
+                     std::shared_ptr<const std::vector<std::uint32_t>> placed)
+    : everyone_(fault.directions.empty()),
+      placed_(std::move(placed)),
+      kinds_(fault.kinds),
+      when_(fault.when),
+      from_(fault.from),
+      until_(fault.until),
+      share_(fault.probability) {
+  std::uint32_t bit = 1;
+  for (const LinkDirection& direction : fault.directions) {
+    senders_.add(direction.senders, bit, agents, hosts);
+    for (const LinkSide& side : direction.receivers) receivers_.add(side, bit, agents, hosts);
+    bit <<= 1;
+  }
+}
+
+bool LinkScope::covers(const RecordType& kind) const {
+  return kinds_.empty() || std::find(kinds_.begin(), kinds_.end(), &kind) != kinds_.end();
+}
+
+bool LinkScope::covers(const Record& message, const Envelope& envelope) const {
+  if (!covers(*message.type)) return false;
+  if (!when_) return true;
+  if (!when_->covers(message.meaning())) return false;
+  if (!when_->nth) return true;
+  const auto [known, fresh] = ordinals_.try_emplace(envelope.identity, 1);
+  if (fresh && known != ordinals_.begin()) {
+    const auto& [earlier, ordinal] = *std::prev(known);
+    if (earlier >= Envelope::identify(envelope.from, 0)) known->second = ordinal + 1;
+  }
+  return when_->nth->contains(known->second);
+}
+
+LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>& hosts,
+                       const std::vector<std::uint32_t>& placed)
+    : entries_(scenario.link_faults.size()), struck_(std::make_unique<std::atomic<bool>[]>(entries_)) {
+  const Stream draws(scenario.seed, "link");
+  const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed);
+  std::vector<std::pair<LinkScope, BandwidthCut>> cuts;
+  for (std::size_t i = 0; i < scenario.link_faults.size(); i++) {
+    const LinkFault& fault = scenario.link_faults[i];
+    LinkScope scope(fault, scenario.roster.size(), hosts, shared);
+    std::unique_ptr<const LinkRule> rule = fault.rule.make({scenario.roster, draws.child(i)});
+    if (const auto limit = rule->bandwidth()) {
+      const SerialisationRate rate(static_cast<double>(limit->bits_per_second));
+      cuts.emplace_back(std::move(scope), BandwidthCut{fault.from, fault.until, rate});
+      limit_changes_.insert({fault.from, fault.until});
+      struck_[i] = true;  // it is about links, whatever they carry
+      continue;
+    }
+    doubles_ = doubles_ || rule->doubles();
+    const auto* plain = dynamic_cast<const PlainRule*>(rule.get());
+    const std::optional<PlainFate> fate = plain ? plain->plainly() : std::nullopt;
+    rules_.push_back({std::move(scope), std::move(rule), draws.child(i), i, fate});
+  }
+  if (!cuts.empty()) cut_links(cuts, scenario.roster.size());
+  limits_ = cuts_;
+}
+
+void LinkFaults::cut_links(const std::vector<std::pair<LinkScope, BandwidthCut>>& cuts, std::uint32_t agents) {
+  std::map<std::vector<std::size_t>, std::shared_ptr<const Cuts>> known;  // by which of them they are
+  for (std::uint32_t i = 0; i < agents; i++) {
+    std::vector<std::size_t> chosen;
+    for (std::size_t each = 0; each < cuts.size(); each++)
+      if (cuts[each].first.names(AgentId{i})) chosen.push_back(each);
+    const auto [alike, is_new] = known.try_emplace(chosen);
+    if (is_new && !chosen.empty()) {
+      Cuts own;
+      for (const std::size_t each : chosen) own.push_back(cuts[each].second);
+      alike->second = std::make_shared<const Cuts>(in_turn(own));
+    }
+    cuts_.push_back(alike->second);
+  }
+}
+
+void LinkFaults::cut(AgentId id, const std::vector<BandwidthCut>& cuts, std::uint32_t agents) {
+  cuts_.resize(agents);
+  Cuts own = cuts_[index(id)] ? *cuts_[index(id)] : Cuts();
+  own.insert(own.end(), cuts.begin(), cuts.end());
+  cuts_[index(id)] = std::make_shared<const Cuts>(in_turn(own));
+}
+
+/// The first that ends after this time.
+LinkFaults::Cuts::const_iterator LinkFaults::next_to_end(const Cuts& cuts, Time after) {
+  return std::upper_bound(cuts.begin(), cuts.end(), after,
+                          [](Time wanted, const BandwidthCut& cut) { return wanted < cut.until; });
+}
+
+Duration LinkFaults::cross(const Cuts& cuts, const SerialisationRate& own, std::uint64_t bytes, Time begins) {
+  std::uint64_t left = 0;  // in parts of a byte, once a change has met it
+  Time at = begins;
+  for (auto cut = next_to_end(cuts, begins); cut != cuts.end();) {
+    const bool holds = cut->from <= at;
+    const SerialisationRate rate = holds ? slower(own, cut->rate) : own;
+    const Time until = holds ? cut->until : cut->from;
+    const Duration rest = at == begins ? rate.of(bytes) : rate.of_parts(left);
+    if (rest <= until - at || bytes >= kStretchedMax) return at - begins + rest;
+    if (at == begins) left = bytes * SerialisationRate::kPartsOfByte;
+    left -= std::min(left, rate.parts_in(until - at));
+    at = until;
+    if (holds) ++cut;
+  }
+  return at == begins ? own.of(bytes) : at - begins + own.of_parts(left);
+}
+
+bool LinkFaults::steady(AgentId id, Time from, Time until) const {
+  if (!cuts(id)) return true;
+  const auto next = next_to_end(*cuts_[index(id)], from);
+  return next == cuts_[index(id)]->end() || (next->from <= from ? next->until : next->from) >= until;
+}
+
+void LinkFaults::judge(const RecordType& kind, CopyBatch& copies) const {
+  std::fill_n(copies.lost.begin(), copies.count, std::uint8_t{0});
+  for (const Rule& rule : rules_) {
+    if (!rule.scope.covers(kind)) continue;
+    const bool plainly = rule.plain && rule.scope.covers_all(copies.first_departs, copies.last_departs);
+    plainly ? befall_plainly(rule, copies) : befall(rule, copies);
+  }
+}
+
+Fate LinkFaults::judge(const Record& message, const Envelope& envelope) const {
+  Fate fate;
+  for (const Rule& rule : rules_)
+    if (rule.scope.covers(message, envelope)) befall(rule, {&envelope, 1}, {&fate, 1});
+  if (fate.lost) fate.copies = 0;
+  return fate;
+}
+
+std::vector<bool> LinkFaults::struck() const {
+  std::vector<bool> all(entries_);
+  for (std::size_t i = 0; i < entries_; i++) all[i] = struck_[i];
+  return all;
+}
+
+void LinkFaults::befall(const Rule& rule, std::span<const Envelope> envelopes, std::span<Fate> fates) const {
+  std::array<Befallen, CopyBatch::kMost> befallen;
+  // This runs for each message: what can be asked once is asked once.
+  const auto choose = [&](auto all) {
+    std::size_t count = 0;
+    AgentId last = kNobody;
+    Stream to_last = rule.draws;
+    const Probability share = rule.scope.share();
+    for (std::uint32_t i = 0; i < envelopes.size(); i++) {
+      const Envelope& envelope = envelopes[i];
+      if (!rule.scope.covers(envelope)) continue;
+      if (envelope.to != last) to_last = rule.draws.child(index(last = envelope.to));
+      const Stream draws = to_last.child(envelope.identity);
+      befallen[count] = {i, draws};
+      count += all || share.hits(draws.at(0));
+    }
+    return count;
+  };
+  const bool all = rule.scope.share() == Probability::of(1);
+  const std::size_t count = all ? choose(std::true_type{}) : choose(std::false_type{});
+  if (count == 0) return;
+  note_struck(rule);
+  rule.rule->judge({befallen.data(), count}, envelopes, fates);
+}
+
+void LinkFaults::befall(const Rule& rule, CopyBatch& copies) const {
+  std::array<Envelope, CopyBatch::kMost> envelopes;
+  std::array<Fate, CopyBatch::kMost> fates;
+  for (std::size_t i = 0; i < copies.count; i++)
+    envelopes[i] = {copies.from[i], copies.to, copies.identity[i], copies.departs[i]};
+  befall(rule, {envelopes.data(), copies.count}, {fates.data(), copies.count});
+  for (std::size_t i = 0; i < copies.count; i++) {
+    copies.arrives[i] += fates[i].delay.count();
+    if (fates[i].lost) copies.lost[i] = static_cast<std::uint8_t>(static_cast<int>(*fates[i].lost) + 1);
+  }
+}
+
+/// The same that the rule itself would do. There are millions of copies: nothing is written down between the draws.
+void LinkFaults::befall_plainly(const Rule& rule, CopyBatch& copies) const {
+  const Stream to = rule.draws.child(index(copies.to));
+  const Probability share = rule.scope.share();
+  const bool all = share == Probability::of(1);
+  bool struck = all;
+  if (rule.plain->lost) {
+    const auto reason = static_cast<std::uint8_t>(static_cast<int>(*rule.plain->lost) + 1);
+    for (std::size_t i = 0; i < copies.count; i++) {
+      const bool hit = share.hits(to.child(copies.identity[i]).at(0));
+      copies.lost[i] = hit ? reason : copies.lost[i];
+      struck |= hit;
+    }
+  }
+  if (const auto most = static_cast<std::uint64_t>(rule.plain->delay_most.count()); most > 0) {
+    const auto delay = [&](auto each) {
+      for (std::size_t i = 0; i < copies.count; i++) {
+        const Stream draws = to.child(copies.identity[i]);
+        const bool hit = each || share.hits(draws.at(0));
+        copies.arrives[i] += hit ? static_cast<std::int64_t>(draw_below(draws.at(1), most)) : 0;
+        struck |= hit;
+      }
+    };
+    all ? delay(std::true_type{}) : delay(std::false_type{});
+  }
+  if (struck && copies.count > 0) note_struck(rule);
+}
+
+}  // namespace conclave

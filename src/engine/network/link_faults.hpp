@@ -1,0 +1,176 @@
+// The link rules of a run, and which messages each of them befalls.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/link_rule.hpp"
+#include "core/plain_rule.hpp"
+#include "engine/network/masks.hpp"
+#include "engine/network/routes.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+/// Which directions of a link fault the agents belong to at one end: bit i is set for direction i.
+class LinkEnds {
+ public:
+  /// Adds a side of the direction with this bit. Throws PlatformError if a pattern matches no host.
+  void add(const LinkSide& side, std::uint32_t bit, std::uint32_t agents, const std::vector<std::string>& hosts);
+  std::uint32_t of(AgentId id, const std::vector<std::uint32_t>& placed) const {
+    return by_agent_.of(index(id)) | (by_host_.empty() ? 0 : by_host_.of(placed[index(id)]));
+  }
+
+ private:
+  Masks by_agent_;
+  Masks by_host_;
+};
+
+/// The messages that one entry of `faults` selects.
+class LinkScope {
+ public:
+  /// `hosts` are the names of the hosts, `placed` the host of each agent, which is shared: there can be many scopes.
+  /// Throws PlatformError if a pattern of the fault matches no host.
+  LinkScope(const LinkFault& fault, std::uint32_t agents, const std::vector<std::string>& hosts,
+            std::shared_ptr<const std::vector<std::uint32_t>> placed);
+
+  bool covers(const RecordType& kind) const;
+  /// Also asks what the message is for, where the fault is tied to that. Where it counts them, requires that
+  /// messages of one sender are first asked about in their order.
+  bool covers(const Record& message, const Envelope& envelope) const;
+  /// True for all copies to one agent that depart from the first time to the last.
+  bool covers_all(Time first, Time last) const { return everyone_ && first >= from_ && last < until_; }
+  bool covers(const Envelope& envelope) const {
+    return envelope.departs >= from_ && envelope.departs < until_ && envelope.from != envelope.to &&
+           (everyone_ || (senders_.of(envelope.from, *placed_) & receivers_.of(envelope.to, *placed_)) != 0);
+  }
+  /// True if the agent is among the first direction's senders: those whose links a fault about bandwidth names.
+  bool names(AgentId id) const { return everyone_ || (senders_.of(id, *placed_) & 1) != 0; }
+  const Probability& share() const { return share_; }
+  Time from() const { return from_; }
+  Time until() const { return until_; }
+
+ private:
+  const bool everyone_;
+  std::shared_ptr<const std::vector<std::uint32_t>> placed_;
+  LinkEnds senders_;
+  LinkEnds receivers_;
+  std::vector<const RecordType*> kinds_;  ///< empty for all
+  const std::optional<Moment> when_;
+  /// By identity, which of its sender's messages of that moment it is; empty unless they are counted. Kept, because a
+  /// verdict can be asked for again.
+  mutable std::map<std::uint64_t, std::uint64_t> ordinals_;
+  const Time from_;
+  const Time until_;
+  const Probability share_;
+};
+
+/// An agent's link is slower for a time.
+struct BandwidthCut {
+  Time from;
+  Time until;
+  SerialisationRate rate;
+};
+
+/// Copies of other agents' broadcasts to one agent, all of one kind, that are judged together: a column for each thing.
+struct CopyBatch {
+  static constexpr std::size_t kMost = 256;
+  AgentId to{};
+  std::size_t count = 0;
+  Time first_departs;  ///< none departs earlier
+  Time last_departs;   ///< and none later
+  std::array<AgentId, kMost> from;
+  std::array<std::uint64_t, kMost> identity;  ///< as in Envelope
+  std::array<Time, kMost> departs;
+  std::array<std::int64_t, kMost> arrives;  ///< ns; rules add to it
+  std::array<std::uint8_t, kMost> lost;     ///< 0 if it is not, else the DropReason and 1
+};
+
+class LinkFaults {
+ public:
+  LinkFaults() = default;
+  LinkFaults(const Scenario& scenario, const std::vector<std::string>& hosts, const std::vector<std::uint32_t>& placed);
+
+  /// False if every message takes its natural course.
+  bool any() const { return !rules_.empty(); }
+  /// True if agents' links are slower for a time.
+  bool cuts() const { return !cuts_.empty(); }
+  /// True if a fate can have further copies.
+  bool doubles() const { return doubles_; }
+
+  /// Decides when the copies arrive and which are lost; how often each is doubled it leaves out. Requires that no fault
+  /// is tied to a moment of the protocol.
+  void judge(const RecordType& kind, CopyBatch& copies) const;
+  Fate judge(const Record& message, const Envelope& envelope) const;
+  /// By entry of the scenario's link faults: whether any message so far was one that it is about.
+  std::vector<bool> struck() const;
+
+  /// True if this agent's link is slower for a time.
+  bool cuts(AgentId id) const { return !cuts_.empty() && cuts_[index(id)]; }
+  /// How long an agent's link, of this rate where nothing cuts it, takes for a message that it begins with at a time. A
+  /// message that is under way when the rate changes goes on at the new one.
+  Duration crossing(AgentId id, const SerialisationRate& own, std::uint64_t bytes, Time begins) const {
+    return cuts(id) ? cross(*cuts_[index(id)], own, bytes, begins) : own.of(bytes);
+  }
+  /// True if the rate of an agent's link does not change between two times.
+  bool steady(AgentId id, Time from, Time until) const;
+  /// The slowest rate that the scenario's limits allow an agent's link at this time; nullptr if they say nothing. What
+  /// a platform's profiles do to flows, SimGrid knows.
+  const SerialisationRate* limit(AgentId id, Time at) const { return slowest(limits_, id, at); }
+  /// When limits begin and end; empty if there are none.
+  const std::set<Time>& limit_changes() const { return limit_changes_; }
+  /// Cuts the link of one of so many agents at these times too.
+  void cut(AgentId id, const std::vector<BandwidthCut>& cuts, std::uint32_t agents);
+
+ private:
+  struct Rule {
+    LinkScope scope;
+    std::unique_ptr<const LinkRule> rule;
+    Stream draws;
+    std::size_t entry;               ///< in the scenario's link faults
+    std::optional<PlainFate> plain;  ///< what it does, if it can say so
+  };
+
+  using Cuts = std::vector<BandwidthCut>;                        ///< one after the other
+  using CutsByAgent = std::vector<std::shared_ptr<const Cuts>>;  ///< empty if there are none
+
+  /// A larger message takes the rate at which it begins.
+  static constexpr std::uint64_t kStretchedMax = std::uint64_t{1} << 43;
+  static Cuts::const_iterator next_to_end(const Cuts& cuts, Time after);
+  static Duration cross(const Cuts& cuts, const SerialisationRate& own, std::uint64_t bytes, Time begins);
+  static const SerialisationRate* slowest(const CutsByAgent& cuts, AgentId id, Time at) {
+    if (cuts.empty() || !cuts[index(id)]) return nullptr;
+    const Cuts& own = *cuts[index(id)];
+    const auto after = std::upper_bound(own.begin(), own.end(), at,
+                                        [](Time wanted, const BandwidthCut& cut) { return wanted < cut.from; });
+    return after != own.begin() && at < std::prev(after)->until ? &std::prev(after)->rate : nullptr;
+  }
+
+  void cut_links(const std::vector<std::pair<LinkScope, BandwidthCut>>& cuts, std::uint32_t agents);
+  void befall(const Rule& rule, std::span<const Envelope> envelopes, std::span<Fate> fates) const;
+  void befall(const Rule& rule, CopyBatch& copies) const;
+  void befall_plainly(const Rule& rule, CopyBatch& copies) const;
+  void note_struck(const Rule& rule) const {
+    std::atomic<bool>& struck = struck_[rule.entry];
+    if (!struck.load(std::memory_order_relaxed)) struck.store(true, std::memory_order_relaxed);
+  }
+
+  std::vector<Rule> rules_;
+  CutsByAgent cuts_;  ///< agents whose links are cut alike share them
+  CutsByAgent limits_;
+  std::set<Time> limit_changes_;
+  bool doubles_ = false;
+  std::size_t entries_ = 0;
+  std::unique_ptr<std::atomic<bool>[]> struck_;  ///< by entry; rules are asked on several threads
+};
+
+}  // namespace conclave

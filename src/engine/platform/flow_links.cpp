@@ -1,0 +1,203 @@
+#include "engine/platform/flow_links.hpp"
+
+#include <bit>
+#include <cmath>
+#include <limits>
+#include <simgrid/s4u.hpp>
+
+namespace conclave {
+
+namespace {
+
+namespace sg = simgrid::s4u;
+
+/// In the time that a flow takes if it is alone.
+constexpr std::int64_t kSlices = 64;
+constexpr Duration kShortestSlice = std::chrono::microseconds(1);
+/// Less than this share of a slice adds up before SimGrid is told: a thousandth of the time of a flow.
+constexpr double kNoticed = 1.0 / 16;
+/// From this share on, what flows leave of a link shows that they are slower elsewhere.
+constexpr double kSpare = 1e-3;
+/// What flows get where messages take all: SimGrid knows no bandwidth of 0.
+constexpr double kLeast = 1e-6;
+
+bool shared(const sg::Link& link) {
+  return link.get_sharing_policy() != sg::Link::SharingPolicy::FATPIPE &&
+         link.get_sharing_policy() != sg::Link::SharingPolicy::WIFI;
+}
+
+/// Bytes a second of all flows on the link. SimGrid 4 calls it load.
+template <class AnyLink>
+double rate_of_flows(const AnyLink& link) {
+  if constexpr (requires { link.get_load(); }) {
+    return link.get_load();
+  } else {
+    return link.get_usage();
+  }
+}
+
+}  // namespace
+
+FlowLinks::FlowLinks(Simulation& simulation) : simulation_(simulation) {
+  if (!simulation.traffic && simulation.link_faults.limit_changes().empty()) return;
+  agents_.resize(simulation.routes.access.size());
+  for (const Agent& agent : simulation.agents) agents_[agent.host].push_back(agent.id);
+}
+
+FlowLinks::Places FlowLinks::take(const std::vector<sg::Link*>& route, const StartFlow& flow, Time now) {
+  Places places;
+  if (agents_.empty()) return places;
+  double slowest = std::numeric_limits<double>::max();
+  for (sg::Link* link : route) {
+    places.push_back(place_of(*link));
+    slowest = std::min(slowest, links_[places.back()].own);
+  }
+  const double alone_ns = std::min(1e9 * static_cast<double>(flow.bytes) / slowest, 1e18);
+  const Duration shortest = std::max(kShortestSlice, Duration(std::llround(alone_ns)) / kSlices);
+  for (std::size_t i = 0; i < places.size(); i++) {
+    Link& link = links_[places[i]];
+    if (i == 0) add_end(link, flow.from, true);
+    if (i + 1 == places.size()) add_end(link, flow.to, false);
+    if (link.flows++ == 0) begin(link, now);
+    link.begun = now;
+    link.shortest = shortest;
+    if (simulation_.traffic && shared(*link.link)) slice(places[i], now);
+    want_told(places[i]);
+  }
+  tell();
+  return places;
+}
+
+void FlowLinks::give_back(const Places& places) {
+  for (const std::uint32_t place : places)
+    if (--links_[place].flows == 0) looks_.erase({links_[place].until, place});
+}
+
+void FlowLinks::hold_to_limits(Time now) {
+  for (std::uint32_t place = 0; place < links_.size(); place++) {
+    if (links_[place].flows == 0) continue;
+    limit(links_[place], now);
+    want_told(place);
+  }
+  tell();
+}
+
+void FlowLinks::note_bandwidth(const sg::Link& changed) {
+  if (telling_) return;
+  const auto known = places_.find(changed.get_name());
+  if (known == places_.end()) return;
+  links_[known->second].own = changed.get_bandwidth();
+  want_told(known->second);
+}
+
+bool FlowLinks::look(Time now) {
+  while (next_look() <= now) slice(looks_.begin()->second, now);
+  return !untold_.empty();
+}
+
+void FlowLinks::tell() {
+  telling_ = true;
+  for (const std::uint32_t place : std::exchange(untold_, {})) {
+    Link& link = links_[place];
+    link.told = true;
+    const double most = std::min(link.own, link.limited);
+    const double bandwidth = std::max(most - link.left_out, most * kLeast);
+    if (link.link->get_bandwidth() != bandwidth) link.link->set_bandwidth(bandwidth);
+  }
+  telling_ = false;
+}
+
+std::uint32_t FlowLinks::place_of(sg::Link& link) {
+  const auto [known, fresh] = places_.try_emplace(link.get_name(), static_cast<std::uint32_t>(links_.size()));
+  if (fresh) links_.push_back({&link, link.get_bandwidth(), std::numeric_limits<double>::max()});
+  return known->second;
+}
+
+/// Messages queue at access links; what lies between them is a trunk of the route table.
+void FlowLinks::add_end(Link& link, std::uint32_t host, bool sends) {
+  if (!link.hosts.insert(host).second || !simulation_.traffic) return;
+  if (link.messages.empty()) find_trunk(link);
+  if (!link.messages.empty() || simulation_.routes.on_demand()) return;
+  const bool both = simulation_.routes.one_link[host];
+  if (sends || both) link.messages.push_back(&simulation_.traffic->up[host]);
+  if (!sends || both) link.messages.push_back(&simulation_.traffic->down[host]);
+}
+
+void FlowLinks::find_trunk(Link& link) const {
+  const auto trunk = simulation_.routes.trunk_places.find(link.link->get_name());
+  if (trunk != simulation_.routes.trunk_places.end())
+    link.messages.push_back(&simulation_.traffic->over(trunk->second));
+}
+
+/// Agents of one host share its link as flows: so they share their limits.
+void FlowLinks::limit(Link& link, Time now) const {
+  link.limited = std::numeric_limits<double>::max();
+  for (const std::uint32_t host : link.hosts)
+    for (const AgentId id : agents_[host])
+      if (const SerialisationRate* limit = simulation_.link_faults.limit(id, now))
+        link.limited = std::min(link.limited, limit->bytes_per_second());
+}
+
+/// For the first flow after some time.
+void FlowLinks::begin(Link& link, Time now) const {
+  limit(link, now);
+  link.since = link.until = now;
+  link.carried = 0;
+  for (LinkTraffic* messages : link.messages) link.carried += messages->carried(now);
+  link.left_out = link.foreseen = link.unforeseen = 0;
+  link.owed = simulation_.traffic && shared(*link.link) ? backlog(link, now) : 0;
+}
+
+/// What messages that have come in still wait for.
+double FlowLinks::backlog(const Link& link, Time now) const {
+  double bytes = 0;
+  for (const std::uint32_t host : link.hosts) {
+    const LinkTraffic* incoming = &simulation_.traffic->down[host];
+    if (std::find(link.messages.begin(), link.messages.end(), incoming) == link.messages.end()) continue;
+    for (const AgentId id : agents_[host])
+      bytes += link.own * std::max(0.0, seconds(simulation_.agents[index(id)].downlink.free_at() - now));
+  }
+  return bytes;
+}
+
+void FlowLinks::slice(std::uint32_t place, Time now) {
+  Link& link = links_[place];
+  looks_.erase({link.until, place});
+  if (link.messages.empty()) find_trunk(link);  // routes may be looked up later
+  double carried = 0;
+  for (LinkTraffic* messages : link.messages) carried += messages->carried(now);
+  const double ended = seconds(now - link.since);
+  if (ended > 0) {
+    link.unforeseen = std::max(0.0, (carried - link.carried) / ended - link.foreseen);
+    link.owed += carried - link.carried - link.left_out * ended;
+  }
+  const Duration wanted = std::max(link.shortest, (now - link.begun) / kSlices);
+  const auto step = static_cast<std::int64_t>(std::bit_floor(static_cast<std::uint64_t>(wanted.count())));
+  link.since = now;
+  link.until = Time(Duration((nanoseconds(now) / step + 2) * step));  // many change together: SimGrid shares once
+  link.carried = carried;
+  const double length = seconds(link.until - now);
+  double foreseen = -carried;
+  for (const LinkTraffic* messages : link.messages) foreseen += messages->carried_by(link.until);
+  link.foreseen = foreseen / length;
+  looks_.emplace(link.until, place);
+
+  const double most = std::min(link.own, link.limited);
+  const auto left_out = [&] { return link.owed / length + link.foreseen + link.unforeseen; };
+  const auto noticed = [&] { return std::abs(left_out() - link.left_out) > kNoticed * most; };
+  if (!noticed()) return;
+  // What flows do not want, because they are slower elsewhere, messages had for nothing.
+  const double for_flows = most - link.left_out;
+  const double spare = for_flows - rate_of_flows(*link.link);
+  if (spare > kSpare * for_flows) link.owed = std::max(0.0, link.owed - spare * ended);
+  if (!noticed()) return;
+  link.left_out = std::clamp(left_out(), 0.0, most);
+  want_told(place);
+}
+
+void FlowLinks::want_told(std::uint32_t place) {
+  if (!std::exchange(links_[place].told, false)) return;
+  untold_.push_back(place);
+}
+
+}  // namespace conclave

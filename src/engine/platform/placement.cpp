@@ -1,0 +1,58 @@
+#include "engine/platform/placement.hpp"
+
+#include <fmt/core.h>
+
+#include "core/diagnostics.hpp"
+#include "engine/platform/platform.hpp"
+
+namespace conclave {
+
+bool matches(std::string_view pattern, std::string_view name) {
+  // Where the last star was and what it stood for: on a mismatch it stands for one character more.
+  std::size_t p = 0, n = 0, star = std::string_view::npos, covered = 0;
+  while (n < name.size()) {
+    if (p < pattern.size() && pattern[p] == '*') {
+      star = p++;
+      covered = n;
+    } else if (p < pattern.size() && pattern[p] == name[n]) {
+      p++, n++;
+    } else if (star != std::string_view::npos) {
+      p = star + 1;
+      n = ++covered;
+    } else {
+      return false;
+    }
+  }
+  while (p < pattern.size() && pattern[p] == '*') p++;
+  return p == pattern.size();
+}
+
+std::vector<std::uint32_t> hosts_called(std::string_view pattern, const std::vector<std::string>& hosts,
+                                        std::string_view who_asks) {
+  std::vector<std::uint32_t> chosen;
+  for (std::uint32_t host = 0; host < hosts.size(); host++)
+    if (matches(pattern, hosts[host])) chosen.push_back(host);
+  if (!chosen.empty()) return chosen;
+  std::string hint = suggestion(pattern, hosts);
+  if (hint.empty()) hint = fmt::format("its first host is `{}`", hosts.front());
+  throw PlatformError(fmt::format("{}: no host of the platform is called `{}`; {}", who_asks, pattern, hint));
+}
+
+std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vector<std::string>& hosts) {
+  std::vector<std::uint32_t> placed;
+  placed.reserve(scenario.roster.size());
+  std::uint32_t next = 0;
+  for (const GroupSection& group : scenario.groups) {
+    std::vector<std::uint32_t> own;
+    for (const std::string& pattern : group.hosts) {
+      const auto called = hosts_called(pattern, hosts, fmt::format("group `{}`", group.name));
+      own.insert(own.end(), called.begin(), called.end());
+    }
+    for (std::uint32_t i = 0; i < group.count; i++) {
+      placed.push_back(own.empty() ? next++ % static_cast<std::uint32_t>(hosts.size()) : own[i % own.size()]);
+    }
+  }
+  return placed;
+}
+
+}  // namespace conclave

@@ -1,0 +1,203 @@
+#include "engine/platform/platform.hpp"
+
+#include <fmt/core.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <fstream>
+#include <iterator>
+#include <simgrid/s4u.hpp>
+#include <xbt/config.hpp>
+
+#include "engine/platform/zones.hpp"
+
+namespace conclave {
+
+namespace {
+
+namespace sg = simgrid::s4u;
+
+double bytes_per_second(Bandwidth bandwidth) {
+  return static_cast<double>(bandwidth.bits_per_second) / 8;
+}
+
+/// A host on a link of its own to the centre of its star.
+void add_host(sg::NetZone* star, const std::string& name, ComputeSpeed speed, std::uint32_t cores, Bandwidth bandwidth,
+              Duration latency) {
+  sg::Host* host = zones::add_host(star, name, static_cast<double>(speed.flops));
+  host->set_core_count(static_cast<int>(cores))->seal();
+  sg::SplitDuplexLink* link = zones::add_split_link(star, name + ".link", bytes_per_second(bandwidth));
+  link->set_latency(seconds(latency))->seal();
+  zones::add_route<sg::Host>(star, host, nullptr, {{link, sg::LinkInRoute::Direction::UP}});
+}
+
+void build(sg::NetZone* outside, const StarPlatform& star) {
+  sg::NetZone* zone = zones::add_star(outside, "star");
+  for (std::uint32_t i = 0; i < star.hosts; i++) {
+    add_host(zone, fmt::format("host-{}", i), star.speed, star.cores, star.bandwidth, star.latency + star.spread * i);
+  }
+  zone->seal();
+}
+
+void build(sg::NetZone* outside, const RegionsPlatform& regions, RegionLinks between) {
+  sg::NetZone* world = zones::add_full(outside, "world");
+  std::vector<sg::NetZone*> parts;
+  for (std::size_t r = 0; r < regions.names.size(); r++) {
+    sg::NetZone* zone = zones::add_star(world, regions.names[r]);
+    // Two hosts of a region are two access links apart: a quarter of the round trip each.
+    const Duration access = regions.round_trips[r][r] / 4;
+    for (std::uint32_t i = 0; i < regions.hosts; i++) {
+      add_host(zone, fmt::format("{}-{}", regions.names[r], i), regions.speed, regions.cores, regions.bandwidth,
+               access);
+    }
+    zones::add_gateway(zone);
+    zone->seal();
+    parts.push_back(zone);
+  }
+  for (std::size_t a = 0; a < parts.size(); a++) {
+    for (std::size_t b = a + 1; b < parts.size(); b++) {
+      const Duration access = regions.round_trips[a][a] / 4 + regions.round_trips[b][b] / 4;
+      const std::string name = fmt::format("{}~{}", regions.names[a], regions.names[b]);
+      const double bandwidth = bytes_per_second(regions.core_bandwidth);
+      const double latency = seconds(regions.round_trips[a][b] / 2 - access);
+      if (between == RegionLinks::shared) {
+        sg::SplitDuplexLink* link = zones::add_split_link(world, name, bandwidth);
+        link->set_latency(latency)->seal();
+        zones::add_route(world, parts[a], parts[b], {{link, sg::LinkInRoute::Direction::UP}});
+      } else {
+        sg::Link* link = zones::add_link(world, name, bandwidth);
+        link->set_latency(latency)->set_sharing_policy(sg::Link::SharingPolicy::FATPIPE)->seal();
+        zones::add_route(world, parts[a], parts[b], {sg::LinkInRoute(link)});
+      }
+    }
+  }
+  world->seal();
+}
+
+void build(sg::NetZone* outside, const ClusterPlatform& cluster) {
+  sg::NetZone* core = zones::add_star(outside, "cluster");
+  for (std::uint32_t r = 0; r < cluster.racks; r++) {
+    const std::string name = fmt::format("rack-{}", r);
+    sg::NetZone* rack = zones::add_star(core, name);
+    for (std::uint32_t i = 0; i < cluster.hosts; i++) {
+      add_host(rack, fmt::format("{}-host-{}", name, i), cluster.speed, cluster.cores, cluster.bandwidth,
+               cluster.latency);
+    }
+    zones::add_gateway(rack);
+    rack->seal();
+    sg::SplitDuplexLink* uplink =
+        zones::add_split_link(core, name + ".uplink", bytes_per_second(cluster.uplink_bandwidth));
+    uplink->set_latency(seconds(cluster.uplink_latency))->seal();
+    zones::add_route<sg::NetZone>(core, rack, nullptr, {{uplink, sg::LinkInRoute::Direction::UP}});
+  }
+  core->seal();
+}
+
+/// True if `a` comes before `b` when runs of digits count as numbers.
+bool natural_before(const std::string& a, const std::string& b) {
+  const auto digit = [](char c) { return c >= '0' && c <= '9'; };
+  std::size_t i = 0, j = 0;
+  while (i < a.size() && j < b.size()) {
+    if (!digit(a[i]) || !digit(b[j])) {
+      if (a[i] != b[j]) return a[i] < b[j];
+      i++, j++;
+      continue;
+    }
+    while (i < a.size() && a[i] == '0') i++;
+    while (j < b.size() && b[j] == '0') j++;
+    const std::size_t first_i = i, first_j = j;
+    while (i < a.size() && digit(a[i])) i++;
+    while (j < b.size() && digit(b[j])) j++;
+    if (i - first_i != j - first_j) return i - first_i < j - first_j;
+    if (const int order = a.compare(first_i, i - first_i, b, first_j, j - first_j); order != 0) return order < 0;
+  }
+  if ((i < a.size()) != (j < b.size())) return j < b.size();
+  return a < b;
+}
+
+/// A setting of a file's `<config>` that says how its machines behave. Which models compute that, and where traces go,
+/// is for us to say; what SimGrid does not know belongs to other programs.
+bool is_about_machines(const std::string& setting) {
+  constexpr std::array<std::string_view, 7> kFamilies{"network/",   "cpu/",    "host/", "disk/",
+                                                      "precision/", "maxmin/", "bmf/"};
+  if (setting.ends_with("/model") || setting.ends_with("/optim")) return false;
+  if (std::none_of(kFamilies.begin(), kFamilies.end(),
+                   [&](std::string_view family) { return setting.starts_with(family); }))
+    return false;
+  try {
+    simgrid::config::is_default(setting.c_str());
+    return true;
+  } catch (const std::out_of_range&) {
+    return false;
+  }
+}
+
+std::string read_whole(const std::filesystem::path& file) {
+  std::ifstream stream(file, std::ios::binary);
+  return std::string((std::istreambuf_iterator<char>(stream)), std::istreambuf_iterator<char>());
+}
+
+/// SimGrid reads files only: what differs from the user's is given to it as one that lies in memory.
+std::vector<std::string> load(sg::Engine& engine, const std::filesystem::path& file, KeptProfiles profiles) {
+  const std::string whole = read_whole(file);
+  const PlatformText tidied = tidy_platform(whole, file.parent_path(), is_about_machines, profiles);
+  const bool program = file.extension() == ".so";
+  if (program || tidied.text == whole) {
+    engine.load_platform(file.string());
+    return program ? std::vector<std::string>{} : tidied.notes;
+  }
+  sg::Engine::set_config("path", file.parent_path().string());  // where it looks for files that the platform names
+  const int memory = memfd_create("platform", MFD_CLOEXEC);
+  std::string_view rest = tidied.text;
+  for (ssize_t written; !rest.empty() && (written = write(memory, rest.data(), rest.size())) > 0;)
+    rest.remove_prefix(static_cast<std::size_t>(written));
+  if (!rest.empty()) throw PlatformError("no memory to read the platform file into");
+  engine.load_platform(fmt::format("/proc/self/fd/{}", memory));
+  close(memory);
+  return tidied.notes;
+}
+
+/// SimGrid wants to be told how well each station hears its access point: as well as can be.
+void attach_stations(const sg::Engine& engine) {
+  for (const sg::Link* link : engine.get_all_links()) {
+    if (link->get_sharing_policy() != sg::Link::SharingPolicy::WIFI) continue;
+    for (const sg::Host* host : engine.get_all_hosts()) link->set_host_wifi_rate(host, 0);
+  }
+}
+
+}  // namespace
+
+ProfileKinds profiles_of(const PlatformFile& platform) {
+  const auto any_setting = [](const std::string&) { return true; };
+  return tidy_platform(read_whole(platform.path), platform.path.parent_path(), any_setting, KeptProfiles::all).profiled;
+}
+
+std::vector<std::string> build_platform(sg::Engine& engine, const Platform& platform, KeptProfiles profiles,
+                                        RegionLinks between) {
+  try {
+    std::vector<std::string> notes;
+    std::visit(Overload{[&](const PlatformFile& file) { notes = load(engine, file.path, profiles); },
+                        [&](const RegionsPlatform& regions) { build(zones::outside(engine), regions, between); },
+                        [&](const auto& generated) { build(zones::outside(engine), generated); }},
+               platform);
+    engine.seal_platform();
+    attach_stations(engine);
+    return notes;
+  } catch (const std::bad_alloc&) {
+    throw;
+  } catch (const std::exception& error) {
+    throw PlatformError(error.what());
+  }
+}
+
+std::vector<sg::Host*> sorted_hosts(const sg::Engine& engine) {
+  std::vector<sg::Host*> hosts = engine.get_all_hosts();
+  std::sort(hosts.begin(), hosts.end(),
+            [](const sg::Host* a, const sg::Host* b) { return natural_before(a->get_name(), b->get_name()); });
+  if (hosts.empty()) throw PlatformError("the platform has no hosts");
+  return hosts;
+}
+
+}  // namespace conclave

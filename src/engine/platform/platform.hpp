@@ -1,0 +1,39 @@
+// The simulated machines: a SimGrid platform, from a file or generated, and the hosts that agents are placed on.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/user_error.hpp"
+#include "engine/platform/platform_file.hpp"
+#include "scenario/scenario.hpp"
+
+namespace simgrid::s4u {
+class Engine;
+class Host;
+}  // namespace simgrid::s4u
+
+namespace conclave {
+
+/// The scenario asks for something that its platform does not have; what() says what, for the person who wrote it.
+class PlatformError : public UserError {
+  using UserError::UserError;
+};
+
+/// What lies between regions: messages have it each to themselves, flows together.
+enum class RegionLinks { own, shared };
+
+/// Builds or loads the platform, and says what of its file was left out. Throws PlatformError, but SimGrid itself
+/// aborts on some broken files: see probe_in_child.
+std::vector<std::string> build_platform(simgrid::s4u::Engine& engine, const Platform& platform,
+                                        KeptProfiles profiles = KeptProfiles::without_states,
+                                        RegionLinks between = RegionLinks::own);
+
+/// What of the file's hosts and links changes while time goes on.
+ProfileKinds profiles_of(const PlatformFile& platform);
+
+/// All hosts that can run agents, in natural order of their names (`node-2` before `node-10`): SimGrid's own order is
+/// that of a hash table.
+std::vector<simgrid::s4u::Host*> sorted_hosts(const simgrid::s4u::Engine& engine);
+
+}  // namespace conclave

@@ -1,0 +1,33 @@
+// Reading the route table off a SimGrid platform.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/network/changing_links.hpp"
+#include "engine/network/routes.hpp"
+#include "engine/platform/platform.hpp"
+
+namespace conclave {
+
+/// What a link of the platform carries.
+struct LinkUse {
+  std::vector<std::uint32_t> up;                                    ///< hosts whose access link it is, outwards
+  std::vector<std::uint32_t> down;                                  ///< and inwards
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> zone_pairs;  ///< it lies between these zones of the route table
+};
+
+/// The table for the hosts that are used (by index), with links that change at their best. Fills in what the links
+/// named in `uses` carry. Throws PlatformError when a link has no bandwidth.
+RouteTable read_routes(const std::vector<simgrid::s4u::Host*>& hosts, const std::vector<char>& used,
+                       const ChangingLinks& changing, std::map<std::string, LinkUse>& uses);
+
+/// Adds a route to a table on demand, and the pair of zones to those links in `uses` that it takes. Throws
+/// PlatformError when there is none.
+void look_up_route(RouteTable& table, const std::vector<simgrid::s4u::Host*>& hosts, std::uint32_t from,
+                   std::uint32_t to, const ChangingLinks& changing, std::map<std::string, LinkUse>& uses);
+
+}  // namespace conclave

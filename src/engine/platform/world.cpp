@@ -1,0 +1,238 @@
+#include "engine/platform/world.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cmath>
+#include <simgrid/kernel/resource/Model.hpp>
+#include <simgrid/s4u.hpp>
+
+#include "engine/platform/flow_links.hpp"
+#include "engine/platform/platform.hpp"
+
+namespace conclave {
+
+namespace {
+
+namespace sg = simgrid::s4u;
+
+/// SimGrid's seconds as ours. What lies beyond any run is never.
+Time to_time(double seconds) {
+  const double ns = seconds * 1e9;
+  return ns < static_cast<double>(nanoseconds(kFarFuture)) ? Time(Duration(std::llround(ns))) : kNever;
+}
+
+/// Thrown through SimGrid's loop to leave it: the run is over, though activities may still be going on.
+struct RunIsOver {};
+
+/// The activities that SimGrid runs for us.
+class World {
+ public:
+  World(const std::vector<sg::Host*>& hosts, Simulation& simulation, Executor& executor)
+      : hosts_(hosts), executor_(executor), links_(simulation) {}
+
+  FlowLinks& links() { return links_; }
+
+  /// What is still going on when the run is over is called off. True if there was anything.
+  bool call_off() {
+    for (const auto& [key, live] : std::exchange(live_, {})) {
+      live.activity->cancel();
+      ended_.push_back(live.activity);
+    }
+    return !ended_.empty();
+  }
+
+  void carry_out_requests() {
+    for (const WorldRequest& request : std::exchange(executor_.requests(), {})) carry_out(request);
+  }
+
+  void carry_out(const WorldRequest& request) {
+    std::visit(Overload{
+                   [&](const StartCompute& wanted) { start(wanted); },
+                   [&](const StartFlow& wanted) { start(wanted); },
+                   [&](const SwitchHost& wanted) { flip(wanted); },
+                   [&](const SwitchLink& wanted) { flip(wanted); },
+                   [&](const LimitLinks&) { links_.hold_to_limits(executor_.now()); },
+               },
+               request);
+  }
+
+  void on_completion(const sg::Activity& activity) {
+    const auto live = live_.find(&activity);
+    if (live == live_.end()) return;
+    const Ticket ticket = live->second.ticket;
+    links_.give_back(live->second.links);
+    ended_.push_back(std::move(live->second.activity));
+    live_.erase(live);
+    executor_.finished(ticket, to_time(sg::Engine::get_clock()), activity.get_state() == sg::Activity::State::FINISHED);
+  }
+
+  /// SimGrid still uses an activity while it reports its completion: it is let go afterwards.
+  void let_go_of_ended() { ended_.clear(); }
+
+ private:
+  struct Live {
+    Ticket ticket;
+    sg::ActivityPtr activity;
+    const sg::Host* from;
+    const sg::Host* to;
+    FlowLinks::Places links{};
+  };
+
+  void start(const StartCompute& wanted) {
+    sg::Host* host = hosts_[wanted.host];
+    if (!host->is_on()) return executor_.finished(wanted.ticket, executor_.now(), false);
+    const sg::ExecPtr exec = sg::Exec::init();
+    exec->set_flops_amount(static_cast<double>(wanted.flops))->set_host(host);
+    live_.emplace(exec.get(), Live{wanted.ticket, exec, host, host});
+    exec->start();
+  }
+
+  void start(const StartFlow& wanted) {
+    sg::Host* from = hosts_[wanted.from];
+    sg::Host* to = hosts_[wanted.to];
+    const std::vector<sg::Link*> links = route(from, to);
+    // SimGrid would let a flow over a link that is off wait for ever, even when the link comes back.
+    if (!from->is_on() || !to->is_on() ||
+        !std::all_of(links.begin(), links.end(), [](const sg::Link* link) { return link->is_on(); })) {
+      return executor_.finished(wanted.ticket, executor_.now(), false);
+    }
+    const sg::CommPtr comm = sg::Comm::sendto_init(from, to);
+    comm->set_payload_size(wanted.bytes);
+    live_.emplace(comm.get(), Live{wanted.ticket, comm, from, to, links_.take(links, wanted, executor_.now())});
+    comm->start();
+  }
+
+  static std::vector<sg::Link*> route(const sg::Host* from, const sg::Host* to) {
+    std::vector<sg::Link*> links;
+    double latency = 0;
+    from->route_to(to, links, &latency);
+    if (links.empty() && !(latency > 0)) {
+      throw PlatformError(
+          fmt::format("the platform has no route from host `{}` to host `{}`", from->get_name(), to->get_name()));
+    }
+    return links;
+  }
+
+  void flip(const SwitchHost& wanted) {
+    sg::Host* host = hosts_[wanted.host];
+    if (wanted.on) {
+      host->turn_on();
+    } else {
+      fail_activities_of(host);
+      host->turn_off();
+    }
+  }
+
+  /// What runs on a host that dies has failed, whether or not SimGrid gets round to saying so.
+  void fail_activities_of(const sg::Host* host) {
+    std::vector<std::pair<Ticket, sg::ActivityPtr>> failed;
+    for (const auto& [key, live] : live_)
+      if (live.from == host || live.to == host) failed.emplace_back(live.ticket, live.activity);
+    std::sort(failed.begin(), failed.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+    for (const auto& [ticket, activity] : failed) {
+      const auto live = live_.find(activity.get());
+      links_.give_back(live->second.links);
+      live_.erase(live);
+      ended_.push_back(activity);
+      executor_.finished(ticket, executor_.now(), false);
+    }
+  }
+
+  void flip(const SwitchLink& wanted) {
+    for (const char* half : {"", "_UP", "_DOWN"}) {
+      if (sg::Link* link = sg::Link::by_name_or_null(wanted.link + half))
+        wanted.on ? link->turn_on() : link->turn_off();
+    }
+  }
+
+  const std::vector<sg::Host*>& hosts_;
+  Executor& executor_;
+  FlowLinks links_;
+  std::map<const sg::Activity*, Live> live_;  // looked up by key; where it is walked, the result is sorted by ticket
+  std::vector<sg::ActivityPtr> ended_;
+};
+
+class MessageModel final : public simgrid::kernel::resource::Model {
+ public:
+  MessageModel(Executor& executor, World& world, Time stop_at)
+      : Model("conclave"), executor_(executor), world_(world), stop_at_(stop_at) {}
+
+  bool next_occurring_event_is_idempotent() override { return false; }
+
+  /// From now on SimGrid is alone.
+  void retire() { retired_ = true; }
+
+  double next_occurring_event(double delta) override {
+    if (retired_) return delta;
+    world_.let_go_of_ended();
+    const double clock = sg::Engine::get_clock();
+    const Time horizon = delta < 0 ? kNever : to_time(clock + delta);
+    // Rounding to a double may step back by less than a nanosecond: time does not.
+    const auto step_to = [clock](Time at) { return std::max(0.0, seconds(at) - clock); };
+    for (;;) {
+      const Time next = std::min(horizon, world_.links().next_look());
+      executor_.run_until(next);
+      if (executor_.interrupted() || (executor_.requests().empty() && next >= stop_at_)) throw RunIsOver();
+      if (!executor_.requests().empty()) return step_to(executor_.now());
+      if (next == horizon) return delta;
+      if (world_.links().look(next)) return step_to(next);
+    }
+  }
+
+  void update_actions_state(double, double) override {}
+
+ private:
+  Executor& executor_;
+  World& world_;
+  const Time stop_at_;
+  bool retired_ = false;
+};
+
+/// SimGrid 4 is asked for each kind of activity by itself, SimGrid 3 for all at once.
+template <class Any>
+void on_completion(const std::function<void(const sg::Activity&)>& call) {
+  if constexpr (requires { Any::on_completion_cb(call); }) {
+    Any::on_completion_cb(call);
+  } else {
+    sg::Exec::on_completion_cb(call);
+    sg::Comm::on_completion_cb(call);
+  }
+}
+
+}  // namespace
+
+void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Simulation& simulation,
+                    Executor& executor) {
+  // SimGrid keeps callbacks for as long as the process lives: they find out by this pointer that the run is over.
+  static World* current = nullptr;
+  World world(hosts, simulation, executor);
+  current = &world;
+  const auto model = std::make_shared<MessageModel>(executor, world, simulation.stop_at);
+  engine.add_model(model);
+  on_completion<sg::Activity>([](const sg::Activity& activity) {
+    if (current) current->on_completion(activity);
+  });
+  sg::Engine::on_time_advance_cb([](double) {
+    if (!current) return;
+    current->links().tell();
+    current->carry_out_requests();
+  });
+  sg::Link::on_bandwidth_change_cb([](const sg::Link& link) {
+    if (current) current->links().note_bandwidth(link);
+  });
+  try {
+    engine.run();
+  } catch (const RunIsOver&) {
+    // SimGrid lets go of what was called off in its next round. Without one that happens when the process ends, after
+    // the solver is gone: a crash behind a run that has passed.
+    model->retire();
+    if (world.call_off()) engine.run_until(sg::Engine::get_clock());
+  } catch (...) {
+    current = nullptr;
+    throw;
+  }
+  current = nullptr;
+}
+
+}  // namespace conclave

@@ -1,0 +1,680 @@
+// One worker of the windowed executor: a contiguous part of the agents, run one after the other within a window.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <memory>
+#include <optional>
+#include <span>
+#include <stdexcept>
+#include <utility>
+#include <vector>
+
+#include "engine/mechanics.hpp"
+#include "engine/network/wire.hpp"
+#include "engine/windowed/agenda.hpp"
+#include "engine/windowed/arrivals.hpp"
+#include "engine/windowed/backlog.hpp"
+#include "engine/windowed/pending_arrivals.hpp"
+#include "engine/windowed/single_messages.hpp"
+
+namespace conclave {
+
+/// Runs a contiguous part of the agents. All that it writes to is its own or its agents'.
+class WindowWorker : public Mechanics<WindowWorker> {
+ public:
+  /// Messages to single agents of another worker.
+  struct Singles {
+    std::vector<QueueEntry> arrivals;
+    std::vector<SingleMessage> messages;  ///< by slot of the arrivals
+  };
+
+  WindowWorker(WindowState& state, AgentRange agents, EventStream& stream, std::size_t workers)
+      : Mechanics(state.simulation, stream, metrics),
+        state_(state),
+        calm_(state.simulation.calm()),
+        agents_(agents),
+        agenda_(agents),
+        left_(agents.count),
+        begins_(-state.lookahead),
+        arrivals_(state, agents) {
+    outgoing.resize(workers);
+  }
+
+  void prepare_all() {
+    for (const AgentId id : agents_) prepare(agent(id));
+    note_due();
+  }
+
+  /// The next window in which one of its agents has something to do that is in no lane.
+  std::optional<std::int64_t> next_due() const { return due_; }
+
+  void run(std::int64_t window, Time begins, Time ends) {
+    begins_ = begins;
+    ends_ = ends;
+    handed_out_ = 0;
+    inputs_before_ = all_inputs();
+    agenda_.turn(window);
+    arrivals_.open(begins, ends);
+    while (const std::optional<AgentRange> some = agenda_.take(page_)) {
+      page_of_ = *some;
+      order_by_agent(page_, page_of_, order_, scratch_order_);
+      run_agents();
+    }
+    messages_.shrink();
+    note_due();
+  }
+
+  /// How many messages, timers and requests its agents have taken in this window.
+  std::uint64_t inputs() const { return all_inputs() - inputs_before_; }
+  /// How many messages its agents have sent to other workers' in this window.
+  std::size_t handed_out() const { return handed_out_; }
+  /// Takes what another worker's agents have sent to its own.
+  void accept(Singles& singles) {
+    if (singles.arrivals.empty()) return;
+    for (QueueEntry& arrival : singles.arrivals) {
+      const SingleMessage& message = singles.messages[arrival.slot];
+      arrival.slot = messages_.add(message.body, message.departed, message.bytes);
+      schedule(arrival);
+    }
+    note_due();
+    singles.arrivals.clear();
+    singles.messages.clear();
+    constexpr std::size_t kKeptMost = 256;  // each pair of workers has such a list, and its rush at another time
+    if (singles.arrivals.capacity() > kKeptMost) singles = {};
+  }
+
+  /// As in Arrivals.
+  void accept(const SparseBroadcast& sparse, std::int64_t window) {
+    arrivals_.add(sparse, window);
+    due_ = sooner(due_, arrivals_.next_due());
+  }
+  Time late_until(std::uint32_t slot) const { return arrivals_.late_until(slot); }
+  /// What broadcasts have brought to its agents' links so far is through by then.
+  Time links_busy_until() const { return links_busy_until_; }
+
+  Metrics metrics;
+  std::uint64_t largest_message = 0;  ///< that its agents have sent
+  std::vector<Broadcast> launched;    ///< by its agents in this window
+  std::vector<Singles> outgoing;      ///< by the worker that has the receiver
+
+ private:
+  friend class Mechanics<WindowWorker>;
+
+  /// What an agent's link lets through after the window.
+  struct Left {
+    std::unique_ptr<Backlog> crossing;  ///< null before the first: most agents never have one
+    Time due = kNever;                  ///< the agenda says so at this time
+
+    bool empty() const { return !crossing || crossing->empty(); }
+  };
+
+  std::uint64_t all_inputs() const { return metrics.messages_delivered + metrics.timers_fired + metrics.requests; }
+  void note_due() { due_ = sooner(agenda_.first(), arrivals_.next_due()); }
+
+  /// Of those whose page is open: all that broadcasts may reach and all that have something of their own to do, in
+  /// ascending order.
+  void run_agents() {
+    const std::uint32_t end = index(page_of_.first) + page_of_.count;
+    for (std::size_t at = 0;;) {
+      const std::uint32_t reach = index(arrivals_.next());
+      const std::uint32_t next = at < order_.size() ? std::min(reach, agent_at(at)) : reach;
+      if (next >= end) return;
+      if (next != reach && is_only_arrival(at)) {
+        fetch_ahead(at);
+        run_only_arrival(entry_at(at++));
+        continue;
+      }
+      for (; at < order_.size() && agent_at(at) == next; at++) {
+        fetch_ahead(at);
+        own_.push(entry_at(at));
+      }
+      run_agent(agent(AgentId{next}));
+    }
+  }
+
+  std::uint32_t agent_at(std::size_t at) const {
+    return index(page_of_.first) + static_cast<std::uint32_t>(order_[at] >> 32);
+  }
+  const QueueEntry& entry_at(std::size_t at) const { return page_[static_cast<std::uint32_t>(order_[at])]; }
+
+  /// So many agents stay in the cache from window to window.
+  static constexpr std::uint32_t kCachedAgents = 2048;
+
+  /// What the agents after this one will need: they are many, and it lies wherever it was made. First the entry
+  /// is fetched, and when it is there what it points to, step by step.
+  [[gnu::always_inline]] void fetch_ahead(std::size_t at) const {  // GCC 12 drops a call that only prefetches
+    constexpr std::size_t kAhead = 8;
+    constexpr std::ptrdiff_t kCacheLine = 64;
+    if (simulation_.destinations.size() <= kCachedAgents || at + 3 * kAhead >= order_.size()) return;
+    const QueueEntry &later = entry_at(at + 2 * kAhead), &entry = entry_at(at + kAhead / 2);
+    if (later.what == Occurrence::arrival) __builtin_prefetch(&messages_[later.slot]);
+    if (entry.what == Occurrence::arrival) __builtin_prefetch(messages_[entry.slot].body.get());
+    __builtin_prefetch(&entry_at(at + 3 * kAhead));
+    const auto* whole = reinterpret_cast<const char*>(&simulation_.agents[index(later.agent)]);
+#pragma GCC unroll 8
+    for (std::size_t line = 0; line < sizeof(Agent); line += kCacheLine) __builtin_prefetch(whole + line);
+    const Agent& soon = simulation_.agents[index(entry.agent)];
+    __builtin_prefetch(soon.protocol.get());
+    if (entry.what == Occurrence::timer) soon.timers.fetch_ahead(timer_of(entry));
+  }
+
+  /// Who hears one broadcast in a window has mostly left the cache since the last one.
+  [[gnu::always_inline]] static void fetch_protocol(const Agent& next) {
+    constexpr std::ptrdiff_t kCacheLine = 64, kUsualBytes = 768;
+    const auto* state = reinterpret_cast<const char*>(next.protocol.get());
+#pragma GCC unroll 12
+    for (std::ptrdiff_t line = 0; line < kUsualBytes; line += kCacheLine) __builtin_prefetch(state + line);
+  }
+
+  // One agent, one window. What arrives goes through the link first, as far as nothing of the agent's own comes
+  // between. What comes of that is handed over between what the agent has to do of its own.
+
+  /// Whether a message is all that its receiver has on the page, and nothing of a broadcast is left on its link.
+  bool is_only_arrival(std::size_t at) const {
+    if (at + 1 < order_.size() && agent_at(at + 1) == agent_at(at)) return false;
+    const QueueEntry& entry = entry_at(at);
+    return entry.what == Occurrence::arrival && entry.time < ends_ && left_[agents_.rank(entry.agent)].empty();
+  }
+  /// Then it needs no queue. Requires that no broadcast reaches the agent in this window.
+  void run_only_arrival(const QueueEntry& entry) {
+    Agent& self = agent(entry.agent);
+    running_ = self.id;
+    now_ = entry.time;
+    receive_single(self, entry);
+    if (!own_.empty()) run_alone(self);
+    running_ = kNobody;
+  }
+
+  /// What it has to do of its own. Requires that no broadcast reaches it in this window, or is left on its link.
+  void run_alone(Agent& self) {
+    running_ = self.id;
+    while (!own_.empty() && own_.top().time < ends_) {
+      const QueueEntry entry = own_.top();
+      own_.pop();
+      now_ = entry.time;
+      entry.what == Occurrence::arrival ? receive_single(self, entry) : handle(entry);
+    }
+    own_.clear();
+    running_ = kNobody;
+  }
+
+  void run_agent(Agent& self) {
+    Left& left = left_[index(self.id) - index(agents_.first)];
+    found_ = arrivals_.find(self);
+    if (arrivals_.next() != kNobody) fetch_protocol(agent(arrivals_.next()));
+    found_.size() == 0 && left.empty() ? run_alone(self) : run_with_broadcasts(self, left);
+  }
+
+  [[gnu::noinline]] void run_with_broadcasts(Agent& self, Left& left) {
+    running_ = self.id;
+    let_through(left, ends_);
+    landed_ = 0;
+    for (;;) {
+      if (landed_ < found_.size()) land(self, left);
+      PendingArrivalQueue* next = next_of_broadcasts();
+      if (next && !own_first(self, next->front())) {
+        hand_on(self, *next);
+      } else if (!own_.empty() && own_.top().time < ends_) {
+        const QueueEntry entry = own_.top();
+        own_.pop();
+        now_ = entry.time;
+        entry.what == Occurrence::arrival ? land_single(self, left, entry) : handle(entry);
+      } else {
+        break;
+      }
+    }
+    leave(self, left);
+    own_.clear();  // a window that is cut short by the end of the run can leave something in it: that is for never
+    running_ = kNobody;
+  }
+
+  /// Puts what arrives before the next thing of the agent's own on its link. Requires that something is left to arrive.
+  void land(Agent& to, Left& left) {
+    const Time own = own_.empty() ? kNever : own_.top().time;
+    const bool steady = !simulation_.outages.any() && !simulation_.trickles && !simulation_.link_faults.cuts() &&
+                        !simulation_.one_links;
+    landed_ = steady ? land_steadily(to, left, own) : land_each(to, left, own);
+  }
+
+  /// Returns how many have landed by then.
+  std::size_t land_each(Agent& to, Left& left, Time own) {
+    std::size_t i = landed_;
+    for (; i < found_.size(); i++) {
+      const Time at = found_.time(i);
+      const std::uint32_t slot = found_.slot(i);
+      if (at >= own && (at > own || !arrival_first(to, at, slot))) break;
+      if (simulation_.one_links && answers_first(at)) break;
+      if (simulation_.outages.any()) {  // where hosts can go off, what becomes of a message shows when it is there
+        pending_.push({at, slot, PendingArrival::fate_of(found_.lost(i))});
+      } else if (found_.is_lost(i)) {
+        lost_.push({at, slot, PendingArrival::fate_of(found_.lost(i))});
+      } else {
+        come_through(left, at, pass_downlink(to, slot, at), slot);
+      }
+    }
+    return i;
+  }
+  void come_through(Left& left, Time at, Time through, std::uint32_t slot) {
+    if (through >= ends_) return keep(left, through, slot);
+    pending_.push({through, slot, through == at ? PendingArrival::Fate::arrives : PendingArrival::Fate::comes_through});
+  }
+
+  /// The same where links have the same rate all the time, and no message trickles in. What is written here might be
+  /// where the agent is, or the worker: so all that is read again and again is in registers.
+  std::size_t land_steadily(Agent& to, Left& left, Time own) {
+    const Arrivals::Found found = found_;
+    const Notice* const notices = state_.notices.data();
+    const Time ends = ends_;
+    const std::size_t first = landed_, end = landing_before(to, own);
+    PendingArrival* next = pending_.room(end - first);
+    Downlink::Turn link(to.downlink);
+    Use use;
+    std::uint64_t bytes = ~std::uint64_t{0};  // of the message before, and what that means for the link
+    Duration takes{}, reach{};
+    for (std::size_t i = first; i < end; i++) {
+      if (found.is_lost(i)) [[unlikely]] {
+        lose(i);
+        continue;
+      }
+      const Time at = found.time(i);
+      const std::uint32_t slot = found.slot(i);
+      if (notices[slot].bytes != bytes) [[unlikely]] {
+        bytes = notices[slot].bytes;
+        takes = simulation_.routes.access[to.host].down.of(bytes);
+        reach = presence_max(simulation_, to);
+      }
+      const Time through = link.pass(takes, at, reach);
+      use.busy += takes;
+      use.waited += through - at;
+      if (through < ends) [[likely]] {
+        *next++ = {through, slot, PendingArrival::Fate{through != at}};
+      } else {
+        keep(left, through, slot);
+      }
+    }
+    pending_.add_up_to(next);
+    to.receiving.busy += use.busy;
+    to.receiving.waited += use.waited;
+    return end;
+  }
+  /// How many of those found arrive before the next thing of the agent's own.
+  std::size_t landing_before(const Agent& to, Time own) const {
+    std::size_t end = found_.size();
+    if (found_.time(end - 1) < own) return end;
+    end = landed_;
+    while (end < found_.size() &&
+           (found_.time(end) < own || (found_.time(end) == own && arrival_first(to, own, found_.slot(end)))))
+      end++;
+    return end;
+  }
+  [[gnu::noinline]] void lose(std::size_t i) {
+    lost_.push({found_.time(i), found_.slot(i), PendingArrival::fate_of(found_.lost(i))});
+  }
+
+  /// Whether something is handed on before another broadcast arrives: where one link carries both directions, what the
+  /// agent answers can take it first.
+  bool answers_first(Time arrival) const {
+    if (pending_.empty() || pending_.front().at > arrival) return false;
+    return pending_.front().at < arrival || !pending_.front().through();
+  }
+
+  /// Where the next broadcast of this window stands: with those that come through the link, or that were lost.
+  PendingArrivalQueue* next_of_broadcasts() {
+    if (!lost_.empty() && lost_first()) return &lost_;
+    return pending_.empty() ? nullptr : &pending_;
+  }
+  /// Requires that something was lost.
+  bool lost_first() const {
+    if (pending_.empty() || lost_.front().at != pending_.front().at)
+      return pending_.empty() || lost_.front().at < pending_.front().at;
+    const CopyId& lost = state_.broadcasts[lost_.front().broadcast].id;
+    const CopyId& other = state_.broadcasts[pending_.front().broadcast].id;
+    return pending_.front().through() || std::pair(lost.from, lost.number) < std::pair(other.from, other.number);
+  }
+
+  /// Whether the next thing of the agent's own comes before a broadcast. At one time what arrives is before what comes
+  /// through a link.
+  bool own_first(const Agent& self, const PendingArrival& next) const {
+    if (own_.empty() || own_.top().time != next.at) return !own_.empty() && own_.top().time < next.at;
+    return next.through() ? own_.top().what <= Occurrence::ready : !arrival_first(self, next.at, next.broadcast);
+  }
+  /// Of a broadcast and something of the agent's own at the same time.
+  bool arrival_first(const Agent& self, Time at, std::uint32_t slot) const {
+    return state_.broadcasts[slot].id.entry(Occurrence::arrival, at, self.id).before(own_.top());
+  }
+
+  void hand_on(Agent& self, PendingArrivalQueue& queue) {
+    if (self.absorber && &queue == &pending_ && absorb(self)) return;
+    const PendingArrival next = queue.pop();
+    if (!self.absorber) fetch_ahead();  // who counts votes looks at few of them
+    now_ = next.at;
+    const Broadcast& broadcast = state_.broadcasts[next.broadcast];
+    if (simulation_.outages.any()) {
+      const std::optional<DropReason> on_the_way = lost_on_the_way(broadcast, self);
+      receive(self, carried(broadcast), broadcast.bytes, false, on_the_way ? on_the_way : next.lost());
+    } else if (next.lost()) {
+      drop(self, {state_.notices[next.broadcast].id(), broadcast.body}, *next.lost());
+    } else {
+      const bool at_once = free_now(self);
+      arrive(self, carried(broadcast));
+      if (!self.absorber || !at_once || tally_of(next.broadcast).load(kRelaxed) != 0) return;
+      if (const std::uint32_t tally = self.absorber->tally_of({broadcast.id.from, broadcast.body}))
+        tally_of(next.broadcast).store(tally, kRelaxed);
+    }
+  }
+
+  // Broadcasts come in the order of time, which is none in memory: with thousands in flight each would be waited for.
+  // First the broadcast is fetched, and when it is there the body that it points to.
+
+  static constexpr std::size_t kFetchedAhead = 8;
+
+  [[gnu::always_inline]] void fetch_ahead() const {  // GCC 12 drops a call that only prefetches
+    constexpr std::ptrdiff_t kCacheLine = 64;
+    if (pending_.size() <= kFetchedAhead) return;
+    const PendingArrival* const first = &pending_.front();
+    if (pending_.size() > 2 * kFetchedAhead) __builtin_prefetch(&state_.broadcasts[first[2 * kFetchedAhead].broadcast]);
+    const auto* body = reinterpret_cast<const char*>(state_.broadcasts[first[kFetchedAhead].broadcast].body.get());
+    __builtin_prefetch(body);
+    __builtin_prefetch(body + kCacheLine);
+  }
+
+  // Votes, for a protocol that takes them in runs. What a broadcast is a vote for is known when the first of its
+  // receivers has read it. Workers may find that out at the same time, and find the same.
+
+  static constexpr auto kRelaxed = std::memory_order_relaxed;
+  std::atomic_ref<std::uint32_t> tally_of(std::uint32_t slot) {
+    return std::atomic_ref(state_.notices[slot].tally);
+  }
+
+  /// Hands on a run of votes, up to whatever else comes next; false if the protocol takes none. One that has taken all
+  /// is offered twice as many the next time.
+  bool absorb(Agent& self) {
+    if (simulation_.outages.any() || self.busy_until > pending_.front().at || !self.inbox.empty()) return false;
+    Time until = own_.empty() ? kNever : own_.top().time;
+    if (!lost_.empty()) until = std::min(until, lost_.front().at);
+    const PendingArrival* const first = &pending_.front();
+    const std::size_t most = std::min(offered_most_, pending_.size());
+    std::size_t offered = 0;
+    for (; offered < most && first[offered].at < until; offered++) {
+      const std::uint32_t slot = first[offered].broadcast;
+      const std::uint32_t tally = tally_of(slot).load(kRelaxed);
+      if (tally == 0) break;
+      run_[offered] = {state_.notices[slot].from, tally};
+    }
+    const std::size_t taken = offered == 0 ? 0 : self.absorber->absorb({run_.data(), offered});
+    offered_most_ = taken < offered || taken == 0 ? kOfferedLeast : std::min(2 * offered_most_, run_.size());
+    if (taken == 0) return false;
+    note_delivered(self, taken);
+    pending_.drop(taken);
+    self.busy_until = now_;
+    last_event_ = std::max(last_event_, now_);
+    return true;
+  }
+
+  using Mechanics::note_delivered;
+  /// For the first messages of the run.
+  void note_delivered(Agent& self, std::size_t taken) {
+    const PendingArrival* const first = &pending_.front();
+    if (simulation_.link_faults.any() && stream_.wants(EventKind::delivered)) {
+      for (std::size_t i = 0; i < taken; i++) {
+        const Broadcast& broadcast = state_.broadcasts[first[i].broadcast];
+        now_ = first[i].at;
+        note_delivered(self, carried(broadcast), broadcast.body);
+      }
+    } else {
+      const Notice* const notices = state_.notices.data();
+      const auto nth = [&](std::size_t i) {
+        const Notice& notice = notices[first[i].broadcast];
+        return Delivery{first[i].at, notice.from, notice.number, first[i].at - notice.departed};
+      };
+      if (stream_.wants(EventKind::delivered)) {
+        stream_.keep_run(self.log, self.id, taken, nth,
+                         [&](std::size_t i) { return state_.broadcasts[first[i].broadcast].body->type; });
+      }
+      stream_.delivered(self.log, taken, nth, metrics_.latency);
+      metrics_.messages_delivered += taken;
+      now_ = first[taken - 1].at;
+    }
+  }
+
+  using Mechanics::carried;
+  static Carried carried(const Broadcast& broadcast) {
+    return {broadcast.id, broadcast.body};
+  }
+
+  using Mechanics::pass_downlink;
+  Time pass_downlink(Agent& to, std::uint32_t slot, Time last_bit) {
+    const Broadcast& broadcast = state_.broadcasts[slot];
+    now_ = last_bit;
+    return pass_downlink(to, broadcast.id, broadcast.bytes);
+  }
+
+  /// For what the link is still busy with when the window ends.
+  void keep(Left& left, Time through, std::uint32_t slot) {
+    if (!left.crossing) left.crossing = std::make_unique<Backlog>();
+    left.crossing->add(through, slot, words_);
+  }
+  /// What comes through before this time comes next.
+  void let_through(Left& left, Time before) {
+    if (left.crossing)
+      left.crossing->take(before, words_, [this](Time at, std::uint32_t slot) {
+        pending_.push({at, slot, PendingArrival::Fate::comes_through});
+      });
+  }
+  /// Sees to it that the agent runs again when its link lets the next one through.
+  void leave(const Agent& self, Left& left) {
+    if (left.empty()) return;
+    const Time due = left.crossing->next();
+    links_busy_until_ = std::max(links_busy_until_, left.crossing->last());
+    if (!self.link.empty() || left.due == due) return;  // the agent's own link says when to go on
+    left.due = due;
+    schedule({.time = due, .agent = self.id, .what = Occurrence::ready});
+  }
+
+  /// What has not come through joins what the link is busy with: a message that is no broadcast is to follow.
+  void put_on_link(Agent& to, Left& left) {
+    const bool idle = to.link.empty();
+    let_through(left, kNever);
+    while (!pending_.empty()) {
+      const PendingArrival next = pending_.pop();
+      const Broadcast& broadcast = state_.broadcasts[next.broadcast];
+      to.link.push({next.at, broadcast.id, broadcast.body});
+    }
+    if (idle) schedule_link(to);
+  }
+
+  std::optional<DropReason> lost_on_the_way(const Broadcast& broadcast, const Agent& to) {
+    const Agent& from = agent(broadcast.id.from);
+    const Duration turn = serialisation(simulation_, from, broadcast.bytes, broadcast.first_leaves);
+    const Time leaves = broadcast.first_leaves + state_.colocation.turns_before(to.id, broadcast.to, from.host) * turn;
+    Duration held_back{};
+    if (simulation_.link_faults.any()) {
+      held_back = simulation_.link_faults.judge(*broadcast.body, broadcast.id.envelope(to.id)).delay;
+    }
+    return loss(simulation_, from, to, {broadcast.id.departed, leaves, leaves + turn, now_ - held_back});
+  }
+
+  void land_single(Agent& to, Left& left, const QueueEntry& entry) {
+    if (!entry.local && !(pending_.empty() && left.empty())) put_on_link(to, left);
+    receive_single(to, entry);
+  }
+  void receive_single(Agent& to, const QueueEntry& entry) {
+    const SingleMessage& message = messages_[entry.slot];
+    const auto lost = entry.lost == 0 ? std::nullopt : std::optional(static_cast<DropReason>(entry.lost - 1));
+    receive(to, {CopyId::of(entry, message.departed), message.body}, message.bytes, entry.local, lost);
+    messages_.arrived(entry.slot);
+  }
+
+  // What Mechanics asks for.
+
+  void schedule(const QueueEntry& entry) {
+    happens_now(entry) ? own_.push(entry) : agenda_.add(window_to_come(entry.time), entry);
+  }
+
+  /// In this window, at the agent that runs.
+  bool happens_now(const QueueEntry& entry) const {
+    return entry.agent == running_ && entry.time < ends_;
+  }
+
+  /// Which window after this one a time belongs to. A window that is cut short leaves what it cuts off to the next.
+  std::int64_t window_to_come(Time time) const {
+    const Duration beyond = time - (begins_ + state_.lookahead);
+    if (beyond < state_.lookahead) return agenda_.next();
+    if (beyond < 2 * state_.lookahead) return agenda_.next() + 1;
+    return state_.window_of(time);
+  }
+
+  [[gnu::always_inline]] void launch(Agent& from, const Departure& departure) {
+    largest_message = std::max(largest_message, departure.bytes);
+    if (!calm_ || !departure.to.is_one()) return launch_any(from, departure);
+    CalmWire wire(simulation_, from, departure);  // most go so, and fastest as a part of the step
+    dispatch(from, departure, departure.to.only(), wire.next(departure.to.only()));
+    note_launched(from, departure, wire);
+  }
+
+  [[gnu::noinline]] void launch_any(Agent& from, const Departure& departure) {
+    if (calm_ && departure.to.as_list()) return launch_singles<CalmWire>(from, departure);
+    share_with_incoming(from, departure.id.departed);
+    if (departure.to.is_one() || departure.to.as_list() || simulation_.routes.narrow(from.host) ||
+        simulation_.changing_links.any())
+      return launch_singles<Wire>(from, departure);
+    // Copies that take longer than any run would overflow a lane's arithmetic: each for itself they saturate.
+    const Time begins = std::max(departure.id.departed, from.uplink_free);
+    const Duration turn = serialisation(simulation_, from, departure.bytes, begins);
+    const bool bearable = turn < kLongestDuration / static_cast<std::int64_t>(simulation_.agents.size()) &&
+                          nanoseconds(from.uplink_free) < nanoseconds(kFarFuture) / 2;
+    const bool steady =
+        bearable && simulation_.link_faults.steady(from.id, begins, begins + departure.to.count(from.id) * turn);
+    steady ? launch_broadcast(from, departure, turn) : launch_singles<Wire>(from, departure);
+  }
+
+  void launch_broadcast(Agent& from, const Departure& departure, Duration turn) {
+    const AgentRange to = departure.to.as_range();
+    const Time first_leaves = std::max(departure.id.departed, from.uplink_free);
+    if (simulation_.link_faults.doubles()) launch_further_copies(from, departure);
+    std::int64_t copies = departure.to.count(from.id);
+    if (state_.colocation.most() > 1) copies -= send_to_mates(from, departure, to);
+    from.uplink_free = first_leaves + copies * turn;
+    note_sending(from, departure, first_leaves, copies);
+    launched.push_back({departure.id, to, departure.bytes, first_leaves, departure.body});
+  }
+
+  /// Copies for agents of the same host go over the loopback, each for itself.
+  std::int64_t send_to_mates(const Agent& from, const Departure& departure, const AgentRange& to) {
+    std::int64_t mates = 0;
+    Wire wire(simulation_, from, departure);
+    for (const AgentId id : state_.colocation.among(to, from.host)) {
+      if (id == from.id) continue;
+      mates++;
+      const Wire::Copy first = wire.next(id);
+      dispatch(from, departure, id, first);
+      dispatch_further_copies(from, departure, id, first);
+    }
+    return mates;
+  }
+
+  /// Copies of a broadcast that link rules add: what Arrivals cannot find.
+  void launch_further_copies(const Agent& from, const Departure& departure) {
+    Wire wire(simulation_, from, departure);
+    departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
+      const Wire::Copy first = wire.next(id);
+      if (simulation_.destinations[index(id)].host != from.host) dispatch_further_copies(from, departure, id, first);
+    });
+  }
+
+  template <class AnyWire>
+  void launch_singles(Agent& from, const Departure& departure) {
+    AnyWire wire(simulation_, from, departure);
+    const auto launch_to = [&](AgentId id) __attribute__((always_inline)) {
+      const Wire::Copy first = wire.next(id);
+      dispatch(from, departure, id, first);
+      if (first.fate.copies > 0) dispatch_further_copies(from, departure, id, first);
+    };
+    departure.to.is_one() ? launch_to(departure.to.only())  // mostly, and fastest as a part of this
+                          : departure.to.each(from.id, [&](AgentId id, std::uint32_t) { launch_to(id); });
+    note_launched(from, departure, wire);
+  }
+  template <class AnyWire>
+  [[gnu::always_inline]] void note_launched(Agent& from, const Departure& departure, const AnyWire& wire) {
+    const Time begins = std::max(departure.id.departed, from.uplink_free);
+    from.uplink_free = wire.free_at();
+    note_sending(from, departure, begins, wire.copies());
+  }
+
+  [[gnu::noinline]] void dispatch_further_copies(const Agent& from, const Departure& departure, AgentId to,
+                                                 const Wire::Copy& first) {
+    each_further_copy(first, [&](std::uint32_t copy, Time tail) {
+      metrics.messages_duplicated++;
+      dispatch(from, departure, to, {tail, std::nullopt, {}}, copy);
+    });
+  }
+
+  /// Sends one copy on its way, by itself.
+  [[gnu::always_inline]] void dispatch(const Agent& from, const Departure& departure, AgentId to, const Wire::Copy& way,
+                                       std::uint32_t copy = 0) {
+    const auto arrival = [&](std::uint32_t slot) __attribute__((always_inline)) {
+      QueueEntry entry = departure.id.with_copy(copy).entry(Occurrence::arrival, way.tail, to, slot);
+      entry.local = simulation_.destinations[index(to)].host == from.host;
+      entry.lost = static_cast<std::uint8_t>(way.lost ? 1 + static_cast<int>(*way.lost) : 0);
+      return entry;
+    };
+    if (!agents_.contains(to)) return hand_out(arrival(0), departure);
+    const std::uint32_t slot = messages_.add(departure.body, departure.id.departed, departure.bytes);
+    if (to == running_) [[unlikely]]
+      return schedule(arrival(slot));  // that can be sooner than to anyone else
+    QueueEntry& room = agenda_.room(window_to_come(way.tail), to);
+    room = arrival(slot);
+  }
+  /// The same for an agent of another worker.
+  [[gnu::noinline]] void hand_out(const QueueEntry& arrival, const Departure& departure) {
+    const std::size_t share = (simulation_.agents.size() + outgoing.size() - 1) / outgoing.size();
+    auto& [arrivals, messages] = outgoing[index(arrival.agent) / share];
+    if (messages.empty() || messages.back().body != departure.body || messages.back().departed != departure.id.departed)
+      messages.push_back({departure.body, departure.id.departed, departure.bytes & SingleMessage::kBytesMost});
+    arrivals.emplace_back(arrival).slot = static_cast<std::uint32_t>(messages.size() - 1);
+    handed_out_++;
+  }
+
+  [[noreturn]] void begin_errand(Time, Errand&&) {
+    throw std::logic_error(
+        "a protocol that is not declared to use its host wants SimGrid: run it with `executor: exact`");
+  }
+
+  WindowState& state_;
+  const bool calm_;
+  const AgentRange agents_;
+  Agenda agenda_;
+  SingleMessages messages_;
+  std::vector<Left> left_;  ///< by rank in agents_
+  Time links_busy_until_;
+  std::optional<std::int64_t> due_;
+
+  // The window, and at first the one before all others.
+  Time begins_;
+  Time ends_;
+  std::size_t handed_out_ = 0;
+  std::uint64_t inputs_before_ = 0;
+  Page page_;                         ///< what its agents have to do of their own, or some of them
+  AgentRange page_of_;                ///< those
+  std::vector<std::uint64_t> order_;  ///< of the page, by agent
+  std::vector<std::uint64_t> scratch_order_;
+  Arrivals arrivals_;
+
+  Backlog::Words::Store words_;
+
+  // The agent that runs.
+  AgentId running_ = kNobody;
+  EventQueue own_;          ///< what it has still to do of its own in the window
+  Arrivals::Found found_;   ///< what arrives
+  std::size_t landed_ = 0;  ///< of that
+  PendingArrivalQueue
+      pending_;  ///< what has landed, in the order in which the link lets it through: of earlier windows, too
+  PendingArrivalQueue lost_;  ///< by link rules, in the order in which it would have arrived
+  static constexpr std::size_t kOfferedLeast = 4;
+  std::size_t offered_most_ = kOfferedLeast;
+  std::array<Ballot, 128> run_;  ///< that its protocol is offered
+};
+
+}  // namespace conclave

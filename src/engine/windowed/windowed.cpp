@@ -1,0 +1,247 @@
+#include "engine/windowed/windowed.hpp"
+
+#include <algorithm>
+#include <stdexcept>
+
+#include "engine/windowed/window_crew.hpp"
+
+namespace conclave {
+
+std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulation) {
+  const Scenario& scenario = simulation.scenario;
+  if (scenario.network.model == NetworkModel::flow || scenario.network.flow_above)
+    return "messages travel as SimGrid flows";
+  for (const LinkFault& fault : scenario.link_faults)
+    if (fault.when) return "a link fault asks each message what it is for";
+  for (const GroupSection& group : scenario.groups) {
+    if (find_component(ProtocolKind::kName, group.protocol.name)->uses_host)
+      return "`" + group.protocol.name + "` computes or transfers with SimGrid";
+  }
+  if (!simulation.processors.own()) return "agents share the processors of their hosts";
+  if (simulation.routes.on_demand()) return "routes are looked up when agents first write to each other";
+  if (simulation.routes.smallest_latency < kLookaheadMin) return "the smallest latency is below " + text(kLookaheadMin);
+  return std::nullopt;
+}
+
+WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned threads)
+    : state_{.simulation = simulation, .lookahead = std::min(simulation.routes.smallest_latency, kLookaheadMax)},
+      extremes_(simulation),
+      poll_(std::move(poll)) {
+  constexpr std::size_t kWorkersPerThread = 16;
+  const std::size_t count =
+      std::min<std::size_t>(threads == 1 ? 1 : threads * kWorkersPerThread, simulation.agents.size());
+  const std::size_t share = (simulation.agents.size() + count - 1) / count;
+  for (std::size_t first = 0; first < simulation.agents.size(); first += share) {
+    const auto size = static_cast<std::uint32_t>(std::min(share, simulation.agents.size() - first));
+    EventStream& stream = workers_.empty() ? simulation.stream : *simulation.stream.another();
+    workers_.push_back(std::make_unique<WindowWorker>(state_, AgentRange{conclave::agent(first), size}, stream, count));
+    workers_.back()->prepare_all();
+  }
+  if (workers_.size() > 1) crew_ = std::make_unique<WindowCrew>(workers_.size(), threads);
+}
+
+WindowedExecutor::~WindowedExecutor() = default;
+
+/// It never asks anything of SimGrid: see why_not().
+void WindowedExecutor::finished(Ticket, Time, bool) {}
+
+Time WindowedExecutor::last_event() const {
+  Time last;
+  for (const auto& worker : workers_) last = std::max(last, worker->last_event());
+  return last;
+}
+
+TrunkLoads WindowedExecutor::trunk_loads() const {
+  TrunkLoads loads;
+  for (const auto& worker : workers_) loads.add(worker->loads());
+  return loads;
+}
+
+void WindowedExecutor::run_until(Time horizon) {
+  horizon = std::min(horizon, state_.simulation.stop_at);
+  while (!interrupted_) {
+    const std::optional<std::int64_t> window = next_window();
+    if (!window || Time(state_.lookahead * *window) > horizon) break;
+    run_window(*window);
+    interrupted_ = interrupted_ || (poll_ && poll_(now_));
+  }
+  for (const auto& worker : workers_) state_.simulation.metrics.merge(std::exchange(worker->metrics, {}));
+}
+
+std::optional<std::int64_t> WindowedExecutor::next_window() const {
+  std::optional<std::int64_t> next;
+  const auto consider = [&](std::int64_t window) { next = next ? std::min(*next, window) : window; };
+  for (const auto& worker : workers_)
+    if (const auto due = worker->next_due()) consider(*due);
+  for (const Lane& lane : state_.lanes) {
+    if (lane.entries.empty()) continue;
+    const Time soonest = Time(Duration(lane.entries.front().head) + lane.soonest);
+    consider(std::max(state_.window_of(soonest), last_window_ + 1));
+  }
+  return next;
+}
+
+void WindowedExecutor::run_window(std::int64_t window) {
+  last_window_ = window;
+  const Time begins(state_.lookahead * window);
+  const Time ends = std::min(begins + state_.lookahead, state_.simulation.stop_at + Duration(1));
+  now_ = begins;
+  run_workers(window, begins, ends);
+  merge();
+  drop_landed(begins + state_.lookahead);
+  state_.simulation.stream.collect();
+  if (state_.simulation.stream.crowded()) state_.simulation.stream.settle(begins + state_.lookahead);
+}
+
+/// Most windows hold less than it costs to wake the other threads. So after a light one this thread begins alone, and
+/// calls them when it has found enough to do.
+void WindowedExecutor::run_workers(std::int64_t window, Time begins, Time ends) {
+  const bool lanes =
+      std::any_of(state_.lanes.begin(), state_.lanes.end(), [](const Lane& lane) { return !lane.entries.empty(); });
+  const auto is_due = [&](std::size_t i) { return lanes || workers_[i]->next_due() == window; };
+  ran_.clear();
+  for (std::size_t i = 0; i < workers_.size(); i++)
+    if (is_due(i)) ran_.push_back(workers_[i].get());
+  constexpr std::uint64_t kSharedLeast = 64;
+  std::size_t alone = 0;
+  for (std::uint64_t found = 0; alone < workers_.size() && std::max(found, inputs_) < kSharedLeast; alone++) {
+    if (!is_due(alone)) continue;
+    workers_[alone]->run(window, begins, ends);
+    found += workers_[alone]->inputs();
+  }
+  if (alone < workers_.size()) {
+    each_worker([&](std::size_t i) {
+      if (i >= alone && is_due(i)) workers_[i]->run(window, begins, ends);
+    });
+  }
+  inputs_ = 0;
+  for (const WindowWorker* worker : ran_) inputs_ += worker->inputs();
+}
+
+/// What was sent in the window joins what is in flight. The order here decides nothing: lanes are sorted, queues order
+/// by content.
+void WindowedExecutor::merge() {
+  std::int64_t at_once = 0;
+  for (const WindowWorker* worker : ran_) at_once += std::ssize(worker->launched);
+  sparse_.clear();
+  std::uint64_t& largest = state_.simulation.largest_message;
+  for (WindowWorker* worker : ran_) {
+    largest = std::max(largest, worker->largest_message);
+    for (Broadcast& broadcast : worker->launched) put_in_flight(std::move(broadcast), at_once);
+    worker->launched.clear();
+  }
+  for (Lane& lane : state_.lanes) {
+    const auto earlier = [](const Lane::Entry& a, const Lane::Entry& b) { return a.head < b.head; };
+    if (!std::is_sorted(lane.entries.begin(), lane.entries.end(), earlier)) {
+      std::sort(lane.entries.begin(), lane.entries.end(), earlier);
+    }
+  }
+  std::size_t handed_out = 0;
+  for (const WindowWorker* worker : ran_) handed_out += worker->handed_out();
+  const auto accept = [&](std::size_t to) {
+    for (const SparseBroadcast& sparse : sparse_) workers_[to]->accept(sparse, last_window_ + 1);
+    if (handed_out == 0) return;
+    for (WindowWorker* from : ran_)
+      if (from->handed_out() > 0) workers_[to]->accept(from->outgoing[to]);
+  };
+  constexpr std::size_t kSharedLeast = 4096;  // fewer take less time than it takes to wake the other threads
+  const std::size_t work = handed_out + sparse_.size() * workers_.size();
+  if (work >= kSharedLeast) return each_worker(accept);
+  for (std::size_t to = 0; work > 0 && to < workers_.size(); to++) accept(to);
+}
+
+/// Calls job(i) for each worker by its place, on all threads.
+void WindowedExecutor::each_worker(const std::function<void(std::size_t)>& job) {
+  crew_ ? crew_->together(job) : job(0);
+}
+
+/// In a lane each receiver looks at a broadcast in every window in which it might come, and that is cheap only where
+/// those are few, or one search finds many. `at_once` broadcasts were sent in its window. Nothing but speed hangs on
+/// the answer.
+bool WindowedExecutor::worth_a_lane(const Broadcast& broadcast, Duration turn, std::int64_t at_once) const {
+  constexpr std::int64_t kLooksMost = 8, kFoundLeast = 2;
+  const Duration unsure_when = extremes_.core_most - extremes_.core_least + state_.colocation.most() * turn;
+  const Duration unsure_who =
+      unsure_when + extremes_.down_most - extremes_.down_least + extremes_.slowest.of(broadcast.bytes);
+  if (unsure_who < state_.lookahead && broadcast.to.count * turn / state_.lookahead < kLooksMost) return true;
+  return unsure_when / state_.lookahead < kLooksMost && unsure_who / state_.lookahead < at_once / kFoundLeast;
+}
+
+void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once) {
+  const Agent& from = state_.simulation.agents[index(broadcast.id.from)];
+  const Duration turn = serialisation(state_.simulation, from, broadcast.bytes, broadcast.first_leaves);
+  const Time head = broadcast.first_leaves + state_.simulation.routes.access[from.host].up_latency;
+  const std::uint32_t slot = state_.broadcasts.take();
+  if (slot > kSlotMask) throw std::length_error("more broadcasts are in flight than can be told apart");
+  if (worth_a_lane(broadcast, turn, at_once)) {
+    const std::uint64_t identity = Envelope::identify(from.id, broadcast.id.number);
+    lane_of(broadcast, turn)
+        .entries.push_back({nanoseconds(head), index(from.id), from.host, slot, identity, broadcast.id.departed});
+  } else {
+    sparse_.push_back({head, turn, from.host, slot});
+    const Duration latest = extremes_.core_most + extremes_.down_most + extremes_.slowest.of(broadcast.bytes);
+    // Its rays are followed in the next window at the earliest, also where all receivers are on the sender's host.
+    fanned_.emplace(std::max(head + broadcast.to.count * turn + latest, now_ + state_.lookahead), slot);
+  }
+  state_.notices.resize(state_.broadcasts.made());
+  state_.notices[slot] = Notice::of(broadcast);
+  state_.broadcasts[slot] = std::move(broadcast);
+}
+
+Lane& WindowedExecutor::lane_of(const Broadcast& broadcast, Duration turn) {
+  const RecordType* kind = broadcast.body->type;
+  for (Lane& lane : state_.lanes) {
+    if (lane.to == broadcast.to && lane.kind == kind && lane.bytes == broadcast.bytes && lane.serialisation == turn) {
+      return lane;
+    }
+  }
+  Lane lane{
+      .to = broadcast.to, .kind = kind, .bytes = broadcast.bytes, .serialisation = turn, .soonest = Duration::max()};
+  const RouteTable& routes = state_.simulation.routes;
+  Duration core_least = Duration::max(), core_most{};
+  for (const RouteTable::Core& core : routes.core) {
+    core_least = std::min(core_least, core.latency);
+    core_most = std::max(core_most, core.latency + core.rate.of(lane.bytes));
+  }
+  for (const AgentId id : lane.to) {
+    const Access& access = routes.access[state_.simulation.agents[index(id)].host];
+    lane.soonest = std::min(lane.soonest, access.down_latency + core_least);
+    lane.latest = std::max(lane.latest, access.down_latency + core_most + access.down.of(lane.bytes));
+  }
+  lane.latest += turn * (static_cast<std::int64_t>(lane.to.count) + 1);
+  return state_.lanes.emplace_back(std::move(lane));
+}
+
+/// Lets go of the broadcasts that no receiver still waits for.
+void WindowedExecutor::drop_landed(Time before) {
+  Time busy_until;
+  for (const auto& worker : workers_) busy_until = std::max(busy_until, worker->links_busy_until());
+  // Copies that are late by one window have no note of their own.
+  const Time held_back = state_.simulation.link_faults.any() ? before + state_.lookahead - Duration(1) : Time();
+  const auto wait_for_late = [&](std::uint32_t slot) {
+    Time late_until = held_back;
+    for (const auto& worker : workers_) late_until = std::max(late_until, worker->late_until(slot));
+    late_.emplace(late_until, slot);
+  };
+  for (; !fanned_.empty() && fanned_.begin()->first < before; fanned_.erase(fanned_.begin()))
+    wait_for_late(fanned_.begin()->second);
+  for (Lane& lane : state_.lanes) {
+    const std::int64_t oldest = nanoseconds(before - lane.latest);
+    const auto first = std::find_if(lane.entries.begin(), lane.entries.end(),
+                                    [&](const Lane::Entry& entry) { return entry.head >= oldest; });
+    for (auto entry = lane.entries.begin(); entry != first; ++entry) wait_for_late(entry->broadcast);
+    lane.entries.erase(lane.entries.begin(), first);
+  }
+  for (; !late_.empty() && late_.begin()->first < before; late_.erase(late_.begin()))
+    landed_.push_back({busy_until, late_.begin()->second});
+  for (; !landed_.empty() && landed_.front().busy_until < before; landed_.pop_front()) {
+    state_.broadcasts[landed_.front().broadcast].body.reset();
+    state_.broadcasts.give_back(landed_.front().broadcast);
+  }
+  // Lanes of sizes that are no longer sent would only be walked past.
+  constexpr std::size_t kLanesKept = 16;
+  if (state_.lanes.size() > kLanesKept)
+    std::erase_if(state_.lanes, [](const Lane& lane) { return lane.entries.empty(); });
+}
+
+}  // namespace conclave

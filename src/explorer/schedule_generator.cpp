@@ -1,0 +1,268 @@
+#include "explorer/schedule_generator.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <iterator>
+#include <string_view>
+
+#include "core/field_transplant.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// How late messages come, in half hops: just behind the next, a phase later, a view or several later.
+constexpr std::int64_t kDelays[] = {3, 6, 20, 100, 400};
+
+/// Fields of a kind of message, and of the statements that travel in it.
+std::vector<std::string_view> fields_of(const InjectionPoint& occasion) {
+  std::vector<std::string_view> names = field_names(*occasion.kind);
+  if (!occasion.statement) return names;
+  for (const std::string_view name : field_names(*occasion.statement))
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+  return names;
+}
+
+}  // namespace
+
+AgentSet set_of(AgentRange agents) {
+  AgentSet all = 0;
+  for (const AgentId id : agents) all |= only(id);
+  return all;
+}
+
+const Group& searched_group(const Roster& roster) {
+  return *std::max_element(roster.groups().begin(), roster.groups().end(),
+                           [](const Group& a, const Group& b) { return a.agents.count < b.agents.count; });
+}
+
+AgentSet draw_some(AgentSet among, Random& random) {
+  std::vector<AgentSet> each;
+  for (std::uint32_t i = 0; i < kExploredAgentsMax; i++)
+    if (among & only(agent(i))) each.push_back(only(agent(i)));
+  if (each.size() < 2) return among;
+  const AgentSet one = each[random.below(each.size())];
+  const std::uint64_t shape = random.below(100);
+  if (shape < 45) return one;
+  if (shape < 65) return among & ~one;
+  if (shape < 80) return among;
+  AgentSet some = one;
+  for (const AgentSet other : each)
+    if (random.below(2) == 0) some |= other;
+  return some;
+}
+
+std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& occasions, const Roster& roster,
+                                         std::uint32_t liars, Duration hop) {
+  std::vector<Deviation> all;
+  const AgentSet everyone = everybody(roster);
+  for (const InjectionPoint& occasion : occasions) {
+    const AgentSet others = everyone & ~only(occasion.from);
+    std::vector<AgentSet> choices{others};
+    for (std::uint32_t i = 0; i < roster.size(); i++)
+      if (const AgentSet one = only(agent(i)); others & one) choices.insert(choices.end(), {one, others & ~one});
+    for (const AgentSet chosen : choices) {
+      Deviation deviation{.act = Deviation::Act::lose,
+                          .agent = occasion.from,
+                          .others = chosen,
+                          .kind = occasion.kind,
+                          .view = occasion.view,
+                          .slot = occasion.slot};
+      all.push_back(deviation);
+      deviation.act = Deviation::Act::delay;
+      for (const std::int64_t half_hops : kDelays) {
+        deviation.by = hop * half_hops / 2;
+        all.push_back(deviation);
+      }
+    }
+    if (liars == 0 || !searched_group(roster).agents.contains(occasion.from)) continue;
+    for (const std::string_view field : fields_of(occasion))
+      for (const std::string_view says : kFalseWords)
+        all.push_back({.act = Deviation::Act::alter,
+                       .agent = occasion.from,
+                       .others = others,
+                       .kind = occasion.kind,
+                       .view = occasion.view,
+                       .slot = occasion.slot,
+                       .field = field,
+                       .says = says});
+  }
+  return all;
+}
+
+ScheduleGenerator::ScheduleGenerator(const Execution& play, AgentSet sound, const Roster& roster, std::uint32_t liars,
+                                     Duration hop, Random random)
+    : occasions_(play.occasions),
+      moments_(play.moments),
+      sound_(sound),
+      roster_(roster),
+      liars_max_(liars),
+      hop_(hop),
+      random_(random) {}
+
+Schedule ScheduleGenerator::vary(const Schedule& schedule) {
+  Schedule varied = schedule;
+  if (!varied.empty() && chance(20))
+    varied.erase(varied.begin() + static_cast<std::ptrdiff_t>(random_.below(varied.size())));
+  const std::uint64_t more = varied.size() < schedule.size() && chance(40) ? 0 : chance(25) ? 2 : 1;
+  for (std::uint64_t i = 0; i < more && varied.size() < kDeviationsMax; i++) add(varied);
+  return varied;
+}
+
+Schedule ScheduleGenerator::go_on(const Schedule& schedule) {
+  return draw_view_by_view(occasions_, roster_, liars_max_, random_, Vocabulary::all, &schedule);
+}
+
+Schedule ScheduleGenerator::draw(Vocabulary vocabulary) {
+  return draw_view_by_view(occasions_, roster_, liars_max_, random_, vocabulary);
+}
+
+void ScheduleGenerator::add(Schedule& schedule) {
+  const AgentSet known = liars_of(schedule);
+  if (chance(8)) return add_restart(schedule);
+  if (liars_max_ == 0 || !chance(50)) return schedule.push_back(draw_fate());
+  if (chance(30)) {
+    if (const auto alteration = draw_alteration(draw_liar(known))) schedule.push_back(*alteration);
+    return;
+  }
+  // A lie takes both: something that the second instance has not heard, and somebody who hears it.
+  const AgentId liar = draw_liar(known);
+  if ((known & only(liar)) == 0 && chance(30)) return add_double_life(schedule, liar);
+  const bool both = (known & only(liar)) == 0 || chance(30);
+  const bool misses = chance(40);
+  if (both || misses)
+    if (const auto miss = draw_miss(liar)) schedule.push_back(*miss);
+  if (both || !misses)
+    if (const auto tell = draw_tell(liar)) schedule.push_back(*tell);
+}
+
+/// Once an agent at most: a scenario does not have it twice.
+void ScheduleGenerator::add_restart(Schedule& schedule) {
+  AgentSet free = sound_ & ~liars_of(schedule);
+  for (const Deviation& deviation : schedule)
+    if (deviation.act == Deviation::Act::restart) free &= ~only(deviation.agent);
+  if (free == 0 || moments_.empty()) return;
+  std::vector<AgentId> each;
+  for (std::uint32_t i = 0; i < roster_.size(); i++)
+    if (free & only(agent(i))) each.push_back(agent(i));
+  constexpr std::int64_t kHopsOff[] = {3, 30, 300, 3000};
+  schedule.push_back({.act = Deviation::Act::restart,
+                      .agent = each[random_.below(each.size())],
+                      .at = moments_[random_.below(moments_.size())] + Duration(1),
+                      .by = hop_ * kHopsOff[random_.below(std::size(kHopsOff))]});
+}
+
+/// Each instance deals with some of the others, for good: twins.
+void ScheduleGenerator::add_double_life(Schedule& schedule, AgentId liar) {
+  const AgentSet others = everybody(roster_) & ~only(liar);
+  const AgentSet told = some(others);
+  schedule.push_back({.act = Deviation::Act::tell, .agent = liar, .others = told});
+  if (told != others) schedule.push_back({.act = Deviation::Act::miss, .agent = liar, .others = others & ~told});
+  if (chance(50))
+    if (const auto miss = draw_miss(liar)) schedule.push_back(*miss);
+}
+
+/// Early views rather than late ones, then an even choice among kinds, then among the rest: rare moments count as much
+/// as busy ones.
+const InjectionPoint* ScheduleGenerator::draw_occasion(AgentId of) {
+  std::vector<const InjectionPoint*> left;
+  for (const InjectionPoint& occasion : occasions_)
+    if (of == kNobody || occasion.from == of) left.push_back(&occasion);
+  if (left.empty()) return nullptr;
+  const auto narrow = [&](auto property, auto choose) {
+    std::vector<std::uint64_t> values(left.size());
+    std::transform(left.begin(), left.end(), values.begin(),
+                   [&](const InjectionPoint* occasion) { return property(*occasion); });
+    std::sort(values.begin(), values.end());
+    values.erase(std::unique(values.begin(), values.end()), values.end());
+    const std::uint64_t chosen = values[choose(values.size())];
+    std::erase_if(left, [&](const InjectionPoint* occasion) { return property(*occasion) != chosen; });
+  };
+  const auto early = [&](std::size_t count) {
+    std::size_t rank = 0;
+    while (rank + 1 < std::min<std::size_t>(count, kViewsOfInterest) && chance(70)) rank++;
+    return rank;
+  };
+  const auto any = [&](std::size_t count) { return random_.below(count); };
+  narrow([](const InjectionPoint& occasion) { return occasion.view.number + 1; }, early);  // first what is of no view
+  narrow([](const InjectionPoint& occasion) { return std::uint64_t{occasion.kind->tag}; }, any);
+  return left[random_.below(left.size())];
+}
+
+Deviation ScheduleGenerator::draw_fate() {
+  const InjectionPoint& occasion = *draw_occasion(kNobody);
+  if (chance(occasion.view.any() ? 10 : 30)) {
+    Deviation split{.act = Deviation::Act::part, .others = some(set_of(roster_.group_of(occasion.from).agents))};
+    if (split.others == everybody(roster_)) split.others &= ~only(occasion.from);
+    if (chance(80)) split.view = occasion.view;
+    while (!split.view.any() && split.further_views < 3 && chance(30)) split.further_views++;
+    return split;
+  }
+  Deviation fate{.act = chance(65) ? Deviation::Act::lose : Deviation::Act::delay, .agent = occasion.from};
+  if (chance(35)) fate.agent = kNobody;
+  // Among those who speak so, or everybody.
+  const AgentSet group = set_of(roster_.group_of(occasion.from).agents);
+  AgentSet among = chance(75) && std::popcount(group) > 1 ? group : everybody(roster_);
+  if (fate.agent != kNobody) among &= ~only(fate.agent);
+  fate.others = some(among);
+  if (occasion.view.any() || chance(80)) fate.kind = occasion.kind;
+  if (chance(85)) fate.view = occasion.view;
+  if (chance(30)) fate.slot = occasion.slot;
+  if (occasion.count > 1 && chance(30)) fate.nth.number = 1 + random_.below(occasion.count);
+  if (fate.act == Deviation::Act::delay) fate.by = hop_ * kDelays[random_.below(std::size(kDelays))] / 2;
+  return fate;
+}
+
+AgentId ScheduleGenerator::draw_liar(AgentSet known) {
+  if (static_cast<std::uint32_t>(std::popcount(known)) >= liars_max_) {
+    std::vector<AgentId> each;
+    for (std::uint32_t i = 0; i < roster_.size(); i++)
+      if (known & only(agent(i))) each.push_back(agent(i));
+    return each[random_.below(each.size())];
+  }
+  const AgentRange among = searched_group(roster_).agents;
+  return among[random_.below(among.count)];
+}
+
+std::optional<Deviation> ScheduleGenerator::draw_miss(AgentId liar) {
+  const InjectionPoint& occasion = *draw_occasion(kNobody);
+  if (occasion.from == liar) return std::nullopt;
+  Deviation miss{.act = Deviation::Act::miss, .agent = liar};
+  miss.others = chance(60) ? only(occasion.from) : everybody(roster_) & ~only(liar);
+  if (occasion.view.any() || chance(75)) miss.kind = occasion.kind;
+  miss.view = occasion.view;
+  if (chance(25)) miss.slot = occasion.slot;
+  if (occasion.count > 1 && chance(50)) miss.nth.number = 1 + random_.below(occasion.count);
+  return miss;
+}
+
+std::optional<Deviation> ScheduleGenerator::draw_tell(AgentId liar) {
+  const InjectionPoint* occasion = draw_occasion(liar);
+  if (!occasion) return std::nullopt;
+  Deviation tell{.act = Deviation::Act::tell, .agent = liar};
+  tell.others = some(everybody(roster_) & ~only(liar));
+  if (occasion->view.any() || chance(50)) tell.kind = occasion->kind;
+  tell.view = occasion->view;
+  if (chance(25)) tell.slot = occasion->slot;
+  return tell;
+}
+
+std::optional<Deviation> ScheduleGenerator::draw_alteration(AgentId liar) {
+  std::optional<Deviation> alteration = draw_tell(liar);
+  if (!alteration) return std::nullopt;
+  const auto spoken = [&](const InjectionPoint& occasion) {
+    return occasion.from == liar && occasion.view == alteration->view &&
+           (!alteration->kind || occasion.kind == alteration->kind);
+  };
+  const auto occasion = std::find_if(occasions_.begin(), occasions_.end(), spoken);
+  if (occasion == occasions_.end()) return std::nullopt;
+  const std::vector<std::string_view> fields = fields_of(*occasion);
+  if (fields.empty()) return std::nullopt;
+  alteration->act = Deviation::Act::alter;
+  alteration->kind = occasion->kind;
+  alteration->field = fields[random_.below(fields.size())];
+  alteration->says = kFalseWords[random_.below(std::size(kFalseWords))];
+  return alteration;
+}
+
+}  // namespace conclave

@@ -1,0 +1,71 @@
+// Where deviations can be put, and which: all of the simplest kind, or drawn ones of any.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/random.hpp"
+#include "explorer/schedule_runner.hpp"
+#include "explorer/view_by_view.hpp"
+
+namespace conclave {
+
+/// Deviations of a schedule at most.
+inline constexpr std::size_t kDeviationsMax = 12;
+
+/// What fields can say instead, as `second_self` has it.
+inline constexpr std::array<std::string_view, 3> kFalseWords{"nothing", "one", "earlier"};
+
+AgentSet set_of(AgentRange agents);
+
+/// The group that a search is about: the largest.
+const Group& searched_group(const Roster& roster);
+
+/// One of them, all but one, all, or any.
+AgentSet draw_some(AgentSet among, Random& random);
+
+/// Every fate of the messages of every occasion: they are lost, or late, for one receiver, for all but one or for all;
+/// and, if somebody may lie, every field that says something else. A second instance alone makes no difference: it has
+/// heard the same.
+std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& occasions, const Roster& roster,
+                                         std::uint32_t liars, Duration hop);
+
+/// Draws variations of a schedule that was played so. Borrows all.
+class ScheduleGenerator {
+ public:
+  /// `sound` may restart.
+  ScheduleGenerator(const Execution& play, AgentSet sound, const Roster& roster, std::uint32_t liars, Duration hop,
+                    Random random);
+
+  /// Mostly with a deviation more; now and then without one, or with another one in its place.
+  Schedule vary(const Schedule& schedule);
+  /// The same up to some view, and from there on drawn anew.
+  Schedule go_on(const Schedule& schedule);
+  /// One that owes nothing to it.
+  Schedule draw(Vocabulary vocabulary);
+
+ private:
+  void add(Schedule& schedule);
+  void add_restart(Schedule& schedule);
+  void add_double_life(Schedule& schedule, AgentId liar);
+  Deviation draw_fate();
+  AgentId draw_liar(AgentSet known);
+  std::optional<Deviation> draw_miss(AgentId liar);
+  std::optional<Deviation> draw_tell(AgentId liar);
+  std::optional<Deviation> draw_alteration(AgentId liar);
+  const InjectionPoint* draw_occasion(AgentId of);
+  AgentSet some(AgentSet among) { return draw_some(among, random_); }
+  bool chance(std::uint32_t percent) { return random_.below(100) < percent; }
+
+  const std::vector<InjectionPoint>& occasions_;
+  const std::vector<Time>& moments_;
+  const AgentSet sound_;
+  const Roster& roster_;
+  const std::uint32_t liars_max_;
+  const Duration hop_;
+  Random random_;
+};
+
+}  // namespace conclave

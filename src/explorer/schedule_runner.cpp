@@ -1,0 +1,339 @@
+#include "explorer/schedule_runner.hpp"
+
+#include <algorithm>
+#include <bit>
+
+#include "core/hash.hpp"
+#include "core/own_statement.hpp"
+#include "scenario/honest_faults.hpp"
+#include "words/consensus/events.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::string_view kDescriptions[kSituations] = {
+    "somebody wished to leave a view",
+    "a later view had a proposal",
+    "a later view had a proposal after a decision",
+    "only one had decided by then",
+    "a liar made two proposals for one view and slot",
+    "honest agents voted for two values of one slot",
+    "one of them though another had seen a quorum for the other value",
+    "honest agents saw a quorum for each of two values",
+};
+
+LinkCatalog::Chosen rule(std::string_view name, const Value& options) {
+  Diagnostics none;
+  return LinkCatalog::configure(name, options, none);
+}
+
+/// Sees what is said and decided.
+class CoverageObserver final : public Observer {
+ public:
+  explicit CoverageObserver(const Roster& roster) : roster_(roster), said_(roster.size()), firsts_(roster.size()) {}
+
+  EventKinds interests() const override { return {EventKind::sent, EventKind::emitted}; }
+
+  void observe(const Event& event) override {
+    if (moments_.empty() || moments_.back() != event.time) moments_.push_back(event.time);
+    if (event.kind == EventKind::sent) return hear(event);
+    if (roster_.honest(event.agent)) {
+      if (const auto* voted = event.record->as<Voted>()) compare(voted->sequence, voted->digest, false);
+      if (const auto* certified = event.record->as<Certified>()) compare(certified->sequence, certified->digest, true);
+      if (const auto* executed = event.record->as<Executed>()) compare(executed->sequence, executed->digest, false);
+      if (const auto* decided = event.record->as<Decided>()) compare(decided->sequence, decided->digest, true);
+    }
+    if (!event.type->decision) return;
+    if (roster_.honest(event.agent)) decided_ |= only(event.agent);
+    const std::uint64_t content = hash64(event.record->encode().bytes);
+    const auto known = std::find(decisions_.begin(), decisions_.end(), content);
+    const auto rank = static_cast<std::uint64_t>(known - decisions_.begin());
+    if (known == decisions_.end()) decisions_.push_back(content);
+    said_[index(event.agent)] += mix(rank + 1);
+  }
+
+  void conclude(Execution& play) {
+    play.occasions = std::move(occasions_);
+    play.situations = situations_;
+    play.moments = std::move(moments_);
+    for (std::uint32_t i = 0; i < said_.size(); i++) {
+      const Group& group = roster_.group_of(agent(i));
+      play.kind += mix(said_[i] + mix(index(group.agents.first) + (roster_.honest(agent(i)) ? 0 : 1u << 20)));
+    }
+  }
+
+ private:
+  void hear(const Event& event) {
+    const Meaning meaning = event.record->meaning();
+    const InjectionPoint occasion{event.agent,
+                                  event.type,
+                                  {meaning.view.value_or(NumberFilter::kAny)},
+                                  {meaning.slot.value_or(NumberFilter::kAny)}};
+    const auto same = [&](const InjectionPoint& other) {
+      return other.from == occasion.from && other.kind == occasion.kind && other.view == occasion.view &&
+             other.slot == occasion.slot;
+    };
+    const auto known = std::find_if(occasions_.rbegin(), occasions_.rend(), same);
+    if (known == occasions_.rend()) {
+      occasions_.push_back(occasion);
+      occasions_.back().count = 1;
+      if (const Record* statement = own_statement(*event.record, event.agent);
+          statement && statement != event.record.get())
+        occasions_.back().statement = statement->type;
+      if (!first_of_all_ && !occasion.view.any()) first_of_all_ = occasion.view.number;
+      if (occasion.view.any() || occasion.view.number < *first_of_all_ + kViewsOfInterest)
+        said_[index(event.agent)] += mix(event.type->tag + mix(occasion.view.number + mix(occasion.slot.number)));
+    } else {
+      known->count++;
+    }
+    note(meaning, event);
+  }
+
+  void note(const Meaning& meaning, const Event& event) {
+    if (meaning.role == MessageRole::view_change) mark(CoverageGoal::view_change);
+    if (meaning.role != MessageRole::proposal || !meaning.view) return;
+    if (!first_view_) first_view_ = meaning.view;
+    if (*meaning.view > *first_view_) {
+      mark(CoverageGoal::later_view);
+      if (decided_ != 0) mark(CoverageGoal::decided_earlier);
+      if (std::has_single_bit(decided_)) mark(CoverageGoal::lonely_decision);
+    }
+    if (roster_.honest(event.agent)) return;
+    const std::uint64_t content = hash64(event.record->encode().bytes);
+    auto& firsts = firsts_[index(event.agent)];
+    const auto [first, fresh] = firsts.try_emplace({*meaning.view, meaning.slot.value_or(0)}, content);
+    if (!fresh && first->second != content) mark(CoverageGoal::double_proposal);
+  }
+
+  void compare(std::uint64_t slot, const Digest& digest, bool quorum) {
+    if (digest == Digest() || slot == 0) return;  // a vote for no value, or for a leader
+    bool known = false;
+    for (Value& value : values_) {
+      if (value.slot != slot) continue;
+      if (value.digest == digest) {
+        known = true;
+        value.quorum |= quorum;
+        continue;
+      }
+      mark(CoverageGoal::rival_votes);
+      if (value.quorum) mark(quorum ? CoverageGoal::rival_quorums : CoverageGoal::vote_against);
+    }
+    if (!known) values_.push_back({slot, digest, quorum});
+  }
+
+  void mark(CoverageGoal situation) {
+    situations_ = static_cast<std::uint8_t>(situations_ | 1u << static_cast<unsigned>(situation));
+  }
+
+  const Roster& roster_;
+  std::vector<InjectionPoint> occasions_;
+  std::vector<std::uint64_t> said_;  ///< by agent: a sum over what is different in it
+  std::vector<std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t>> firsts_;  ///< proposals, by agent
+  std::vector<std::uint64_t> decisions_;
+  struct Value {
+    std::uint64_t slot;
+    Digest digest;
+    bool quorum;  ///< an honest agent has seen one for it
+  };
+  std::vector<Value> values_;  ///< that honest agents voted for
+  std::vector<Time> moments_;
+  std::optional<std::uint64_t> first_of_all_;  ///< view that anybody spoke of
+  std::optional<std::uint64_t> first_view_;    ///< with a proposal
+  std::uint8_t situations_ = 0;
+  AgentSet decided_ = 0;  ///< honest ones
+};
+
+LinkSide side(AgentSet agents, std::uint32_t count) {
+  LinkSide all;
+  for (std::uint32_t i = 0; i < count; i++)
+    if (agents & only(agent(i))) all.agents.push_back({agent(i), 1});
+  return all;
+}
+
+}  // namespace
+
+std::string_view describe(CoverageGoal situation) {
+  return kDescriptions[static_cast<std::size_t>(situation)];
+}
+
+std::uint32_t Execution::fitness() const {
+  if (came_to(CoverageGoal::rival_quorums)) return 3;
+  if (came_to(CoverageGoal::vote_against)) return 2;
+  return came_to(CoverageGoal::rival_votes) || came_to(CoverageGoal::lonely_decision) ? 1 : 0;
+}
+
+bool Failure::same_as(const Failure& other) const {
+  return check == other.check && verdict.subject.agents == other.verdict.subject.agents &&
+         verdict.subject.things == other.verdict.subject.things;
+}
+
+ScheduleRunner::ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run)
+    : scenario_(scenario), patient_(extended), run_(run), variant_(scenario), lose_(rule("partition", {})) {
+  variant_.crypto.signatures = SignatureScheme::modelled;  // as large, as slow and as safe, and quicker to compute
+  for (std::uint32_t from = 0; from < scenario.roster.size(); from++)
+    for (std::uint32_t to = 0; to < from; to++) hop_ = std::max(hop_, run.latency(agent(from), agent(to)));
+}
+
+Execution ScheduleRunner::play(const Schedule& schedule) {
+  change(schedule, kNever);
+  return execute();
+}
+
+Execution ScheduleRunner::play_until(const Schedule& schedule, Time faults_end, std::uint64_t number) {
+  change(schedule, faults_end);
+  variant_.link_faults.push_back({.rule = rule("jitter", jitter()),
+                                  .directions = {},
+                                  .kinds = {},
+                                  .when = {},
+                                  .from = faults_end,
+                                  .until = kNever,
+                                  .probability = Probability::of(1)});
+  variant_.seed = scenario_.seed + number;
+  Execution play = execute();
+  variant_.seed = scenario_.seed;
+  return play;
+}
+
+Value ScheduleRunner::jitter() const {
+  Value options = Value::map();
+  options.set("mean", Value::scalar(text(std::max(hop_ / 4, Duration(1)))));  // up to twice the mean
+  return options;
+}
+
+Value ScheduleRunner::faults_until(const Schedule& schedule, Time faults_end) const {
+  const Value end = Value::scalar(text(faults_end - kStartOfRun));
+  Schedule before = schedule;
+  std::erase_if(before, [&](const Deviation& deviation) { return deviation.at >= faults_end; });
+  Value faults = as_faults(before, scenario_.roster);
+  for (Value& fault : faults.items)
+    if (!fault.find("at")) fault.set("until", end);
+  Value calm = Value::map();
+  calm.set("link", Value::scalar("jitter"));
+  for (const Value::Entry& option : jitter().entries) calm.set(option.key, option.value);
+  calm.set("from", end);
+  faults.items.push_back(std::move(calm));
+  return faults;
+}
+
+void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
+  variant_.link_faults = scenario_.link_faults;
+  variant_.faults = scenario_.faults;
+  variant_.roster = scenario_.roster;
+  for (const Deviation& deviation : schedule) {
+    if (deviation.act == Deviation::Act::restart) {
+      if (deviation.at < faults_end) restart(deviation);
+    } else if (!deviation.lies()) {
+      variant_.link_faults.push_back(link_fault(deviation, faults_end));
+    }
+  }
+  const AgentSet liars = liars_of(schedule);
+  if (liars == 0) return;
+  const Value written = as_faults(schedule, scenario_.roster);
+  for (const Value& entry : written.items) {
+    const Value* behaviour = entry.find("behaviour");
+    if (!behaviour || behaviour->text != "second_self") continue;
+    Value options = Value::map();
+    for (const char* key : {"misses", "tells", "alters", "withholds"})
+      if (const Value* parts = entry.find(key)) options.set(key, *parts);
+    if (faults_end != kNever) options.set("until", Value::scalar(text(faults_end - kStartOfRun)));
+    const AgentId liar = *scenario_.roster.agent_called(entry.find("agents")->text);
+    Diagnostics none;
+    variant_.faults.push_back({BehaviourCatalog::configure("second_self", options, none), {liar}, {}});
+    variant_.roster.mark_faulty(liar);
+  }
+}
+
+AgentSet ScheduleRunner::sound() const {
+  AgentSet agents = 0;
+  for (std::uint32_t i = 0; i < scenario_.roster.size(); i++) agents |= only(agent(i));
+  for (const BehaviourFault& fault : scenario_.faults)
+    for (const AgentId id : fault.agents) agents &= ~only(id);
+  return agents;
+}
+
+void ScheduleRunner::restart(const Deviation& deviation) {
+  const Value written = as_faults({deviation}, scenario_.roster);
+  Value options = Value::map();
+  for (const char* key : {"at", "until", "state"}) options.set(key, *written.items.front().find(key));
+  Diagnostics none;
+  BehaviourCatalog::Chosen behaviour = BehaviourCatalog::configure("crash_recover", options, none);
+  if (!stays_honest(behaviour, scenario_.roster.group_of(deviation.agent)))
+    variant_.roster.mark_faulty(deviation.agent);
+  variant_.faults.push_back({std::move(behaviour), {deviation.agent}, {}});
+}
+
+LinkFault ScheduleRunner::link_fault(const Deviation& deviation, Time faults_end) {
+  LinkFault fault;
+  if (deviation.by == Duration::zero()) {
+    fault.rule = lose_;
+  } else {
+    const auto [known, fresh] = delays_.try_emplace(deviation.by);
+    if (fresh) {
+      Value options = Value::map();
+      options.set("by", Value::scalar(text(deviation.by)));
+      known->second = rule("slow", options);
+    }
+    fault.rule = known->second;
+  }
+  const std::uint32_t count = scenario_.roster.size();
+  if (deviation.act == Deviation::Act::part) {
+    const LinkSide island = side(deviation.others, count), rest = side(~deviation.others, count);
+    fault.directions = {{island, {rest}}, {rest, {island}}};
+  } else {
+    fault.directions = {{deviation.agent == kNobody ? LinkSide{} : side(only(deviation.agent), count),
+                         {side(deviation.others, count)}}};
+  }
+  if (deviation.kind) fault.kinds = {deviation.kind};
+  Moment when;
+  const auto exactly = [](NumberFilter asked) -> std::optional<NumberRanges> {
+    if (asked.any()) return std::nullopt;
+    return NumberRanges{{{asked.number, asked.number}}};
+  };
+  when.view = exactly(deviation.view);
+  if (when.view) when.view->ranges.front().last += deviation.further_views;  // cannot overflow: views are small
+  when.slot = exactly(deviation.slot);
+  when.nth = exactly(deviation.nth);
+  if (when.view || when.slot || when.nth) fault.when = std::move(when);
+  fault.from = kStartOfRun;
+  const Time heal = scenario_.heal_at > Duration::zero() ? Time(scenario_.heal_at) : kNever;
+  fault.until = std::min(heal, faults_end);
+  fault.probability = Probability::of(1);
+  return fault;
+}
+
+Execution ScheduleRunner::execute() {
+  Execution play = execute(scenario_);
+  if (!play.failure) return play;
+  const Execution extended = execute(patient_);
+  play.failure = extended.failure;
+  play.cut_at = extended.cut_at;
+  return play;
+}
+
+Execution ScheduleRunner::execute(const Scenario& timed) {
+  played_++;
+  variant_.stop_at = timed.stop_at;
+  const RunFacts facts{variant_.roster, variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at),
+                       variant_.crypto.signatures};
+  CoverageObserver witness(variant_.roster);
+  RunOptions options{.observers = {&witness}};
+  std::vector<std::unique_ptr<Checker>> checkers;
+  for (const CheckerCatalog::Chosen& chosen : timed.checks) {
+    checkers.push_back(chosen.make(facts));
+    options.observers.push_back(checkers.back().get());
+  }
+  std::uint64_t polls = 0;
+  options.poll = [&](Time) { return ++polls * 4096 > kPlayEventsMax; };
+  const RunEnd end = run_.rehearse(variant_, options);
+  Execution play;
+  witness.conclude(play);
+  if (end.interrupted) play.cut_at = end.at;
+  for (std::uint32_t i = 0; i < checkers.size() && !play.failure; i++) {
+    Verdict verdict = checkers[i]->conclude(end);
+    if (!verdict.holds && verdict.judged != 0) play.failure = Failure{i, std::move(verdict)};
+  }
+  return play;
+}
+
+}  // namespace conclave

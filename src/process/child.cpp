@@ -1,0 +1,50 @@
+#include "process/child.hpp"
+
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <csignal>
+#include <exception>
+#include <string_view>
+
+namespace conclave {
+
+namespace {
+
+constexpr int kFailed = 3;
+
+}  // namespace
+
+void write_all(int file, std::string_view text) {
+  while (!text.empty()) {
+    const ssize_t written = ::write(file, text.data(), text.size());
+    if (written < 0 && errno == EINTR) continue;
+    if (written <= 0) return;  // nobody listens: the parent is gone
+    text.remove_prefix(static_cast<std::size_t>(written));
+  }
+}
+
+void belong_to(pid_t parent) {
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (::getppid() != parent) ::_exit(kFailed);  // it died before this was set
+  ::setpgid(0, 0);                              // Ctrl-C reaches the parent's group: it decides what becomes of this
+}
+
+void be_child(const std::function<std::string()>& job, pid_t parent, int output, int errors) {
+  belong_to(parent);
+  for (const int signal : {SIGINT, SIGTERM, SIGHUP}) std::signal(signal, SIG_DFL);
+  ::dup2(errors, STDOUT_FILENO);
+  ::dup2(errors, STDERR_FILENO);
+  try {
+    write_all(output, job());
+    ::_exit(0);
+  } catch (const std::exception& error) {
+    write_all(output, error.what());
+  } catch (...) {
+    write_all(output, "an unknown exception");
+  }
+  ::_exit(kFailed);
+}
+
+}  // namespace conclave

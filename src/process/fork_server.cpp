@@ -1,0 +1,152 @@
+#include "process/fork_server.hpp"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <stdexcept>
+#include <system_error>
+
+#include "process/child.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The queue holds work for so long: longer than it takes to store results.
+constexpr double kAheadSeconds = 0.1;
+/// So many numbers fit into any pipe.
+constexpr double kAheadMost = 256;
+constexpr int kPatienceMs = 200;
+
+/// How a job ended, or why there is none. Its two texts follow.
+struct ReportHead {
+  std::size_t number, output_bytes, crash_bytes;
+  double wall_time_s;
+  bool started, timed_out, out_of_memory;
+};
+
+/// False if the file ends before.
+bool read_all(int file, void* to, std::size_t bytes) {
+  for (std::size_t done = 0; done < bytes;) {
+    const ssize_t got = ::read(file, static_cast<char*>(to) + done, bytes - done);
+    if (got < 0 && errno == EINTR) continue;
+    if (got <= 0) return false;
+    done += static_cast<std::size_t>(got);
+  }
+  return true;
+}
+
+void write_report(int file, const Workers::Ended& ended, bool started) {
+  const ReportHead head{ended.tag, ended.output.size(), ended.crash.size(), ended.wall_time_s,
+                        started,   ended.timed_out,     ended.out_of_memory};
+  write_all(file, std::string(reinterpret_cast<const char*>(&head), sizeof head) + ended.output + ended.crash);
+}
+
+Workers::Ended read_report(int file) {
+  const auto read = [file](void* to, std::size_t bytes) {
+    if (!read_all(file, to, bytes)) throw std::runtime_error("a process that starts the runs has been killed");
+  };
+  ReportHead head{};
+  read(&head, sizeof head);
+  Workers::Ended ended{head.number,
+                       std::string(head.output_bytes, 0),
+                       std::string(head.crash_bytes, 0),
+                       head.timed_out,
+                       head.out_of_memory,
+                       head.wall_time_s};
+  read(ended.output.data(), head.output_bytes);
+  read(ended.crash.data(), head.crash_bytes);
+  if (!head.started) throw std::runtime_error(ended.crash);
+  return ended;
+}
+
+[[noreturn]] void serve(const ForkServerPool::Work& work, int queue, int reports) {
+  try {
+    work.prepare();
+    Workers worker(1, work.time_limit, work.memory_limit_bytes);
+    for (std::size_t number = 0; read_all(queue, &number, sizeof number);) {
+      worker.start(number, [&] { return work.job(number); });
+      while (!worker.idle())
+        for (const Workers::Ended& ended : worker.wait()) write_report(reports, ended, true);
+    }
+  } catch (const std::exception& error) {
+    write_report(reports, {.crash = error.what()}, false);
+  }
+  ::_exit(0);
+}
+
+std::array<int, 2> make_pipe() {
+  std::array<int, 2> ends{};
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0)
+    throw std::system_error(errno, std::generic_category(), "cannot make a pipe");
+  return ends;
+}
+
+}  // namespace
+
+ForkServerPool::ForkServerPool(std::size_t count, const Work& work) : queue_(make_pipe()) {
+  std::fflush(nullptr);
+  try {
+    while (servers_.size() < count) open(work);
+  } catch (...) {
+    end();
+    throw;
+  }
+}
+
+void ForkServerPool::open(const Work& work) {
+  const std::array<int, 2> reports = make_pipe();
+  const pid_t parent = ::getpid(), process = ::fork();
+  const int error = errno;
+  if (process == 0) {
+    belong_to(parent);
+    for (const ForkServer& other : servers_) ::close(other.reports);
+    ::close(reports[0]);
+    ::close(queue_[1]);
+    serve(work, queue_[0], reports[1]);
+  }
+  ::close(reports[1]);
+  if (process > 0) return servers_.push_back({process, reports[0]});
+  ::close(reports[0]);
+  throw std::system_error(error, std::generic_category(), "cannot start a process");
+}
+
+void ForkServerPool::end() {
+  for (const ForkServer& server : servers_) ::kill(server.process, SIGKILL);  // its job dies with it
+  for (const ForkServer& server : servers_) {
+    while (::waitpid(server.process, nullptr, 0) < 0 && errno == EINTR) {
+    }
+    ::close(server.reports);
+  }
+  for (const int file : queue_) ::close(file);
+}
+
+void ForkServerPool::add(std::size_t number) {
+  write_all(queue_[1], {reinterpret_cast<const char*>(&number), sizeof number});  // a pipe keeps so few bytes together
+  under_way_++;
+}
+
+std::vector<Workers::Ended> ForkServerPool::wait() {
+  std::vector<pollfd> files;
+  files.reserve(servers_.size());
+  for (const ForkServer& server : servers_) files.push_back({server.reports, POLLIN, 0});
+  if (::poll(files.data(), files.size(), kPatienceMs) < 0 && errno != EINTR)
+    throw std::system_error(errno, std::generic_category(), "cannot wait for a run");
+  std::vector<Workers::Ended> ended;
+  for (const pollfd& file : files) {
+    if (file.revents == 0) continue;
+    ended.push_back(read_report(file.fd));
+    under_way_--;
+    const double jobs = kAheadSeconds * static_cast<double>(servers_.size()) / ended.back().wall_time_s;
+    ahead_ = static_cast<std::size_t>(std::min(jobs, kAheadMost));
+  }
+  return ended;
+}
+
+}  // namespace conclave

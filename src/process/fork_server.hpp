@@ -1,0 +1,59 @@
+// Many short jobs, each in a process of its own. For each worker there is a fork server: a process that takes a number
+// from the queue that all share, forks that job, watches over it, and tells how it ended. So no core waits for whoever
+// stores the results. ForkServerPool are forked before their parent grows: little is copied for each job.
+#pragma once
+
+#include <sys/types.h>
+
+#include <array>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "process/workers.hpp"
+
+namespace conclave {
+
+class ForkServerPool {
+ public:
+  struct Work {
+    std::function<void()> prepare;                ///< what all jobs begin with
+    std::function<std::string(std::size_t)> job;  ///< makes the result of what has this number
+    std::chrono::nanoseconds time_limit;          ///< of one job, as in Workers
+    std::uint64_t memory_limit_bytes = 0;
+  };
+
+  /// Throws std::runtime_error when no process can be made.
+  ForkServerPool(std::size_t count, const Work& work);
+  /// Kills what is still running.
+  ~ForkServerPool() { end(); }
+  ForkServerPool(const ForkServerPool&) = delete;
+  ForkServerPool& operator=(const ForkServerPool&) = delete;
+
+  /// While jobs are short, more are taken on than can run.
+  bool full() const { return under_way_ >= servers_.size() + ahead_; }
+  bool idle() const { return under_way_ == 0; }
+  /// Requires !full(). Jobs begin in this order, and their time counts from then.
+  void add(std::size_t number);
+  /// Those that have ended, with their numbers for tags; waits for one if there is none, but not for long. Throws
+  /// std::runtime_error when a fork server is gone, or can make no process.
+  std::vector<Workers::Ended> wait();
+
+ private:
+  struct ForkServer {
+    pid_t process;
+    int reports;
+  };
+  void open(const Work& work);
+  void end();
+
+  std::array<int, 2> queue_{-1, -1};  ///< a pipe of numbers
+  std::vector<ForkServer> servers_;
+  std::size_t under_way_ = 0;
+  std::size_t ahead_ = 0;  ///< jobs that may wait in the queue
+};
+
+}  // namespace conclave

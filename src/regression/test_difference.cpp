@@ -1,0 +1,85 @@
+#include "regression/test_difference.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+
+#include "core/json.hpp"
+#include "process/scratch.hpp"
+#include "process/shell_word.hpp"
+#include "process/workers.hpp"
+#include "run/judged_run.hpp"
+#include "trace/parting.hpp"
+#include "trace/run_folder.hpp"
+
+namespace conclave {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+bool is_run(const fs::path& folder) {
+  return fs::exists(folder / kVerdictFile);
+}
+
+/// A recorded run of the scenario with that fingerprint; empty if there is none.
+fs::path recorded_run(const fs::path& scenario, const std::string& fingerprint) {
+  std::error_code failed;
+  for (const fs::directory_entry& entry : fs::directory_iterator("results", failed)) {
+    if (!entry.path().filename().string().starts_with(scenario.stem().string() + "-")) continue;
+    std::ifstream stream(entry.path() / kVerdictFile);
+    const nlohmann::json verdict = parse_json<nlohmann::json>(stream, BadJson::discarded);
+    if (verdict.is_object() && verdict.value("fingerprint", "") == fingerprint) return entry.path();
+  }
+  return {};
+}
+
+std::string side(const char* when, const PartingSide& side) {
+  return fmt::format("\n  {}  {}", when, side.event ? describe(*side.event, side.roster) : "the run has ended");
+}
+
+}  // namespace
+
+std::string first_difference(const fs::path& scenario, const std::string& expected_fingerprint,
+                             const std::string& program, Duration limit) {
+  fs::path then = program.empty() ? recorded_run(scenario, expected_fingerprint) : fs::path();
+  if (program.empty() && then.empty())
+    return fmt::format(
+        "\nthe first event that differs: {} test --against PROGRAM {}, with the program that gave what is "
+        "expected",
+        program_name(), shell_word(scenario.native()));
+  const Scratch scratch;
+  const fs::path now = scratch.path() / "now";
+  std::string problem;
+  Workers workers(2, limit);
+  workers.start(0, [&] {
+    run_file(scenario, {}, {now, Recording::Trace::compressed});
+    return std::string();
+  });
+  if (then.empty()) {
+    then = scratch.path() / "then";
+    workers.start(1, [&]() -> std::string {
+      ::execlp(program.c_str(), program.c_str(), "run", scenario.c_str(), "--compress", "--out", then.c_str(), nullptr);
+      throw std::runtime_error(std::strerror(errno));
+    });
+  }
+  while (!workers.idle())
+    for (const Workers::Ended& run : workers.wait())
+      if (!is_run(run.tag == 0 ? now : then)) problem = run.timed_out ? "it takes too long" : run.crash;
+  if (!problem.empty()) return fmt::format("\nthe runs cannot be compared: {}", problem);
+  try {
+    const std::optional<Parting> parting = compare_runs(then, now).parting;
+    if (!parting) return fmt::format("\n{} gives the same events", program.empty() ? then.string() : program);
+    return fmt::format("\nthe first event that differs is number {}{}{}", parting->number, side("then", parting->a),
+                       side("now ", parting->b));
+  } catch (const std::exception& error) {
+    return fmt::format("\nthe runs cannot be compared: {}", error.what());
+  }
+}
+
+}  // namespace conclave

@@ -1,0 +1,115 @@
+#include "regression/test_selection.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/user_error.hpp"
+#include "scenario/include.hpp"
+#include "scenario/named_file.hpp"
+#include "scenario/sections.hpp"
+#include "scenario/yaml.hpp"
+
+namespace conclave {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// Whether `conclave run` has written the folder: the scenario in it is a copy.
+bool holds_results(const fs::path& folder) {
+  return fs::exists(folder / "verdict.json") && fs::exists(folder / "scenario.yaml");
+}
+
+/// Sweep files name a scenario instead of being one. What cannot be read is a scenario: its test says what is wrong.
+bool is_sweep(const fs::path& file) {
+  const std::string text = text_of_file(file);
+  if (text.find("scenario") == std::string::npos) return false;
+  Diagnostics ignored;
+  const std::optional<Value> document = parse_yaml(text, ignored);
+  return document && document->is_map() && document->find("scenario") && !document->find("agents");
+}
+
+bool is_scenario(const fs::path& file) {
+  return (file.extension() == ".yaml" || file.extension() == ".yml") && !is_sweep(file);
+}
+
+/// False if there is no scenario in it.
+bool select_folder(const fs::path& folder, std::set<fs::path>& scenarios, std::set<fs::path>& searched) {
+  bool found = false;
+  searched.insert(folder);
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
+    if (entry.path().filename().native().starts_with('.')) continue;
+    if (entry.is_directory()) {
+      if (!holds_results(entry.path())) found = select_folder(entry.path(), scenarios, searched) || found;
+    } else if (is_scenario(entry.path())) {
+      scenarios.insert(entry.path());
+      found = true;
+    }
+  }
+  return found;
+}
+
+/// The files that a scenario includes itself.
+std::vector<fs::path> included_by(const fs::path& file) {
+  const std::string text = text_of_file(file);
+  std::vector<fs::path> included;
+  if (text.find("include") == std::string::npos) return included;
+  Diagnostics ignored;
+  const std::optional<Value> document = parse_yaml(text, ignored);
+  const Value* names = document && document->is_map() ? document->find("include") : nullptr;
+  if (!names) return included;
+  for (const Value& name : names->is_list() ? names->items : std::vector<Value>{*names})
+    included.push_back((file.parent_path() / name.text).lexically_normal());
+  return included;
+}
+
+bool is_complete(const fs::path& file) {
+  Diagnostics problems;
+  const std::optional<Value> document = read_document(text_of_file(file), file, problems);
+  const auto& keys = ScenarioSection::params().params();
+  return !document || std::all_of(keys.begin(), keys.end(), [&](const ParamTable::Param& key) {
+    return !key.required || document->find(key.name);
+  });
+}
+
+/// Leaves out what is only there for others to include: it lacks what a scenario must say.
+void leave_out_parts(std::set<fs::path>& scenarios) {
+  std::set<fs::path> included;
+  for (const fs::path& scenario : scenarios)
+    for (fs::path& file : included_by(scenario)) included.insert(std::move(file));
+  std::erase_if(scenarios, [&](const fs::path& file) { return included.contains(file) && !is_complete(file); });
+}
+
+}  // namespace
+
+std::set<fs::path> ScenarioSelection::folders() const {
+  std::set<fs::path> all = searched;
+  for (const fs::path& scenario : scenarios) all.insert(scenario.parent_path());
+  return all;
+}
+
+ScenarioSelection select_scenarios(const std::vector<std::string>& paths) {
+  std::set<fs::path> scenarios, searched;
+  for (const std::string& written : paths) {
+    fs::path path = fs::path(written).lexically_normal();
+    if (!path.has_filename()) path = path.parent_path();  // `scenarios/` is `scenarios`
+    try {
+      if (!fs::exists(path)) throw UserError(fmt::format("{}: there is no such file or folder", written));
+      if (!fs::is_directory(path)) {
+        scenarios.insert(path);
+      } else {
+        std::set<fs::path> found;
+        if (!select_folder(path, found, searched))
+          throw UserError(fmt::format("{}: there is no scenario (*.yaml, *.yml) in this folder", written));
+        leave_out_parts(found);
+        scenarios.merge(found);
+      }
+    } catch (const fs::filesystem_error& error) {
+      throw UserError(fmt::format("{}: cannot look for scenarios: {}", written, error.code().message()));
+    }
+  }
+  return {{scenarios.begin(), scenarios.end()}, std::move(searched)};
+}
+
+}  // namespace conclave

@@ -1,0 +1,110 @@
+#include "regression/test_trials.hpp"
+
+#include <fmt/core.h>
+
+#include <nlohmann/json.hpp>
+
+#include "core/json.hpp"
+#include "core/units.hpp"
+#include "process/interrupt.hpp"
+#include "regression/test_expect.hpp"
+#include "run/judged_run.hpp"
+
+namespace conclave {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+using SortedJson = nlohmann::json;
+
+/// In the child: what the parent wants to know of a run.
+std::string run_once(const fs::path& scenario, const Recording& recording) {
+  const SortedJson result = run_file(scenario, {}, recording);
+  std::string failed_checks, problems;
+  for (const SortedJson& check : result.at("checks"))
+    if (check.at("verdict") == "fail")
+      failed_checks +=
+          fmt::format("\n  {}: {}", check.at("name").get<std::string>(), check.at("detail").get<std::string>());
+  if (const auto expect = load_expect(scenario))
+    for (const std::string& problem : unmet(*expect, result)) problems += "\n  " + problem;
+  return json_line(SortedJson{{"verdict", result.at("verdict")},
+                              {"fingerprint", result.at("fingerprint")},
+                              {"decisions", result.at("decisions_fingerprint")},
+                              {"failed_checks", failed_checks},
+                              {"unmet", problems}});
+}
+
+/// What a run gave, or why it gave nothing.
+Trial read_trial(const Workers::Ended& run, std::string_view which, Duration limit) {
+  Trial trial{.wall_time_s = run.wall_time_s};
+  if (run.timed_out) {
+    trial.failure = fmt::format("the run {} was killed at the time limit of {}", which, rounded(limit));
+  } else if (!run.crash.empty()) {
+    trial.failure = fmt::format("the run {} failed: {}", which, indented(run.crash, 2));
+  } else {
+    const SortedJson result = parse_json<SortedJson>(run.output);
+    trial.found = {result.at("verdict"), result.at("fingerprint"), result.at("decisions")};
+    trial.failed_checks = result.at("failed_checks");
+    trial.unmet = result.at("unmet");
+  }
+  return trial;
+}
+
+}  // namespace
+
+std::string indented(std::string_view text, std::size_t columns) {
+  std::string out;
+  for (const char c : text) {
+    out += c;
+    if (c == '\n') out.append(columns, ' ');
+  }
+  return out;
+}
+
+Trials::Trials(const std::vector<fs::path>& scenarios, unsigned jobs, Duration limit)
+    : scenarios_(scenarios), limit_(limit), runs_(scenarios.size()), workers_(jobs, limit) {}
+
+std::optional<Trial> Trials::next() {
+  Runs& runs = runs_.at(told_);
+  while (!runs.ended[0] || !runs.ended[1]) {
+    while (!interrupt_asked && !workers_.full() && started_ < 2 * scenarios_.size()) start_next();
+    if (interrupt_asked) return std::nullopt;
+    for (Workers::Ended& ended : workers_.wait()) {
+      const std::size_t tag = ended.tag;
+      runs_[tag / 2].ended[tag % 2] = std::move(ended);
+    }
+  }
+  told_++;
+  return judge(runs);
+}
+
+void Trials::start_next() {
+  const std::size_t tag = started_++;
+  const fs::path& scenario = scenarios_[tag / 2];
+  if (tag % 2 == 1) return workers_.start(tag, [&] { return run_once(scenario, {}); });
+  workers_.start(tag, [&] {
+    // Compressed, because the trace of a large scenario is hundreds of megabytes.
+    const Recording recording{scratch_.path() / fmt::format("{}", tag), Recording::Trace::compressed};
+    const std::string found = run_once(scenario, recording);
+    fs::remove_all(recording.folder);
+    return found;
+  });
+}
+
+Trial Trials::judge(const Runs& runs) const {
+  Trial trial = read_trial(*runs.ended[0], "with a trace", limit_);
+  const Trial untraced = read_trial(*runs.ended[1], "without a trace", limit_);
+  trial.wall_time_s += untraced.wall_time_s;
+  if (!trial.found) return trial;
+  if (!untraced.found) {
+    trial.failure = untraced.failure;
+  } else if (*trial.found != *untraced.found) {
+    trial.failure = fmt::format("two runs differ\n  with a trace     {}\n  without a trace  {}", trial.found->text(),
+                                untraced.found->text());
+  }
+  if (!trial.failure.empty()) trial.found.reset();
+  return trial;
+}
+
+}  // namespace conclave

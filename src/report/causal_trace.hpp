@@ -1,0 +1,64 @@
+// A whole trace in memory, with what caused what. A row is small; the text of bodies and records stands beside the
+// rows.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "trace/trace_reader.hpp"
+
+namespace conclave {
+
+/// An event of the trace.
+struct CausalTraceRow {
+  std::int64_t time_ns = 0;
+  std::uint64_t number = 0;  ///< of the agent's events
+  std::uint64_t message =
+      0;                     ///< sent, delivered, dropped: the sender's number; else the number of request, timer, work
+  std::uint64_t amount = 0;  ///< sent: bytes; delivered: held back by links, in ns; timer: its name; worked: 1 if done
+  std::uint64_t text_begin = 0;  ///< of the body or the record
+  std::uint32_t text_size = 0;
+  std::uint32_t agent = 0;
+  std::uint32_t peer = 0;     ///< the other end of a message; kNobody's number when many
+  std::uint32_t subject = 0;  ///< position in names()
+  std::uint32_t cause = 0;    ///< the row that led to it; its own when none did
+  EventKind kind{};
+  std::uint8_t reason = 0;  ///< of `dropped`: a DropReason
+  std::uint8_t copy = 0;    ///< of an arrival: 0 the message itself
+
+  bool arrival() const { return kind == EventKind::delivered || kind == EventKind::dropped; }
+  /// Whether the agent reacts to it, and not the other way round.
+  bool input() const { return kind != EventKind::sent && kind != EventKind::emitted && kind != EventKind::dropped; }
+};
+
+class CausalTrace {
+ public:
+  /// Reads a trace, in canonical order. Throws TraceError with the line that is damaged.
+  explicit CausalTrace(const std::filesystem::path& trace);
+
+  const Roster& roster() const { return roster_; }
+  const std::vector<CausalTraceRow>& rows() const { return rows_; }
+  /// Kinds of messages and names of records; the first is empty.
+  const std::vector<std::string>& names() const { return names_; }
+  const std::string& subject(const CausalTraceRow& row) const { return names_[row.subject]; }
+  /// The body of a message or an emitted record, as JSON; that of an arrival is where it was sent.
+  std::string_view text(const CausalTraceRow& row) const;
+
+  static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
+  /// The row of that event; kNone if there is none.
+  std::size_t find(std::int64_t time_ns, std::uint32_t agent, std::uint64_t number) const;
+
+ private:
+  class Filling;
+
+  Roster roster_;
+  std::vector<CausalTraceRow> rows_;
+  std::vector<std::string> names_;
+  std::string texts_;
+};
+
+}  // namespace conclave

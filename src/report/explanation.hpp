@@ -1,0 +1,57 @@
+// A few events of a run, in words, and the messages between them: what a broken promise hangs on, or how one request
+// goes.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "report/causal_trace.hpp"
+
+namespace conclave {
+
+struct ExplanationStep {
+  std::size_t row = 0;  ///< the event, or the first of those that are told together
+  std::string text;
+  std::string fault;  ///< what no correct run would have had here: `two_faced`, `lost`, `host off`; else empty
+};
+
+/// A message of the story, by the row of its arrival.
+struct ExplanationArrow {
+  std::size_t row = 0;
+  std::uint32_t side = 0;  ///< position in `sides`
+};
+
+struct Explanation {
+  std::string sentence;
+  std::vector<ExplanationStep> steps;  ///< in the order of their times, kStepsMax at most
+  std::vector<ExplanationArrow> arrows;
+  std::vector<std::string> sides;      ///< told apart by colours: parts of a contradiction, or kinds of messages
+  std::vector<std::size_t> decisions;  ///< rows of those that no step tells of
+  std::vector<std::pair<std::string, std::string>> values;  ///< short names, and what they stand for
+
+  static constexpr std::size_t kStepsMax = 8;
+};
+
+/// Tells why a check has failed. `evidence` are the rows that show it, `detail` is what the checker says.
+Explanation tell(const CausalTrace& trace, const std::vector<std::size_t>& evidence, const std::string& detail);
+
+/// The part of a story that is about two decisions on one slot that differ. `sides` are their rows.
+Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::size_t second);
+
+/// How the first request, message, job or auction of a run went, from its beginning to its end. No steps if there is
+/// none.
+Explanation tell_of_first(const CausalTrace& trace);
+
+/// The messages that left in that time, and what was decided; no steps.
+Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns);
+
+/// Rows that a row's step has led to, in messages and reactions.
+std::vector<char> consequences(const CausalTrace& trace, std::size_t row);
+
+/// Which rows may have had a part in this one: all that its agent went through before, and what led to that elsewhere.
+std::vector<char> causal_past(const CausalTrace& trace, std::size_t row);
+
+}  // namespace conclave

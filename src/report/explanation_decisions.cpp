@@ -1,0 +1,191 @@
+// Two replicas, or one that forgot, have decided a slot in two ways. Each side hangs on a proposal and on a quorum of
+// votes, and two quorums have members in common: these have voted for both, because they lie or because they forgot.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "report/explanation.hpp"
+#include "report/phrases.hpp"
+#include "trace/line_fields.hpp"
+
+namespace conclave {
+
+namespace {
+
+using Agents = std::set<std::uint32_t>;
+
+/// One of the two decisions, and what it hangs on.
+struct Side {
+  std::size_t decided = 0;
+  std::string_view digest;
+  std::string_view slot;
+  std::string_view view;
+  std::optional<std::size_t> proposed;
+  std::optional<std::size_t> certified;
+  Agents voters;
+};
+
+/// The agents of a `certified` record: bit r of its words is the agent of rank r in the group.
+Agents quorum_of(std::string_view record) {
+  Agents agents;
+  const std::string_view first = LineFields::find(record, "group_first");
+  std::uint32_t member = 0;
+  for (const char c : first) member = member * 10 + static_cast<std::uint32_t>(c - '0');
+  std::string_view words = LineFields::find(record, "voters");
+  if (!words.empty()) words.remove_prefix(1);
+  while (!words.empty() && words.front() != ']') {
+    std::uint64_t word = 0;
+    while (!words.empty() && words.front() >= '0' && words.front() <= '9') {
+      word = word * 10 + static_cast<std::uint64_t>(words.front() - '0');
+      words.remove_prefix(1);
+    }
+    for (std::uint32_t bit = 0; bit < 64; bit++)
+      if (word >> bit & 1) agents.insert(member + bit);
+    member += 64;
+    if (!words.empty() && words.front() == ',') words.remove_prefix(1);
+  }
+  return agents;
+}
+
+Side side_of(const CausalTrace& trace, std::size_t decided) {
+  const std::string_view record = trace.text(trace.rows()[decided]);
+  Side side{.decided = decided};
+  side.digest = LineFields::find_text(record, "digest");
+  side.slot = LineFields::find(record, "sequence");
+  side.view = LineFields::find(record, "view");
+  const std::vector<char> past = causal_past(trace, decided);
+  for (std::size_t i = 0; i < decided; i++) {
+    const CausalTraceRow& row = trace.rows()[i];
+    if (!past[i] || row.kind != EventKind::emitted) continue;
+    const std::string& name = trace.subject(row);
+    if (name != "proposed" && name != "certified" && name != "voted") continue;
+    const std::string_view said = trace.text(row);
+    if (LineFields::find_text(said, "digest") != side.digest || LineFields::find(said, "sequence") != side.slot)
+      continue;
+    if (name == "proposed" && !side.proposed) side.proposed = i;
+    if (name == "voted" && !side.certified) side.voters.insert(row.agent);
+    // The replica's own sight of a quorum says more than that of others.
+    if (name == "certified" && (!side.certified || row.agent == trace.rows()[decided].agent ||
+                                trace.rows()[*side.certified].agent != trace.rows()[decided].agent)) {
+      side.certified = i;
+      side.voters = quorum_of(said);
+    }
+  }
+  return side;
+}
+
+/// The last lie of an agent up to a row, by its behaviour; empty if it is honest, or does no worse than to crash.
+std::string lie_of(const CausalTrace& trace, std::uint32_t agent, std::size_t until) {
+  for (std::size_t i = until + 1; i-- > 0;) {
+    const CausalTraceRow& row = trace.rows()[i];
+    if (row.agent != agent || row.kind != EventKind::emitted || trace.subject(row) != "fault_injected") continue;
+    const std::string_view behaviour = LineFields::find_text(trace.text(row), "behaviour");
+    if (!behaviour.starts_with("crash")) return std::string(behaviour);
+  }
+  return {};
+}
+
+/// The messages by which the proposal reached the voters, and the votes that the one who counted them had taken up.
+void add_arrows(const CausalTrace& trace, const Side& side, std::uint32_t number,
+                std::vector<ExplanationArrow>& arrows) {
+  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const std::size_t counted = side.certified.value_or(side.decided);
+  std::map<std::uint32_t, std::size_t> proposals, votes;  // the last of each agent
+  std::set<std::size_t> proposing;                        // rows by which the proposal left, at once or one by one
+  if (side.proposed) {
+    const CausalTraceRow& proposed = rows[*side.proposed];
+    for (std::size_t i = *side.proposed + 1; i < rows.size() && rows[i].time_ns == proposed.time_ns; i++) {
+      if (rows[i].agent != proposed.agent) continue;
+      if (rows[i].kind == EventKind::emitted && trace.subject(rows[i]) == "proposed") break;
+      if (rows[i].kind == EventKind::sent) proposing.insert(i);
+    }
+  }
+  for (std::size_t i = 0; i < counted; i++) {
+    if (rows[i].kind != EventKind::delivered) continue;
+    if (proposing.contains(rows[i].cause) && side.voters.contains(rows[i].agent)) proposals.emplace(rows[i].agent, i);
+    const bool vote = rows[i].agent == rows[counted].agent && side.voters.contains(rows[i].peer);
+    if (vote && (!side.proposed || rows[i].cause > *side.proposed)) votes[rows[i].peer] = i;
+  }
+  for (const auto& [agent, row] : proposals) arrows.push_back({row, number});
+  for (const auto& [agent, row] : votes)
+    if (!proposing.contains(rows[row].cause)) arrows.push_back({row, number});
+  const CausalTraceRow& told = rows[rows[side.decided].cause];
+  if (rows[counted].agent != rows[side.decided].agent && told.kind == EventKind::delivered)
+    arrows.push_back({rows[side.decided].cause, number});
+}
+
+/// `request 1 of client[0], 5e1aab3d28a6f7d7`
+std::string meaning_of(const CausalTrace& trace, std::string_view digest) {
+  std::string requests;
+  for (const CausalTraceRow& row : trace.rows()) {
+    if (row.kind != EventKind::emitted || trace.subject(row) != "executed") continue;
+    if (LineFields::find_text(trace.text(row), "digest") != digest) continue;
+    requests = in_words(trace, row);
+    requests = requests.substr(requests.find("request"));
+    requests = requests.substr(0, requests.find(" at slot"));
+    break;
+  }
+  return requests.empty() ? std::string(digest) : fmt::format("{}, {}", requests, digest);
+}
+
+/// Those who have voted for both: why they could.
+ExplanationStep step_of_both(const CausalTrace& trace, const Agents& both, const std::array<Side, 2>& sides) {
+  const std::size_t later = std::max(sides[0].certified.value_or(0), sides[1].certified.value_or(0));
+  const std::size_t earlier = std::min(sides[0].certified.value_or(0), sides[1].certified.value_or(0));
+  const std::string who = in_words(both, trace.roster());
+  for (std::size_t i = earlier; i < later; i++) {
+    const CausalTraceRow& row = trace.rows()[i];
+    if (!both.contains(row.agent) || row.kind != EventKind::emitted || trace.subject(row) != "fault_injected") continue;
+    if (trace.text(row).find("state lost") == std::string_view::npos) continue;
+    return {i, fmt::format("{}: back without the memory of having voted", who), "crash_recover"};
+  }
+  const std::string lie = lie_of(trace, *both.begin(), later);
+  return {later, fmt::format("{} {} voted for both", who, both.size() > 1 ? "have" : "has"), lie};
+}
+
+}  // namespace
+
+Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::size_t second) {
+  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const std::array<Side, 2> sides{side_of(trace, std::min(first, second)), side_of(trace, std::max(first, second))};
+  ShortNames names;
+  Explanation story{.sides = {"a", "b"}};
+  for (std::size_t i = 0; i < 2; i++) {
+    const std::string name(1, static_cast<char>('a' + i));
+    names.emplace(sides[i].digest, name);
+    story.values.emplace_back(name, meaning_of(trace, sides[i].digest));
+  }
+  for (std::uint32_t i = 0; i < 2; i++) {
+    const Side& side = sides[i];
+    if (side.proposed) {
+      const CausalTraceRow& row = rows[*side.proposed];
+      story.steps.push_back({*side.proposed, in_words(trace, row, names), lie_of(trace, row.agent, *side.proposed)});
+    }
+    if (!side.voters.empty()) {
+      const std::size_t row = side.certified.value_or(side.decided);
+      story.steps.push_back(
+          {row,
+           fmt::format("{} vote for {}: a quorum", in_words(side.voters, trace.roster()), story.values[i].first),
+           {}});
+    }
+    story.steps.push_back({side.decided, in_words(trace, rows[side.decided], names), {}});
+    add_arrows(trace, side, i, story.arrows);
+  }
+  Agents both;
+  std::set_intersection(sides[0].voters.begin(), sides[0].voters.end(), sides[1].voters.begin(), sides[1].voters.end(),
+                        std::inserter(both, both.end()));
+  if (!both.empty()) story.steps.push_back(step_of_both(trace, both, sides));
+  const std::string one = trace.roster().name(agent(rows[sides[0].decided].agent));
+  const std::string other = trace.roster().name(agent(rows[sides[1].decided].agent));
+  story.sentence =
+      fmt::format("{} decided {} for slot {}: a (view {}) and b (view {}).", one == other ? one : one + " and " + other,
+                  one == other ? "two values" : "different values", sides[0].slot, sides[0].view, sides[1].view);
+  return story;
+}
+
+}  // namespace conclave

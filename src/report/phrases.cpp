@@ -1,0 +1,204 @@
+#include "report/phrases.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "core/units.hpp"
+#include "core/utf8.hpp"
+#include "trace/line_fields.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr Phrase kPhrases[] = {
+    {"accused", "accuses {@accused} of lying"},
+    {"auction_opened", "opens auction {auction}"},
+    {"bid_placed", "bids {#price} for task {task}"},
+    {"bid_refused", "refuses the bid of {@bidder}: {reason}"},
+    {"bid_scored", "gives the bid of {@bidder} for task {task} a score of {#score}"},
+    {"bid_taken", "takes the bid of {@bidder}"},
+    {"bidder_ability", "knows what tasks cost it"},
+    {"bidder_paid", "pays {@bidder} {#amount} for task {task}"},
+    {"broadcast_delivered", "delivers broadcast {number} of {@origin}"},
+    {"broadcast_refused", "refuses broadcast {number} of {@origin}: {reason}"},
+    {"broadcast_started", "begins broadcast {number}"},
+    {"bundle_agreed", "takes tasks {tasks} for its own"},
+    {"capability_assessed", "judges from experience what {@bidder} will deliver"},
+    {"certified", "has seen a quorum for {digest} ({phase}, slot {sequence}, view {view})"},
+    {"contract_ended", "ends the contract with {@bidder} for task {task}"},
+    {"dead_lettered", "gives up a {message} to {@to}: {reason}"},
+    {"decided", "decides {digest} for slot {sequence} in view {view}"},
+    {"escalated", "gives all its work back"},
+    {"executed", "executes request {request} of {@client} at slot {sequence}"},
+    {"fault_injected", "misbehaves ({behaviour}): {what}"},
+    {"gap_skipped", "passes over messages {first} to {last} of {@from}: {reason}"},
+    {"job_accepted", "is told the end of its job: {completed} tasks done, {failed} failed"},
+    {"job_finished", "has settled all tasks of its job"},
+    {"job_started", "begins the job"},
+    {"job_submitted", "submits a job of {tasks} tasks"},
+    {"leader_elected", "leads term {epoch.term}"},
+    {"member_joined", "reports to {@manager}"},
+    {"message_received", "is handed message {message.number} of {@message.author}"},
+    {"message_settled", "is told that its message {number} to {@to} is {state}"},
+    {"message_submitted", "hands message {number} to its layers"},
+    {"operation_begun", "asks for {function} {value}"},
+    {"operation_ended", "has the answer to {function}: {end}, {value}"},
+    {"performance_predicted", "expects the job to take {~makespan}"},
+    {"phase_timed_out", "has waited too long (phase {phase}, view {view})"},
+    {"place_left", "gives up its place: {reason}"},
+    {"proposal_refused", "refuses what {@proposer} proposes for slot {sequence}: {reason}"},
+    {"proposed", "proposes {digest} for slot {sequence} in view {view}"},
+    {"reorganised", "changes its organisation: {reason}"},
+    {"request_completed", "has the answer to its request {request}"},
+    {"request_issued", "asks for request {request}"},
+    {"retransmitted", "sends to {@to} again, attempt {attempt}"},
+    {"sequence_violation", "sees a {kind} from {@from}: {received} where {expected} was due"},
+    {"structure_designed", "designs a structure of {members} members: {structure}"},
+    {"structure_ready", "has heard from all {members} members"},
+    {"suspected", "has heard nothing from {@suspect} for {~silence}"},
+    {"task_analysed", "analyses a job of {tasks} tasks"},
+    {"task_awarded", "awards task {task} to {@bidder} for {#payment}"},
+    {"task_begun", "begins to work on task {task}"},
+    {"task_closed", "closes task {task}"},
+    {"task_finished", "has done task {task} in {~elapsed}"},
+    {"task_held", "holds task {task}"},
+    {"task_left", "no longer holds task {task}: {reason}"},
+    {"task_put_off", "puts task {task} off: {reason}"},
+    {"task_settled", "settles task {task}, done by {@worker}"},
+    {"task_started", "begins task {task}"},
+    {"view_entered", "enters view {view}"},
+    {"voted", "votes for {digest} ({phase}, slot {sequence}, view {view})"},
+    {"work_stopped", "stops the work of {@report}"},
+};
+
+/// The value at a path such as `epoch.term`.
+std::string_view value_at(std::string_view object, std::string_view path) {
+  const std::size_t dot = path.find('.');
+  const std::string_view value = LineFields::find(object, path.substr(0, dot));
+  return dot == path.npos ? value : value_at(value, path.substr(dot + 1));
+}
+
+std::int64_t whole(std::string_view value) {
+  const bool negative = value.starts_with('-');
+  std::int64_t number = 0;
+  for (const char c : value.substr(negative ? 1 : 0)) {
+    if (c < '0' || c > '9') break;
+    number = number * 10 + (c - '0');
+  }
+  return negative ? -number : number;
+}
+
+std::string agent_name(std::int64_t number, const Roster& roster) {
+  return number >= 0 && number < roster.size() ? roster.name(agent(static_cast<std::size_t>(number))) : "nobody";
+}
+
+std::string show(char as, std::string_view value, const Roster& roster, const ShortNames& short_names) {
+  switch (as) {
+    case '@': return agent_name(whole(value), roster);
+    case '~': return rounded(Duration(whole(value)));
+    case '#': return fmt::format("{:.2f}", static_cast<double>(whole(value)) / 1e6);
+    default: break;
+  }
+  if (value == "null") return {};
+  if (value.starts_with('"')) value = value.substr(1, value.size() - 2);
+  const auto named = short_names.find(value);
+  return named == short_names.end() ? cut_off(value, 80) : named->second;
+}
+
+std::string said(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names) {
+  const std::string_view name = trace.subject(row);
+  const auto* phrase = std::find_if(std::begin(kPhrases), std::end(kPhrases),
+                                    [name](const Phrase& candidate) { return candidate.record == name; });
+  if (phrase == std::end(kPhrases)) return "says: " + spoken(name);
+  std::string out;
+  std::string_view words = phrase->words;
+  for (std::size_t open = words.find('{'); open != words.npos; open = words.find('{')) {
+    out += words.substr(0, open);
+    const std::size_t close = words.find('}', open);
+    std::string_view path = words.substr(open + 1, close - open - 1);
+    const char as = path.front();
+    if (as == '@' || as == '~' || as == '#') path.remove_prefix(1);
+    out += show(as, value_at(trace.text(row), path), trace.roster(), short_names);
+    words.remove_prefix(close + 1);
+  }
+  out += words;
+  return out.erase(out.find_last_not_of(' ') + 1);  // nothing was asked with it
+}
+
+}  // namespace
+
+std::span<const Phrase> phrases() {
+  return kPhrases;
+}
+
+std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names) {
+  std::string who = agent_name(row.agent, trace.roster());
+  const std::string what = spoken(trace.subject(row));
+  const std::string other = row.peer == index(kNobody) ? "several" : agent_name(row.peer, trace.roster());
+  switch (row.kind) {
+    case EventKind::started: return who + " starts";
+    case EventKind::stopped: return fmt::format("the host of {} is switched off", who);
+    case EventKind::restarted: return fmt::format("the host of {} is back", who);
+    case EventKind::requested: return fmt::format("the workload asks {} for number {}", who, row.message);
+    case EventKind::sent: return fmt::format("{} sends {} to {}", who, what, other);
+    case EventKind::delivered: return fmt::format("{} takes up {} from {}", who, what, other);
+    case EventKind::dropped:
+      return fmt::format("{} from {} does not reach {}: {}", what, other, who,
+                         in_words(static_cast<DropReason>(row.reason)));
+    case EventKind::timer: return fmt::format("a timer of {} fires", who);
+    case EventKind::worked: return fmt::format("work of {} {}", who, row.amount ? "is done" : "has failed");
+    case EventKind::emitted: return who + " " + said(trace, row, short_names);
+  }
+  return who;
+}
+
+std::string in_words(const std::set<std::uint32_t>& agents, const Roster& roster) {
+  std::string out;
+  for (const Group& group : roster.groups()) {
+    const std::uint32_t first = index(group.agents.first);
+    for (std::uint32_t i = 0; i < group.agents.count; i++) {
+      if (!agents.contains(first + i)) continue;
+      std::uint32_t last = i;
+      while (last + 1 < group.agents.count && agents.contains(first + last + 1)) last++;
+      out += fmt::format("{}{}[{}", out.empty() ? "" : ", ", group.name, i);
+      out += last > i ? fmt::format("..{}]", last) : "]";
+      i = last;
+    }
+  }
+  return out;
+}
+
+std::vector<std::string> what_happened(const CausalTrace& trace, std::int64_t time_ns) {
+  constexpr std::size_t kSentencesMax = 6;
+  std::vector<std::string> told, heard;
+  for (const CausalTraceRow& row : trace.rows()) {
+    const bool lost = row.kind == EventKind::dropped && trace.rows()[row.cause].time_ns == time_ns;
+    const bool here = row.time_ns == time_ns;
+    std::vector<std::string>& sentences = lost || row.kind == EventKind::emitted ? told : heard;
+    if ((lost || (here && (row.kind == EventKind::emitted || row.input()))) && sentences.size() < kSentencesMax)
+      sentences.push_back(in_words(trace, row));
+  }
+  return told.empty() ? heard : told;
+}
+
+std::string_view in_words(DropReason reason) {
+  switch (reason) {
+    case DropReason::host_off: return "its host is off";
+    case DropReason::link_off: return "a link is off";
+    case DropReason::loss: return "lost on the way";
+    case DropReason::partition: return "kept apart by a partition";
+    case DropReason::undecodable: return "its bytes were damaged";
+  }
+  return "dropped";
+}
+
+std::string spoken(std::string_view name) {
+  std::string out(name);
+  std::replace(out.begin(), out.end(), '_', ' ');
+  return out;
+}
+
+}  // namespace conclave

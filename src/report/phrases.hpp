@@ -1,0 +1,43 @@
+// What events of a trace say, in words.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "report/causal_trace.hpp"
+
+namespace conclave {
+
+/// How a record reads after the name of the agent that says it: `decides {digest} for slot {sequence}`. A field may lie
+/// deeper, `{epoch.term}`, and be an agent, `{@client}`, a duration, `{~elapsed}`, or an amount, `{#payment}`.
+struct Phrase {
+  std::string_view record;
+  std::string_view words;
+};
+std::span<const Phrase> phrases();
+
+/// Short names for digests: `5e1aab3d28a6f7d7` is `a` to the reader.
+using ShortNames = std::map<std::string, std::string, std::less<>>;
+
+/// `replica[3] decides a for slot 1 in view 0`, `client[0] sends request to replica[0]`.
+std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names = {});
+
+/// What was lost of what was said at that moment, and what agents came to; if there was no such thing, what they heard.
+/// A few sentences.
+std::vector<std::string> what_happened(const CausalTrace& trace, std::int64_t time_ns);
+
+/// `replica[0..2], replica[5]`
+std::string in_words(const std::set<std::uint32_t>& agents, const Roster& roster);
+
+/// Of a message that will not arrive: `lost on the way`.
+std::string_view in_words(DropReason reason);
+
+/// The kind of a message or record as people say it: `pre prepare`.
+std::string spoken(std::string_view name);
+
+}  // namespace conclave

@@ -1,0 +1,291 @@
+// What the report of a run shows: its results, and its trace as columns. That of two runs has neither's trace, but
+// where they part.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <numeric>
+#include <optional>
+#include <sstream>
+#include <vector>
+
+#include "core/json.hpp"
+#include "core/params.hpp"
+#include "core/units.hpp"
+#include "core/user_error.hpp"
+#include "process/shell_word.hpp"
+#include "report/causal_trace.hpp"
+#include "report/columns.hpp"
+#include "report/explanation.hpp"
+#include "report/phrases.hpp"
+#include "report/report_page.hpp"
+#include "report/space_time_svg.hpp"
+#include "scenario/yaml.hpp"
+#include "trace/parting.hpp"
+#include "trace/run_folder.hpp"
+#include "trace/trace_writer.hpp"
+
+namespace conclave {
+
+namespace fs = std::filesystem;
+using Json = nlohmann::ordered_json;
+
+namespace {
+
+/// Rows of a trace that a page shows: beyond that, a share of the messages.
+constexpr std::size_t kRowsMax = 600'000;
+/// Messages of a drawing.
+constexpr std::size_t kPictureArrowsMax = 2000;
+constexpr std::uint32_t kHidden = ~std::uint32_t{0};
+
+Json read_json(const fs::path& file) {
+  std::ifstream in(file, std::ios::binary);
+  if (!in) throw UserError(fmt::format("{}: cannot open the file", file.native()));
+  try {
+    return parse_json<Json>(in);
+  } catch (const Json::exception& error) {
+    throw UserError(fmt::format("{}: damaged: {}", file.native(), error.what()));
+  }
+}
+
+std::string read_text(const fs::path& file) {
+  std::ostringstream text;
+  text << std::ifstream(file, std::ios::binary).rdbuf();
+  return text.str();
+}
+
+/// The rows that the page shows: all of them, or every `share`-th message with all its arrivals, and as large a share
+/// of what agents say.
+std::vector<std::uint32_t> choose_rows(const CausalTrace& trace, std::size_t share, const Explanation& story) {
+  const std::vector<CausalTraceRow>& rows = trace.rows();
+  std::vector<std::uint32_t> chosen;
+  std::size_t sent = 0, others = 0;
+  std::vector<char> shown(rows.size());
+  for (std::size_t i = 0; i < rows.size(); i++)
+    if (!rows[i].arrival()) shown[i] = (rows[i].kind == EventKind::sent ? sent : others)++ % share == 0;
+  for (const ExplanationStep& step : story.steps) shown[step.row] = shown[rows[step.row].cause] = 1;
+  for (std::size_t i = 0; i < rows.size(); i++)
+    if (shown[i] || shown[rows[i].arrival() ? rows[i].cause : i]) chosen.push_back(static_cast<std::uint32_t>(i));
+  return chosen;
+}
+
+template <class Value>
+void add_column(Columns& columns, std::string_view name, const std::vector<std::uint32_t>& chosen, Value&& value) {
+  std::vector<std::int64_t> values(chosen.size());
+  for (std::size_t i = 0; i < chosen.size(); i++) values[i] = static_cast<std::int64_t>(value(chosen[i]));
+  columns.add(name, values);
+}
+
+/// Of each row of the trace among those that are shown; kHidden for the others.
+std::vector<std::uint32_t> places_of(const CausalTrace& trace, const std::vector<std::uint32_t>& chosen) {
+  std::vector<std::uint32_t> places(trace.rows().size(), kHidden);
+  for (std::size_t i = 0; i < chosen.size(); i++) places[chosen[i]] = static_cast<std::uint32_t>(i);
+  return places;
+}
+
+void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std::uint32_t>& chosen,
+              const std::vector<std::uint32_t>& places) {
+  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const auto column = [&](std::string_view name, auto member) {
+    add_column(columns, name, chosen, [&](std::uint32_t row) { return rows[row].*member; });
+  };
+  column("time", &CausalTraceRow::time_ns);
+  column("agent", &CausalTraceRow::agent);
+  column("number", &CausalTraceRow::number);
+  column("kind", &CausalTraceRow::kind);
+  column("peer", &CausalTraceRow::peer);
+  column("message", &CausalTraceRow::message);
+  column("amount", &CausalTraceRow::amount);
+  column("subject", &CausalTraceRow::subject);
+  column("reason", &CausalTraceRow::reason);
+  column("copy", &CausalTraceRow::copy);
+  column("text_size", &CausalTraceRow::text_size);
+  // What led to a row may not be shown; then the row stands for itself.
+  add_column(columns, "cause", chosen, [&](std::uint32_t row) {
+    const std::uint32_t cause = places[rows[row].cause];
+    return cause == kHidden ? places[row] : cause;
+  });
+  std::string texts;
+  for (const std::uint32_t row : chosen)
+    if (!rows[row].arrival()) texts += trace.text(rows[row]);
+  columns.add_text("texts", texts);
+}
+
+Json roster_json(const Roster& roster) {
+  Json groups = Json::array(), faulty = Json::array();
+  for (const Group& group : roster.groups())
+    groups.push_back({{"name", group.name}, {"first", index(group.agents.first)}, {"count", group.agents.count}});
+  for (const AgentId id : AgentRange{agent(0), roster.size()})
+    if (!roster.honest(id)) faulty.push_back(index(id));
+  return {{"groups", std::move(groups)}, {"faulty", std::move(faulty)}};
+}
+
+/// The trace, or nothing when the run was made without one.
+std::optional<CausalTrace> trace_of(const fs::path& folder) {
+  std::error_code ignored;
+  for (const std::string_view name : {kTraceFile, kCompressedTraceFile})
+    if (fs::is_regular_file(folder / name, ignored)) return CausalTrace(folder / name);
+  return std::nullopt;
+}
+
+/// What held, when nothing was broken.
+std::string sentence_of_pass(const Json& checks) {
+  if (checks.empty()) return "Nothing was judged: the scenario has no checks.";
+  std::uint64_t judged = 0;
+  for (const Json& check : checks) judged += check.value("judged", std::uint64_t{0});
+  const std::string all = checks.size() == 1 ? "The one check holds" : fmt::format("All {} checks hold", checks.size());
+  return judged == 0 ? all + "." : fmt::format("{}, in {} cases that were looked at.", all, rounded_count(judged));
+}
+
+/// The rows by which a check shows what it has found.
+std::vector<std::size_t> evidence_of(const Json& check, const CausalTrace& trace) {
+  std::vector<std::size_t> evidence;
+  for (const Json& event : check.value("subject", Json::object()).value("events", Json::array())) {
+    const std::size_t row = trace.find(event.at("t"), event.at("agent"), event.at("n"));
+    if (row != CausalTrace::kNone) evidence.push_back(row);
+  }
+  return evidence;
+}
+
+/// The failed check that is explained: the first that shows events, else the first that has judged anything at all;
+/// nullptr when none failed.
+const Json* failed_check(const Json& checks) {
+  const Json* found = nullptr;
+  int best = 0;
+  for (const Json& check : checks) {
+    if (check.at("verdict") == "pass") continue;
+    const bool shows = !check.value("subject", Json::object()).value("events", Json::array()).empty();
+    const int worth = shows ? 3 : check.value("judged", std::uint64_t{1}) > 0 ? 2 : 1;
+    if (worth > best) found = &check, best = worth;
+  }
+  return found;
+}
+
+/// Of a check that failed; of the first request when none did.
+Explanation story_of(const Json& verdict, const std::optional<CausalTrace>& trace) {
+  if (const Json* check = failed_check(verdict.at("checks"))) {
+    const std::string detail = check->at("detail");
+    return trace ? tell(*trace, evidence_of(*check, *trace), detail) : Explanation{.sentence = detail};
+  }
+  Explanation story = trace ? tell_of_first(*trace) : Explanation();
+  story.sentence = sentence_of_pass(verdict.at("checks"));
+  return story;
+}
+
+/// `places` are those of the trace's rows on the page.
+Json story_json(const Explanation& story, const std::optional<CausalTrace>& trace,
+                const std::vector<std::uint32_t>& places) {
+  Json steps = Json::array();
+  for (const ExplanationStep& step : story.steps)
+    steps.push_back({{"time", trace->rows()[step.row].time_ns},
+                     {"text", step.text},
+                     {"fault", step.fault},
+                     {"row", places[step.row]}});
+  Json values = Json::array();
+  for (const auto& [name, meaning] : story.values) values.push_back({name, meaning});
+  return {{"sentence", story.sentence},
+          {"steps", std::move(steps)},
+          {"values", std::move(values)},
+          {"picture", trace ? draw(*trace, story) : ""}};
+}
+
+/// The point of no return, where the scenario says when it was; null elsewhere.
+Json lost_json(const Json& about, const CausalTrace& trace) {
+  Diagnostics none;  // it has been read before
+  const std::optional<Value> scenario = parse_yaml(about["scenario"].get_ref<const std::string&>(), none);
+  const Value* expect = scenario ? scenario->find("expect") : nullptr;
+  const Value* from = expect && expect->is_map() ? expect->find("lost_from") : nullptr;
+  const std::optional<Duration> since = from ? ParamType<Duration>::read(*from, none) : std::nullopt;
+  if (!since) return nullptr;
+  Json lost{{"time", since->count()}, {"sentences", what_happened(trace, since->count())}};
+  if (const Value* good = expect->find("good"); good && !good->text.empty()) {
+    const fs::path file = about["verdict"].value("scenario", "");
+    lost["compare"] = fmt::format("{} report {} {}", program_name(), shell_word(file.string()),
+                                  shell_word((file.parent_path() / good->text).string()));
+  }
+  return lost;
+}
+
+/// What the folder of a run holds besides its trace.
+Json results_json(const RunResults& run) {
+  if (!fs::exists(run.folder / kVerdictFile))
+    throw UserError(fmt::format("{}: not the folder of a run: it has no {}", run.folder.native(), kVerdictFile));
+  return {{"command", fmt::format("{} run {}", program_name(), run.scenario)},
+          {"smaller", fmt::format("{} shrink {}", program_name(), run.scenario)},
+          {"verdict", read_json(run.folder / kVerdictFile)},
+          {"metrics", read_json(run.folder / "metrics.json")},
+          {"outcome", read_json(run.folder / "outcome.json")},
+          {"scenario", read_text(run.folder / "scenario.yaml")}};
+}
+
+/// One side of a parting: the events that led there and the one that only this run has.
+Json side_json(const PartingSide& side, const CausalTrace& trace) {
+  Json events = Json::array();
+  const auto add = [&](const TraceEvent& event) {
+    const std::size_t row = trace.find(nanoseconds(event.time), index(event.agent), event.number);
+    events.push_back({{"time", nanoseconds(event.time)}, {"text", in_words(trace, trace.rows()[row])}});
+  };
+  for (const TraceEvent& cause : side.causes) add(cause);
+  if (side.event) add(*side.event);
+  return events;
+}
+
+}  // namespace
+
+ReportPage report_of_run(const RunResults& run) {
+  Json about = results_json(run);
+  about["of"] = "run";
+  const std::optional<CausalTrace> trace = trace_of(run.folder);
+  const Explanation story = story_of(about["verdict"], trace);
+  Columns columns;
+  std::vector<std::uint32_t> places;
+  if (trace) {
+    const std::size_t share = trace->rows().size() / kRowsMax + 1;
+    const std::vector<std::uint32_t> chosen = choose_rows(*trace, share, story);
+    places = places_of(*trace, chosen);
+    add_rows(columns, *trace, chosen, places);
+    about["roster"] = roster_json(trace->roster());
+    about["names"] = trace->names();
+    about["lost"] = lost_json(about, *trace);
+    about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}};
+  }
+  about["story"] = story_json(story, trace, places);
+  return {about["verdict"].at("title"), story.sentence, columns.pack(std::move(about))};
+}
+
+std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>& frame) {
+  const CausalTrace trace(find_trace(run.folder));
+  Explanation story = frame ? tell_of_time(trace, frame->from.count(), frame->until.count())
+                            : story_of(read_json(run.folder / kVerdictFile), trace);
+  if (story.arrows.size() > kPictureArrowsMax)
+    throw UserError(
+        fmt::format("{} messages left in that time, and {} can be told apart\n      = choose less of it with "
+                    "--from and --until",
+                    story.arrows.size(), kPictureArrowsMax));
+  std::string picture = frame ? draw(trace, story) : draw_with_words(trace, story);
+  if (picture.empty()) throw UserError("there is nothing to draw: no message left in that time");
+  return picture;
+}
+
+ReportPage report_of_two(const RunResults& a, const RunResults& b) {
+  std::uint64_t compared = 0;
+  const std::optional<Parting> parting = find_parting(find_trace(a.folder), find_trace(b.folder), 0, compared);
+  Json about{{"of", "two"}, {"runs", Json::array()}};
+  for (const RunResults* run : {&a, &b}) {
+    const std::optional<CausalTrace> trace = trace_of(run->folder);
+    Json side = results_json(*run);
+    const Explanation story = story_of(side["verdict"], trace);
+    side["story"] = story_json(story, trace, std::vector<std::uint32_t>(trace->rows().size()));
+    if (parting) side["parting"] = side_json(run == &a ? parting->a : parting->b, *trace);
+    about["runs"].push_back(std::move(side));
+  }
+  const std::string sentence =
+      parting ? fmt::format("The runs part at event {}; the {} before are equal.", parting->number, parting->number)
+              : "The two runs are equal, event by event.";
+  about["sentence"] = sentence;
+  return {"two runs", sentence, Columns().pack(std::move(about))};
+}
+
+}  // namespace conclave

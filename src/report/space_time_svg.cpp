@@ -1,0 +1,243 @@
+#include "report/space_time_svg.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <vector>
+
+#include "core/units.hpp"
+#include "report/phrases.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr double kWidth = 1000, kLeft = 120, kRight = 24, kNumbers = 60,  // room for numbers behind the last event
+    kLegend = 26, kLane = 44, kBottom = 34, kNumberRadius = 9;
+constexpr double kLine = 24;  ///< height of a line of words
+constexpr std::size_t kColours = 6;
+
+// Colour-blind safe (Okabe and Ito, 2008).
+constexpr std::string_view kStyle =
+    ".story{color:#1b1f23;--bad:#b3261e;--s0:#0072b2;--s1:#c25400;--s2:#008a65;--s3:#b35c90;--s4:#a87400;--s5:#777;"
+    "font:13px system-ui,sans-serif}"
+    "@media(prefers-color-scheme:dark){.story{color:#e8eaed;--bad:#ff8a80;--s0:#56b4e9;--s1:#ff9248;--s2:#2fc79a;"
+    "--s3:#e39cc6;--s4:#f0c04a;--s5:#bbb}}"
+    ".story text{fill:currentColor}.story .lane{stroke:currentColor;opacity:.25}"
+    ".story .side0{stroke:var(--s0);fill:var(--s0)}.story .side1{stroke:var(--s1);fill:var(--s1)}"
+    ".story .side2{stroke:var(--s2);fill:var(--s2)}.story .side3{stroke:var(--s3);fill:var(--s3)}"
+    ".story .side4{stroke:var(--s4);fill:var(--s4)}.story .side5{stroke:var(--s5);fill:var(--s5)}"
+    ".story .lost{stroke:var(--bad);fill:var(--bad);stroke-dasharray:5 4}"
+    ".story text.faulty{fill:var(--bad);font-weight:bold}.story .sentence{font-size:17px;font-weight:bold}"
+    ".story .step{fill:currentColor}.story .fault{fill:var(--bad)}"
+    ".story text.number{fill:#fff;font-size:11px}@media(prefers-color-scheme:dark){.story text.number{fill:#15181b}}";
+
+/// Where times stand on the picture.
+class TimeScale {
+ public:
+  /// A time in which nothing happens is as long as `idle_ns` at most. Requires a time.
+  TimeScale(std::vector<std::int64_t> times, std::int64_t idle_ns) {
+    std::sort(times.begin(), times.end());
+    times.erase(std::unique(times.begin(), times.end()), times.end());
+    double length = 0;
+    for (std::size_t i = 0; i < times.size(); i++) {
+      const std::int64_t gap = i == 0 ? 0 : times[i] - times[i - 1];
+      if (gap > idle_ns) cuts_.push_back(length + static_cast<double>(idle_ns) / 2);
+      length += static_cast<double>(std::min(gap, idle_ns));
+      places_[times[i]] = length;
+    }
+    scale_ = (kWidth - kLeft - kRight - kNumbers) / std::max(length, 1.0);
+  }
+
+  /// Requires one of the times.
+  double x(std::int64_t time_ns) const { return kLeft + 10 + places_.at(time_ns) * scale_; }
+  std::vector<double> cuts() const {
+    std::vector<double> xs;
+    for (const double cut : cuts_) xs.push_back(kLeft + 10 + cut * scale_);
+    return xs;
+  }
+  const std::map<std::int64_t, double>& places() const { return places_; }
+
+ private:
+  std::map<std::int64_t, double> places_;
+  std::vector<double> cuts_;
+  double scale_ = 1;
+};
+
+class Drawing {
+ public:
+  Drawing(const CausalTrace& trace, const Explanation& story, bool words)
+      : trace_(trace), story_(story), words_(words), scale_(times(trace, story), idle(trace, story)) {
+    for (const ExplanationArrow& arrow : story.arrows) {
+      lanes_[row(arrow.row).agent] = 0;
+      lanes_[row(arrow.row).peer] = 0;
+    }
+    for (const ExplanationStep& step : story.steps) lanes_[row(step.row).agent] = 0;
+    for (const std::size_t at : story.decisions) lanes_[row(at).agent] = 0;
+    double y = top() + kLane / 2 + 8;
+    for (auto& [agent, place] : lanes_) place = std::exchange(y, y + kLane);
+    axis_ = y - kLane / 2 + kBottom - 10;
+  }
+
+  std::string svg() {
+    out_ = fmt::format(
+        R"(<svg xmlns="http://www.w3.org/2000/svg" class="story" viewBox="0 0 {} {}" role="img"><title>{}</title><style>{}</style>)",
+        kWidth, axis_ + 10 + (words_ ? kLine * static_cast<double>(story_.steps.size()) + 10 : 0),
+        markup_text(story_.sentence), kStyle);
+    if (words_) write(0, 20, "sentence", story_.sentence);
+    draw_legend();
+    for (const auto& [agent, y] : lanes_) draw_lane(agent, y);
+    draw_times();
+    for (const ExplanationArrow& arrow : story_.arrows) draw_arrow(arrow);
+    for (const std::size_t at : story_.decisions)
+      draw_decision(scale_.x(row(at).time_ns), lanes_.at(row(at).agent) - 8);
+    for (std::size_t i = 0; i < story_.steps.size(); i++) draw_step(i);
+    if (words_) write_steps();
+    return out_ + "</svg>";
+  }
+
+ private:
+  const CausalTraceRow& row(std::size_t at) const { return trace_.rows()[at]; }
+
+  static std::vector<std::int64_t> times(const CausalTrace& trace, const Explanation& story) {
+    std::vector<std::int64_t> found;
+    for (const ExplanationStep& step : story.steps) found.push_back(trace.rows()[step.row].time_ns);
+    for (const std::size_t at : story.decisions) found.push_back(trace.rows()[at].time_ns);
+    for (const ExplanationArrow& arrow : story.arrows) {
+      found.push_back(trace.rows()[arrow.row].time_ns);
+      found.push_back(trace.rows()[trace.rows()[arrow.row].cause].time_ns);
+    }
+    return found;
+  }
+
+  /// What the slowest message of the picture takes.
+  static std::int64_t idle(const CausalTrace& trace, const Explanation& story) {
+    std::int64_t slowest = 0;
+    for (const ExplanationArrow& arrow : story.arrows) {
+      const CausalTraceRow& arrival = trace.rows()[arrow.row];
+      slowest = std::max(slowest, arrival.time_ns - trace.rows()[arrival.cause].time_ns);
+    }
+    return slowest > 0 ? slowest : 1'000'000;
+  }
+
+  double top() const { return (words_ ? 34 : 0) + (story_.sides.empty() ? 0 : kLegend); }
+
+  void write(double x, double y, std::string_view style, std::string_view text) {
+    out_ += fmt::format(R"(<text x="{:.1f}" y="{:.1f}" class="{}">{}</text>)", x, y, style, markup_text(text));
+  }
+
+  void draw_legend() {
+    double x = kLeft;
+    for (std::size_t i = 0; i < story_.sides.size(); i++) {
+      out_ += fmt::format(R"(<line class="side{}" x1="{}" x2="{}" y1="{}" y2="{}" stroke-width="3"/>)",
+                          std::min(i, kColours - 1), x, x + 20, top() - 14, top() - 14);
+      write(x + 26, top() - 10, "", story_.sides[i]);
+      x += 46 + 7.5 * static_cast<double>(story_.sides[i].size());
+    }
+    if (story_.decisions.empty()) return;
+    draw_decision(x + 6, top() - 14);
+    write(x + 18, top() - 10, "", "decided");
+  }
+
+  void write_steps() {
+    for (std::size_t i = 0; i < story_.steps.size(); i++) {
+      const ExplanationStep& step = story_.steps[i];
+      const double y = axis_ + 26 + kLine * static_cast<double>(i);
+      draw_number(i, kNumberRadius + 1, y - 4);
+      write(28, y, "", rounded(Duration(row(step.row).time_ns)));
+      write(kLeft, y, "", step.text + (step.fault.empty() ? "" : " (" + spoken(step.fault) + ")"));
+    }
+  }
+
+  void draw_decision(double x, double y) {
+    out_ += fmt::format(R"(<path class="step" d="M{:.1f} {:.1f}l5 6l-5 6l-5 -6z"/>)", x, y - 6);
+  }
+
+  void draw_number(std::size_t i, double x, double y) {
+    out_ += fmt::format(R"(<circle class="step{}" cx="{:.1f}" cy="{:.1f}" r="{}"><title>{}</title></circle>)",
+                        story_.steps[i].fault.empty() ? "" : " fault", x, y, kNumberRadius,
+                        markup_text(story_.steps[i].text));
+    out_ +=
+        fmt::format(R"(<text class="number" x="{:.1f}" y="{:.1f}" text-anchor="middle">{}</text>)", x, y + 4, i + 1);
+  }
+
+  void draw_lane(std::uint32_t number, double y) {
+    const AgentId id = agent(number);
+    out_ += fmt::format(R"(<line class="lane" x1="{}" x2="{}" y1="{}" y2="{}"/>)", kLeft, kWidth - kRight, y, y);
+    out_ += fmt::format(R"(<text x="{}" y="{}" text-anchor="end"{}>{}</text>)", kLeft - 8, y + 4,
+                        trace_.roster().honest(id) ? "" : R"( class="faulty")", markup_text(trace_.roster().name(id)));
+  }
+
+  void draw_times() {
+    double free = 0;
+    for (const auto& [time_ns, place] : scale_.places()) {
+      const double x = scale_.x(time_ns);
+      if (x < free) continue;
+      free = x + 90;
+      out_ += fmt::format(R"(<text x="{:.1f}" y="{}" text-anchor="middle">{}</text>)", x, axis_,
+                          rounded(Duration(time_ns)));
+    }
+    for (const double x : scale_.cuts())
+      out_ += fmt::format(R"(<text x="{:.1f}" y="{}" text-anchor="middle">⋯</text>)", x, axis_);
+  }
+
+  void draw_arrow(const ExplanationArrow& arrow) {
+    const CausalTraceRow& arrival = row(arrow.row);
+    const bool lost = arrival.kind == EventKind::dropped;
+    const double x1 = scale_.x(row(arrival.cause).time_ns), y1 = lanes_.at(arrival.peer);
+    double x2 = scale_.x(arrival.time_ns), y2 = lanes_.at(arrival.agent);
+    if (lost) x2 = std::max((x1 + x2) / 2, x1 + 12), y2 = (y1 + y2) / 2;
+    out_ += fmt::format(R"(<g class="{}"><title>{}</title><line x1="{:.1f}" y1="{:.1f}" x2="{:.1f}" y2="{:.1f}"/>)",
+                        lost ? "lost" : fmt::format("side{}", std::min<std::size_t>(arrow.side, kColours - 1)),
+                        markup_text(in_words(trace_, arrival)), x1, y1, x2, y2);
+    out_ += fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="3"/></g>)", x2, y2);
+  }
+
+  /// Numbers that would hide each other stand side by side.
+  void draw_step(std::size_t i) {
+    const CausalTraceRow& event = row(story_.steps[i].row);
+    const double y = lanes_.at(event.agent) - 12;
+    double& free = taken_.try_emplace(event.agent, 0).first->second;
+    const double x = std::max(scale_.x(event.time_ns), free);
+    free = x + 2 * kNumberRadius + 1;
+    draw_number(i, x, y);
+  }
+
+  const CausalTrace& trace_;
+  const Explanation& story_;
+  bool words_;
+  TimeScale scale_;
+  std::map<std::uint32_t, double> lanes_;  ///< agent to the height of its line
+  std::map<std::uint32_t, double> taken_;  ///< agent to where the next number has room
+  double axis_ = 0;                        ///< height of the times below the lines
+  std::string out_;
+};
+
+}  // namespace
+
+std::string draw(const CausalTrace& trace, const Explanation& story) {
+  return story.steps.empty() && story.arrows.empty() ? std::string() : Drawing(trace, story, false).svg();
+}
+
+std::string draw_with_words(const CausalTrace& trace, const Explanation& story) {
+  return Drawing(trace, story, true).svg();
+}
+
+std::string markup_text(std::string_view text) {
+  std::string out;
+  for (const char c : text) {
+    switch (c) {
+      case '&': out += "&amp;"; break;
+      case '<': out += "&lt;"; break;
+      case '>': out += "&gt;"; break;
+      case '"': out += "&quot;"; break;
+      default:
+        if (static_cast<unsigned char>(c) >= 0x20) out += c;  // XML knows no control characters
+    }
+  }
+  return out;
+}
+
+}  // namespace conclave

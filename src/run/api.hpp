@@ -1,0 +1,2 @@
+// Runs scenarios from C++.
+#pragma once

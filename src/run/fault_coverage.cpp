@@ -1,0 +1,90 @@
+#include "run/fault_coverage.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+
+#include "core/diagnostics.hpp"
+#include "core/fault_events.hpp"
+#include "core/meaning.hpp"
+#include "core/record.hpp"
+
+namespace conclave {
+
+namespace {
+
+using SentKinds = std::map<std::string_view, std::uint64_t>;
+
+MessageRole role_of(std::string_view kind) {
+  const RecordType* type = find_record_type(kind);
+  return type ? type->make(nullptr)->meaning().role : MessageRole::none;
+}
+
+/// What was sent that does the same as messages of this kind, or else is called almost so; empty if nothing is.
+std::string counterpart(const std::string& kind, const SentKinds& sent) {
+  std::vector<std::string> names, alike;
+  const MessageRole role = role_of(kind);
+  for (const auto& [name, count] : sent) {
+    names.emplace_back(name);
+    if (role != MessageRole::none && role_of(name) == role) alike.emplace_back(name);
+  }
+  return alike.size() == 1 ? alike.front() : nearest(kind, alike.empty() ? names : alike);
+}
+
+/// Why a fault about these kinds of messages, or about all if there are none, has not struck.
+std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent, std::string_view no_such_message) {
+  std::string why;
+  for (const std::string& kind : kinds) {
+    if (sent.contains(kind)) return std::string(no_such_message);
+    const std::string other = counterpart(kind, sent);
+    why += fmt::format("{}nobody sent `{}`{}", why.empty() ? "" : ", ", kind,
+                       other.empty() ? "" : fmt::format(" (here that is `{}`)", other));
+  }
+  if (why.empty()) return std::string(no_such_message);
+  if (why.find("(here") != std::string::npos) return why;
+  std::string spoken;
+  for (const auto& [name, count] : sent) spoken += fmt::format("{}`{}`", spoken.empty() ? "" : ", ", name);
+  return why + "; what was sent: " + spoken;
+}
+
+}  // namespace
+
+void FaultCoverage::observe(const Event& event) {
+  const auto* injected = event.record->as<FaultInjected>();
+  if (!injected) return;
+  if (scenario_.suspects.contains(event.agent)) roster_.mark_faulty(event.agent);
+  for (std::size_t i = 0; i < struck_.size(); i++) {
+    const BehaviourFault& fault = scenario_.faults[i];
+    if (struck_[i] || fault.behaviour.name != injected->behaviour || event.time < fault.behaviour.window.from) continue;
+    struck_[i] = std::find(fault.agents.begin(), fault.agents.end(), event.agent) != fault.agents.end();
+  }
+}
+
+std::vector<std::string> FaultCoverage::missed(const RunResult& result) const {
+  const SentKinds sent = result.metrics.sent_by_kind.by_name();
+  std::vector<std::string> all;
+  for (std::size_t i = 0; i < struck_.size(); i++) {
+    if (struck_[i]) continue;
+    const BehaviourFault& fault = scenario_.faults[i];
+    std::vector<std::string> kinds;
+    if (const Value* named = fault.behaviour.options.find("kinds"))
+      for (const Value& kind : named->items) kinds.push_back(kind.text);
+    all.push_back(fmt::format("`behaviour: {}` of {} never struck: {}", fault.behaviour.name, fault.written,
+                              reason(kinds, sent,
+                                     kinds.empty() ? "nothing that it is about happened in its time"
+                                                   : "no such message was sent by these agents in its time")));
+  }
+  for (std::size_t i = 0; i < scenario_.link_faults.size(); i++) {
+    if (result.links_struck[i]) continue;
+    const LinkFault& fault = scenario_.link_faults[i];
+    std::vector<std::string> kinds;
+    for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
+    all.push_back(fmt::format("`link: {}`{} never struck: {}", fault.rule.name,
+                              fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
+                              reason(kinds, sent, "no such message went over these links in its time")));
+  }
+  return all;
+}
+
+}  // namespace conclave

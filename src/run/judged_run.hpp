@@ -1,0 +1,31 @@
+// One run with its judges: the checkers that the scenario names, and the outcomes of all families.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "engine/run.hpp"
+#include "run/report.hpp"
+#include "scenario/load.hpp"
+
+namespace conclave {
+
+/// Starts the run and judges it; `options` may bring further observers. Requires that `run` has not been started.
+Report judge_run(const Scenario& scenario, Run& run, RunOptions options = {});
+
+/// Where the results go, and whether with a trace.
+struct Recording {
+  enum class Trace { none, plain, compressed };
+  std::filesystem::path folder;
+  Trace trace = Trace::plain;
+};
+
+/// The same, and publishes the results in a folder. Throws OutputError.
+Report record_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options = {});
+
+/// A scenario from its file to the object of `conclave run --json`, recorded unless the folder has no name: for
+/// commands that run scenarios in processes of their own. Throws std::runtime_error with what `conclave run` would say.
+nlohmann::ordered_json run_file(const std::filesystem::path& file, const Overrides& overrides,
+                                const Recording& recording);
+
+}  // namespace conclave

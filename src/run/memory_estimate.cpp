@@ -1,0 +1,131 @@
+#include "run/memory_estimate.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <fstream>
+#include <limits>
+#include <sstream>
+#include <string>
+
+#ifdef __GLIBC__  // known from here on
+#include <malloc.h>
+#endif
+
+#include "engine/run.hpp"
+#include "process/workers.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Groups of more agents are made smaller. Fewer than kManyAgents fit anywhere.
+constexpr std::uint32_t kLargeGroup = 1024;
+constexpr std::uint32_t kManyAgents = 20'000;
+/// The first one runs for so many messages, the others until the same simulated time: all machines estimate alike.
+constexpr std::uint64_t kTrialMessages = 5'000'000;
+/// Who needs longer on the clock on the wall is not tried at all.
+constexpr auto kTrialMax = std::chrono::minutes(1);
+
+/// How many messages were sent, about. Deliveries would be exact, but who wants to see them makes the run hold them.
+class Sendings final : public Observer {
+ public:
+  explicit Sendings(std::uint32_t agents) : agents_(agents) {}
+  EventKinds interests() const override { return {EventKind::sent}; }
+  void observe(const Event& event) override { messages_ += event.peer == kNobody ? agents_ : 1; }
+  std::uint64_t messages() const { return messages_; }
+
+ private:
+  const std::uint32_t agents_;
+  std::uint64_t messages_ = 0;
+};
+
+/// The most that a run holds until it has got somewhere.
+struct Sample {
+  double bytes = 0;
+  std::int64_t until_ns = 0;
+};
+
+std::size_t heap_bytes() {
+#ifdef __GLIBC__
+  const struct mallinfo2 heap = ::mallinfo2();
+  return heap.uordblks + heap.hblkhd;
+#else
+  return 0;
+#endif
+}
+
+/// In a child.
+std::string try_run(const Scenario& scenario, std::int64_t until_ns) {
+  Run run(scenario);
+  Sendings sendings(scenario.roster.size());
+  std::size_t most = heap_bytes();
+  const RunResult result = run.start({.observers = {&sendings}, .poll = [&](Time now) {
+                                        most = std::max(most, heap_bytes());
+                                        return nanoseconds(now) >= until_ns || sendings.messages() >= kTrialMessages;
+                                      }});
+  return fmt::format("{} {}", most, nanoseconds(result.end.at));
+}
+
+/// Runs the scenario with groups that are `smaller` times smaller, as far as they are large. Nothing if that fails.
+std::optional<Sample> sample(const GivenScenario& given, Overrides overrides, const Scenario& scenario, double smaller,
+                             std::int64_t until_ns) {
+  for (const GroupSection& group : scenario.groups)
+    if (group.count > kLargeGroup)
+      overrides.set.push_back(
+          fmt::format("agents.{}.count={}", group.name,
+                      std::max(kLargeGroup / 64, static_cast<std::uint32_t>(group.count / smaller))));
+  const Loaded loaded = given.load(overrides);
+  if (!loaded.scenario) return std::nullopt;
+  Workers workers(1, kTrialMax);
+  workers.start(0, [&] { return try_run(*loaded.scenario, until_ns); });
+  Sample found;
+  while (!workers.idle())
+    for (const Workers::Ended& run : workers.wait()) std::istringstream(run.output) >> found.bytes >> found.until_ns;
+  return found.bytes > 0 ? std::optional(found) : std::nullopt;
+}
+
+std::uint64_t number_in(const char* file) {
+  std::uint64_t number = 0;
+  return std::ifstream(file) >> number ? number : std::numeric_limits<std::uint64_t>::max();
+}
+
+std::uint64_t free_memory() {
+  std::uint64_t free = std::numeric_limits<std::uint64_t>::max();
+  std::ifstream memory("/proc/meminfo");
+  for (std::string name, unit; memory >> name;) {
+    std::uint64_t kibibytes = 0;
+    if (name == "MemAvailable:" && memory >> kibibytes) free = kibibytes << 10;
+    std::getline(memory, unit);
+  }
+  const std::uint64_t most = number_in("/sys/fs/cgroup/memory.max"), used = number_in("/sys/fs/cgroup/memory.current");
+  return most > used ? std::min(free, most - used) : free;
+}
+
+}  // namespace
+
+std::optional<MemoryEstimate> estimate_memory(const GivenScenario& given, const Overrides& overrides,
+                                              const Scenario& scenario) {
+  std::uint32_t largest = 0;
+  for (const GroupSection& group : scenario.groups) largest = std::max(largest, group.count);
+  if (largest < kManyAgents) return std::nullopt;
+  // A parabola through three sizes, of which each is half of the one before: containers that double have doubled.
+  const double scale = static_cast<double>(largest) / kLargeGroup;
+  std::array<double, 3> bytes{};
+  std::int64_t until_ns = std::numeric_limits<std::int64_t>::max();
+  for (std::size_t i = 0; i < bytes.size(); i++) {
+    const auto found = sample(given, overrides, scenario, scale * static_cast<double>(1u << i), until_ns);
+    if (!found) return std::nullopt;
+    bytes[i] = found->bytes;
+    until_ns = std::min(until_ns, found->until_ns);
+  }
+  // By size in units of the smallest: 4, 2 and 1.
+  const double slope = bytes[1] - bytes[2], curve = std::max(0.0, ((bytes[0] - bytes[1]) / 2 - slope) / 3);
+  const double size = 4 * scale;
+  const double needed = bytes[2] + (size - 1) * std::max(0.0, slope) + (size - 1) * (size - 2) * curve;
+  return MemoryEstimate{static_cast<std::uint64_t>(std::min(needed, 1e18)), free_memory()};
+}
+
+}  // namespace conclave

@@ -1,0 +1,63 @@
+#include "run/performance_bounds.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "words/auction/amounts.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::string names_of(const std::vector<AgentId>& bidders, const Roster& roster) {
+  std::string first = roster.name(bidders.front());
+  if (bidders.size() == 1) return first;
+  return bidders.size() == 2 ? fmt::format("{} and {}", first, roster.name(bidders.back()))
+                             : fmt::format("{} and {} others", first, bidders.size() - 1);
+}
+
+}  // namespace
+
+void PerformanceBounds::observe(const Event& event) {
+  if (const auto* ability = event.record->as<BidderAbility>()) performance_.emplace(event.agent, ability->performance);
+  if (event.record->as<AuctionOpened>())
+    first_calls_.try_emplace(event.agent, std::static_pointer_cast<const AuctionOpened>(event.record));
+}
+
+std::vector<std::string> PerformanceBounds::misfits(const Roster& roster) const {
+  std::set<std::string> found;
+  for (const auto& [auctioneer, call] : first_calls_)
+    for (const Criterion& criterion : call->terms.criteria) {
+      if (criterion.of != Measure::performance) continue;
+      const bool up = criterion.better == Better::higher;
+      std::vector<AgentId> refused, beyond;
+      std::set<Millionths> told_apart;
+      for (const AskedBidders& asked : call->bidders)
+        for (const AgentId bidder : AgentRange{asked.first, asked.count}) {
+          const auto known = performance_.find(bidder);
+          if (known == performance_.end()) continue;
+          const Millionths own = known->second;
+          if (up ? own < criterion.least : own > criterion.most) refused.push_back(bidder);
+          if (up ? own <= criterion.most : own >= criterion.least) continue;
+          beyond.push_back(bidder);
+          told_apart.insert(own);
+        }
+      const std::string& buyers = roster.group_of(auctioneer).name;
+      const auto bound = [&](bool best) {
+        return fmt::format("{} {}", amount(best == up ? criterion.most : criterion.least), criterion.unit);
+      };
+      if (!refused.empty())
+        found.insert(
+            fmt::format("`{}` considers no bid of {}: their machines do not reach the bound of `performance`, {}",
+                        buyers, names_of(refused, roster), bound(false)));
+      if (told_apart.size() > 1 && (criterion.weight > 0 || criterion.worth > 0))
+        found.insert(
+            fmt::format("`{}` takes the machines of {} to be equal: they are beyond the bound of `performance`, {}",
+                        buyers, names_of(beyond, roster), bound(true)));
+    }
+  return {found.begin(), found.end()};
+}
+
+}  // namespace conclave

@@ -1,0 +1,109 @@
+#include "run/report.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "core/json.hpp"
+#include "core/units.hpp"
+#include "scenario/yaml.hpp"
+#include "trace/output.hpp"
+
+namespace conclave {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+/// Agents by name; events as the trace calls them.
+Json value_of(const Subject& subject, const Roster& roster) {
+  Json agents = Json::array(), events = Json::array();
+  for (const AgentId id : subject.agents)
+    if (id != kNobody) agents.push_back(roster.name(id));
+  for (const EventPlace& event : subject.events)
+    events.push_back({{"t", nanoseconds(event.time)}, {"agent", index(event.agent)}, {"n", event.number}});
+  Json out{{"agents", std::move(agents)}};
+  for (const auto& [kind, number] : subject.things) out[std::string(kind)] = number;
+  out["events"] = std::move(events);
+  return out;
+}
+
+Json value_of(const CheckResult& check, const Roster& roster) {
+  const Verdict& verdict = check.verdict;
+  Json out{{"name", check.name}, {"verdict", verdict.holds ? "pass" : "fail"}, {"detail", verdict.detail}};
+  if (verdict.judged) out["judged"] = *verdict.judged;
+  if (!verdict.holds) out["subject"] = value_of(verdict.subject, roster);
+  return out;
+}
+
+Json outcome_value(const Report& report) {
+  Json out = Json::object();
+  for (const OutcomeResult& outcome : report.outcomes)
+    if (!outcome.value.is_null()) out[outcome.family] = outcome.value;
+  return out;
+}
+
+/// The part of the results that is equal for equal runs.
+Json verdict_value(const Report& report) {
+  Json checks = Json::array();
+  for (const CheckResult& check : report.checks) checks.push_back(value_of(check, report.scenario.roster));
+  return {{"scenario", report.scenario.file.string()},
+          {"title", report.scenario.title},
+          {"seed", report.scenario.seed},
+          {"version", CONCLAVE_VERSION},
+          {"executor", report.plan.executor},
+          {"fingerprint", report.result.fingerprint.text()},
+          {"decisions_fingerprint", report.result.decisions_fingerprint.text()},
+          {"verdict", report.verdict()},
+          {"checks", std::move(checks)},
+          {"warnings", report.warnings},
+          {"sim_time_s", seconds(report.result.last_event)}};
+}
+
+}  // namespace
+
+bool Report::passed() const {
+  return std::all_of(checks.begin(), checks.end(), [](const CheckResult& check) { return check.verdict.holds; });
+}
+
+std::string Report::verdict() const {
+  if (result.end.interrupted) return "interrupted";
+  return passed() ? "pass" : "fail";
+}
+
+Json report_value(const Report& report) {
+  Json out = verdict_value(report);
+  out["drawn"] = report.scenario.drawn;
+  out["wall_time_s"] = report.wall_time_s;
+  out["results"] = report.folder;
+  out["metrics"] = report.result.metrics.value();
+  out["outcome"] = outcome_value(report);
+  if (!report.over_time.is_null()) out["over_time"] = report.over_time;
+  return out;
+}
+
+std::string trace_header(const Scenario& scenario, const RunPlan& plan) {
+  Json header{{"conclave", CONCLAVE_VERSION}, {"scenario", scenario.name},       {"seed", scenario.seed},
+              {"network", plan.network},      {"simgrid", plan.simgrid_version}, {"executor", plan.executor},
+              {"hosts", plan.hosts}};
+  for (const AgentId id : scenario.suspects) header["suspects"].push_back(index(id));
+  return json_line(header);
+}
+
+void write_file(const std::filesystem::path& path, std::string_view text) {
+  Output out(path);
+  out.write(text);
+  out.write("\n");
+  out.close();
+}
+
+void write_results(const Report& report, const RunFolder& folder) {
+  write_file(folder.path() / "scenario.yaml", write_yaml(report.scenario.resolved));
+  write_file(folder.path() / "metrics.json", json_line(report.result.metrics.value()));
+  write_file(folder.path() / "outcome.json", json_line(outcome_value(report)));
+  if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
+  write_file(folder.path() / kVerdictFile, json_line(verdict_value(report)));
+}
+
+}  // namespace conclave

@@ -1,0 +1,161 @@
+#include "run/time_series.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "words/auction/events.hpp"
+#include "words/consensus/broadcast_events.hpp"
+#include "words/consensus/events.hpp"
+#include "words/delivery/events.hpp"
+#include "words/hierarchy/job_events.hpp"
+#include "words/maelstrom/events.hpp"
+
+namespace conclave {
+
+using OrderedJson = nlohmann::ordered_json;
+
+WorkSeries::Step& WorkSeries::step_at(std::vector<Step>& steps, Time at) const {
+  const auto number = static_cast<std::size_t>((at - after_) / every_);
+  if (number >= steps.size()) steps.resize(number + 1);
+  return steps[number];
+}
+
+void WorkSeries::open_between(std::vector<Step>& steps, Time from, Time until) const {
+  from = std::max(from, after_);
+  if (until <= from) return;
+  const auto first = (from - after_) / every_, last = (until - after_) / every_;
+  step_at(steps, until);
+  if (first == last) {
+    steps[static_cast<std::size_t>(first)].open_ns += (until - from).count();
+    return;
+  }
+  steps[static_cast<std::size_t>(first)].open_ns += (after_ + (first + 1) * every_ - from).count();
+  steps[static_cast<std::size_t>(first) + 1].opened++;
+  steps[static_cast<std::size_t>(last)].opened--;
+  steps[static_cast<std::size_t>(last)].open_ns += (until - after_ - last * every_).count();
+}
+
+void WorkSeries::close(Time from, Time until, bool done) {
+  open_between(steps_, from, until);
+  if (from >= after_) step_at(steps_, from).begun++;
+  if (until < after_) return;
+  (done ? done_ : failed_)++;
+  if (!done) return;
+  Step& step = step_at(steps_, std::max(after_, until - Duration{1}));  // an end on a border is of the step before
+  step.done++;
+  if (from < after_) return;
+  step.timed++;
+  step.took_ns += (until - from).count();
+  latency_.add(until - from);
+}
+
+void WorkSeries::end(const Key& key, Time at, bool done) {
+  const auto work = open_.find(key);
+  if (work == open_.end()) return;
+  close(work->second, at, done);
+  open_.erase(work);
+}
+
+void WorkSeries::did(Time from, Time until) {
+  close(from, until, true);
+}
+
+OrderedJson WorkSeries::value(Time until) const {
+  std::vector<Step> steps = steps_;
+  for (const auto& [key, from] : open_) {
+    open_between(steps, from, until);
+    if (from >= after_) step_at(steps, from).begun++;
+  }
+  OrderedJson list = OrderedJson::array();
+  std::uint64_t begun = 0;
+  std::int64_t open_ns = 0, throughout = 0;
+  for (std::size_t i = 0; i < steps.size(); i++) {
+    const Step& step = steps[i];
+    const Time start = after_ + static_cast<std::int64_t>(i) * every_;
+    const Duration length = std::min(every_, until - start);
+    throughout += step.opened;
+    const std::int64_t open_here = step.open_ns + throughout * length.count();
+    open_ns += open_here;
+    begun += step.begun;
+    if (length <= Duration::zero()) continue;  // the end falls on the beginning of a step
+    list.push_back({{"at_s", seconds(start - kStartOfRun)},
+                    {"begun_per_s", static_cast<double>(step.begun) / seconds(length)},
+                    {"done_per_s", static_cast<double>(step.done) / seconds(length)},
+                    {"open", static_cast<double>(open_here) / static_cast<double>(length.count())},
+                    {"latency_ns",
+                     step.timed ? OrderedJson(step.took_ns / static_cast<std::int64_t>(step.timed)) : OrderedJson()}});
+  }
+  const Duration all = std::max(until - after_, Duration{1});
+  return {{"begun", begun},
+          {"done", done_},
+          {"failed", failed_},
+          {"done_per_s", static_cast<double>(done_) / seconds(all)},
+          {"open", static_cast<double>(open_ns) / static_cast<double>(all.count())},
+          {"latency_ns",
+           {{"mean", latency_.mean().count()},
+            {"p50", latency_.percentile(50).count()},
+            {"p90", latency_.percentile(90).count()},
+            {"p99", latency_.percentile(99).count()},
+            {"max", latency_.most().count()}}},
+          {"steps", std::move(list)}};
+}
+
+void TimeSeries::observe(const Event& event) {
+  const Record& record = *event.record;
+  const Time at = event.time;
+  const std::uint64_t agent = index(event.agent);
+  if (const auto* issued = record.as<RequestIssued>()) {
+    of("requests").begin({agent, issued->request}, at);
+  } else if (const auto* completed = record.as<RequestCompleted>()) {
+    of("requests").end({agent, completed->request}, at);
+  } else if (const auto* started = record.as<BroadcastStarted>()) {
+    of("broadcasts").begin({agent, started->number}, at);
+  } else if (const auto* delivered = record.as<BroadcastDelivered>()) {  // the first honest agent counts
+    if (roster_.honest(event.agent)) of("broadcasts").end({index(delivered->origin), delivered->number}, at);
+  } else if (const auto* submitted = record.as<MessageSubmitted>()) {
+    submitted->to.each(event.agent, [&](AgentId to) {
+      of("messages").begin({agent, submitted->life, submitted->number, index(to)}, at);
+    });
+  } else if (const auto* received = record.as<MessageReceived>()) {
+    const MessageName& message = received->message;
+    of("messages").end({index(message.author), message.life, message.number, agent}, at);
+  } else if (const auto* settled = record.as<MessageSettled>()) {
+    if (settled->state != "delivered")
+      of("messages").end({agent, settled->life, settled->number, index(settled->to)}, at, false);
+  } else if (const auto* opened = record.as<AuctionOpened>()) {
+    for (const AuctionTask& task : opened->tasks) of("auctioned_tasks").begin({agent, task.number}, at);
+  } else if (const auto* closed = record.as<TaskClosed>()) {
+    of("auctioned_tasks").end({agent, closed->task}, at, closed->done);
+  } else if (record.as<BundlesBegun>()) {
+    of("bundles").begin({agent}, at);
+  } else if (record.as<BundleAgreed>()) {
+    of("bundles").end({agent}, at);
+  } else if (const auto* job = record.as<JobSubmitted>()) {
+    of("jobs").begin({agent, job->job}, at);
+  } else if (const auto* accepted = record.as<JobAccepted>()) {
+    of("jobs").end({agent, accepted->job}, at);
+  } else if (const auto* finished = record.as<TaskFinished>()) {
+    of("tasks").did(at - finished->elapsed, at);
+  } else if (const auto* asked = record.as<OperationBegun>()) {
+    of("operations").begin({agent, asked->process}, at);
+  } else if (const auto* answered = record.as<OperationEnded>()) {
+    of("operations").end({agent, answered->process}, at, answered->end == kOk);
+  } else {
+    return;
+  }
+  last_ = at;
+}
+
+OrderedJson TimeSeries::value(const RunEnd& end) const {
+  Time until = end.at;
+  if (std::all_of(work_.begin(), work_.end(), [](const auto& entry) { return entry.second.idle(); })) {
+    const Duration since = std::max(Duration::zero(), last_ - Time(steps_.after));
+    until = std::min(until, Time(steps_.after) + (since + steps_.every - Duration{1}) / steps_.every * steps_.every);
+  }
+  OrderedJson out = OrderedJson::object();
+  for (const auto& [name, work] : work_)
+    if (!work.empty()) out[std::string(name)] = work.value(until);
+  return out;
+}
+
+}  // namespace conclave

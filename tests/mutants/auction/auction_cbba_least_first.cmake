@@ -1,0 +1,6 @@
+# CBBA: the tasks that add least first.
+set(source src/protocols/auction/cbba.cpp)
+replace([[way.gain <= best_way.gain]]
+        [[way.gain >= best_way.gain]])
+set(scenario tests/mutants/auction/auction_shuttles.yaml)
+set(checker cbba_bundles)

@@ -1,6 +1,0 @@
-# Bids above the reserve are considered.
-set(source src/protocols/auction/evaluation.cpp)
-replace([[if (offer.price > task.reserve) return over_reserve(terms, task, offer);]]
-        [[if (offer.price < 0) return over_reserve(terms, task, offer);]])
-set(scenario tests/mutants/auction_shading.yaml)
-set(checker auction_awards)

@@ -1,0 +1,6 @@
+# Nobody ever gives up on a primary.
+set(source src/protocols/consensus/pbft/pbft.cpp)
+replace([[arrival ? out.set_timer({kViewTimer}, patience()) : out.cancel_timer({kViewTimer});]]
+        [[if (!arrival) out.cancel_timer({kViewTimer});]])
+set(scenario tests/mutants/consensus/pbft_silent_primary.yaml)
+set(checker deadlock)

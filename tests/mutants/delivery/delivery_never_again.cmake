@@ -1,0 +1,9 @@
+# What is not acknowledged is not sent again.
+set(source src/protocols/delivery/reliable_layer.cpp)
+replace([[  repeated_++;
+  attempt(view, to, stream, sequence, out);
+]] [[  repeated_++;
+  note_attempt(view, to, stream, sequence);
+]])
+set(scenario tests/mutants/delivery/delivery_lossy.yaml)
+set(checker conservation)

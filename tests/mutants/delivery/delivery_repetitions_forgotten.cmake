@@ -1,0 +1,6 @@
+# What was handed over is not remembered.
+set(source src/protocols/delivery/reliable_layer.cpp)
+replace([[  incoming.window.mark(envelope.sequence);
+]] [[]])
+set(scenario tests/mutants/delivery/delivery_lossy.yaml)
+set(checker no_duplication)

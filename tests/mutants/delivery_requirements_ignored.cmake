@@ -1,5 +1,0 @@
-# Messages do not wait for what they require.
-set(source src/protocols/delivery/dag.cpp)
-replace([[    if (!missing) {]] [[    if (true || !missing) {]])
-set(scenario tests/mutants/delivery_dependencies.yaml)
-set(checker dependency_order)

@@ -1,8 +1,0 @@
-# An agent whose host was off waits for a timer that went with it.
-set(source src/protocols/delivery/reliable_layer.cpp)
-replace([[    armed_ = kNever;
-    want_next();
-    answer_owed(view, out);
-]] [[]])
-set(scenario tests/mutants/delivery_off.yaml)
-set(checker conservation)

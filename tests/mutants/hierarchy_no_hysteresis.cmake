@@ -1,5 +1,0 @@
-# The root changes its organisation for any gain, and as often as it likes.
-set(source src/protocols/hierarchy/member/founding.cpp)
-replace([[  if (!may_change(view)) return;]] [[]])
-set(scenario tests/mutants/hierarchy_restless.yaml)
-set(checker reorganisations)

@@ -1,6 +1,0 @@
-# A certificate is believed however few have voted, if its signatures hold.
-set(source src/protocols/consensus/hotstuff/hotstuff.cpp)
-replace([[if (certificate->voters() < quorum_) return false;]]
-        [[]])
-set(scenario tests/mutants/hotstuff_two_faced.yaml)
-set(checker agreement)

@@ -1,6 +1,0 @@
-# Nobody ever gives up on a primary.
-set(source src/protocols/consensus/pbft/pbft.cpp)
-replace([[arrival ? out.set_timer({kViewTimer}, patience()) : out.cancel_timer({kViewTimer});]]
-        [[if (!arrival) out.cancel_timer({kViewTimer});]])
-set(scenario tests/mutants/pbft_silent_primary.yaml)
-set(checker deadlock)

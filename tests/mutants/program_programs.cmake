@@ -1,5 +1,0 @@
-# Programs are told nonsense first, and do not survive it.
-set(source src/programs/maelstrom.cpp)
-replace([[{"type", "init"}]] [[{"type", "inti"}]])
-set(scenario tests/mutants/program_echo.yaml)
-set(checker programs)

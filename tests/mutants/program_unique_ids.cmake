@@ -1,5 +1,0 @@
-# All programs are told the same name.
-set(source src/programs/maelstrom.cpp)
-replace([[{"node_id", names_.of(view.self)}]] [[{"node_id", names_.of(view.peers.first)}]])
-set(scenario tests/mutants/program_unique_ids.yaml)
-set(checker unique_ids)
