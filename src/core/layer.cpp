@@ -43,12 +43,13 @@ void Layer::wrap(MakeInner make, std::uint32_t depth) {
 }
 
 void Layer::step(const View& view, const Input& input, Outbox& out) {
+  const bool bypassed = gate_ && gate_->bypasses(view);
   if (const auto* fired = std::get_if<TimerFired>(&input); fired && fired->key.layer == depth_)
-    return on_timer(view, fired->key, out);
+    return bypassed ? void() : on_timer(view, fired->key, out);
   if (const auto* work = std::get_if<WorkFinished>(&input); work && work->key.layer == depth_) {
-    return on_work(view, *work, out);
+    return bypassed ? void() : on_work(view, *work, out);
   }
-  on_input(view, input, out);
+  bypassed ? inner_->step(view, input, out) : on_input(view, input, out);
 }
 
 void Layer::on_effect(const View& view, const Effect& wanted, Outbox& out) {

@@ -10,6 +10,14 @@
 
 namespace conclave {
 
+/// Decides during the run whether a layer takes part in a step.
+class LayerGate {
+ public:
+  virtual ~LayerGate() = default;
+  /// Once it has returned true for an agent, it must do so for the rest of the run.
+  virtual bool bypasses(const View& view) const = 0;
+};
+
 class Layer : public Protocol {
  public:
   /// Makes an instance of what is inside a layer. The first is number 0; others draw from streams of their own.
@@ -18,6 +26,9 @@ class Layer : public Protocol {
   /// Puts this layer around what `make` makes. `depth` counts from 1, just above the innermost protocol, and keeps
   /// timers apart.
   void wrap(MakeInner make, std::uint32_t depth);
+
+  /// While the gate bypasses this layer, inputs go straight to the inner protocol. The gate must outlive the layer.
+  void set_gate(const LayerGate& gate) { gate_ = &gate; }
 
   void step(const View& view, const Input& input, Outbox& out) final;
 
@@ -50,6 +61,7 @@ class Layer : public Protocol {
  private:
   MakeInner make_;
   std::unique_ptr<Protocol> inner_;
+  const LayerGate* gate_ = nullptr;
   std::uint32_t depth_ = 0;
   std::uint64_t instances_ = 0;  ///< made besides the first
 };

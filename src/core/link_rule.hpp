@@ -24,6 +24,9 @@ struct Envelope {
   AgentId to{};
   std::uint64_t identity = 0;  ///< of the message, among all of the run
   Time departs;                ///< when the step that sent it was done
+  // When its first and its last bit leave the sender's link. A rule may read them only if reads_time() is true.
+  Time leaves = departs;
+  Time left = leaves;
 
   /// Of the message with this number of its sender. Requires fewer than 2^40 messages of one sender.
   static std::uint64_t identify(AgentId from, std::uint64_t number) {
@@ -60,6 +63,11 @@ class LinkRule {
   virtual bool loses() const { return false; }
   /// True if it can add copies.
   virtual bool doubles() const { return false; }
+  /// True if its decision depends on Envelope::leaves or Envelope::left.
+  virtual bool reads_time() const { return false; }
+  /// A rule applies to copies that begin to leave between `from` and `until`. If this is true, it also applies to those
+  /// that are still leaving at `from`.
+  virtual bool interrupts() const { return false; }
   /// For a rule about the bandwidth of agents' links rather than about messages.
   virtual std::optional<Bandwidth> bandwidth() const { return std::nullopt; }
 };
