@@ -50,7 +50,9 @@ class TwoInstances : public Behaviour {
                           if (transfer.to == view.self || speaks(view, stepping_, transfer.to, *transfer.body))
                             out.transfer(own_key(transfer.key), transfer.to, transfer.bytes, transfer.body);
                         },
-                        [&](const SetTimer& timer) { out.set_timer(own_key(timer.key), timer.after); },
+                        [&](const SetTimer& timer) {
+                          out.put(SetTimer{own_key(timer.key), timer.after, timer.after_sent});
+                        },
                         [&](const CancelTimer& timer) { out.cancel_timer(own_key(timer.key)); },
                         [&](const Compute& compute) { out.compute(own_key(compute.key), compute.flops); },
                         [&](const Emit&) { out.put(wanted); }},

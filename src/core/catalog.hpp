@@ -5,7 +5,8 @@
 //
 // The component class has a constructor (const Options&, const Context&), may have a nested `Options` with `params()`,
 // and may have `static void check(const Options&, const Context&, const Value& written, Diagnostics&)` for what one
-// parameter alone cannot tell (an f that n cannot bear).
+// parameter alone cannot tell (an f that n cannot bear). A protocol or layer may have `static void derive(Options&,
+// const Deployment&, Derivation&)` for defaults that follow the deployment (core/derivation.hpp).
 #pragma once
 
 #include "core/checker.hpp"

@@ -10,6 +10,7 @@
 
 #include "core/crypto.hpp"
 #include "core/event.hpp"
+#include "core/ideal_network.hpp"
 #include "core/roster.hpp"
 #include "core/time.hpp"
 
@@ -22,6 +23,7 @@ struct RunFacts {
   Time heal_at;  ///< from here on the network delivers; kStartOfRun when nothing is broken
   Time stop_at;  ///< the run ends here at the latest
   SignatureScheme signatures = SignatureScheme::ed25519;  ///< with the seed they give the public keys
+  const NetworkEstimate& estimate = ideal_network();      ///< see core/estimate.hpp
 };
 
 /// How the run came to its end.

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "core/catalog.hpp"
+#include "core/derivation.hpp"
 
 namespace conclave {
 
@@ -49,6 +50,9 @@ struct ParamType<CompanionOptions<kProtocol>> {
     return Options{ProtocolCatalog::configure(kProtocol, value, diagnostics)};
   }
   static Value write(const Options& options) { return options.chosen.options; }
+  static void derive(Options& options, std::string_view name, Derivation& derivation) {
+    derivation.apply(name, options.chosen);
+  }
 };
 
 }  // namespace conclave

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/ideal_network.hpp"
 #include "core/ids.hpp"
 #include "core/params.hpp"
 #include "core/time_window.hpp"
@@ -82,6 +83,9 @@ struct Configured {
   std::function<std::unique_ptr<Product>(const Context&)> make;
   /// Reports what cannot work in this context.
   std::function<void(const Context&, Diagnostics&)> check;
+  std::shared_ptr<const Value> written{};  ///< the options as the user gave them
+  /// Returns `options` with the derived values. Empty if the component derives none. See Derivation::apply().
+  std::function<Value(const Context&, Derivation&)> derive{};
 };
 
 template <class Kind>
@@ -113,7 +117,8 @@ class Catalog {
           const Options& given = *static_cast<const Options*>(options);
           if constexpr (requires { T::check(given, context, written, found); })
             T::check(given, context, written, found);
-        }};
+        },
+        derive_hook<T, Options>()};
     return put(info, kMaker);
   }
 
@@ -124,6 +129,19 @@ class Catalog {
   static std::vector<std::string> names();
 
  private:
+  using DeriveHook = void (*)(void* options, const Context&, Derivation&);
+  template <class T, class Options>
+  static constexpr DeriveHook derive_hook() {
+    if constexpr (requires(Options & options, const Context& context, Derivation& by) {
+                    T::derive(options, context, by);
+                  }) {
+      return [](void* options, const Context& context, Derivation& derivation) {
+        T::derive(*static_cast<Options*>(options), context, derivation);
+      };
+    }
+    return nullptr;
+  }
+
   /// All that a component brings by itself: the rest is the same for all of a kind.
   struct Maker {
     const ParamTable& (*params)();
@@ -132,6 +150,7 @@ class Catalog {
     TimeWindow (*window)(const void* options);
     std::unique_ptr<Product> (*make)(const void* options, const Context&);
     void (*check)(const void* options, const Context&, const Value& written, Diagnostics&);
+    DeriveHook derive;
   };
   struct Entry {
     const Maker* maker;
@@ -164,8 +183,18 @@ typename Catalog<Kind>::Chosen Catalog<Kind>::configure(std::string_view name, c
   chosen.window = maker->window(options.get());
   chosen.silences = silences;
   chosen.make = [options, make = maker->make](const Context& context) { return make(options.get(), context); };
-  chosen.check = [options, check = maker->check, written](const Context& context, Diagnostics& found) {
-    check(options.get(), context, written, found);
+  chosen.written = std::make_shared<const Value>(written);
+  chosen.check = [options, check = maker->check, given = chosen.written](const Context& context, Diagnostics& found) {
+    check(options.get(), context, *given, found);
+  };
+  if (!maker->derive && !maker->params().embeds()) return chosen;
+  chosen.derive = [own = maker, given = chosen.written](const Context& context, Derivation& derivation) {
+    const std::shared_ptr<void> derived(own->new_options(), own->delete_options);
+    Diagnostics reported_before;
+    own->params().read(*given, derived.get(), reported_before);
+    own->params().derive_embedded(derived.get(), derivation);
+    if (own->derive) own->derive(derived.get(), context, derivation);
+    return own->params().write(derived.get());
   };
   return chosen;
 }
@@ -188,6 +217,7 @@ struct Deployment {
   AgentId self;
   std::uint64_t seed = 0;      ///< of the run: what a layer draws from streams of its own
   std::uint64_t instance = 0;  ///< tells twins and those who come after a crash from the first of their name
+  const NetworkEstimate& estimate = ideal_network();  ///< see core/estimate.hpp
 };
 
 struct ProtocolKind {

@@ -29,6 +29,9 @@ void Outbox::multicast(std::vector<AgentId> to, RecordPtr body) {
 void Outbox::set_timer(TimerKey key, Duration after) {
   add([&] { return SetTimer{key, after}; });
 }
+void Outbox::set_timer_after_send(TimerKey key, Duration after) {
+  add([&] { return SetTimer{key, after, after - after / 8}; });
+}
 void Outbox::cancel_timer(TimerKey key) {
   add([&] { return CancelTimer{key}; });
 }

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <variant>
 #include <vector>
@@ -78,6 +79,8 @@ struct Send {
 struct SetTimer {
   TimerKey key;
   Duration after;
+  /// If set, the timer also waits this long after the agent's link has sent the messages of this and earlier steps.
+  std::optional<Duration> after_sent{};
 };
 struct CancelTimer {
   TimerKey key;
@@ -114,6 +117,9 @@ class Outbox {
   void multicast(std::vector<AgentId> to, RecordPtr body);
   /// Replaces a pending timer of the same key.
   void set_timer(TimerKey key, Duration after);
+  /// For retransmission timers: `after` counts from when the messages of this step, and all earlier ones, have left the
+  /// agent's link. A wait of up to `after` / 8 is ignored, so on an idle link this is the same as set_timer().
+  void set_timer_after_send(TimerKey key, Duration after);
   /// Does nothing if no such timer is pending.
   void cancel_timer(TimerKey key);
   void compute(WorkKey key, std::uint64_t flops);

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <charconv>
 
 namespace conclave {
@@ -87,6 +88,15 @@ Value ParamTable::write(const void* options) const {
     if (value.kind != Value::Kind::null) map.set(param.name, std::move(value));
   }
   return map;
+}
+
+bool ParamTable::embeds() const {
+  return std::any_of(params_.begin(), params_.end(), [](const Param& param) { return param.kind->derive != nullptr; });
+}
+
+void ParamTable::derive_embedded(void* options, Derivation& derivation) const {
+  for (const Param& param : params_)
+    if (param.kind->derive) param.kind->derive(static_cast<char*>(options) + param.offset, param.name, derivation);
 }
 
 std::vector<std::string> ParamTable::names() const {

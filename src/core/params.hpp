@@ -30,6 +30,7 @@
 
 namespace conclave {
 
+class Derivation;
 class ParamTable;
 
 /// What is known of a type of parameter; made from its ParamType.
@@ -43,6 +44,8 @@ struct ParamKind {
   int (*compare)(const void* value, const Value& limit);
   const ParamTable* (*section)();
   bool counts;  ///< an unsigned integer, whose limits JSON Schema can tell
+  /// Null unless the value is a component that has options of its own to derive (core/derivation.hpp).
+  void (*derive)(void* value, std::string_view name, Derivation&) = nullptr;
 };
 
 class ParamTable {
@@ -77,6 +80,10 @@ class ParamTable {
   void read(const Value& map, void* options, Diagnostics& diagnostics) const;
   /// Everything, defaults included, in declared order.
   Value write(const void* options) const;
+  /// True if an option is itself a component, as CompanionOptions are.
+  bool embeds() const;
+  /// Derives the options of such components.
+  void derive_embedded(void* options, Derivation& derivation) const;
   const std::vector<Param>& params() const { return params_; }
   std::vector<std::string> names() const;
   /// JSON Schema of the whole map.
@@ -345,6 +352,15 @@ int ParamKindOf<T>::compare(const void* value, const Value& limit) {
   return 0;
 }
 template <class T>
+constexpr decltype(ParamKind::derive) deriver_of() {
+  if constexpr (requires { &ParamType<T>::derive; }) {
+    return [](void* value, std::string_view name, Derivation& derivation) {
+      ParamType<T>::derive(*static_cast<T*>(value), name, derivation);
+    };
+  }
+  return nullptr;
+}
+template <class T>
 const ParamKind& ParamKindOf<T>::get() {
   static constexpr ParamKind kKind{&ParamType<T>::name,
                                    &ParamType<T>::schema,
@@ -352,7 +368,8 @@ const ParamKind& ParamKindOf<T>::get() {
                                    &write,
                                    &compare,
                                    &SectionOf<T>::table,
-                                   std::unsigned_integral<T> && !std::same_as<T, bool>};
+                                   std::unsigned_integral<T> && !std::same_as<T, bool>,
+                                   deriver_of<T>()};
   return kKind;
 }
 

@@ -56,6 +56,12 @@ struct View {
   const Roster& roster;  ///< the groups by name
   Random& random;        ///< this agent's own stream
   Crypto& crypto;        ///< signs as `self` and as nobody else
+  /// When the messages of earlier steps will have left this agent's link; in the past if they have. It is an estimate
+  /// for messages that travel as flows, and it leaves out transfers.
+  Time sent_until{};
+
+  /// The content of the send buffer, as the time that the link needs for it.
+  Duration backlog() const { return sent_until > now ? sent_until - now : Duration::zero(); }
 };
 
 class Protocol {

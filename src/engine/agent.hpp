@@ -151,6 +151,7 @@ struct Agent {
 
   Time uplink_free;            ///< when its access link has sent all that was given to it
   Time uplink_noted;           ///< up to when that has had its time of a link that carries both directions together
+  Time held_until;             ///< when its flows, and its messages that queue behind that link, will have left
   Downlink downlink;           ///< and when it has been busy with what came
   Time busy_until;             ///< when it can take up the next input
   std::uint64_t messages = 0;  ///< sent so far: the number of the next one
@@ -161,6 +162,9 @@ struct Agent {
   TimerTable timers;
   LongFifo<OnLink> link;         ///< what is coming through its access link
   LongFifo<WaitingInput> inbox;  ///< what waits until it is free
+
+  /// When its send buffer will be empty.
+  Time sent_until() const { return std::max(uplink_free, held_until); }
 };
 
 }  // namespace conclave

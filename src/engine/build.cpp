@@ -9,9 +9,11 @@
 
 #include "core/diagnostics.hpp"
 #include "core/stack.hpp"
+#include "engine/derived_options.hpp"
 #include "engine/platform/placement.hpp"
 #include "engine/platform/platform.hpp"
 #include "engine/platform/route_table.hpp"
+#include "engine/platform_estimate.hpp"
 
 namespace conclave {
 
@@ -261,7 +263,7 @@ ProtocolCatalog::Chosen with_answer(const ProtocolCatalog::Chosen& protocol, con
 }
 
 /// The stack of a group's agents: the protocol, then its layers from the innermost.
-StackPlan plan_of(const GroupSection& group, const ProtocolCatalog::Chosen& protocol) {
+StackPlan plan_of(const DerivedOptions::Stack& group, const ProtocolCatalog::Chosen& protocol) {
   StackPlan plan{.protocol = protocol.make, .layers = {}};
   for (auto layer = group.layers.rbegin(); layer != group.layers.rend(); ++layer) plan.layers.push_back(layer->make);
   return plan;
@@ -283,6 +285,30 @@ void note_destinations(const std::vector<std::uint32_t>& placed, Simulation& sim
       std::any_of(placed.begin(), placed.end(), [&](std::uint32_t host) { return simulation.routes.one_link[host]; });
 }
 
+/// Makes the estimate of the deployment, and derives the options that follow from it. Requires the routes.
+void derive_options(const std::vector<sg::Host*>& hosts, const std::vector<std::uint32_t>& placed,
+                    Simulation& simulation) {
+  std::vector<PlatformEstimate::Host> machines;
+  machines.reserve(hosts.size());
+  for (const sg::Host* host : hosts)
+    machines.push_back({host->get_speed(), static_cast<std::uint32_t>(host->get_core_count())});
+  PlatformEstimate::RouteSampler sample;
+  if (simulation.routes.on_demand()) {
+    sample = [hosts, &changing = simulation.changing_links](std::uint32_t from, std::uint32_t to) {
+      return sample_route(*hosts[from], *hosts[to], changing);
+    };
+    simulation.route_rate = [sample](std::uint32_t from, std::uint32_t to) {
+      return sample(from, to).value_or(SampledRoute{}).whole.rate;
+    };
+  }
+  const auto options = std::make_shared<DerivedOptions>(simulation.scenario);
+  simulation.estimate = std::make_shared<const PlatformEstimate>(
+      simulation.scenario, simulation.routes, std::move(machines), placed, std::move(sample),
+      [options](std::string_view group, std::string_view component) { return options->find(group, component); });
+  options->derive(*simulation.estimate);
+  simulation.options = options;
+}
+
 void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed, Simulation& simulation) {
   const Scenario& scenario = simulation.scenario;
   simulation.keys = std::make_unique<KeyRing>(scenario.crypto.signatures, scenario.seed, scenario.roster.size());
@@ -295,6 +321,8 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
   simulation.agents.reserve(scenario.roster.size());
   for (const GroupSection& section : scenario.groups) {
     const Group& group = *scenario.roster.find(section.name);
+    const auto position = static_cast<std::uint32_t>(&section - scenario.groups.data());
+    const DerivedOptions::Stack& stack = simulation.options->stack(position);
     const std::string_view asked = asks_of_host(section);
     std::map<std::string, std::shared_ptr<const StackPlan>> plans;  // by the answer
     for (const AgentId id : group.agents) {
@@ -302,14 +330,14 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
       std::shared_ptr<const StackPlan>& honest = plans[key_of(answer)];
       if (!honest)
         honest = std::make_shared<const StackPlan>(
-            plan_of(section, asked.empty() ? section.protocol : with_answer(section.protocol, answer)));
+            plan_of(stack, asked.empty() ? stack.protocol : with_answer(stack.protocol, answer)));
       const auto& own = behaviours[index(id)];
       const auto plan =
           own.empty() ? honest : std::make_shared<const StackPlan>(with_behaviours(*honest, section.stack, own));
-      const Deployment deployment{scenario.roster, group, id, scenario.seed};
+      const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, *simulation.estimate};
       simulation.agents.push_back({.id = id,
                                    .host = placed[index(id)],
-                                   .group = static_cast<std::uint32_t>(&section - scenario.groups.data()),
+                                   .group = position,
                                    .peers = group.agents,
                                    .handling = section.handling,
                                    .protocol = make_stack(plan, deployment),
@@ -363,6 +391,7 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   if (flows_beside_messages(scenario))
     simulation->traffic = {.up = std::vector<LinkTraffic>(hosts.size()),
                            .down = std::vector<LinkTraffic>(hosts.size())};
+  derive_options(hosts, placed, *simulation);
   add_agents(HostFacts(scenario, profiles, hosts, placed, simulation->routes), placed, *simulation);
   return simulation;
 }
@@ -386,6 +415,9 @@ std::unique_ptr<Simulation> rebuild_simulation(const Simulation& built, const Sc
       made.one_links = built.one_links;
     };
   }
+  simulation->route_rate = built.route_rate;
+  simulation->estimate = built.estimate;
+  simulation->options = built.options;
   simulation->processors = built.processors;
   simulation->slow_times = built.slow_times;
   judge_links(names, placed, *simulation);

@@ -146,9 +146,26 @@ void ExactExecutor::look_up_routes(const Agent& from, const Departure& departure
   });
 }
 
+/// Only SimGrid knows when a flow ends. The send buffer is estimated as if the sender's flows left one after the other
+/// and shared no link with the flows of other agents.
+void ExactExecutor::buffer_flow(Agent& from, const Agent& to, const Departure& departure) {
+  if (from.host == to.host) return;
+  const RouteTable& routes = simulation_.routes;
+  SerialisationRate rate;
+  if (routes.on_demand()) {
+    rate = simulation_.route_rate(from.host, to.host);
+  } else {
+    rate = slower(routes.access[from.host].up, routes.between(from.host, to.host).rate);
+  }
+  const Time begins = std::max(departure.id.departed, from.sent_until());
+  from.held_until =
+      std::min(begins + simulation_.link_faults.crossing(from.id, rate, departure.bytes, begins), kFarFuture);
+}
+
 void ExactExecutor::launch_flows(Agent& from, const Departure& departure) {
   const LinkFaults& faults = simulation_.link_faults;
   departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
+    buffer_flow(from, agent(id), departure);
     begin_errand(departure.id.departed,
                  {.kind = Errand::Kind::message,
                   .agent = from.id,

@@ -65,6 +65,7 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   void launch_messages(Agent& from, const Departure& departure);
   void look_up_routes(const Agent& from, const Departure& departure);
   void note_coming(std::uint64_t bytes, Time last_bit, const Agent& from, const Agent& to);
+  void buffer_flow(Agent& from, const Agent& to, const Departure& departure);
   void launch_flows(Agent& from, const Departure& departure);
   void begin_errand(Time at, Errand&& errand);
   void note_use(const Errand& errand);

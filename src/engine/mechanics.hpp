@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <span>
 #include <stdexcept>
 #include <utility>
 
@@ -79,6 +80,8 @@ class Mechanics {
   void step(Agent& agent, const Input& input);
 
   void execute(Agent& agent, Time done);
+  void execute_timers(Agent& agent, Time done, std::span<const Effect> effects);
+  static Duration bounded(Duration wait) { return std::clamp(wait, Duration::zero(), kLongestDuration); }
   void leave_behind(Agent& agent, Time died);
   void fetch_destinations() const;
   void send(Agent& from, Time done, const Send& send);
@@ -289,7 +292,7 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
 
 template <class Derived>
 void Mechanics<Derived>::on_outage_ends(Agent& agent) {
-  agent.busy_until = agent.uplink_free = agent.uplink_noted = now_;
+  agent.busy_until = agent.uplink_free = agent.uplink_noted = agent.held_until = now_;
   agent.downlink.restart(now_);
   simulation_.processors.restart(agent.host, now_);
   if (!simulation_.core_free.empty()) simulation_.core_free[index(agent.id)].clear();
@@ -410,7 +413,8 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input) {
                   .peers = agent.peers,
                   .roster = simulation_.scenario.roster,
                   .random = agent.random,
-                  .crypto = agent.crypto};
+                  .crypto = agent.crypto,
+                  .sent_until = agent.sent_until()};
   agent.protocol->step(view, input, out_);
   const Duration work = agent.handling + agent.crypto.take_spent() + out_.spent();
   Processors::Turn turn{now_, now_ + work};
@@ -433,13 +437,18 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
   last_event_ = std::max(last_event_, done);
   encoded_ = nullptr;
   fetch_destinations();
+  // A timer that waits for the link is set after all sends of the step. Later timer effects keep their order with it.
+  const Effect* postponed = nullptr;
   for (const Effect& effect : out_.effects()) {
     std::visit(Overload{
                    [&](const Send& wanted) { send(agent, done, wanted); },
                    [&](const SetTimer& wanted) {
-                     set_timer(agent, done + std::clamp(wanted.after, Duration::zero(), kLongestDuration), wanted.key);
+                     if (wanted.after_sent && !postponed) postponed = &effect;
+                     if (!postponed) set_timer(agent, done + bounded(wanted.after), wanted.key);
                    },
-                   [&](const CancelTimer& wanted) { cancel_timer(agent, wanted.key); },
+                   [&](const CancelTimer& wanted) {
+                     if (!postponed) cancel_timer(agent, wanted.key);
+                   },
                    [&](const Compute& wanted) {
                      metrics_.computations++;
                      derived().begin_errand(done, {.kind = Errand::Kind::compute,
@@ -451,6 +460,21 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
                    [&](const Emit& wanted) { stream_.emitted(agent.log, agent.id, done, wanted.event); },
                },
                effect);
+  }
+  if (postponed) execute_timers(agent, done, {postponed, out_.effects().data() + out_.effects().size()});
+}
+
+template <class Derived>
+void Mechanics<Derived>::execute_timers(Agent& agent, Time done, std::span<const Effect> effects) {
+  for (const Effect& effect : effects) {
+    if (const auto* wanted = std::get_if<SetTimer>(&effect)) {
+      Time deadline = done + bounded(wanted->after);
+      if (wanted->after_sent)
+        deadline = std::max(deadline, std::max(done, agent.sent_until()) + bounded(*wanted->after_sent));
+      set_timer(agent, deadline, wanted->key);
+    } else if (const auto* cancelled = std::get_if<CancelTimer>(&effect)) {
+      cancel_timer(agent, cancelled->key);
+    }
   }
 }
 

@@ -11,6 +11,7 @@
 // clang-format on
 
 #include "engine/build.hpp"
+#include "engine/derived_options.hpp"
 #include "engine/exact.hpp"
 #include "engine/memory.hpp"
 #include "engine/network/usage.hpp"
@@ -120,6 +121,18 @@ Run::~Run() = default;
 
 const RunPlan& Run::plan() const {
   return parts_->plan;
+}
+
+const NetworkEstimate& Run::estimate() const {
+  return *parts_->simulation->estimate;
+}
+
+Value Run::resolved() const {
+  return parts_->simulation->options->resolved();
+}
+
+const std::vector<std::string>& Run::option_warnings() const {
+  return parts_->simulation->options->warnings();
 }
 
 RunResult Run::start(const RunOptions& options) {

@@ -51,6 +51,12 @@ class Run {
   explicit Run(const Scenario& scenario);
   ~Run();
   const RunPlan& plan() const;
+  /// The estimate of the fault-free deployment that the agents get.
+  const NetworkEstimate& estimate() const;
+  /// Scenario::resolved with the options that were derived from the estimate.
+  Value resolved() const;
+  /// One line for each option that the user set to a value that cannot work.
+  const std::vector<std::string>& option_warnings() const;
   /// Requires that it has not been called before.
   RunResult start(const RunOptions& options);
 

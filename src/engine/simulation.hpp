@@ -23,6 +23,8 @@
 
 namespace conclave {
 
+class DerivedOptions;
+
 /// Names something that SimGrid is doing for an agent.
 using Ticket = std::uint32_t;
 
@@ -64,6 +66,11 @@ struct Simulation {
   RouteTable routes;
   /// Adds the route between two hosts to a table on demand. Throws PlatformError if there is none.
   std::function<void(std::uint32_t from, std::uint32_t to)> look_up_route;
+  /// The slowest link between two hosts, for a table on demand that flows do not fill.
+  std::function<SerialisationRate(std::uint32_t from, std::uint32_t to)> route_rate;
+  /// These two do not depend on faults or the seed, so all variants of a scenario share them.
+  std::shared_ptr<const NetworkEstimate> estimate;
+  std::shared_ptr<const DerivedOptions> options;
   ChangingLinks changing_links;
   std::map<std::uint32_t, std::vector<BandwidthCut>> slow_times;  ///< by host, of its access link, against its best
   OutageSchedule outages;

@@ -314,8 +314,9 @@ Execution ScheduleRunner::execute() {
 Execution ScheduleRunner::execute(const Scenario& timed) {
   played_++;
   variant_.stop_at = timed.stop_at;
-  const RunFacts facts{variant_.roster, variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at),
-                       variant_.crypto.signatures};
+  const RunFacts facts{
+      variant_.roster, variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
+      run_.estimate()};
   CoverageObserver witness(variant_.roster);
   RunOptions options{.observers = {&witness}};
   std::vector<std::unique_ptr<Checker>> checkers;

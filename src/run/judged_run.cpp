@@ -62,8 +62,9 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   Roster roster = scenario.roster;
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty()) options.observers.push_back(&strikes);
-  const RunFacts facts{roster, scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at),
-                       scenario.crypto.signatures};
+  const RunFacts facts{
+      roster,        scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
+      run.estimate()};
   std::vector<std::unique_ptr<Checker>> checkers;
   for (const CheckerCatalog::Chosen& chosen : scenario.checks) checkers.push_back(chosen.make(facts));
   std::vector<std::pair<std::string, std::unique_ptr<Outcome>>> outcomes;
@@ -85,6 +86,7 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   const RunEnd& end = report.result.end;
   if (series) report.over_time = series->value(end);
   report.warnings = strikes.missed(report.result);
+  report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   for (std::string& warning : auction_warnings(scenario)) report.warnings.push_back(std::move(warning));
   for (std::string& misfit : bounds.misfits(scenario.roster)) report.warnings.push_back(std::move(misfit));
   for (std::size_t i = 0; i < checkers.size(); i++)
@@ -111,7 +113,7 @@ Report record_run(const Scenario& scenario, Run& run, const Recording& recording
   report.folder = folder.target().string();
   if (trace_file) trace_file->close();
   if (trace_file) write_file(folder.path() / kLadderFile, ladder.ladder().json());
-  write_results(report, folder);
+  write_results(report, run.resolved(), folder);
   folder.publish();
   return report;
 }

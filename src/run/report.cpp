@@ -98,8 +98,8 @@ void write_file(const std::filesystem::path& path, std::string_view text) {
   out.close();
 }
 
-void write_results(const Report& report, const RunFolder& folder) {
-  write_file(folder.path() / "scenario.yaml", write_yaml(report.scenario.resolved));
+void write_results(const Report& report, const Value& resolved, const RunFolder& folder) {
+  write_file(folder.path() / "scenario.yaml", write_yaml(resolved));
   write_file(folder.path() / "metrics.json", json_line(report.result.metrics.value()));
   write_file(folder.path() / "outcome.json", json_line(outcome_value(report)));
   if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));

@@ -48,7 +48,7 @@ std::string trace_header(const Scenario& scenario, const RunPlan& plan);
 
 /// Writes scenario.yaml, metrics.json, outcome.json and verdict.json. They hold nothing that differs between equal
 /// runs. Throws OutputError.
-void write_results(const Report& report, const RunFolder& folder);
+void write_results(const Report& report, const Value& resolved, const RunFolder& folder);
 
 /// Writes a text and the end of its last line. Throws OutputError.
 void write_file(const std::filesystem::path& path, std::string_view text);

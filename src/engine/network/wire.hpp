@@ -150,6 +150,8 @@ class WireOf {
     Time& free = simulation_.core_free[index(from_.id)][zone];
     const Time begins = std::max(leaves_, free);
     free = std::min(begins + crossing, kFarFuture);
+    Time& held_until = simulation_.agents[index(from_.id)].held_until;
+    held_until = std::max(held_until, free);
     return begins;
   }
 

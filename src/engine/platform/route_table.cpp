@@ -431,6 +431,18 @@ void judge_ends(RouteTable& table, std::uint32_t host) {
 
 }  // namespace
 
+std::optional<SampledRoute> sample_route(const sg::Host& from, const sg::Host& to, const ChangingLinks& changing) {
+  const RouteReader reader(changing);
+  try {
+    const Route route = reader.route(&from, &to);
+    if (route.links.empty() && route.latency == Duration::zero()) return std::nullopt;
+    return SampledRoute{{route.latency, reader.slowest(route.links)},
+                        route.links.empty() ? SerialisationRate::instant() : reader.rate_of(*route.links.front())};
+  } catch (const std::exception&) {
+    return std::nullopt;  // a broken route is an error only when a message takes it
+  }
+}
+
 void look_up_route(RouteTable& table, const std::vector<sg::Host*>& hosts, std::uint32_t from, std::uint32_t to,
                    const ChangingLinks& changing, std::map<std::string, LinkUse>& uses) {
   const RouteReader reader(changing);

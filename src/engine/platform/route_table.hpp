@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -29,5 +30,14 @@ RouteTable read_routes(const std::vector<simgrid::s4u::Host*>& hosts, const std:
 /// PlatformError when there is none.
 void look_up_route(RouteTable& table, const std::vector<simgrid::s4u::Host*>& hosts, std::uint32_t from,
                    std::uint32_t to, const ChangingLinks& changing, std::map<std::string, LinkUse>& uses);
+
+struct SampledRoute {
+  RouteTable::Core whole;  ///< its latency and its slowest link
+  SerialisationRate first_link;
+};
+
+/// Reads one route without changing any table. Returns nothing if the hosts have no route.
+std::optional<SampledRoute> sample_route(const simgrid::s4u::Host& from, const simgrid::s4u::Host& to,
+                                         const ChangingLinks& changing);
 
 }  // namespace conclave

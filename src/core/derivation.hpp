@@ -1,0 +1,71 @@
+// Default options that follow the deployment. A protocol or layer may declare
+//
+//   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+//     const PathEstimate path = deployment.estimate.between(deployment.group.agents, everyone(deployment));
+//     const Duration round_trip = path.round_trip();
+//     derivation.at_least("timeout", options.timeout, 4 * round_trip, round_trip, "a reply takes that long");
+//   }
+//
+// The engine calls it once per group, after `check` has accepted the options and before any agent is constructed.
+// The result is recorded in the run's scenario.yaml, so only declared options can be derived.
+//
+// When a scenario is loaded, `check` sees the plain defaults. It should reject a conflict between two options only if
+// both are given (see is_given). It is called again on the derived options, all of which then count as given.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/component.hpp"
+#include "core/estimate.hpp"
+#include "core/time.hpp"
+
+namespace conclave {
+
+/// True if the map of options sets this option. Dots separate the keys of nested sections: "retry.cap".
+bool is_given(const Value& written, std::string_view option);
+
+/// All agents of the run.
+AgentRange everyone(const Deployment& deployment);
+
+/// Rounds up to two significant digits, so that derived values are readable. Saturates at kLongestDuration.
+Duration rounded_up(Duration duration);
+
+/// True if two values are the same, wherever they were written.
+bool same_value(const Value& a, const Value& b);
+
+class Derivation {
+ public:
+  /// `path` begins the names in warnings, for example "agents.replica". References are borrowed.
+  Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings);
+
+  /// True if the user set this option. The hook must not change such an option.
+  bool given(std::string_view option) const { return is_given(*written_, option); }
+
+  /// If the user did not set the option, raises `value` to `wanted`, rounded up; a larger default stays. If the user
+  /// set it to less than `needed`, keeps it and warns. `reason` completes "... it needs at least 2s, because ".
+  void at_least(std::string_view option, Duration& value, Duration wanted, Duration needed, std::string_view reason);
+  /// The same without a warning.
+  void at_least(std::string_view option, Duration& value, Duration wanted) const;
+
+  /// Adds the warning "`PATH.OPTION` TEXT" to the run.
+  void warn(std::string_view option, std::string_view text);
+
+  /// Derives the options of a configured protocol or layer in place. `key` is its name in warnings. A layer's
+  /// CompanionOptions are derived without this call, before the layer's own hook runs. Throws UserError if the hook
+  /// changed an option that the user set, or if the component rejects the derived options.
+  void apply(std::string_view key, ProtocolCatalog::Chosen& protocol);
+  void apply(std::string_view key, LayerCatalog::Chosen& layer);
+
+ private:
+  template <class Catalog>
+  void apply_in(std::string_view key, typename Catalog::Chosen& chosen);
+
+  const Deployment* deployment_;
+  std::string path_;
+  std::vector<std::string>* warnings_;
+  const Value* written_;
+};
+
+}  // namespace conclave

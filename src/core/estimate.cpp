@@ -1,0 +1,87 @@
+#include "core/estimate.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace conclave {
+
+namespace {
+
+Duration time_on_link(Bandwidth bandwidth, std::uint64_t bytes) {
+  if (bandwidth.bits_per_second == 0) return {};
+  __extension__ using Wide = unsigned __int128;
+  const Wide ns = (Wide{bytes} * 8'000'000'000 + bandwidth.bits_per_second - 1) / bandwidth.bits_per_second;
+  return ns < static_cast<Wide>(kLongestDuration.count()) ? Duration(static_cast<std::int64_t>(ns)) : kLongestDuration;
+}
+
+/// The time until the last message is processed, when each sender sends `out` copies and each receiver gets `in`.
+/// Links and the receiver's processor work in parallel, so only the slowest of them counts for all messages but one.
+Duration exchange_time(const PathEstimate& path, MessageEstimate sent, std::uint64_t out, std::uint64_t in) {
+  const std::uint64_t bytes = sent.bytes + path.header_bytes;
+  const Duration sending = path.senders.handling + (sent.signatures > 0 ? path.senders.sign : Duration::zero());
+  const Duration processing = path.receivers.handling + repeated(path.receivers.verify, sent.signatures);
+  const Duration crossing = time_on_link(path.bandwidth, bytes);
+  const Duration downlink = path.receivers.transmission(bytes);
+  // A slow link behind the access links queues a sender's copies too; a slow receiver does not delay the sender.
+  const Duration uplink = crossing > downlink ? crossing : path.senders.transmission(bytes);
+  const auto all_but_one = [](Duration each, std::uint64_t count) { return repeated(each, count > 0 ? count - 1 : 0); };
+  const Duration queueing = all_but_one(uplink, out) + all_but_one(std::max(downlink, processing), in);
+  return std::min(sending + path.worst + crossing + processing + queueing, kLongestDuration);
+}
+
+}  // namespace
+
+Duration repeated(Duration duration, std::uint64_t count) {
+  if (duration <= Duration::zero()) return {};
+  const auto most = static_cast<std::uint64_t>(kLongestDuration / duration);
+  return count > most ? kLongestDuration : duration * static_cast<std::int64_t>(count);
+}
+
+Duration AgentsEstimate::transmission(std::uint64_t bytes) const {
+  return time_on_link(bandwidth, bytes);
+}
+
+Duration PathEstimate::message(MessageEstimate sent) const {
+  return exchange_time(*this, sent, 1, 1);
+}
+
+Duration PathEstimate::round_trip(MessageEstimate request, MessageEstimate reply) const {
+  return std::min(message(request) + reversed().message(reply), kLongestDuration);
+}
+
+Duration PathEstimate::broadcast(MessageEstimate sent, std::optional<std::uint64_t> copies) const {
+  return exchange_time(*this, sent, copies.value_or(receivers.count), 1);
+}
+
+Duration PathEstimate::fan_in(MessageEstimate sent, std::optional<std::uint64_t> messages) const {
+  return exchange_time(*this, sent, 1, messages.value_or(senders.count));
+}
+
+Duration PathEstimate::all_to_all(MessageEstimate sent) const {
+  return exchange_time(*this, sent, receivers.count, senders.count);
+}
+
+PathEstimate PathEstimate::reversed() const {
+  PathEstimate back = *this;
+  std::swap(back.senders, back.receivers);
+  return back;
+}
+
+AgentsEstimate NetworkEstimate::of(AgentRange agents) const {
+  return {.count = agents.count};
+}
+
+PathEstimate NetworkEstimate::between(AgentRange senders, AgentRange receivers) const {
+  return {.senders = of(senders), .receivers = of(receivers)};
+}
+
+const Value* NetworkEstimate::options(std::string_view /*group*/, std::string_view /*component*/) const {
+  return nullptr;
+}
+
+const NetworkEstimate& ideal_network() {
+  static const NetworkEstimate ideal;
+  return ideal;
+}
+
+}  // namespace conclave

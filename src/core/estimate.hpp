@@ -1,0 +1,86 @@
+// An estimate of the fault-free deployment: delays, bandwidths, processing costs and workload. It holds the facts that
+// an operator knows when choosing timeouts. It does not depend on the seed, `faults`, `outages` or `swarm`.
+//
+//   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+//   const Duration round = peers.broadcast({.bytes = 1000, .signatures = 1}) + peers.fan_in({.bytes = 100});
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "core/ideal_network.hpp"
+#include "core/ids.hpp"
+#include "core/time.hpp"
+#include "core/units.hpp"
+#include "core/value.hpp"
+
+namespace conclave {
+
+/// Costs and workload of a set of agents. Each cost is that of the slowest agent in the set.
+struct AgentsEstimate {
+  std::uint32_t count = 0;
+  Bandwidth bandwidth{0};  ///< of an agent's access link; 0 means unlimited
+  ComputeSpeed speed{0};   ///< of one core of its host; 0 means unknown
+  Duration handling{};     ///< per input
+  Duration sign{};
+  Duration verify{};
+  std::uint64_t payload_bytes = 0;  ///< the largest payload of their workloads
+  std::uint64_t requests = 0;       ///< in the workloads of all these agents together
+  Duration every{};                 ///< the shortest time between two requests of one agent; 0 without a workload
+
+  /// The time that an access link needs for this many bytes.
+  Duration transmission(std::uint64_t bytes) const;
+};
+
+/// The size and the cryptographic cost of one message.
+struct MessageEstimate {
+  std::uint64_t bytes = 0;       ///< without the network's header, which is added
+  std::uint64_t signatures = 0;  ///< that each receiver verifies; if there are any, the sender signs once
+};
+
+/// The network between two sets of agents. Times are for idle links and the worst pair, from the start of the sender's
+/// step to the end of the receiver's step. They saturate at kLongestDuration.
+struct PathEstimate {
+  AgentsEstimate senders;
+  AgentsEstimate receivers;
+  Duration worst{};        ///< the largest one-way latency, in either direction
+  Duration typical{};      ///< the mean one-way latency
+  Bandwidth bandwidth{0};  ///< of the slowest link on any route, access links included; 0 means unlimited
+  std::uint64_t header_bytes = 0;
+
+  /// One message from one sender to one receiver.
+  Duration message(MessageEstimate sent = {}) const;
+  /// A message and its reply.
+  Duration round_trip(MessageEstimate request = {}, MessageEstimate reply = {}) const;
+  /// One sender sends `copies` copies, by default one per receiver, and the last is processed.
+  Duration broadcast(MessageEstimate sent = {}, std::optional<std::uint64_t> copies = {}) const;
+  /// One receiver processes `messages` messages sent at the same time, by default one per sender.
+  Duration fan_in(MessageEstimate sent = {}, std::optional<std::uint64_t> messages = {}) const;
+  /// Every sender broadcasts at the same time, and every receiver processes all the messages.
+  Duration all_to_all(MessageEstimate sent = {}) const;
+  /// The same path with senders and receivers exchanged.
+  PathEstimate reversed() const;
+};
+
+/// This class itself describes an ideal network, in which nothing takes time. The engine supplies the real estimate.
+/// A range of agents stands for all groups that it overlaps, but `count` is that of the range.
+/// All functions are thread-safe and cheap enough to call in the constructor of every agent.
+class NetworkEstimate {
+ public:
+  NetworkEstimate() = default;
+  NetworkEstimate(const NetworkEstimate&) = delete;
+  NetworkEstimate& operator=(const NetworkEstimate&) = delete;
+  virtual ~NetworkEstimate() = default;
+
+  virtual AgentsEstimate of(AgentRange agents) const;
+  virtual PathEstimate between(AgentRange senders, AgentRange receivers) const;
+  /// The options, defaults included, of a protocol or layer in a group's stack; nullptr if it is not there. While
+  /// options are being derived, these are the values before derivation. Afterwards they are the final values.
+  virtual const Value* options(std::string_view group, std::string_view component) const;
+};
+
+/// `duration` times `count`, saturating at kLongestDuration.
+Duration repeated(Duration duration, std::uint64_t count);
+
+}  // namespace conclave

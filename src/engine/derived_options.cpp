@@ -1,0 +1,79 @@
+#include "engine/derived_options.hpp"
+
+#include <cassert>
+#include <utility>
+
+#include "core/derivation.hpp"
+#include "engine/platform/platform.hpp"
+
+namespace conclave {
+
+namespace {
+
+template <class GroupOrStack>
+const Value* options_in(const GroupOrStack& stack, std::string_view component) {
+  if (stack.protocol.name == component) return &stack.protocol.options;
+  for (const LayerCatalog::Chosen& layer : stack.layers)
+    if (layer.name == component) return &layer.options;
+  return nullptr;
+}
+
+/// Only changed options are replaced: the resolved form may name a file where the options hold its content.
+template <class Chosen>
+void record_changes(const Chosen& loaded, const Chosen& derived, Value& group) {
+  for (const Value::Entry& option : derived.options.entries) {
+    const Value* before = loaded.options.find(option.key);
+    if (before && same_value(*before, option.value)) continue;
+    if (!group.find(derived.name)) group.set(derived.name, Value::map());
+    group.find(derived.name)->set(option.key, option.value);
+  }
+}
+
+}  // namespace
+
+void DerivedOptions::derive(const NetworkEstimate& estimate) {
+  assert(stacks_.empty());
+  std::vector<Stack> stacks;
+  for (const GroupSection& section : scenario_.groups) {
+    const Group& group = scenario_.roster.groups()[stacks.size()];
+    const Deployment deployment{
+        .roster = scenario_.roster, .group = group, .self = group.agents.first, .estimate = estimate};
+    Derivation derivation(deployment, "agents." + section.name, warnings_);
+    Stack& stack = stacks.emplace_back(Stack{section.protocol, section.layers});
+    try {
+      for (LayerCatalog::Chosen& layer : stack.layers) derivation.apply(layer.name, layer);
+      derivation.apply(stack.protocol.name, stack.protocol);
+    } catch (const UserError& error) {
+      throw PlatformError(error.what());
+    }
+  }
+  stacks_ = std::move(stacks);
+}
+
+const DerivedOptions::Stack& DerivedOptions::stack(std::size_t group) const {
+  assert(group < stacks_.size());
+  return stacks_[group];
+}
+
+const Value* DerivedOptions::find(std::string_view group, std::string_view component) const {
+  const Group* found = scenario_.roster.find(group);
+  if (!found) return nullptr;
+  const auto position = static_cast<std::size_t>(found - scenario_.roster.groups().data());
+  return stacks_.empty() ? options_in(scenario_.groups[position], component) : options_in(stacks_[position], component);
+}
+
+Value DerivedOptions::resolved() const {
+  assert(stacks_.size() == scenario_.groups.size());
+  Value document = scenario_.resolved;
+  std::vector<Value>& groups = document.find("agents")->items;
+  assert(groups.size() == stacks_.size());
+  for (std::size_t i = 0; i < stacks_.size(); i++) {
+    const GroupSection& loaded = scenario_.groups[i];
+    for (std::size_t layer = 0; layer < loaded.layers.size(); layer++)
+      record_changes(loaded.layers[layer], stacks_[i].layers[layer], groups[i]);
+    record_changes(loaded.protocol, stacks_[i].protocol, groups[i]);
+  }
+  return document;
+}
+
+}  // namespace conclave

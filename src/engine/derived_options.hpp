@@ -1,0 +1,41 @@
+// The protocols and layers of a scenario with the options that follow from its platform (core/derivation.hpp).
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/estimate.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+class DerivedOptions {
+ public:
+  struct Stack {
+    ProtocolCatalog::Chosen protocol;
+    std::vector<LayerCatalog::Chosen> layers;  ///< outermost first
+  };
+
+  /// The scenario is borrowed.
+  explicit DerivedOptions(const Scenario& scenario) : scenario_(scenario) {}
+
+  /// Runs the hooks of all groups, once. Throws PlatformError if a component rejects its derived options.
+  void derive(const NetworkEstimate& estimate);
+
+  /// By position of the group. Requires derive().
+  const Stack& stack(std::size_t group) const;
+  /// As NetworkEstimate::options().
+  const Value* find(std::string_view group, std::string_view component) const;
+  /// About values that the user set and that cannot work.
+  const std::vector<std::string>& warnings() const { return warnings_; }
+  /// The scenario's resolved form with the derived values. Requires derive().
+  Value resolved() const;
+
+ private:
+  const Scenario& scenario_;
+  std::vector<Stack> stacks_;  ///< empty until all are derived
+  std::vector<std::string> warnings_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,182 @@
+#include "engine/platform_estimate.hpp"
+
+#include <algorithm>
+#include <cassert>
+#include <cmath>
+
+#include "engine/processors.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Where routes are looked up on demand, the estimate is made from at most this many hosts of each set of agents.
+constexpr std::size_t kSampledHostsMax = 48;
+/// SimGrid's LV08 model multiplies latencies by this.
+constexpr double kLv08Latency = 13.01;
+
+Duration capped_duration(double ns) {
+  return ns < static_cast<double>(kLongestDuration.count()) ? Duration(std::llround(ns)) : kLongestDuration;
+}
+
+Duration scaled_by(Duration duration, double factor) {
+  return capped_duration(static_cast<double>(duration.count()) * factor);
+}
+
+Bandwidth share_of(SerialisationRate rate, std::uint32_t users) {
+  if (rate == SerialisationRate::instant()) return {0};
+  return {std::max<std::uint64_t>(1, static_cast<std::uint64_t>(std::llround(rate.bytes_per_second() * 8 / users)))};
+}
+
+/// The smaller of two quantities for which zero means "none".
+template <class Amount>
+Amount least_known(Amount a, Amount b) {
+  return a == Amount{} || (b != Amount{} && b < a) ? b : a;
+}
+
+}  // namespace
+
+PlatformEstimate::PlatformEstimate(const Scenario& scenario, const RouteTable& routes, std::vector<Host> hosts,
+                                   std::vector<std::uint32_t> placed, RouteSampler sample, OptionsFinder find_options)
+    : scenario_(scenario),
+      routes_(routes),
+      hosts_(std::move(hosts)),
+      placed_(std::move(placed)),
+      sample_(std::move(sample)),
+      find_options_(std::move(find_options)),
+      agents_on_(hosts_.size()) {
+  assert(placed_.size() == scenario.roster.size());
+  assert(scenario.groups.size() == scenario.roster.groups().size());
+  for (const std::uint32_t host : placed_) agents_on_[host]++;
+}
+
+AgentsEstimate PlatformEstimate::of(AgentRange agents) const {
+  const std::scoped_lock lock(mutex_);
+  AgentsEstimate costs = summary(span_of(agents)).costs;
+  costs.count = agents.count;
+  return costs;
+}
+
+PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers) const {
+  PathEstimate path{.senders = of(senders), .receivers = of(receivers)};
+  const std::scoped_lock lock(mutex_);
+  const Delays& out = delays(span_of(senders), span_of(receivers));
+  const Delays& back = delays(span_of(receivers), span_of(senders));
+  const NetworkSection& network = scenario_.network;
+  const double factor = network.model == NetworkModel::flow && network.fluid == FluidModel::LV08 ? kLv08Latency : 1;
+  path.worst = scaled_by(std::max(out.worst, back.worst), factor);
+  if (out.pairs > 0) path.typical = capped_duration(out.total_ns / out.pairs * factor);
+  path.bandwidth = least_known(share_of(slower(out.slowest, back.slowest), 1),
+                               least_known(path.senders.bandwidth, path.receivers.bandwidth));
+  path.header_bytes = network.header.bytes;
+  return path;
+}
+
+PlatformEstimate::GroupSpan PlatformEstimate::span_of(AgentRange agents) const {
+  if (agents.count == 0) return {0, 0};
+  const std::vector<Group>& groups = scenario_.roster.groups();
+  const std::uint64_t begin = index(agents.first), end = begin + agents.count;
+  const auto first = std::partition_point(groups.begin(), groups.end(), [&](const Group& group) {
+    return index(group.agents.first) + group.agents.count <= begin;
+  });
+  const auto last =
+      std::partition_point(first, groups.end(), [&](const Group& group) { return index(group.agents.first) < end; });
+  return {static_cast<std::size_t>(first - groups.begin()), static_cast<std::size_t>(last - groups.begin())};
+}
+
+const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const {
+  const auto [known, fresh] = summaries_.try_emplace(span);
+  Summary& made = known->second;
+  if (!fresh) return made;
+  std::map<std::uint32_t, ZoneShare> zones;
+  for (std::size_t position = span.first; position < span.second; position++) {
+    const GroupSection& group = scenario_.groups[position];
+    if (group.workload && group.workload->requests > 0) {
+      made.costs.payload_bytes = std::max(made.costs.payload_bytes, group.workload->payload.bytes);
+      const Duration every = group.workload->every;
+      made.costs.every = made.costs.requests == 0 ? every : std::min(made.costs.every, every);
+      made.costs.requests += group.workload->requests * group.count;
+    }
+    for (const AgentId id : scenario_.roster.groups()[position].agents) {
+      const std::uint32_t host = placed_[index(id)];
+      add_costs(group, host, made.costs);
+      const std::uint32_t zone = routes_.zone[host];
+      ZoneShare& share = zones.try_emplace(zone, ZoneShare{.zone = zone, .host = host}).first->second;
+      const Access& access = routes_.access[host];
+      share.one_host = share.one_host && share.host == host;
+      share.agents++;
+      share.worst_up = std::max(share.worst_up, access.up_latency);
+      share.worst_down = std::max(share.worst_down, access.down_latency);
+      share.total_up_ns += static_cast<double>(access.up_latency.count());
+      share.total_down_ns += static_cast<double>(access.down_latency.count());
+    }
+  }
+  const std::size_t stride = routes_.on_demand() ? zones.size() / kSampledHostsMax + 1 : 1;
+  std::size_t position = 0;
+  for (const auto& [zone, share] : zones) {
+    if (position++ % stride != 0) continue;
+    made.zones.push_back(share);
+    if (routes_.on_demand())
+      made.costs.bandwidth = least_known(made.costs.bandwidth, share_of(access_rate(share.host), 1));
+  }
+  return made;
+}
+
+void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, AgentsEstimate& costs) const {
+  const Host& machine = hosts_[host];
+  double slowdown = 1;
+  if (scenario_.processors == ProcessorSharing::shared)
+    slowdown = kReferenceSpeed / machine.speed * std::max(1.0, static_cast<double>(agents_on_[host]) / machine.cores);
+  costs.handling = std::max(costs.handling, scaled_by(group.handling, slowdown));
+  costs.sign = std::max(costs.sign, scaled_by(scenario_.crypto.sign, slowdown));
+  costs.verify = std::max(costs.verify, scaled_by(scenario_.crypto.verify, slowdown));
+  costs.speed = least_known(costs.speed, ComputeSpeed{static_cast<std::uint64_t>(machine.speed)});
+  if (routes_.on_demand()) return;
+  // Flows share their host's link; messages have one link per agent.
+  const std::uint32_t users = scenario_.network.model == NetworkModel::flow ? agents_on_[host] : 1;
+  costs.bandwidth = least_known(costs.bandwidth, share_of(access_rate(host), users));
+}
+
+SerialisationRate PlatformEstimate::access_rate(std::uint32_t host) const {
+  if (!routes_.on_demand()) return slower(routes_.access[host].up, routes_.access[host].down);
+  // The table changes during the run, so it is not used: the first link of a route to some other agent stands in.
+  const std::size_t stride = placed_.size() / kSampledHostsMax + 1;
+  for (std::size_t i = 0; i < placed_.size(); i += stride) {
+    const std::optional<SampledRoute> route = placed_[i] == host ? std::nullopt : sample_(host, placed_[i]);
+    if (route) return route->first_link;
+  }
+  return SerialisationRate::instant();
+}
+
+/// With a table, the latency between the access links; otherwise the whole route.
+std::optional<RouteTable::Core> PlatformEstimate::route_between(const ZoneShare& from, const ZoneShare& to) const {
+  if (!routes_.on_demand()) return routes_.between_zones(from.zone, to.zone);
+  const std::optional<SampledRoute> route = sample_(from.host, to.host);
+  return route ? std::optional(route->whole) : std::nullopt;
+}
+
+const PlatformEstimate::Delays& PlatformEstimate::delays(GroupSpan from, GroupSpan to) const {
+  const auto [known, fresh] = delays_.try_emplace({from, to});
+  Delays& made = known->second;
+  if (!fresh) return made;
+  for (const ZoneShare& a : summary(from).zones) {
+    for (const ZoneShare& b : summary(to).zones) {
+      const auto senders = static_cast<double>(a.agents), receivers = static_cast<double>(b.agents);
+      if (a.one_host && b.one_host && a.host == b.host) {
+        if (agents_on_[a.host] == 1) continue;  // an agent and itself
+        made.worst = std::max(made.worst, routes_.loopback);
+        made.total_ns += senders * receivers * static_cast<double>(routes_.loopback.count());
+        made.pairs += senders * receivers;
+      } else if (const std::optional<RouteTable::Core> core = route_between(a, b)) {
+        made.worst = std::max(made.worst, a.worst_up + core->latency + b.worst_down);
+        made.total_ns += a.total_up_ns * receivers + b.total_down_ns * senders +
+                         senders * receivers * static_cast<double>(core->latency.count());
+        made.pairs += senders * receivers;
+        made.slowest = slower(made.slowest, core->rate);
+      }
+    }
+  }
+  return made;
+}
+
+}  // namespace conclave

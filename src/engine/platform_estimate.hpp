@@ -1,0 +1,85 @@
+// The estimate that protocols get (core/estimate.hpp), computed from the platform and the placement of the agents.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "core/estimate.hpp"
+#include "engine/platform/route_table.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+class PlatformEstimate final : public NetworkEstimate {
+ public:
+  struct Host {
+    double speed;  ///< operations per second of one core
+    std::uint32_t cores;
+  };
+  /// The route between two different hosts, or nothing if there is none.
+  using RouteSampler = std::function<std::optional<SampledRoute>(std::uint32_t from, std::uint32_t to)>;
+  /// Finds the options that options() returns.
+  using OptionsFinder = std::function<const Value*(std::string_view group, std::string_view component)>;
+
+  /// `placed` gives each agent's host. `sample` is used only if routes are looked up on demand. References are
+  /// borrowed.
+  PlatformEstimate(const Scenario& scenario, const RouteTable& routes, std::vector<Host> hosts,
+                   std::vector<std::uint32_t> placed, RouteSampler sample, OptionsFinder find_options);
+
+  AgentsEstimate of(AgentRange agents) const override;
+  PathEstimate between(AgentRange senders, AgentRange receivers) const override;
+  const Value* options(std::string_view group, std::string_view component) const override {
+    return find_options_(group, component);
+  }
+
+ private:
+  /// Consecutive groups, by their positions in the scenario: [first, second).
+  using GroupSpan = std::pair<std::size_t, std::size_t>;
+
+  /// The agents of a span that are in one zone of the route table.
+  struct ZoneShare {
+    std::uint32_t zone = 0;
+    std::uint32_t host = 0;  ///< of the first of them
+    bool one_host = true;
+    std::uint64_t agents = 0;
+    Duration worst_up{}, worst_down{};
+    double total_up_ns = 0, total_down_ns = 0;
+  };
+  struct Summary {
+    AgentsEstimate costs;
+    std::vector<ZoneShare> zones;
+  };
+  struct Delays {
+    Duration worst{};
+    double total_ns = 0;  ///< over all pairs
+    double pairs = 0;
+    SerialisationRate slowest;
+  };
+
+  GroupSpan span_of(AgentRange agents) const;
+  // These require the lock.
+  const Summary& summary(GroupSpan span) const;
+  const Delays& delays(GroupSpan from, GroupSpan to) const;
+  void add_costs(const GroupSection& group, std::uint32_t host, AgentsEstimate& costs) const;
+  SerialisationRate access_rate(std::uint32_t host) const;
+  std::optional<RouteTable::Core> route_between(const ZoneShare& from, const ZoneShare& to) const;
+
+  const Scenario& scenario_;
+  const RouteTable& routes_;
+  const std::vector<Host> hosts_;
+  const std::vector<std::uint32_t> placed_;
+  const RouteSampler sample_;
+  const OptionsFinder find_options_;
+  std::vector<std::uint32_t> agents_on_;  ///< by host
+
+  mutable std::mutex mutex_;  // agents that restart without state are constructed on the executor's threads
+  mutable std::map<GroupSpan, Summary> summaries_;
+  mutable std::map<std::pair<GroupSpan, GroupSpan>, Delays> delays_;
+};
+
+}  // namespace conclave
