@@ -86,7 +86,8 @@ class Includer {
  private:
   Value included(const Value& name) {
     Value nothing = Value::map(name.at);
-    const std::filesystem::path path = find_named_file(files_.folder(name.at), name.text, name.at, diagnostics_);
+    const std::filesystem::path path =
+        find_named_file(files_.folder(name.at), name.text, name.at, diagnostics_, InputKind::yaml);
     if (path.empty()) return nothing;
     if (std::find(open_.begin(), open_.end(), path) != open_.end()) {
       diagnostics_.error(name.at, fmt::format("`{}` includes itself", name.text));
@@ -94,11 +95,11 @@ class Includer {
     }
     const auto lines_before = files_.add(name.text, path, name.at, diagnostics_);
     if (!lines_before) return nothing;
-    std::string text = text_of_file(path);
-    if (text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
+    const std::string text = text_of_file(path, InputKind::yaml);
     Diagnostics found;
     std::optional<Value> document = parse_yaml(text, found);
-    if (document && !document->is_map()) found.error(document->at, "this is no scenario", "expected a map of sections");
+    if (document && !document->is_map())
+      found.error(document->at, "this is no scenario", "expected a map of sections");
     for (const Diagnostic& each : found.all())
       diagnostics_.error({each.at.line + *lines_before, each.at.column}, each.message, each.hint);
     if (!found.empty()) return nothing;
@@ -123,6 +124,7 @@ Value with_included(const Value& document, OtherFiles& files, Diagnostics& diagn
 std::optional<Value> read_document(std::string_view text, const std::filesystem::path& file, Diagnostics& diagnostics) {
   const std::optional<Value> document = parse_yaml(text, diagnostics);
   if (!document) return std::nullopt;
+  const InputRecord read_once;
   OtherFiles files(file.parent_path());
   Diagnostics found;
   Value all = with_included(*document, files, found);

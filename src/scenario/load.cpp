@@ -2,14 +2,11 @@
 
 #include <fmt/core.h>
 
-#include <cerrno>
-#include <cstring>
-#include <fstream>
-
 #include "core/utf8.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/expect.hpp"
 #include "scenario/include.hpp"
+#include "scenario/input_files.hpp"
 #include "scenario/override.hpp"
 #include "scenario/scenario_text.hpp"
 #include "scenario/shipped.hpp"
@@ -19,29 +16,6 @@
 namespace conclave {
 
 namespace {
-
-struct FileText {
-  std::string text;
-  std::string problem;  ///< why it could not be read
-};
-
-FileText read_file(const std::filesystem::path& file) {
-  std::error_code failed;
-  const std::filesystem::file_status status = std::filesystem::status(file, failed);
-  if (!std::filesystem::exists(status)) return {"", "there is no such file"};
-  if (std::filesystem::is_directory(status)) return {"", "this is a folder, not a scenario file"};
-  // A pipe or a device may never end.
-  if (!std::filesystem::is_regular_file(status)) return {"", "this is not a regular file"};
-  std::ifstream stream(file, std::ios::binary);
-  if (!stream) return {"", fmt::format("cannot read: {}", std::strerror(errno))};
-  std::string text;
-  char piece[16384];
-  while (text.size() <= kScenarioBytesMax && (stream.read(piece, sizeof piece), stream.gcount() > 0))
-    text.append(piece, static_cast<std::size_t>(stream.gcount()));
-  if (stream.bad()) return {"", "cannot read to its end"};
-  if (text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);  // the mark that some editors put first
-  return {std::move(text), ""};
-}
 
 void apply_overrides(Value& document, const Overrides& overrides, Diagnostics& diagnostics) {
   for (std::size_t i = 0; i < overrides.set.size(); i++)
@@ -103,15 +77,18 @@ bool check_name(std::string_view name, std::string_view what, Location at, Diagn
 }
 
 Loaded load_scenario(const std::filesystem::path& file, const Overrides& overrides) {
-  const FileText read = read_file(file);
-  if (!read.problem.empty()) return {std::nullopt, fmt::format("{}: error: {}\n", file.string(), read.problem), {}};
-  return load_scenario_text(read.text, file, overrides);
+  try {
+    return load_scenario_text(*read_input(file, InputKind::yaml).text, file, overrides);
+  } catch (const InputError& error) {
+    return {std::nullopt, fmt::format("{}: error: {}\n", file.string(), error.problem()), {}};
+  }
 }
 
 ScenarioText::ScenarioText(std::string text, std::filesystem::path file)
     : text_(std::move(text)), file_(std::move(file)), document_(parse_yaml(text_, diagnostics_)) {}
 
 Loaded ScenarioText::load(const Overrides& overrides) const {
+  const InputRecord read_once;
   Diagnostics diagnostics = diagnostics_;
   Loaded loaded;
   if (document_) {

@@ -1,16 +1,14 @@
 #include "scenario/named_file.hpp"
 
 #include <fmt/core.h>
-
-#include <fstream>
-#include <iterator>
+#include <unistd.h>
 
 #include "scenario/shipped.hpp"
 
 namespace conclave {
 
 std::filesystem::path find_named_file(const std::filesystem::path& folder, const std::string& file, Location at,
-                                      Diagnostics& diagnostics) {
+                                      Diagnostics& diagnostics, InputKind kind) {
   std::error_code failed;
   std::filesystem::path path = std::filesystem::canonical(or_shipped(folder, file), failed);
   std::string problem;
@@ -18,17 +16,22 @@ std::filesystem::path find_named_file(const std::filesystem::path& folder, const
     problem = fmt::format("cannot find `{}`: {}", file, failed.message());
   } else if (!std::filesystem::is_regular_file(path, failed)) {
     problem = fmt::format("`{}` is not a file", file);
-  } else if (!std::ifstream(path)) {
-    problem = fmt::format("cannot read `{}`", file);
+  } else {
+    try {
+      read_input(path, kind, file);
+      return path;
+    } catch (const InputError& error) {
+      problem = fmt::format("`{}`: {}", file, error.problem());
+    }
   }
-  if (problem.empty()) return path;
   diagnostics.error(at, problem);
   return {};
 }
 
-std::string text_of_file(const std::filesystem::path& path) {
-  std::ifstream stream(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(stream), std::istreambuf_iterator<char>()};
+std::string text_of_file(const std::filesystem::path& path, InputKind kind) {
+  std::error_code failed;
+  if (!std::filesystem::is_regular_file(path, failed) || ::access(path.c_str(), R_OK) != 0) return {};
+  return *read_input(path, kind).text;
 }
 
 }  // namespace conclave

@@ -5,14 +5,16 @@
 #include <string>
 
 #include "core/diagnostics.hpp"
+#include "scenario/input_files.hpp"
 
 namespace conclave {
 
-/// The absolute path of a file that can be read; empty after an error at the place that names it.
+/// Reads the file with read_input() and returns its canonical path. If it cannot be read or is too large, reports an
+/// error at the place that names it and returns an empty path.
 std::filesystem::path find_named_file(const std::filesystem::path& folder, const std::string& file, Location at,
-                                      Diagnostics& diagnostics);
+                                      Diagnostics& diagnostics, InputKind kind = InputKind::data);
 
-/// All that is in it.
-std::string text_of_file(const std::filesystem::path& path);
+/// The content of a file; empty if it is no readable regular file. Throws InputError if it is too large.
+std::string text_of_file(const std::filesystem::path& path, InputKind kind = InputKind::data);
 
 }  // namespace conclave

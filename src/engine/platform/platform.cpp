@@ -6,12 +6,11 @@
 
 #include <algorithm>
 #include <array>
-#include <fstream>
-#include <iterator>
 #include <simgrid/s4u.hpp>
 #include <xbt/config.hpp>
 
 #include "engine/platform/zones.hpp"
+#include "scenario/input_files.hpp"
 
 namespace conclave {
 
@@ -135,14 +134,30 @@ bool is_about_machines(const std::string& setting) {
 }
 
 std::string read_whole(const std::filesystem::path& file) {
-  std::ifstream stream(file, std::ios::binary);
-  return std::string((std::istreambuf_iterator<char>(stream)), std::istreambuf_iterator<char>());
+  return *read_input(file, InputKind::external).text;
+}
+
+/// SimGrid looks for a profile beside the platform file and in the current folder.
+void record_profiles(const PlatformText& platform, const std::filesystem::path& folder) {
+  std::error_code failed;
+  for (const std::string& name : platform.profile_files)
+    for (const std::filesystem::path& file : {folder / name, std::filesystem::path(name)})
+      if (std::filesystem::is_regular_file(file, failed)) read_input(file, InputKind::external, name);
+}
+
+PlatformText read_with_all_profiles(const PlatformFile& platform) {
+  const auto any_setting = [](const std::string&) { return true; };
+  PlatformText text =
+      tidy_platform(read_whole(platform.path), platform.path.parent_path(), any_setting, KeptProfiles::all);
+  record_profiles(text, platform.path.parent_path());
+  return text;
 }
 
 /// SimGrid reads files only: what differs from the user's is given to it as one that lies in memory.
 std::vector<std::string> load(sg::Engine& engine, const std::filesystem::path& file, KeptProfiles profiles) {
   const std::string whole = read_whole(file);
   const PlatformText tidied = tidy_platform(whole, file.parent_path(), is_about_machines, profiles);
+  record_profiles(tidied, file.parent_path());
   const bool program = file.extension() == ".so";
   if (program || tidied.text == whole) {
     engine.load_platform(file.string());
@@ -170,8 +185,11 @@ void attach_stations(const sg::Engine& engine) {
 }  // namespace
 
 ProfileKinds profiles_of(const PlatformFile& platform) {
-  const auto any_setting = [](const std::string&) { return true; };
-  return tidy_platform(read_whole(platform.path), platform.path.parent_path(), any_setting, KeptProfiles::all).profiled;
+  return read_with_all_profiles(platform).profiled;
+}
+
+void record_platform_files(const Platform& platform) {
+  if (const auto* file = std::get_if<PlatformFile>(&platform)) read_with_all_profiles(*file);
 }
 
 std::vector<std::string> build_platform(sg::Engine& engine, const Platform& platform, KeptProfiles profiles,

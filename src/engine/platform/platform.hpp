@@ -32,6 +32,10 @@ std::vector<std::string> build_platform(simgrid::s4u::Engine& engine, const Plat
 /// What of the file's hosts and links changes while time goes on.
 ProfileKinds profiles_of(const PlatformFile& platform);
 
+/// Reads a platform's file and its profiles with read_input(), so that they enter the current InputRecord. Throws
+/// InputError.
+void record_platform_files(const Platform& platform);
+
 /// All hosts that can run agents, in natural order of their names (`node-2` before `node-10`): SimGrid's own order is
 /// that of a hash table.
 std::vector<simgrid::s4u::Host*> sorted_hosts(const simgrid::s4u::Engine& engine);

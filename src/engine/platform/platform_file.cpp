@@ -105,9 +105,11 @@ class Tidier {
     take_profiles(tag);
   }
 
-  bool exists(const std::string& file) const {
+  bool exists(const std::string& file) {
     std::error_code failed;
-    return std::filesystem::exists(folder_ / file, failed) || std::filesystem::exists(file, failed);
+    const bool found = std::filesystem::exists(folder_ / file, failed) || std::filesystem::exists(file, failed);
+    if (found) out_.profile_files.push_back(file);
+    return found;
   }
 
   /// A trace of which nobody has the file: whatever it is connected to stays as it begins.

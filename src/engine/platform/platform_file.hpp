@@ -18,6 +18,7 @@ struct PlatformText {
   std::string text;                ///< as long in lines as the file, so that SimGrid's errors name the right one
   std::vector<std::string> notes;  ///< what was left out, a line each
   ProfileKinds profiled;           ///< what of its hosts and links changes while time goes on
+  std::vector<std::string> profile_files{};  ///< names of the profile files that exist, as the platform spells them
 };
 
 /// Profiles that are left to SimGrid.

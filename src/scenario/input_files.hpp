@@ -1,0 +1,83 @@
+// The reader of input files: scenarios, includes, tables, workflows, platforms and sweeps. It enforces a size limit and
+// records the content hash of each file. A sweep's identity is computed from that record.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/user_error.hpp"
+
+namespace conclave {
+
+/// Size limit of a table, workflow or platform file. YAML files have a lower one, kScenarioBytesMax.
+inline constexpr std::uint64_t kInputBytesMax = std::uint64_t{256} << 20;
+
+/// A file that cannot be read. what() is `PATH: PROBLEM`.
+class InputError : public UserError {
+ public:
+  InputError(const std::filesystem::path& file, const std::string& problem)
+      : UserError(file.string() + ": " + problem), problem_at_(file.string().size() + 2) {}
+  /// The message without the path.
+  const char* problem() const { return what() + problem_at_; }
+
+ private:
+  std::size_t problem_at_;
+};
+
+enum class InputKind {
+  yaml,      ///< a scenario, an include or a sweep; a byte-order mark is removed
+  data,      ///< parsed by Conclave from the text in memory
+  external,  ///< read from disk by SimGrid or by a program, so it must not change while runs use it
+};
+
+/// Device, inode, size, modification time and change time. It differs after any write, even one that is undone.
+using FileStamp = std::array<std::int64_t, 7>;
+/// All zeros if the file does not exist.
+FileStamp file_stamp(const std::filesystem::path& file);
+
+struct InputFile {
+  std::filesystem::path path;  ///< canonical
+  std::string name;            ///< as the input that refers to it spells it
+  InputKind kind = InputKind::data;
+  std::string hash;                         ///< of the content
+  FileStamp stamp{};                        ///< taken before the content was read
+  std::shared_ptr<const std::string> text;  ///< null after hash_input()
+};
+
+/// Reads a regular file. Throws InputError, without reading, if it is larger than the limit for its kind.
+/// `name` defaults to the path as given.
+InputFile read_input(const std::filesystem::path& file, InputKind kind = InputKind::data, const std::string& name = {});
+
+/// Hashes an external file of any size in constant memory. Throws InputError.
+InputFile hash_input(const std::filesystem::path& file, const std::string& name = {});
+
+/// Records the files that this thread reads during its lifetime. While any record exists, a file is read from disk only
+/// once: later reads return the same content, also in forked children. Records can be nested.
+class InputRecord {
+ public:
+  InputRecord();
+  ~InputRecord();
+  InputRecord(const InputRecord&) = delete;
+  InputRecord& operator=(const InputRecord&) = delete;
+
+  /// In the order of their first use.
+  const std::vector<InputFile>& files() const { return files_; }
+  /// Null if the file with this canonical path was not read.
+  const InputFile* find(const std::filesystem::path& path) const;
+  /// An external file that was written to or removed after it was read, or null.
+  const InputFile* changed_file() const;
+
+ private:
+  friend struct InputReader;
+
+  InputRecord* outer_;
+  std::vector<InputFile> files_;
+  std::map<std::filesystem::path, std::size_t> index_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,39 @@
+#include "sweep/file_kind.hpp"
+
+#include <fstream>
+#include <string>
+
+#include "scenario/input_files.hpp"
+#include "scenario/yaml.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::size_t kSignatureBytes = 80;
+
+bool is_sweep_text(const std::string& text) {
+  if (text.find("scenario") == std::string::npos) return false;
+  Diagnostics ignored;
+  const std::optional<Value> document = parse_yaml(text, ignored);
+  return document && document->is_map() && document->find("scenario") && !document->find("agents");
+}
+
+}  // namespace
+
+FileKind file_kind(const std::filesystem::path& file) {
+  std::error_code failed;
+  if (!std::filesystem::is_regular_file(file, failed)) return FileKind::other;
+  std::string start(kSignatureBytes, '\0');
+  std::ifstream(file, std::ios::binary).read(start.data(), kSignatureBytes);
+  if (start.starts_with("SQLite format 3")) return FileKind::database;
+  if (start.starts_with(R"({"hash":")") && start.find("conclave_journal") != std::string::npos)
+    return FileKind::journal;
+  try {
+    return is_sweep_text(*read_input(file, InputKind::yaml).text) ? FileKind::sweep : FileKind::other;
+  } catch (const InputError&) {
+    return FileKind::other;
+  }
+}
+
+}  // namespace conclave
