@@ -1,4 +1,4 @@
-#include "sweep/file_kind.hpp"
+#include "scenario/file_kind.hpp"
 
 #include <fstream>
 #include <string>
