@@ -112,8 +112,10 @@ std::vector<Candidate> complete(const DeclaredCommand& program, const std::vecto
 
 void add_completion(const Command& app) {
   auto shell = std::make_shared<std::string>();
-  const Command completion = app.add("completion", "print the script by which a shell completes the command line");
-  completion.option("SHELL", *shell, "bash, zsh or fish").one_of({"bash", "zsh", "fish"}).required();
+  const Command completion = app.add("completion", "print a shell completion script");
+  completion.option("SHELL", *shell, "shell to generate it for: bash, zsh or fish")
+      .one_of({"bash", "zsh", "fish"})
+      .required();
   completion.runs([shell] {
     const std::string_view script = *shell == "bash" ? kBash : *shell == "zsh" ? kZsh : kFish;
     fmt::print("{}", fmt::format(fmt::runtime(script), program_name()));
@@ -121,9 +123,9 @@ void add_completion(const Command& app) {
   });
 
   auto words = std::make_shared<std::vector<std::string>>();
-  const Command asked = app.add("complete", "what the last of these words could become");
+  const Command asked = app.add("complete", "print the completions of the last word");
   asked.hide();
-  asked.option("WORD", *words, "of a command line, after the program's name");
+  asked.option("WORD", *words, "words of the command line, without the program name");
   asked.runs([app, words] {
     for (const Candidate& each : complete(app.declared(), *words)) fmt::print("{}\t{}\n", each.word, each.about);
     return kExitOk;

@@ -66,10 +66,11 @@ void add_list(const Command& app) {
     bool json = false;
   };
   auto wanted = std::make_shared<ListCommand>();
-  const Command command = app.add("list", "list what a scenario can name");
+  const Command command = app.add("list", "list the available components");
   command
       .option("KIND", wanted->kind,
-              "protocol, layer, behaviour, link, checker, outcome, scoring, mechanism or context (default: all)")
+              "kind of component: protocol, layer, behaviour, link, checker, outcome, scoring, mechanism or context "
+              "(default: all)")
       .such_as([] { return std::vector<std::string>(kKinds.begin(), kKinds.end()); });
   command.flag("--json", wanted->json, "print one JSON array");
   command.runs([wanted] { return list(wanted->kind, wanted->json); });

@@ -41,7 +41,7 @@ double number(const std::string& option, const std::string& text, double least) 
   double value = 0;
   const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (problem != std::errc() || end != text.data() + text.size() || !(value >= least) || value > 1e9)
-    throw UserError(fmt::format("{}: `{}` is no number from {} on", option, text, least));
+    throw UserError(fmt::format("{}: found `{}`, expected a number of at least {}", option, text, least));
   return value;
 }
 
@@ -49,7 +49,8 @@ double number(const std::string& option, const std::string& text, double least) 
 std::uint32_t count_of(const std::string& option, const std::string& text, std::uint32_t nodes) {
   const bool each = text.ends_with('n');
   const double value = number(option, each ? text.substr(0, text.size() - 1) : text, 1) * (each ? nodes : 1);
-  if (value != std::floor(value) || value > 100'000) throw UserError(fmt::format("{}: `{}` is no count", option, text));
+  if (value != std::floor(value) || value > 100'000)
+    throw UserError(fmt::format("{}: found `{}`, expected a whole number of at most 100000", option, text));
   return static_cast<std::uint32_t>(value);
 }
 
@@ -162,37 +163,44 @@ void add_maelstrom(const Command& app) {
   auto command = std::make_shared<MaelstromCommand>();
   auto file = std::make_shared<std::string>();
   auto arguments = std::make_shared<std::vector<std::string>>();
-  const Command maelstrom = app.add("maelstrom", "test a program that speaks Maelstrom's protocol, as Maelstrom does");
+  const Command maelstrom = app.add("maelstrom", "test an external program that speaks Maelstrom's protocol");
   maelstrom.asks_for_command();
-  const Command test = maelstrom.add("test", "run a workload against copies of a program, and judge what they did");
+  const Command test = maelstrom.add("test", "run a workload against instances of a program and check the history");
   MaelstromTest& given = command->test;
-  test.option("-w,--workload", given.workload, "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, …")
+  test.option("-w,--workload", given.workload,
+              "workload to run: echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, …")
       .required();
-  test.option("--bin", *file, "the program").required();
-  test.option("--node-count", command->nodes, "programs, called n0, n1, … (default: five, n1 to n5)");
-  test.option("--concurrency", command->concurrency, "clients: a number, or 2n for two a node (default: 1n)");
-  test.option("--time-limit", command->time_limit, "seconds in which operations begin");
-  test.option("--rate", command->rate, "operations a second, of all clients together");
-  test.option("--latency", command->latency, "mean time of a message between nodes, in milliseconds");
-  test.option("--latency-dist", given.latency_shape, "of that time").one_of({"constant", "uniform", "exponential"});
-  test.option("--topology", given.topology, "that a broadcast names: grid, line, tree2, tree3, tree4 or total");
-  test.option("--availability", command->availability, "total, or the share of operations that must succeed");
-  test.option("--consistency-models", given.consistency, "that transactions must keep")
+  test.option("--bin", *file, "executable of the node under test").required();
+  test.option("--node-count", command->nodes, "number of nodes, named n0, n1, … (default: 5, named n1 to n5)");
+  test.option("--concurrency", command->concurrency,
+              "number of clients; 2n means two per node (default: 1n, or 2n for lin-kv)");
+  test.option("--time-limit", command->time_limit, "simulated seconds during which operations start (default: 60)");
+  test.option("--rate", command->rate, "operations per second, in total over all clients (default: 5)");
+  test.option("--latency", command->latency, "mean latency between nodes, in milliseconds (default: 0)");
+  test.option("--latency-dist", given.latency_shape, "distribution of the latency")
+      .one_of({"constant", "uniform", "exponential"});
+  test.option("--topology", given.topology,
+              "topology for the broadcast workload: grid, line, tree2, tree3, tree4 or total");
+  test.option("--availability", command->availability,
+              "share of operations that must succeed, from 0 to 1, or `total`");
+  test.option("--consistency-models", given.consistency, "isolation level that transactions must satisfy")
       .one_of({"read-uncommitted", "read-committed", "snapshot-isolation", "serializable", "strict-serializable"});
-  test.option("--nemesis", command->nemesis, "faults, with commas between them: partition, loss, delay, …");
-  test.option("--nemesis-interval", command->interval, "seconds between two changes, on average");
-  test.option("--key-count", given.keys, "keys in use at a time").between(1, 1000);
-  test.option("--max-txn-length", given.operations_most, "operations of a transaction at most").between(1, 1000);
-  test.option("--max-writes-per-key", given.writes_per_key, "then another key takes its place").between(1, 1'000'000);
-  test.seed(command->seed, "of all that is drawn; the same seed gives the same run (default: 1)");
+  test.option("--nemesis", command->nemesis, "comma-separated faults to inject: partition, loss, delay, …");
+  test.option("--nemesis-interval", command->interval, "mean seconds between fault changes (default: 10)");
+  test.option("--key-count", given.keys, "number of keys in use at once").between(1, 1000);
+  test.option("--max-txn-length", given.operations_most, "maximum number of operations per transaction")
+      .between(1, 1000);
+  test.option("--max-writes-per-key", given.writes_per_key, "writes to a key before it is replaced by a new one")
+      .between(1, 1'000'000);
+  test.seed(command->seed, "random seed; the same seed reproduces the run (default: 1)");
   test.option("--out", command->out, "folder for the results (default: results/maelstrom-WORKLOAD-SEED)");
   test.flag("--scenario", command->scenario, "print the scenario instead of running it");
   test.flag("--json", command->json, "print one JSON object instead of the summary");
   test.flag("--no-trace", command->no_trace, "do not write the trace");
-  test.flag("--twice", command->twice, "run it a second time, and fail unless that has the same fingerprint");
+  test.flag("--twice", command->twice, "run twice and fail if the fingerprints differ");
   for (const char* name : {"--log-stderr", "--log-net-send", "--log-net-recv"})
-    test.flag(name, command->ignored, "understood; the trace holds all that anyway");
-  test.option("ARGUMENTS", *arguments, "of the program, after --");
+    test.flag(name, command->ignored, "accepted for compatibility; the trace always contains this");
+  test.option("ARGUMENTS", *arguments, "arguments for the program, after --");
   test.runs([command, file, arguments] { return execute(*command, *file, *arguments); });
 }
 

@@ -65,20 +65,20 @@ int print_manual(const DeclaredCommand& program) {
   fmt::print(".SH COMMANDS\n");
   for (const DeclaredCommand& each : program.commands) print_command(each, program.name);
   fmt::print(
-      ".SH FILES\n.TP\n.I share/conclave\nScenarios, platforms and the schema that come with the program, in the "
-      "folder "
-      "beside that of the program. A file that is not found in the current folder is looked for there: "
-      "\\(lqscenarios/consensus/pbft_4.yaml\\(rq works everywhere.\n"
-      ".TP\n.I results\nWhat runs leave behind, in the current folder.\n"
-      ".SH EXIT STATUS\n0 all checks hold, 1 a check failed, 2 bad usage or scenario, 3 internal error, 130 "
-      "interrupted.\n");
+      ".SH FILES\n.TP\n.I share/conclave\n"
+      "Shipped scenarios, platforms and the JSON Schema, below the installation prefix. A file that is not in the "
+      "current folder is looked up there, so \\(lqscenarios/consensus/pbft_4.yaml\\(rq works in any folder.\n"
+      ".TP\n.I share/doc/conclave\nThe manual, below the installation prefix. Start with the tutorial.\n"
+      ".TP\n.I results\nResults of runs and sweeps, in the current folder.\n"
+      ".SH EXIT STATUS\n"
+      "0 all checks passed, 1 a check failed, 2 invalid usage or input, 3 internal error, 130 interrupted.\n");
   return kExitOk;
 }
 
 }  // namespace
 
 void add_manual(const Command& app) {
-  const Command command = app.add("manual", "print this manual for man(1)");
+  const Command command = app.add("manual", "print the man page");
   command.runs([app] { return print_manual(app.declared()); });
 }
 

@@ -49,13 +49,14 @@ class MaelstromNode final : public Protocol {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .require("program", &Options::program, "the file to run, and its arguments; no shell reads them")
-              .add("environment", &Options::environment, "variables beside the user's own, each as NAME=value")
-              .add("first", &Options::first, "number of the group's first program: 1 makes n1, n2, …", {.most = 1u})
+              .require("program", &Options::program,
+                       "executable and its arguments, which are not interpreted by a shell")
+              .add("environment", &Options::environment, "additional environment variables, each as NAME=value")
+              .add("first", &Options::first, "index in the first node's ID: 1 gives n1, n2, …", {.most = 1u})
               .add("clock", &Options::clock,
-                   "simulated: its clocks, sleeps and timeouts are the simulator's; machine: the run takes as long as "
-                   "it simulates, and cannot be repeated")
-              .add("memory", &Options::memory, "that each program may write to");
+                   "simulated: the program's clocks, sleeps and timeouts use simulated time; machine: the run proceeds "
+                   "in real time and is not reproducible")
+              .add("memory", &Options::memory, "limit on the writable memory of each program");
       return table;
     }
   };
@@ -69,15 +70,15 @@ class MaelstromNode final : public Protocol {
     const Value* program = written.find("program");
     const Location at = program ? program->at : written.at;
     if (options.program.empty() || options.program[0].empty())
-      return diagnostics.error(at, "there is no program", "expected a file and its arguments, as in [./node, --flag]");
+      return diagnostics.error(at, "`program` is empty", "expected a file and its arguments, as in [./node, --flag]");
     const std::string& file = options.program[0];
     if (file.find('/') != std::string::npos && access(file.c_str(), X_OK) != 0)
       diagnostics.error(
           at, fmt::format("`{}` cannot be run", file),
-          access(file.c_str(), F_OK) == 0 ? "it may not be executed: try `chmod +x`" : "there is no such file");
+          access(file.c_str(), F_OK) == 0 ? "it is not executable: try `chmod +x`" : "there is no such file");
     for (const std::string& variable : options.environment)
       if (variable.find('=') == std::string::npos || variable.front() == '=')
-        diagnostics.error(written.find("environment")->at, fmt::format("`{}` sets no variable", variable),
+        diagnostics.error(written.find("environment")->at, fmt::format("`{}` is not a variable assignment", variable),
                           "expected NAME=value");
   }
 
@@ -190,7 +191,7 @@ class MaelstromNode final : public Protocol {
 const bool registered = ProtocolCatalog::add<MaelstromNode>(
     {.name = "maelstrom",
      .family = "maelstrom",
-     .summary = "any program that speaks Maelstrom's protocol: JSON lines on its standard input and output",
+     .summary = "runs an external program that speaks Maelstrom's JSON protocol on standard input and output",
      .uses_host = true});
 
 }  // namespace

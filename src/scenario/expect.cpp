@@ -23,9 +23,10 @@ struct Tolerant {
 };
 
 const ParamTable& tolerant_params() {
-  static const auto table = Params<Tolerant>()
-                                .require("value", &Tolerant::value, "the number in the middle")
-                                .require("tolerance", &Tolerant::tolerance, "how far it may be off, relative to it");
+  static const auto table =
+      Params<Tolerant>()
+          .require("value", &Tolerant::value, "expected value")
+          .require("tolerance", &Tolerant::tolerance, "largest relative deviation from the value");
   return table;
 }
 
@@ -36,8 +37,8 @@ struct CheckTerms {
 
 const ParamTable& check_params() {
   static const auto table = Params<CheckTerms>()
-                                .add("verdict", &CheckTerms::verdict, "what it must find")
-                                .add("says", &CheckTerms::says, "a part of what it must say");
+                                .add("verdict", &CheckTerms::verdict, "expected verdict of the checker")
+                                .add("says", &CheckTerms::says, "text that the checker's message must contain");
   return table;
 }
 
@@ -59,7 +60,7 @@ void read_value(const Value::Entry& entry, Expect& expect, Diagnostics& diagnost
     tolerant_params().read(entry.value, &terms, diagnostics);
     if (diagnostics.count() != errors) return;
     const auto middle = parse_quantity(terms.value);
-    if (!middle) return diagnostics.error(entry.value.at, "only a number has a tolerance", std::string(kValueForm));
+    if (!middle) return diagnostics.error(entry.value.at, "a tolerance needs a numeric value", std::string(kValueForm));
     const double width = middle->number() * terms.tolerance.value();
     value.low = middle->number() - width, value.high = middle->number() + width;
     value.written = fmt::format("{} within {}", terms.value, text(terms.tolerance));
@@ -89,18 +90,20 @@ Expect read_expect(const ExpectSection& section, Diagnostics& diagnostics) {
 const ParamTable& ExpectSection::params() {
   static const auto table =
       Params<ExpectSection>()
-          .add("verdict", &ExpectSection::verdict, "of all checks together")
-          .add("because", &ExpectSection::because, "why a check fails that must: the point of such a scenario")
+          .add("verdict", &ExpectSection::verdict, "expected overall verdict")
+          .add("because", &ExpectSection::because,
+               "reason for an expected failure; required if a check is expected to fail")
           .add("checks", &ExpectSection::checks,
-               "`NAME: pass`, `NAME: fail`, or `NAME: { verdict: fail, says: TEXT }` with a part of what it says")
+               "expected verdicts: `NAME: pass`, `NAME: fail`, or `NAME: { verdict: fail, says: TEXT }`, where the "
+               "checker's message must contain TEXT")
           .add("values", &ExpectSection::values,
-               "`PATH: VALUE` of the results, VALUE a number or quantity, a range `1ms..2ms`, a text, or `{ value: "
-               "1450, "
-               "tolerance: 2% }`")
+               "expected results as `PATH: VALUE`, where VALUE is a number, a quantity, a text, a range such as "
+               "`1ms..2ms`, or `{ value: 1450, tolerance: 2% }`")
           .add("lost_from", &ExpectSection::lost_from,
-               "when a run that fails could not be helped any more, as `conclave explore` finds out; its report says "
-               "what happened then")
-          .add("good", &ExpectSection::good, "a scenario beside this one that goes well though it is almost the same");
+               "point of no return of a failing run; `conclave explore` writes it, and reports show the events at that "
+               "time")
+          .add("good", &ExpectSection::good,
+               "an almost identical scenario in the same folder that passes; `conclave explore` writes it");
   return table;
 }
 
@@ -120,7 +123,8 @@ void check_expect(Draft& draft) {
                             suggestion(check.name, names));
   }
   if (fails && expect.because.empty())
-    draft.diagnostics.error(written.at, "a scenario that must fail says why", "as in `because: no quorum is left`");
+    draft.diagnostics.error(written.at, "an expected failure needs a reason",
+                            "add one, such as `because: no quorum is left`");
 }
 
 std::optional<Expect> load_expect(const std::filesystem::path& file) {

@@ -1,5 +1,5 @@
-// `expect`: what a scenario is there to show, so that `conclave test` can tell whether it still does. A run does not
-// look at it.
+// `expect`: what a scenario is there to show, so that `conclave test` can tell whether it still does. A run uses only
+// the checkers that it lists as passing: those may be vacuous.
 #pragma once
 
 #include <filesystem>

@@ -46,7 +46,8 @@ Json group_schema() {
   if (!names.empty()) entry["properties"]["stack"]["items"] = Json{{"enum", names}};
   entry["properties"]["stack"]["minItems"] = 1;
   const Json words = {{"type", "array"}, {"items", {{"type", "string"}}}};
-  entry["properties"]["program"] = {{"anyOf", {{{"type", "string"}}, words}}, {"description", "a program to run"}};
+  entry["properties"]["program"] = {{"anyOf", {{{"type", "string"}}, words}},
+                                    {"description", "external program to run, with its arguments"}};
   entry["properties"]["speaks"] = {{"type", "string"}, {"description", "the protocol that the program speaks"}};
   entry["properties"]["environment"] = words;
   Json& required = entry["required"];

@@ -47,13 +47,13 @@ void add_sections(const ParamTable& table, std::vector<SectionInfo>& all) {
 const ParamTable& StarPlatform::params() {
   static const auto table =
       Params<StarPlatform>()
-          .require("hosts", &StarPlatform::hosts, "hosts around the switch: host-0, host-1, …", kSomeHosts)
-          .add("latency", &StarPlatform::latency, "of a host's link; two hosts are two links apart")
+          .require("hosts", &StarPlatform::hosts, "number of hosts, named host-0, host-1, …", kSomeHosts)
+          .add("latency", &StarPlatform::latency, "latency of each access link; two hosts are two links apart")
           .add("spread", &StarPlatform::spread,
-               "links differ: host-1 has this much more latency than host-0, host-2 twice as much, and so on")
-          .add("bandwidth", &StarPlatform::bandwidth, "of a host's link, in each direction", kSomeBandwidth)
-          .add("speed", &StarPlatform::speed, "of one core", kSomeSpeed)
-          .add("cores", &StarPlatform::cores, "of a host", kSomeCores);
+               "latency added per host: the link of host-i has `latency` + i × `spread`")
+          .add("bandwidth", &StarPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
+          .add("speed", &StarPlatform::speed, "speed of one core", kSomeSpeed)
+          .add("cores", &StarPlatform::cores, "cores per host", kSomeCores);
   return table;
 }
 
@@ -61,42 +61,44 @@ const ParamTable& RegionsPlatform::params() {
   static const auto table =
       Params<RegionsPlatform>()
           .add("file", &RegionsPlatform::file,
-               "a table of round-trip times (CSV) with names of places, relative to the scenario, instead of `names` "
-               "and "
-               "`round_trips`: numbers are milliseconds, half of the table is enough, both directions are averaged")
+               "CSV table of round-trip times in milliseconds, relative to the scenario, which replaces `names` and "
+               "`round_trips`; one triangle is enough, and the two directions are averaged")
           .add("names", &RegionsPlatform::names, "names of the regions")
           .add("round_trips", &RegionsPlatform::round_trips,
-               "round-trip times: a row for each region, symmetric, with the time within a region on the diagonal")
-          .add("hosts", &RegionsPlatform::hosts, "hosts in each region", kSomeHosts)
-          .add("bandwidth", &RegionsPlatform::bandwidth, "of a host's link, in each direction", kSomeBandwidth)
-          .add("core_bandwidth", &RegionsPlatform::core_bandwidth, "of a link between two regions", kSomeBandwidth)
-          .add("speed", &RegionsPlatform::speed, "of one core", kSomeSpeed)
-          .add("cores", &RegionsPlatform::cores, "of a host", kSomeCores);
+               "symmetric matrix of round-trip times; the diagonal is the time within a region")
+          .add("hosts", &RegionsPlatform::hosts, "hosts per region", kSomeHosts)
+          .add("bandwidth", &RegionsPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
+          .add("core_bandwidth", &RegionsPlatform::core_bandwidth, "bandwidth of the link between two regions",
+               kSomeBandwidth)
+          .add("speed", &RegionsPlatform::speed, "speed of one core", kSomeSpeed)
+          .add("cores", &RegionsPlatform::cores, "cores per host", kSomeCores);
   return table;
 }
 
 const ParamTable& ClusterPlatform::params() {
   static const auto table =
       Params<ClusterPlatform>()
-          .add("racks", &ClusterPlatform::racks, "racks around the core switch", {.least = 1, .most = kRacksMax})
-          .require("hosts", &ClusterPlatform::hosts, "hosts in each rack", kSomeHosts)
-          .add("latency", &ClusterPlatform::latency, "of a host's link")
-          .add("bandwidth", &ClusterPlatform::bandwidth, "of a host's link, in each direction", kSomeBandwidth)
-          .add("uplink_latency", &ClusterPlatform::uplink_latency, "of the link between a rack and the core switch")
-          .add("uplink_bandwidth", &ClusterPlatform::uplink_bandwidth, "of the link between a rack and the core switch",
-               kSomeBandwidth)
-          .add("speed", &ClusterPlatform::speed, "of one core", kSomeSpeed)
-          .add("cores", &ClusterPlatform::cores, "of a host", kSomeCores);
+          .add("racks", &ClusterPlatform::racks, "number of racks", {.least = 1, .most = kRacksMax})
+          .require("hosts", &ClusterPlatform::hosts, "hosts per rack", kSomeHosts)
+          .add("latency", &ClusterPlatform::latency, "latency of each access link")
+          .add("bandwidth", &ClusterPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
+          .add("uplink_latency", &ClusterPlatform::uplink_latency,
+               "latency of the link between a rack and the core switch")
+          .add("uplink_bandwidth", &ClusterPlatform::uplink_bandwidth,
+               "bandwidth of the link between a rack and the core switch", kSomeBandwidth)
+          .add("speed", &ClusterPlatform::speed, "speed of one core", kSomeSpeed)
+          .add("cores", &ClusterPlatform::cores, "cores per host", kSomeCores);
   return table;
 }
 
 const ParamTable& PlatformSection::params() {
   static const auto table =
       Params<PlatformSection>()
-          .add("file", &PlatformSection::file, "a SimGrid platform file, relative to the scenario, or a shipped one")
-          .add("star", &PlatformSection::star, "hosts around one switch")
-          .add("regions", &PlatformSection::regions, "groups of hosts, far from each other")
-          .add("cluster", &PlatformSection::cluster, "racks of hosts around a core switch");
+          .add("file", &PlatformSection::file,
+               "SimGrid platform file: a path relative to the scenario, or a shipped platform")
+          .add("star", &PlatformSection::star, "generated topology: hosts around one switch")
+          .add("regions", &PlatformSection::regions, "generated topology: regions with given round-trip times")
+          .add("cluster", &PlatformSection::cluster, "generated topology: racks of hosts around a core switch");
   return table;
 }
 
@@ -104,32 +106,33 @@ const ParamTable& NetworkSection::params() {
   static const auto table =
       Params<NetworkSection>()
           .add("model", &NetworkSection::model,
-               "message: each message queues at both access links; flow: all messages share SimGrid's fluid network")
-          .add("fluid", &NetworkSection::fluid, "SimGrid's model of flows")
+               "message: each message queues at both access links; flow: all messages are flows that share bandwidth "
+               "in SimGrid's fluid model")
+          .add("fluid", &NetworkSection::fluid, "SimGrid network model used for flows")
           .add("flow_above", &NetworkSection::flow_above,
-               "with `model: message`, messages above this size are flows all the same", {.least = ByteCount{1}})
-          .add("header", &NetworkSection::header, "added to each message", {.most = kHeaderMax})
-          .add("loopback", &NetworkSection::loopback, "latency between two agents of one host");
+               "with `model: message`, send messages larger than this as flows", {.least = ByteCount{1}})
+          .add("header", &NetworkSection::header, "header size added to each message", {.most = kHeaderMax})
+          .add("loopback", &NetworkSection::loopback, "latency between two agents on the same host");
   return table;
 }
 
 const ParamTable& CryptoSection::params() {
-  static const auto table =
-      Params<CryptoSection>()
-          .add("signatures", &CryptoSection::signatures,
-               "ed25519: real ones; modelled: tokens of the same size and cost, faster to simulate")
-          .add("sign", &CryptoSection::sign, "time that an agent spends on signing")
-          .add("verify", &CryptoSection::verify, "time that an agent spends on verifying");
+  static const auto table = Params<CryptoSection>()
+                                .add("signatures", &CryptoSection::signatures,
+                                     "ed25519: real signatures; modelled: placeholders with the same size and "
+                                     "simulated cost, which are faster to simulate")
+                                .add("sign", &CryptoSection::sign, "simulated time to create one signature")
+                                .add("verify", &CryptoSection::verify, "simulated time to verify one signature");
   return table;
 }
 
 const ParamTable& WorkloadSection::params() {
   static const auto table =
       Params<WorkloadSection>()
-          .require("requests", &WorkloadSection::requests, "requests of each agent", {.most = kRequestsMax})
-          .add("every", &WorkloadSection::every, "time between two requests", {.least = Duration(1)})
+          .require("requests", &WorkloadSection::requests, "requests per agent", {.most = kRequestsMax})
+          .add("every", &WorkloadSection::every, "interval between requests", {.least = Duration(1)})
           .add("start", &WorkloadSection::start, "time of the first request")
-          .add("payload", &WorkloadSection::payload, "size of a request", {.most = kPayloadMax});
+          .add("payload", &WorkloadSection::payload, "payload size of each request", {.most = kPayloadMax});
   return table;
 }
 
@@ -137,75 +140,79 @@ const ParamTable& GroupSection::params() {
   static const auto table =
       Params<GroupSection>()
           .require("group", &GroupSection::name, "name of the group")
-          .require("count", &GroupSection::count, "agents in it", {.least = 1, .most = kAgentsMax})
-          .require("stack", &GroupSection::stack,
-                   "what an agent runs: layers, outermost first, then one protocol; options of each follow under a key "
-                   "of its name")
-          .add("handling", &GroupSection::handling, "time that an agent spends on each input")
+          .require("count", &GroupSection::count, "number of agents", {.least = 1, .most = kAgentsMax})
+          .require(
+              "stack", &GroupSection::stack,
+              "layers, outermost first, followed by one protocol; set the options of each under a key with its name")
+          .add("handling", &GroupSection::handling, "simulated processing time per input")
           .add("hosts", &GroupSection::hosts,
-               "hosts that its agents are dealt to in turn; `*` stands for any text; empty for all hosts")
-          .add("workload", &GroupSection::workload, "requests that its agents receive");
+               "hosts on which the agents are placed round-robin; `*` is a wildcard; all hosts if empty")
+          .add("workload", &GroupSection::workload, "requests that each agent of the group is given");
   return table;
 }
 
 const ParamTable& FaultSection::params() {
   static const auto table =
       Params<FaultSection>()
-          .require("behaviour", &FaultSection::behaviour, "what these agents do; its options follow as further keys")
+          .require("behaviour", &FaultSection::behaviour,
+                   "name of the behaviour to inject; set its options as further keys")
           .require("agents", &FaultSection::agents,
-                   "`replica`, `replica[3]`, `replica[0..2]`, or a list of these; with a `when` that names the views, "
-                   "also `replica[leader]` and `replica[next_leader]`");
+                   "affected agents: `replica`, `replica[3]`, `replica[0..2]`, or a list of these; also "
+                   "`replica[leader]` and `replica[next_leader]` if `when` names the views");
   return table;
 }
 
 const ParamTable& LinkFaultSection::params() {
   static const auto table =
       Params<LinkFaultSection>()
-          .require("link", &LinkFaultSection::link, "what links do to messages; its options follow as further keys")
+          .require("link", &LinkFaultSection::link, "name of the link rule to inject; set its options as further keys")
           .add("agents", &LinkFaultSection::agents,
-               "links of these agents, in both directions: `replica[3]`, `host:tokyo-*`, or a list of these, and with "
-               "a `when` that names the views `replica[leader]`; without any of these four keys, all links")
+               "affect messages to and from these agents: `replica[3]`, `host:tokyo-*`, a list of these, or "
+               "`replica[leader]` if `when` names the views; without `agents`, `between`, `senders` and `receivers`, "
+               "all links are affected")
           .add("between", &LinkFaultSection::between,
-               "links from agents of one entry of this list to agents of another, both ways")
-          .add("senders", &LinkFaultSection::senders, "links from these agents")
-          .add("receivers", &LinkFaultSection::receivers, "links to these agents")
-          .add("kinds", &LinkFaultSection::kinds, "kinds of messages, such as `prepare`; all if empty")
+               "affect messages between agents in different entries of this list, in both directions")
+          .add("senders", &LinkFaultSection::senders, "affect messages from these agents")
+          .add("receivers", &LinkFaultSection::receivers, "affect messages to these agents")
+          .add("kinds", &LinkFaultSection::kinds, "affect these message kinds, such as `prepare`; all kinds if empty")
           .add("when", &LinkFaultSection::when,
-               "messages of this moment of their protocol, such as `{ view: 2, phase: prepare }`: it stays the same "
-               "whatever timeouts and latencies are")
-          .add("from", &LinkFaultSection::from, "messages sent at or after this time")
+               "affect the messages of one protocol step, such as `{ view: 2, phase: prepare }`, regardless of "
+               "timeouts and latencies")
+          .add("from", &LinkFaultSection::from, "start time of the fault")
           .add("until", &LinkFaultSection::until,
-               "and before this time; if not given, to the end, or to `heal_at` for what loses messages")
-          .add("probability", &LinkFaultSection::probability, "share of those messages, each drawn for itself");
+               "end time of the fault; by default `heal_at` for rules that lose messages, and otherwise the end of the "
+               "run")
+          .add("probability", &LinkFaultSection::probability,
+               "probability that a selected message is affected, sampled independently");
   return table;
 }
 
 const ParamTable& SwarmSection::params() {
   static const auto table =
       Params<SwarmSection>()
-          .require("of", &SwarmSection::of, "agents that may become victims: those who get the behaviours drawn")
-          .add("victims", &SwarmSection::victims, "how many victims a seed draws")
-          .add("faults", &SwarmSection::faults, "how many entries of `draw` a seed draws")
+          .require("of", &SwarmSection::of, "agents that may be given the sampled behaviours")
+          .add("victims", &SwarmSection::victims, "number of faulty agents per seed")
+          .add("faults", &SwarmSection::faults, "number of entries sampled from `draw` per seed")
           .require("draw", &SwarmSection::draw,
-                   "entries as in `faults`, without agents for behaviours; a number or quantity can be a range: "
-                   "`1..3`, `0%..5%`, `1ms..20ms`");
+                   "faults to sample from, written as in `faults` but without `agents` for behaviours; any number or "
+                   "quantity can be a range, such as `1..3`, `0%..5%` or `1ms..20ms`");
   return table;
 }
 
 const ParamTable& OutageSection::params() {
   static const auto table = Params<OutageSection>()
-                                .add("host", &OutageSection::host, "the host that is off; it or a link must be named")
-                                .add("link", &OutageSection::link, "the link that is off")
-                                .require("at", &OutageSection::at, "when it goes off")
-                                .add("until", &OutageSection::until, "when it is back; never by default");
+                                .add("host", &OutageSection::host, "host that goes down; give either `host` or `link`")
+                                .add("link", &OutageSection::link, "link that goes down")
+                                .require("at", &OutageSection::at, "start time of the outage")
+                                .add("until", &OutageSection::until, "end time of the outage; permanent by default");
   return table;
 }
 
 const ParamTable& OverTimeSection::params() {
   static const auto table =
       Params<OverTimeSection>()
-          .require("every", &OverTimeSection::every, "length of a step", {.least = Duration{1}})
-          .add("after", &OverTimeSection::after, "a time to warm up, which is left out");
+          .require("every", &OverTimeSection::every, "length of each interval", {.least = Duration{1}})
+          .add("after", &OverTimeSection::after, "warm-up time, which is excluded from the results");
   return table;
 }
 
@@ -213,36 +220,38 @@ const ParamTable& ScenarioSection::params() {
   static const auto table =
       Params<ScenarioSection>()
           .add("include", &ScenarioSection::include,
-               "scenarios that this one begins with: what it says itself is laid over them, groups by their names")
-          .add("title", &ScenarioSection::title, "what this scenario shows; the file's name by default")
-          .require("seed", &ScenarioSection::seed, "of all that is drawn at random")
-          .require("platform", &ScenarioSection::platform, "hosts and links: exactly one of its keys")
-          .add("network", &ScenarioSection::network, "how messages travel")
-          .add("crypto", &ScenarioSection::crypto, "signatures and what they cost")
-          .add(
-              "processors", &ScenarioSection::processors,
-              "own: `handling` and signatures take an agent as long as stated; shared: they take turns on the cores of "
-              "its host with all who live there, and as long as stated on a core of 1Gf")
+               "base scenarios, which this file overrides; maps are merged by key and agent groups by name")
+          .add("title", &ScenarioSection::title, "one-line description; the file name by default")
+          .require("seed", &ScenarioSection::seed, "random seed; the same seed reproduces the same run")
+          .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one of its keys")
+          .add("network", &ScenarioSection::network, "network model")
+          .add("crypto", &ScenarioSection::crypto, "signature scheme and its simulated cost")
+          .add("processors", &ScenarioSection::processors,
+               "own: each agent has its own core for `handling` and signatures; shared: agents share the cores of "
+               "their host, and the stated costs apply to a core of 1Gf")
           .add("executor", &ScenarioSection::executor,
-               "automatic picks the fastest that can; exact is the reference; results are the same")
+               "event loop, which does not affect the results; automatic picks the fastest applicable one, and exact "
+               "is the reference")
           .require("agents", &ScenarioSection::agents, "groups of agents")
-          .add("faults", &ScenarioSection::faults, "agents that misbehave; links do with the keys of `link_faults`")
+          .add("faults", &ScenarioSection::faults,
+               "faults to inject: behaviours of agents, and link rules with the keys of `link_faults`")
           .add("swarm", &ScenarioSection::swarm,
-               "ranges of faults from which `conclave swarm` and `conclave run --swarm` draw; other runs ignore it")
-          .add("outages", &ScenarioSection::outages, "hosts and links that are off for a time")
+               "random faults for `conclave swarm` and `conclave run --swarm`; other runs ignore them")
+          .add("outages", &ScenarioSection::outages, "periods during which a host or link is down")
           .add("heal_at", &ScenarioSection::heal_at,
-               "from here on the network delivers, and promises of progress count")
-          .require("stop_at", &ScenarioSection::stop_at, "the run ends here at the latest", {.least = Duration{1}})
+               "global stabilisation time (GST): message loss ends, and liveness bounds start to apply")
+          .require("stop_at", &ScenarioSection::stop_at, "simulated time limit of the run", {.least = Duration{1}})
           .add("over_time", &ScenarioSection::over_time,
-               "the results also tell how much was begun, done and open in each step of time, and how long it took")
-          .add("checks", &ScenarioSection::checks, "names of checkers; `name: {…}` gives one its options")
+               "time series to record: work started, completed and open per interval, and its latency")
+          .add("checks", &ScenarioSection::checks, "checkers to run; write `name: {…}` to set options")
           .add("expect", &ScenarioSection::expect,
-               "what `conclave test` must find; other commands only check its form");
+               "results that `conclave test` requires; `conclave run` uses it only to accept vacuous checks that are "
+               "listed as `pass`");
   return table;
 }
 
 std::vector<SectionInfo> all_sections() {
-  std::vector<SectionInfo> all{{"scenario", "the whole file", &ScenarioSection::params()}};
+  std::vector<SectionInfo> all{{"scenario", "top-level keys of a scenario file", &ScenarioSection::params()}};
   add_sections(ScenarioSection::params(), all);
   all.push_back({"link_faults", "an entry of `faults` with the key `link`", &LinkFaultSection::params()});
   for (const ComponentInfo& component : all_components()) add_sections(*component.params, all);

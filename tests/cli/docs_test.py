@@ -9,11 +9,6 @@ from support import CHECK_FAILED, OK, PROGRAM, PROJECT, SMALL, CliTest, clean_en
 
 
 class Generated(unittest.TestCase):
-    def test_reference_of_the_scenario_format(self):
-        explained = subprocess.run([PROGRAM, "explain", "--all"], capture_output=True, text=True, check=True).stdout
-        kept = (PROJECT / "docs/scenarios.md").read_text(encoding="utf-8")
-        self.assertEqual(explained, kept, "run `make docs` and commit docs/scenarios.md")
-
     def test_platforms(self):
         for name, options in (("wan_21_regions", ["-n", "10"]), ("wan_5_regions", ["-n", "40"])):
             with self.subTest(name):

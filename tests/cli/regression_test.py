@@ -238,11 +238,11 @@ expect:
 
     def test_that_makes_no_sense(self):
         for expect, message in [
-                ("{ verdict: fail }", "a scenario that must fail says why"),
+                ("{ verdict: fail }", "an expected failure needs a reason"),
                 ("{ checks: { agreemnet: pass } }", "did you mean `agreement`?"),
                 ("{ checks: { agreement: perhaps } }", "unknown choice `perhaps`"),
                 ("{ values: { seed: [7] } }", "expected a value, a range"),
-                ("{ values: { seed: { value: x, tolerance: 2% } } }", "only a number has a tolerance"),
+                ("{ values: { seed: { value: x, tolerance: 2% } } }", "a tolerance needs a numeric value"),
                 ("{ vlaues: {} }", "did you mean `values`?"),
                 ("5", "a map")]:
             with self.subTest(expect):

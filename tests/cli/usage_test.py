@@ -45,7 +45,7 @@ class Mistake(CliTest):
             (["trace", "export", "nowhere", "--format", "perfetto"], ["nowhere"]),
             (["trace", "export", ".", "--format", "perfeto"], ["perfetto"]),
             (["list", "protocool"], ["unknown kind `protocool`", "`protocol`"]),
-            (["explain", "pbtf"], ["nothing is called `pbtf`", "did you mean `pbft`?"]),
+            (["explain", "pbtf"], ["unknown name `pbtf`", "did you mean `pbft`?"]),
             (["schema", "x"], ["one argument too many"]),
             (["test", "nowhere"], ["nowhere"]),
         ]:
@@ -102,8 +102,8 @@ class OtherCommands(CliTest):
 
     def test_explain_knows_sweeps_and_metrics(self):
         for name, words in (("sweep", ["memory_limit", "zip"]), ("repetitions", ["key of `sweep`"]),
-                            ("rel_ci", ["key of `until`"]), ("sobol", ["way to choose the points", "over:"]),
-                            ("metrics", ["metrics.latency_ns.p99", "ns"]), ("messages_sent", ["copies that have left"]),
+                            ("rel_ci", ["key of `until`"]), ("sobol", ["design of a sweep", "over:"]),
+                            ("metrics", ["metrics.latency_ns.p99", "ns"]), ("messages_sent", ["messages sent"]),
                             ("metrics.latency_ns.p50", ["median"])):
             with self.subTest(name):
                 text = self.expect(OK, self.conclave("explain", name)).stdout

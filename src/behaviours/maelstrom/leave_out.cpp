@@ -23,8 +23,8 @@ class LeaveOut final : public Behaviour {
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
-              .require("fields", &Options::fields, "names of the members that are left out, wherever they stand")
-              .add("to", &Options::to, "those who get such messages, such as `[n[2]]`; everybody if not given");
+              .require("fields", &Options::fields, "JSON members to remove, at any depth")
+              .add("to", &Options::to, "receivers of the altered messages, such as `[n[2]]`; all by default");
       return table;
     }
   };
@@ -73,10 +73,9 @@ class LeaveOut final : public Behaviour {
 const bool registered = BehaviourCatalog::add<LeaveOut>(
     {.name = "leave_out",
      .family = "maelstrom",
-     .summary = "a program's messages lack some of their members",
-     .about =
-         "An honest program whose JSON arrives without the named members, as that of an older version would, or of "
-         "somebody who wants to see who falls over it.",
+     .summary = "removes JSON members from a program's messages",
+     .about = "The program runs unchanged, but its messages arrive without the named members. This tests how receivers "
+              "handle an older message format or a malicious sender.",
      .example = "- { behaviour: leave_out, agents: \"n[0]\", fields: [entries], when: { phase: append_entries } }"});
 
 }  // namespace

@@ -47,8 +47,8 @@ class UniqueIds final : public HistoryChecker {
 
 const bool registered =
     CheckerCatalog::add<Echoes>(
-        {.name = "echoes", .family = "maelstrom", .summary = "every echo says what was said"}) &&
-    CheckerCatalog::add<UniqueIds>({.name = "unique_ids", .family = "maelstrom", .summary = "no id is given twice"});
+        {.name = "echoes", .family = "maelstrom", .summary = "every reply echoes its request"}) &&
+    CheckerCatalog::add<UniqueIds>({.name = "unique_ids", .family = "maelstrom", .summary = "no ID is issued twice"});
 
 }  // namespace
 }  // namespace conclave

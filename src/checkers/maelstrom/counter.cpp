@@ -46,7 +46,7 @@ class Counter final : public HistoryChecker {
 };
 
 const bool registered = CheckerCatalog::add<Counter>(
-    {.name = "counter", .family = "maelstrom", .summary = "in the end everybody reads the sum of what was added"});
+    {.name = "counter", .family = "maelstrom", .summary = "every final read returns the sum of all additions"});
 
 }  // namespace
 }  // namespace conclave

@@ -84,7 +84,7 @@ class Linearizable final : public HistoryChecker {
 const bool registered = CheckerCatalog::add<Linearizable>(
     {.name = "linearizable",
      .family = "maelstrom",
-     .summary = "reads, writes and compare-and-sets of each key have one order that fits their times"});
+     .summary = "the reads, writes and compare-and-sets of each key are linearizable"});
 
 }  // namespace
 }  // namespace conclave

@@ -164,10 +164,10 @@ class Logs final : public HistoryChecker {
   Violation wrong_;
 };
 
-const bool registered = CheckerCatalog::add<Logs>(
-    {.name = "logs",
-     .family = "maelstrom",
-     .summary = "logs keep one order for all, lose nothing, and whoever reads on skips nothing"});
+const bool registered =
+    CheckerCatalog::add<Logs>({.name = "logs",
+                               .family = "maelstrom",
+                               .summary = "each log has one order and loses no message, and consumers skip none"});
 
 }  // namespace
 }  // namespace conclave

@@ -12,8 +12,9 @@ class Operations final : public HistoryChecker {
   struct Options {
     Probability available;
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add("available", &Options::available,
-                                                      "share of all operations that must succeed; 100% for each");
+      static const auto table =
+          Params<Options>().add("available", &Options::available,
+                                "share of all operations that must succeed; 100% requires total availability");
       return table;
     }
   };
@@ -59,7 +60,7 @@ class Operations final : public HistoryChecker {
 const bool registered = CheckerCatalog::add<Operations>(
     {.name = "operations",
      .family = "maelstrom",
-     .summary = "every kind of operation succeeds at least once, and if wanted a share of all"});
+     .summary = "every kind of operation succeeds at least once; optionally checks availability"});
 
 }  // namespace
 }  // namespace conclave

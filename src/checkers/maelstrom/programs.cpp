@@ -43,10 +43,8 @@ class Programs final : public Checker {
   std::string real_time_;  ///< why, if they lived in it
 };
 
-const bool registered =
-    CheckerCatalog::add<Programs>({.name = "programs",
-                                   .family = "maelstrom",
-                                   .summary = "no program ends before the run does or writes what is no message"});
+const bool registered = CheckerCatalog::add<Programs>(
+    {.name = "programs", .family = "maelstrom", .summary = "no program exits early or writes an invalid message"});
 
 }  // namespace
 }  // namespace conclave

@@ -88,7 +88,7 @@ class SetFull final : public HistoryChecker {
 };
 
 const bool registered = CheckerCatalog::add<SetFull>(
-    {.name = "set_full", .family = "maelstrom", .summary = "what was added is in the end read by everybody"});
+    {.name = "set_full", .family = "maelstrom", .summary = "every added element is eventually read at every node"});
 
 }  // namespace
 }  // namespace conclave

@@ -42,7 +42,7 @@ class Transactions final : public HistoryChecker {
   struct Options {
     Isolation isolation = Isolation::strict_serializable;
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add("isolation", &Options::isolation, "that was promised");
+      static const auto table = Params<Options>().add("isolation", &Options::isolation, "isolation level to check");
       return table;
     }
   };
@@ -297,7 +297,7 @@ class Transactions final : public HistoryChecker {
 const bool registered = CheckerCatalog::add<Transactions>(
     {.name = "transactions",
      .family = "maelstrom",
-     .summary = "transactions on lists or registers keep the isolation that was promised"});
+     .summary = "transactions on lists or registers satisfy the given isolation level"});
 
 }  // namespace
 }  // namespace conclave

@@ -55,10 +55,8 @@ class MaelstromOutcome final : public Outcome {
   std::uint64_t messages_ = 0, between_servers_ = 0;
 };
 
-const bool registered =
-    OutcomeCatalog::add<MaelstromOutcome>({.name = "maelstrom",
-                                           .family = "maelstrom",
-                                           .summary = "operations on programs: how they ended, and their messages"});
+const bool registered = OutcomeCatalog::add<MaelstromOutcome>(
+    {.name = "maelstrom", .family = "maelstrom", .summary = "client operations by result, and messages per operation"});
 
 }  // namespace
 }  // namespace conclave

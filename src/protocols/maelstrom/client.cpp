@@ -35,18 +35,21 @@ class MaelstromClient final : public Protocol {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .require("workload", &Options::workload, "what it does: echo, unique-ids, broadcast, g-set, …")
-              .add("nodes", &Options::nodes, "the group of programs that it asks; each client asks one of them")
-              .add("first", &Options::first, "number of the first program, as its group has it")
-              .add("rate", &Options::rate, "operations a second, of all clients of the group together")
-              .add("time_limit", &Options::time_limit, "how long it begins operations")
-              .add("timeout", &Options::timeout, "how long it waits for an answer", {.least = Duration(1)})
-              .add("calm", &Options::calm, "between the last operation and the last reads")
-              .add("topology", &Options::topology, "that a broadcast names: grid, line, tree2, tree3, tree4 or total")
-              .add("keys", &Options::keys, "in use at a time, of transactions and logs", {.least = 1u, .most = 1000u})
-              .add("operations_most", &Options::operations_most, "of one transaction", {.least = 1u, .most = 1000u})
-              .add("writes_per_key", &Options::writes_per_key, "of transactions; then another key takes its place",
-                   {.least = 1u});
+              .require("workload", &Options::workload, "Maelstrom workload: echo, unique-ids, broadcast, g-set, …")
+              .add("nodes", &Options::nodes, "group of nodes under test; each client is bound to one of them")
+              .add("first", &Options::first, "index in the first node's ID; must match `first` of that group")
+              .add("rate", &Options::rate, "operations per second, in total over all clients of the group")
+              .add("time_limit", &Options::time_limit, "period during which operations start")
+              .add("timeout", &Options::timeout, "time to wait for a reply", {.least = Duration(1)})
+              .add("calm", &Options::calm, "recovery time between the last operation and the final reads")
+              .add("topology", &Options::topology,
+                   "topology announced in the broadcast workload: grid, line, tree2, tree3, tree4 or total")
+              .add("keys", &Options::keys, "number of keys in use at once, for transactions and logs",
+                   {.least = 1u, .most = 1000u})
+              .add("operations_most", &Options::operations_most, "maximum number of operations per transaction",
+                   {.least = 1u, .most = 1000u})
+              .add("writes_per_key", &Options::writes_per_key,
+                   "transactional writes to a key before it is replaced by a new one", {.least = 1u});
       return table;
     }
   };
@@ -79,7 +82,7 @@ class MaelstromClient final : public Protocol {
     if (std::find(topologies.begin(), topologies.end(), options.topology) == topologies.end())
       found.error(at("topology"), fmt::format("unknown topology `{}`", options.topology),
                   suggestion(options.topology, topologies));
-    if (options.rate.millionths == 0) found.error(at("rate"), "no operations a second", "expected more than 0");
+    if (options.rate.millionths == 0) found.error(at("rate"), "the rate is zero", "expected more than 0");
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
@@ -194,7 +197,7 @@ class MaelstromClient final : public Protocol {
 const bool registered = ProtocolCatalog::add<MaelstromClient>(
     {.name = "maelstrom_client",
      .family = "maelstrom",
-     .summary = "asks programs as Maelstrom's workloads do, and tells how each operation ended"});
+     .summary = "runs a Maelstrom workload against programs and records the result of each operation"});
 
 }  // namespace
 }  // namespace conclave

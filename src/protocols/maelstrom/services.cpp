@@ -64,7 +64,7 @@ class KeyValueService final : public Protocol {
     Consistency consistency = Consistency::linearizable;
     static const ParamTable& params() {
       static const auto table =
-          Params<Options>().add("consistency", &Options::consistency, "what its clients may rely on");
+          Params<Options>().add("consistency", &Options::consistency, "consistency model of the store");
       return table;
     }
   };
@@ -180,10 +180,9 @@ class TimestampService final : public Protocol {
 const bool registered =
     ProtocolCatalog::add<KeyValueService>({.name = "maelstrom_kv",
                                            .family = "maelstrom",
-                                           .summary = "a key-value store for programs: lin-kv, seq-kv or lww-kv"}) &&
-    ProtocolCatalog::add<TimestampService>({.name = "maelstrom_tso",
-                                            .family = "maelstrom",
-                                            .summary = "a source of rising timestamps for programs: lin-tso"});
+                                           .summary = "key-value service for programs: lin-kv, seq-kv or lww-kv"}) &&
+    ProtocolCatalog::add<TimestampService>(
+        {.name = "maelstrom_tso", .family = "maelstrom", .summary = "timestamp oracle for programs: lin-tso"});
 
 }  // namespace
 }  // namespace conclave

@@ -1,0 +1,24 @@
+// The scenario reference in Markdown, generated from the declared options. docs/scenarios.md and docs/reference/ each
+// hold one part.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/params.hpp"
+
+namespace conclave {
+
+/// `scenario` for the keys of the file, followed by the families of all registered components.
+std::vector<std::string> reference_parts();
+
+/// One part, without a title. Throws UserError for an unknown part.
+std::string reference_part(const std::string& part);
+
+/// All parts as one document.
+std::string whole_reference();
+
+/// The default value to show for an option. Empty for a section, whose keys have their own defaults.
+std::string default_of(const ParamTable::Param& param);
+
+}  // namespace conclave

@@ -1,0 +1,34 @@
+"""The generated reference covers every component. pages_test.py checks that its pages are up to date."""
+
+import json
+import re
+import unittest
+
+from support import OK, PROJECT, USAGE, CliTest
+
+
+class Reference(CliTest):
+    def test_every_component_is_in_the_part_of_its_family(self):
+        components = json.loads(self.expect(OK, self.conclave("list", "--json")).stdout)
+        whole = self.expect(OK, self.conclave("explain", "--all")).stdout
+        pages = [PROJECT / "docs/scenarios.md", *PROJECT.glob("docs/reference/*.md")]
+        stored = "".join(page.read_text(encoding="utf-8") for page in pages)
+        for family in {component["family"] for component in components} | {"scenario"}:
+            with self.subTest(family):
+                part = self.expect(OK, self.conclave("explain", "--reference", family)).stdout
+                self.assertTrue(part in whole, "`explain --all` lacks this part")
+                self.assertTrue(f"conclave explain --reference {family} -->" in stored, "docs/reference needs a page for it")
+                if family != "scenario":
+                    self.assertCountEqual([each["name"] for each in components if each["family"] == family],
+                                          re.findall(r"^### (\w+)$", part, re.MULTILINE))
+
+    def test_nested_sections_are_described(self):
+        self.assertIn("### platform.star\n", self.conclave("explain", "--reference", "scenario").stdout)
+        self.assertIn("### job_owner.job.graph\n", self.conclave("explain", "--reference", "hierarchy").stdout)
+
+    def test_unknown_part_is_rejected(self):
+        self.assertIn("`consensus`", self.expect(USAGE, self.conclave("explain", "--reference", "consensos")).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
