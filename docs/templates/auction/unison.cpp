@@ -1,12 +1,12 @@
-// Unison: the buyer names a price, and lots decide among all who would do the task for it.
+// Unison: a posted-price mechanism. The winner is chosen by lottery among all bidders who accept the buyer's price.
 //
-// The price is the reserve of the task. Whoever asks for more is not considered; among the others it does not matter
-// how much they have asked for, neither for who wins nor for what the winner is paid.
+// The price is the task's reserve. Higher bids are excluded. The amounts of the other bids affect neither the winner
+// nor the payment.
 //
-// Why to ask for one's true cost is best, whatever the others do: a lower price wins no more often and is paid the
-// same; a higher one can only put the bidder out of the running for a task that it would have earned by.
+// It is truthful, whatever the other bidders do. A bid below the true cost wins no profitable task more often and is
+// paid the same. A bid above it can only exclude the bidder from a profitable task.
 //
-// What it does not do: find the one who does it at the least cost.
+// It is not efficient: the winner need not be the bidder with the lowest cost.
 
 #include <tuple>
 
@@ -16,16 +16,16 @@ namespace unison_mechanism {
 
 using namespace conclave;
 
-/// Lots are drawn when bidding is over.
+/// The lottery takes place after bidding has closed.
 bool better_lot(const ScoredBid& a, const ScoredBid& b) {
   return std::tuple(a.tie, index(a.bidder)) < std::tuple(b.tie, index(b.bidder));
 }
 
-/// A pure function of what was published and what was bid, so that checkers can ask it again: what if?
+/// A pure function of the published call and the bids, so that checkers can evaluate it again with other bids.
 class Unison final : public Mechanism {
  public:
   bool by_score() const override { return false; }
-  /// The claim that `auction_dominance` puts to the test.
+  /// `auction_dominance` checks this claim.
   bool truthful() const override { return true; }
   std::vector<Settled> settle(const std::vector<AuctionTask>& tasks,
                               const std::vector<ScoredBid>& bids) const override {
@@ -36,6 +36,6 @@ class Unison final : public Mechanism {
 };
 
 const bool registered = MechanismCatalog::add<Unison>(
-    {.name = "unison", .family = "auction", .summary = "lots decide among all who would do it for the reserve"});
+    {.name = "unison", .family = "auction", .summary = "a lottery among all bids within the reserve price"});
 
 }  // namespace unison_mechanism

@@ -1,18 +1,18 @@
-// Unison: replicas agree on an order of requests while the first of them, the leader, is there and honest.
+// Unison: consensus with a fixed leader, which is the first replica, and one round of votes.
 //
 //   client     leader      other replicas
 //     |--request->|              |
-//     |           |--proposal--->|     the next slot's batch of requests
-//     |           |<----vote---->|     everyone tells everyone; in each slot once, for the first proposal
-//     |<--reply---|<-------------|     a quorum of votes decides; slots are executed in their order
+//     |           |--proposal--->|     the batch of requests for the next slot
+//     |           |<----vote---->|     all to all; one vote per slot, for the first proposal
+//     |<--reply---|<-------------|     a quorum of votes decides; slots are executed in order
 //
-// Why it is safe. A replica votes once in a slot, and two quorums of floor((n + f) / 2) + 1 share an honest replica. So
-// no two values of one slot have a quorum each, even if the leader proposes both.
+// Safety. A replica votes once per slot, and two quorums of floor((n + f) / 2) + 1 share an honest replica. So at most
+// one value per slot gets a quorum, even if the leader equivocates.
 //
-// Why it is not live for long: nobody takes the place of a leader that fails, and nothing is sent twice. Where messages
-// are lost, put a layer around it (`stack: [at_least_once, unison]`).
+// Liveness needs an honest leader and reliable links, because there is no view change and no retransmission. To
+// tolerate message loss, add a layer: `stack: [at_least_once, unison]`.
 //
-// Messages without faults: n - 1 proposals and n (n - 1) votes a slot, which is decided after two message delays.
+// Without faults a slot takes n - 1 proposals, n (n - 1) votes and two message delays.
 
 #include <map>
 
@@ -37,7 +37,7 @@ struct UnisonProposal : RecordOf<UnisonProposal> {
     field("batch", self.batch);
     field("signature", self.signature);
   }
-  // What it is for: faults and behaviours go by that, and not by names.
+  // Role, phase, view and slot: faults select messages by these.
   Meaning meaning() const { return {MessageRole::proposal, "propose", 0, slot}; }
 };
 
@@ -62,7 +62,7 @@ class Unison final : public Protocol {
     static const ParamTable& params() {
       static const auto table = Params<Options>()
                                     .add("f", &Options::f, std::string(kResilienceMeaning))
-                                    .add("batch", &Options::batch, "requests of a slot at most", {.least = 1});
+                                    .add("batch", &Options::batch, "maximum number of requests per slot", {.least = 1});
       return table;
     }
   };
@@ -93,12 +93,12 @@ class Unison final : public Protocol {
   }
 
  private:
-  /// Slots above the last executed one that are listened to: whoever lies can make a replica remember no more.
+  /// Number of slots accepted beyond the last executed one. It bounds the memory that a Byzantine replica can fill.
   static constexpr std::uint64_t kSlotsOpen = 16;
 
   struct Slot {
-    BatchPtr batch;  ///< what this replica has voted for
-    VoteSet voters;  ///< for whatever value: each is counted once
+    BatchPtr batch;  ///< the proposal that this replica voted for
+    VoteSet voters;  ///< voters for any value, so that each is counted once
     std::map<Digest, VoteSet> votes;
   };
 
@@ -123,7 +123,7 @@ class Unison final : public Protocol {
     on_vote(view, view.self, *vote, out);
   }
 
-  /// True if the leader has signed it, and each client its request.
+  /// True if the leader signed the proposal and each client signed its request.
   bool sound(const View& view, const UnisonProposal& proposal) const {
     if (!proposal.batch || !proposal.batch->complete()) return false;
     if (proposal.batch->requests.size() > batch_max_) return false;
@@ -149,7 +149,7 @@ class Unison final : public Protocol {
     execute(view, out);
   }
 
-  /// Executes what is decided, slot by slot, and lets the leader go on.
+  /// Executes decided slots in order. The leader then proposes the next one.
   void execute(const View& view, Outbox& out) {
     while (!slots_.empty() && slots_.begin()->first == executed_ + 1) {
       const Slot& slot = slots_.begin()->second;
@@ -171,8 +171,8 @@ class Unison final : public Protocol {
   const std::uint32_t n_;
   const std::uint32_t quorum_;
   const std::uint32_t batch_max_;
-  Service service_;                      ///< requests that wait, what was executed, answers to clients
-  std::map<std::uint64_t, Slot> slots_;  ///< those that are open and have been heard of
+  Service service_;                      ///< pending requests, execution, replies to clients
+  std::map<std::uint64_t, Slot> slots_;  ///< open slots for which a message has arrived
   std::uint64_t proposed_ = 0;
   std::uint64_t executed_ = 0;
 };

@@ -1,14 +1,14 @@
-// Unison: a message that a later one of the same sender has overtaken is thrown away. For news that replace each other,
-// such as positions and prices: what arrives is always newer than what was there.
+// Unison: a layer that discards any message overtaken by a later one from the same sender. It suits updates that
+// replace each other, such as positions and prices: each delivered message is newer than the previous one.
 //
 //   sender    1 ---->  2 ----->  3 -->
-//   receiver           2         3        1 comes after 2: too late
+//   receiver           2         3        1 arrives after 2 and is discarded
 //
-// Why it keeps order. Each message has a stamp above all earlier ones of its sender: the time, or the next number where
-// two are sent at one time. So a sender that has crashed and forgotten its stamps goes on above them. A receiver hands
-// over only what is above all that it has handed over, which copies made by the network are not either.
+// Ordering. Each message has a stamp higher than all earlier stamps of its sender: the current time, or the next number
+// if two are sent at the same time. Stamps therefore keep rising after a restart without state. A receiver delivers a
+// message only if its stamp is the highest so far, which also removes duplicates.
 //
-// What it does not do: nothing is sent twice, and nobody is told of what is lost.
+// The layer does not retransmit, and does not report losses.
 
 #include <algorithm>
 #include <map>
@@ -19,7 +19,7 @@ namespace unison_layer {
 
 using namespace conclave;
 
-/// What the layer puts around each message.
+/// The envelope around each message.
 struct UnisonEnvelope : RecordOf<UnisonEnvelope> {
   static constexpr std::string_view kName = "unison_envelope";
   std::uint64_t stamp = 0;
@@ -30,7 +30,7 @@ struct UnisonEnvelope : RecordOf<UnisonEnvelope> {
   }
 };
 
-/// An event, for the trace and for checkers: a message has come too late.
+/// An event for the trace and for checkers: a message was discarded.
 struct UnisonOvertaken : RecordOf<UnisonOvertaken> {
   static constexpr std::string_view kName = "unison_overtaken";
   AgentId from = kNobody;
@@ -43,7 +43,7 @@ struct UnisonOvertaken : RecordOf<UnisonOvertaken> {
 
 class Unison final : public Layer {
  protected:
-  /// What the protocol inside wants done.
+  /// Intercepts the effects of the inner protocol.
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const auto* send = std::get_if<Send>(&wanted);
     if (!send) return out.put(wanted);
@@ -51,7 +51,7 @@ class Unison final : public Layer {
     out.put(Send{send->to, share(UnisonEnvelope{.stamp = stamp_, .body = send->body})});
   }
 
-  /// What is to reach it. Bulk data, and messages of those who have no such layer, are in no envelope.
+  /// Intercepts its inputs. Bulk data and messages from agents without this layer have no envelope.
   void on_input(const View& view, const Input& input, Outbox& out) override {
     const auto* message = std::get_if<Message>(&input);
     const auto* envelope = message ? message->body->as<UnisonEnvelope>() : nullptr;
@@ -63,11 +63,11 @@ class Unison final : public Layer {
   }
 
  private:
-  std::uint64_t stamp_ = 0;                  ///< of the last message sent
-  std::map<AgentId, std::uint64_t> newest_;  ///< stamp of the last message handed over, by sender
+  std::uint64_t stamp_ = 0;                  ///< stamp of the last message sent
+  std::map<AgentId, std::uint64_t> newest_;  ///< stamp of the last delivered message, per sender
 };
 
 const bool registered = LayerCatalog::add<Unison>(
-    {.name = "unison", .family = "delivery", .summary = "messages that later ones have overtaken are thrown away"});
+    {.name = "unison", .family = "delivery", .summary = "discards messages that a later one has overtaken"});
 
 }  // namespace unison_layer

@@ -1,17 +1,15 @@
-// Unison: the first of the group is its foreman, who gives the tasks of a job one by one to whoever has nothing to do.
+// Unison: the first member of the group is the foreman, which assigns the tasks of a job to idle workers.
 //
 //   owner       foreman      workers
 //     |---job----->|            |
-//     |            |---order--->|    a task that waits for no other one any more
-//     |            |<--result---|    once it is computed on the worker's host
-//     |<--report---|            |    when all are done
+//     |            |---order--->|    a task whose predecessors are complete
+//     |            |<--result---|    after the worker's host has computed it
+//     |<--report---|            |    when all tasks are complete
 //
-// Why it does everything, and once: a worker has one task at a time, and only the result of that one counts, the first
-// time that it comes.
+// Each task is counted exactly once: a worker has one task at a time, and only the first result for that task counts.
 //
-// What it does not do. Nobody takes the place of a worker or foreman that fails, and nothing is sent twice: where
-// messages are lost, put a layer around it (`stack: [exactly_once, unison]`). Any task is given to anybody, and the
-// data that one task leaves for others do not travel.
+// Failed workers and a failed foreman are not replaced, and nothing is retransmitted. To tolerate message loss, add a
+// layer: `stack: [exactly_once, unison]`. Skills are ignored, and data between tasks is not transferred.
 
 #include <algorithm>
 #include <map>
@@ -69,7 +67,7 @@ class Unison final : public Protocol {
     AgentId owner = kNobody;
     Time since{};
     std::set<std::uint32_t> done;
-    std::uint64_t sum = 0;  ///< of the results: so the owner knows that they are true
+    std::uint64_t sum = 0;  ///< sum of the results, which the owner verifies
   };
 
   // The foreman.
@@ -113,7 +111,7 @@ class Unison final : public Protocol {
     give_out(out);
   }
 
-  /// Tasks that have waited only for this one are ready.
+  /// Tasks whose last missing predecessor is this one become ready.
   void release(const Job& job, std::uint32_t done) {
     const auto is_done = [&](std::uint32_t task) { return job.done.contains(task); };
     for (std::uint32_t task = done + 1; task < job.wanted->tasks.size(); task++) {
@@ -146,18 +144,16 @@ class Unison final : public Protocol {
     if (work.completed) out.send(view.peers.first, share(UnisonResult{.task = task, .value = true_value(task)}));
   }
 
-  static constexpr Epoch kEpoch{.term = 1, .revision = 0};  ///< there is never another foreman
+  static constexpr Epoch kEpoch{.term = 1, .revision = 0};  ///< the foreman never changes
 
-  std::map<std::uint64_t, Job> jobs_;           ///< that are not done
-  std::map<std::uint64_t, ReportPtr> reports_;  ///< of those that are: an owner that has not heard asks again
+  std::map<std::uint64_t, Job> jobs_;           ///< unfinished jobs
+  std::map<std::uint64_t, ReportPtr> reports_;  ///< reports of finished jobs, in case an owner asks again
   std::set<TaskName> ready_;
   std::set<AgentId> idle_;
   std::map<AgentId, TaskName> busy_;
 };
 
-const bool registered = ProtocolCatalog::add<Unison>({.name = "unison",
-                                                      .family = "hierarchy",
-                                                      .summary = "a foreman gives tasks to whoever has nothing to do",
-                                                      .uses_host = true});
+const bool registered = ProtocolCatalog::add<Unison>(
+    {.name = "unison", .family = "hierarchy", .summary = "a foreman assigns tasks to idle workers", .uses_host = true});
 
 }  // namespace unison_hierarchy

@@ -1,6 +1,6 @@
-# The leader is two, under one name and one key, and each of the two clients reaches one of them: so for each slot there
-# are two proposals, both sound. One has a quorum; who was told the other one waits for ever.
-title: a leader that proposes two things
+# The leader runs as two instances with one identity and key, and each client reaches one of them. Each slot therefore
+# has two valid proposals. One gets a quorum, and the replicas that received the other one stall.
+title: a leader that equivocates
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
 crypto: { sign: 20us, verify: 50us }

@@ -1,4 +1,4 @@
-# Two quorums of this size need not share an honest replica: the leader's two proposals are both decided.
+# Two quorums of this size need not share an honest replica, so both of the leader's proposals are decided.
 set(source unison.cpp)
 replace([[quorum_(byzantine_quorum(n_, options.f.value_or(most_faulty(n_))))]]
         [[quorum_(byzantine_quorum(n_, options.f.value_or(most_faulty(n_))) - 1)]])

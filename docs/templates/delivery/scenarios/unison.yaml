@@ -1,4 +1,4 @@
-title: news over a network that loses, doubles and disorders messages
+title: updates over a network that loses, duplicates and reorders messages
 seed: 7
 platform: { star: { hosts: 3, latency: 500us } }
 agents:

@@ -1,4 +1,4 @@
-# What is older than the last message handed over is let through: only a copy of that one is thrown away.
+# Only duplicates of the last delivered message are discarded, so older messages are delivered out of order.
 set(source unison.cpp)
 replace([[envelope->stamp <= newest]] [[envelope->stamp == newest]])
 set(scenario scenarios/unison.yaml)

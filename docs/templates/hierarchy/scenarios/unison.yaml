@@ -1,4 +1,4 @@
-# The network says some results twice, which must not count twice.
+# The network duplicates some results, which must not be counted twice.
 title: a foreman and eight workers do three jobs
 seed: 7
 platform: { star: { hosts: 10, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

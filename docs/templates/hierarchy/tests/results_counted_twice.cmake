@@ -1,4 +1,4 @@
-# Whatever comes from a worker counts, whether or not it was asked for that.
+# Every result from a worker counts, even if it is not for the worker's current task.
 set(source unison.cpp)
 replace([[if (task == busy_.end() || task->second != result.task) return;
     busy_.erase(task);]]
