@@ -13,7 +13,7 @@ import figure_style as style
 RULES = {("second_price", "weighted_sum"): "second price", ("bertsekas", "weighted_sum"): "Bertsekas",
          ("contract_net", "weighted_sum"): "contract net, weighted sum", ("contract_net", "topsis"): "contract net, TOPSIS",
          ("contract_net", "min_max"): "contract net, min-max"}
-STACKS = {"[auctioneer]": "bare links", "[exactly_once, auctioneer]": "over exactly_once"}
+STACKS = {"[auctioneer]": "no delivery layer", "[exactly_once, auctioneer]": "over exactly_once"}
 
 
 def load(database):
@@ -32,12 +32,12 @@ def draw(sweep, path):
     for axis, stack in zip(axes, STACKS.values()):
         part = sweep[sweep["stack"] == stack]
         style.lines(axis, conclave.mean_ci(part, ["rule", "loss"], "efficiency"), "loss", "rule")
-        axis.set(xlabel="messages lost [%]", ylabel="welfare, share of the optimum [%]", title=f"Efficiency, {stack}",
+        axis.set(xlabel="message loss [%]", ylabel="welfare [% of optimum]", title=f"Efficiency, {stack}",
                  ylim=(0, 102))
     axes[0].legend(loc="lower left")
     costs = conclave.mean_ci(sweep[sweep["rule"] == "second price"], ["stack", "loss"], "messages")
     style.lines(axes[2], costs, "loss", "stack")
-    axes[2].set(xlabel="messages lost [%]", ylabel="messages per task", title="What it costs, second price")
+    axes[2].set(xlabel="message loss [%]", ylabel="messages per task", title="Message cost, second price")
     axes[2].set_ylim(bottom=0)
     axes[2].legend()
     style.save(figure, path)

@@ -17,9 +17,9 @@ def consensus(latency, throughput, path):
     alone["for_one"] = alone["messages"] / alone["completed"]
     figure, panels = style.pyplot.subplots(1, 3, figsize=(11, 3.7))
     for axes, sweep, metric, scale, label in (
-            (panels[0], alone, "latency", 1e-6, "from request to answer, alone [ms]"),
-            (panels[1], alone, "for_one", 1, "messages for one request, alone"),
-            (panels[2], loaded, "rate", 1, "requests a second, under load")):
+            (panels[0], alone, "latency", 1e-6, "request latency, one client [ms]"),
+            (panels[1], alone, "for_one", 1, "messages per request, one client"),
+            (panels[2], loaded, "rate", 1, "throughput under load [requests/s]")):
         style.lines(axes, conclave.mean_ci(sweep, ["stack", "count"], metric), "count", "stack", LABELS, scale)
         axes.set(xlabel="replicas", ylabel=label)
     panels[0].set_ylim(0)

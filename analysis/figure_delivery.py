@@ -23,14 +23,14 @@ def cost(database, path):
     sweep["handed_over"] = 100 * (sweep["delivered"] + sweep["duplicates"]) / sweep["copies"]
     for total in ("messages", "bytes"):
         sweep[total] /= sweep["copies"]
-    panels = [("handed_over", 1, "handed over [% of written]"), ("messages", 1, "messages sent for one"),
-              ("bytes", 1, "bytes sent for one"), ("latency", 1e-6, "mean time until handed over [ms]")]
+    panels = [("handed_over", 1, "delivered [% of submitted]"), ("messages", 1, "network messages per message"),
+              ("bytes", 1, "network bytes per message"), ("latency", 1e-6, "mean delivery latency [ms]")]
     figure, grid = style.pyplot.subplots(2, 2, figsize=(9, 6.4), sharex=True)
     for axes, (metric, scale, label) in zip(grid.flat, panels):
         style.lines(axes, conclave.mean_ci(sweep, ["stack", "loss"], metric), "loss", "stack", LABELS, scale)
         axes.set_ylabel(label)
     for axes in grid[1]:
-        axes.set_xlabel("messages that a link loses [%]")
+        axes.set_xlabel("message loss [%]")
     grid[1, 1].set_yscale("log")
     style.legend_above(figure, grid[0, 0])
     style.save(figure, path)

@@ -18,11 +18,11 @@ def span(database, path):
     for i, (latency, runs) in enumerate(sweep.groupby(LATENCY)):
         given, own = runs[runs["span"] > 0].sort_values("span"), runs[runs["span"] == 0].iloc[0]
         axes.plot(given["span"], given["turnaround"] * 1e-6, color=style.COLOURS[i], marker=style.MARKERS[i], markersize=4,
-                  linewidth=1.4, label=f"links of {latency * 1e-6:.0f} ms")
+                  linewidth=1.4, label=f"link latency {latency * 1e-6:.0f} ms")
         axes.plot(own["chosen"], own["turnaround"] * 1e-6, color=style.COLOURS[i], marker="*", markersize=17, linestyle="",
                   markeredgecolor="black", label=f"predicted best: {own['chosen']:.0f}")
-    axes.set(xlabel="reports of one manager", ylabel="job to report [ms]", xscale="log", yscale="log",
-             title="Span of control, 1000 members, 0.2 ms a message")
+    axes.set(xlabel="subordinates per manager", ylabel="job turnaround [ms]", xscale="log", yscale="log",
+             title="Span of control, 1000 members, 0.2 ms per message")
     axes.set_xticks([2, 5, 10, 30, 100, 300, 999], labels=["2", "5", "10", "30", "100", "300", "999"])
     axes.set_yticks([25, 50, 100, 200, 400], labels=["25", "50", "100", "200", "400"])
     axes.minorticks_off()

@@ -48,18 +48,18 @@ def relaxed(series, settings, text):
     latency = settings.get("platform.star.latency", "500us")
     in_flight = "agents.client.consensus_client.outstanding"
     resources = {
-        "links of clients": {"agents.client.count": "4", "platform.star.hosts": str(replicas + 4),
+        "client links": {"agents.client.count": "4", "platform.star.hosts": str(replicas + 4),
                                in_flight: str(outstanding // 2)},
         # One client with a link twice as fast is the two that there were.
-        "links of replicas": {"platform.star.bandwidth": twice(found("bandwidth")), "agents.client.count": "1",
+        "replica links": {"platform.star.bandwidth": twice(found("bandwidth")), "agents.client.count": "1",
                                 in_flight: str(2 * outstanding), "agents.client.workload.requests": str(2 * requests)},
-        "delay of links": {"platform.star.latency": twice(latency, 0.5)},
-        "requests under way": {in_flight: str(2 * outstanding)},
+        "link latency": {"platform.star.latency": twice(latency, 0.5)},
+        "requests in flight": {in_flight: str(2 * outstanding)},
     }
     if series == "hotstuff_10ms":
-        resources["delay of links"].update({"faults[0].by": "4ms", "faults[1].mean": "500us"})
+        resources["link latency"].update({"faults[0].by": "4ms", "faults[1].mean": "500us"})
     if "agents.replica.handling" in settings:
-        resources["CPU of replicas"] = {"agents.replica.handling": twice(settings["agents.replica.handling"], 0.5)}
+        resources["replica CPU"] = {"agents.replica.handling": twice(settings["agents.replica.handling"], 0.5)}
     if series.startswith("pbft"):
         resources["batch timeout"] = {"agents.replica.pbft.batch_delay": "5ms"}
     return resources
@@ -85,17 +85,18 @@ def binding(program, scenario, series, settings, base):
     gains = {name: run(program, scenario, {**settings, **more})[0] / base
              for name, more in relaxed(series, settings, text).items()}
     name = max(gains, key=gains.get)
-    return f"{name} (twice as much: x {gains[name]:.2f})" if gains[name] > 1.05 else "none alone"
+    return f"{name} (doubled: x {gains[name]:.2f})" if gains[name] > 1.05 else "no single resource"
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--program", default=str(PROJECT / "build/conclave"))
-    parser.add_argument("--binding", action="store_true", help="find what binds each point")
+    parser.add_argument("--binding", action="store_true", help="also find the bottleneck of each point")
     parser.add_argument("--only", default="", help="series and n that contain this, such as pbft or p1024_32")
     arguments = parser.parse_args()
-    print("| series | n | published kop/s, ms | conclave kop/s, ms | difference | kop/s x ms / 1000 = under way | what binds |")
-    print("|---|---|---|---|---|---|---|")
+    print("| series | n | published: kop/s, ms | simulated: kop/s, ms | difference | requests in flight |"
+          + " bottleneck |" * arguments.binding)
+    print("|---|--:|--:|--:|--:|--:|" + "---|" * arguments.binding)
     for series, points in SERIES.items():
         for column in (0, 1):
             for n, published in points.items():
@@ -108,8 +109,8 @@ def main():
                 bound = binding(arguments.program, scenario, series, settings, throughput) if arguments.binding else ""
                 was, took = published[column]
                 print(f"| {series}, {'EC2' if column else 'Shadow'} | {n} | {was:g}, {took:g} | {throughput:.1f}, {latency:.1f} | "
-                      f"{100 * (throughput / was - 1):+.0f} %, {100 * (latency / took - 1):+.0f} % | "
-                      f"{throughput * latency:.0f} | {bound} |", flush=True)
+                      f"{100 * (throughput / was - 1):+.0f}%, {100 * (latency / took - 1):+.0f}% | "
+                      f"{throughput * latency:.0f} |" + f" {bound} |" * arguments.binding, flush=True)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-# Keeps the scenarios of a protocol as they are: copy to .github/workflows/scenarios.yml of your project.
+# Runs your scenarios as regression tests. Copy this file to .github/workflows/scenarios.yml in your project.
 name: scenarios
 on: [push, pull_request]
 jobs:

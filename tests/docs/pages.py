@@ -4,8 +4,8 @@
     tests/docs/pages.py build/conclave                            compare all pages
     tests/docs/pages.py build/conclave --update docs/pipeline.md  rewrite one page
 
-marked_blocks.py describes the markers. Commands find the given binary as `conclave`. A tutorial runs in an empty folder. Any
-other page runs in a folder with links to the folders of the source tree.
+marked_blocks.py describes the markers. Commands find the given binary as `conclave`, and the test binaries beside it.
+A tutorial runs in an empty folder. Any other page runs in a folder with links to the folders of the source tree.
 """
 
 import argparse
@@ -47,7 +47,7 @@ def environment_for(program: pathlib.Path, scratch: pathlib.Path) -> dict[str, s
         shutil.copy(program, prefix / "bin/conclave")  # it locates shipped files relative to its real path
         (prefix / "share/conclave").symlink_to(PROJECT)
     environment = {key: value for key, value in os.environ.items() if key not in ("CI", "GITHUB_ACTIONS")}
-    path = [str(prefix / "bin"), os.path.dirname(sys.executable), os.environ["PATH"]]
+    path = [str(prefix / "bin"), str(program.parent / "tests"), os.path.dirname(sys.executable), os.environ["PATH"]]
     return environment | {"PATH": os.pathsep.join(path), "PYTHONPATH": os.pathsep.join(map(str, modules)),
                           "CONCLAVE": str(prefix / "bin/conclave"), "CMAKE_PREFIX_PATH": str(prefix),
                           "PYTHONDONTWRITEBYTECODE": "1"}
