@@ -384,7 +384,7 @@ TEST_CASE("a trunk that is asked for too much is named where routes are looked u
   REQUIRE(run.result.warnings.size() == 1);
   CHECK(run.result.warnings[0].find("`trunk` was asked for 2.0 times") != std::string::npos);
   REQUIRE(run.result.metrics.links.size() == 1);
-  CHECK(run.result.metrics.links[0].peak == doctest::Approx(2));
+  CHECK(run.result.metrics.links[0].peak == doctest::Approx(2).scale(0));
 }
 
 TEST_CASE("a trunk that is asked for more than it can carry is named") {
@@ -459,7 +459,7 @@ TEST_CASE("a limit holds for flows whatever a profile does to the link") {
                                  out.send(AgentId{1}, parcel(8'000'000));
                              });
   // 3 MB/s for 0.249 s, 2 MB/s for 0.5 s, 3 MB/s up to 1 s, 8 MB/s for 0.5 s, and the last 1.503 MB at 1 MB/s.
-  CHECK(seconds(run.of(EventKind::delivered, 1).at(0).time) == doctest::Approx(1.5 + 1.503));
+  CHECK(seconds(run.of(EventKind::delivered, 1).at(0).time) == doctest::Approx(1.5 + 1.503).scale(0));
 }
 
 namespace {
@@ -548,7 +548,7 @@ TEST_CASE("a plain link carries no more than it can whichever way") {
       });
       return fmt::format("{}", seconds(latest));
     });
-    CHECK(std::stod(last) == doctest::Approx(free).epsilon(0.01));
+    CHECK(std::stod(last) == doctest::Approx(free).scale(0).epsilon(0.01));
   }
 }
 

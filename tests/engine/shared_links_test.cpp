@@ -67,7 +67,7 @@ TEST_CASE("a flow takes twice as long where messages take half of its sender's o
       CAPTURE(bytes);
       Traffic traffic{{0, 1, 125'000'000, {}}};
       add_half_a_link(from, to, bytes, 3s, traffic);
-      CHECK(seconds(arrivals(star(3), traffic)[0]) == doctest::Approx(2.001).epsilon(0.01));
+      CHECK(seconds(arrivals(star(3), traffic)[0]) == doctest::Approx(2.001).scale(0).epsilon(0.01));
     }
 }
 
@@ -77,14 +77,14 @@ TEST_CASE("a flow takes twice as long where messages of others take half of a tr
       "network: { header: 0B, flow_above: 1MB }\nagents: [ { group: actor, count: 6, stack: [test_actor] } ]\n";
   Traffic traffic{{0, 3, 125'000'000, {}}};
   add_half_a_link(1, 4, 10'000, 3s, traffic);
-  CHECK(seconds(arrivals(racks, traffic)[0]) == doctest::Approx(2.002).epsilon(0.01));
+  CHECK(seconds(arrivals(racks, traffic)[0]) == doctest::Approx(2.002).scale(0).epsilon(0.01));
 }
 
 TEST_CASE("messages take nothing from a flow that a slower link holds up") {
   Traffic traffic{{0, 1, 125'000'000, {}}};
   add_half_a_link(0, 2, 10'000, 3s, traffic);
   const std::string yaml = star(3) + "faults: [ { link: bandwidth, limit: 400Mbps, agents: \"actor[1]\" } ]\n";
-  CHECK(seconds(arrivals(yaml, traffic)[0]) == doctest::Approx(2.501).epsilon(0.001));
+  CHECK(seconds(arrivals(yaml, traffic)[0]) == doctest::Approx(2.501).scale(0).epsilon(0.001));
 }
 
 namespace {

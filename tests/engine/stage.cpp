@@ -72,6 +72,14 @@ Recording play(const std::string& yaml, Act act, std::function<bool(Time)> poll,
   return recording;
 }
 
+RunResult play_unobserved(const std::string& yaml, Act act, unsigned threads) {
+  current_act = std::move(act);
+  const Loaded loaded = load_scenario_text(complete(yaml), source_dir() + "/tests/engine/test.yaml");
+  REQUIRE_MESSAGE(loaded.scenario.has_value(), loaded.errors);
+  Run run(*loaded.scenario);
+  return run.start({.observers = {}, .threads = threads});
+}
+
 std::vector<std::vector<Event>> rehearse_twice_and_play(const std::string& yaml, Act act) {
   current_act = std::move(act);
   const Loaded loaded = load_scenario_text(complete(yaml), source_dir() + "/tests/engine/test.yaml");

@@ -54,6 +54,9 @@ Recording play(const std::string& yaml, Act act);
 /// The same, ended when `poll` says so.
 Recording play(const std::string& yaml, Act act, std::function<bool(Time)> poll, unsigned threads = 1);
 
+/// A run without any observer.
+RunResult play_unobserved(const std::string& yaml, Act act, unsigned threads = 1);
+
 /// The events of two rehearsals of a scenario, and then of its run.
 std::vector<std::vector<Event>> rehearse_twice_and_play(const std::string& yaml, Act act);
 
