@@ -1,9 +1,12 @@
 // Pause: stands still for a while, as a process that is stopped or a machine that swaps. What comes meanwhile waits,
-// and is handled all at once when it goes on; nothing is lost, but every promise about time may be broken.
+// and is handled in order when it goes on; nothing is lost, but every promise about time may be broken.
 
+#include <algorithm>
+#include <deque>
 #include <variant>
 
 #include "core/behaviour.hpp"
+#include "core/estimate.hpp"
 
 namespace conclave {
 namespace {
@@ -19,30 +22,32 @@ class Pause final : public Behaviour {
     TimeWindow window() const { return {Time(from), Time(until)}; }
     static const ParamTable& params() {
       static const auto table = Params<Options>()
-                                    .require("from", &Options::from, "when it stops")
-                                    .require("until", &Options::until, "when it goes on");
+                                    .require("from", &Options::from, "when the agent stops")
+                                    .require("until", &Options::until, "when the agent resumes");
       return table;
     }
   };
-  Pause(const Options& options, const Deployment& deployment) : Behaviour("pause", deployment, options.window()) {}
+  Pause(const Options& options, const Deployment& deployment)
+      : Behaviour("pause", deployment, options.window()), costs_(deployment.estimate.of(deployment.group.agents)) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (std::holds_alternative<Restarted>(input)) waiting_.clear();  // they went with the host
-    if (!acts(view)) {
-      go_on(view, out);
-      return forward(view, input, out);
-    }
+    if (!acts(view) && waiting_.empty()) return forward(view, input, out);
     if (waiting_.empty()) {
-      out.set_timer(timer(0), window().until - view.now);
+      // The timer counts from the end of this step.
+      out.set_timer(timer(0), std::max(window().until - view.now - costs_.handling, Duration::zero()));
       inject(out, "paused");
     }
-    if (waiting_.size() >= kWaitingMax) return inject(out, "lost an input, too many wait");
     const auto* message = std::get_if<Message>(&input);
+    if (acts(view) && waiting_.size() >= kWaitingMax) return inject(out, "lost an input, too many wait");
     waiting_.push_back(message ? Waiting{Start{}, message->from, message->body} : Waiting{input, kNobody, nullptr});
+    if (!acts(view)) go_on(view, out);
   }
 
-  void on_timer(const View& view, TimerKey, Outbox& out) override { go_on(view, out); }
+  void on_timer(const View& view, TimerKey, Outbox& out) override {
+    acts(view) ? out.set_timer(timer(0), window().until - view.now) : go_on(view, out);
+  }
 
  private:
   /// A message borrows its body, so that is kept beside it.
@@ -56,27 +61,34 @@ class Pause final : public Behaviour {
     }
   };
 
+  /// Each step pays for one input. So a step takes the oldest waiting input, and more only while they take no time.
   void go_on(const View& view, Outbox& out) {
-    std::vector<Waiting> all;
-    all.swap(waiting_);
-    for (const Waiting& each : all) {
-      if (each.body)
-        forward(view, Message{each.from, each.body}, out);
+    const bool costly = costs_.handling + costs_.sign + costs_.verify > Duration::zero();
+    while (!waiting_.empty()) {
+      const Waiting next = std::move(waiting_.front());
+      waiting_.pop_front();
+      if (next.body)
+        forward(view, Message{next.from, next.body}, out);
       else
-        std::visit([&](const auto& what) { forward(view, what, out); }, each.other);
+        std::visit([&](const auto& what) { forward(view, what, out); }, next.other);
+      if (costly || out.spent() > Duration::zero()) break;
     }
+    if (!waiting_.empty()) out.set_timer(timer(0), Duration::zero());
   }
 
-  std::vector<Waiting> waiting_;
+  const AgentsEstimate costs_;
+  std::deque<Waiting> waiting_;
 };
 
 const bool registered = BehaviourCatalog::add<Pause>(
     {.name = "pause",
      .family = "any",
-     .summary = "stands still for a while, then handles all that has come meanwhile",
-     .about = "From `from` until `until` it handles nothing; messages and timers wait, and are handled at once when it "
-              "goes on. What a stopped process, a long collection of garbage or a machine that swaps looks like: "
-              "nobody can tell it from a crash while it lasts, and it does not know itself that time has passed.",
+     .summary = "stops for a while, then works through the inputs that arrived meanwhile",
+     .about =
+         "From `from` until `until` the agent processes nothing; messages and timers wait. Afterwards it processes "
+         "them in order, each at its usual cost in `handling` and signatures, and new inputs queue behind them. "
+         "This models a stopped process, a long garbage collection or a machine that swaps. While it lasts, other "
+         "agents cannot tell it from a crash.",
      .example = "- { behaviour: pause, agents: \"replica[0]\", from: 2s, until: 5s }"});
 
 }  // namespace

@@ -115,16 +115,29 @@ struct OnLink {
 /// An input that has reached its agent but has not been taken up.
 struct WaitingInput {
   enum class Kind : std::uint8_t { message, timer, request, worked };
+  struct DueTimer {
+    Time deadline;
+    TimerKey key;
+  };
+  /// One member for each kind. Busy agents have millions of inputs waiting, so these share their memory.
+  union Detail {
+    Detail() : id() {}
+    Detail(const CopyId& message) : id(message) {}
+    Detail(const DueTimer& due) : timer(due) {}
+    Detail(std::uint64_t request) : number(request) {}
+    Detail(const WorkKey& finished) : work(finished) {}
+    CopyId id;
+    DueTimer timer;
+    std::uint64_t number;
+    WorkKey work;
+  };
+
   Kind kind{};
   bool completed = false;     ///< of worked
   std::uint32_t payload = 0;  ///< of a request
-  std::uint64_t number = 0;   ///< of a request
-  CopyId id;                  ///< of a message
-  Time deadline;              ///< of a timer
-  TimerKey timer;             ///< of a timer
-  WorkKey work;               ///< of worked
-  Time since;                 ///< when it began to wait
-  RecordPtr body;             ///< of a message
+  Detail of;
+  Time since;      ///< when it began to wait
+  RecordPtr body;  ///< of a message
 };
 
 /// Of a link or a processor.

@@ -9,6 +9,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/stack.hpp"
+#include "engine/agent_behaviours.hpp"
 #include "engine/derived_options.hpp"
 #include "engine/platform/placement.hpp"
 #include "engine/platform/platform.hpp"
@@ -312,9 +313,7 @@ void derive_options(const std::vector<sg::Host*>& hosts, const std::vector<std::
 void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed, Simulation& simulation) {
   const Scenario& scenario = simulation.scenario;
   simulation.keys = std::make_unique<KeyRing>(scenario.crypto.signatures, scenario.seed, scenario.roster.size());
-  std::vector<std::vector<const BehaviourCatalog::Chosen*>> behaviours(scenario.roster.size());
-  for (const BehaviourFault& fault : scenario.faults)
-    for (const AgentId id : fault.agents) behaviours[index(id)].push_back(&fault.behaviour);
+  const AgentBehaviours behaviours(simulation);
 
   const Stream draws = Stream(scenario.seed, "agent");
   const CryptoCost cost{scenario.crypto.sign, scenario.crypto.verify};
@@ -331,9 +330,7 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
       if (!honest)
         honest = std::make_shared<const StackPlan>(
             plan_of(stack, asked.empty() ? stack.protocol : with_answer(stack.protocol, answer)));
-      const auto& own = behaviours[index(id)];
-      const auto plan =
-          own.empty() ? honest : std::make_shared<const StackPlan>(with_behaviours(*honest, section.stack, own));
+      const auto plan = behaviours.plan(id, position, section, honest);
       const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, *simulation.estimate};
       simulation.agents.push_back({.id = id,
                                    .host = placed[index(id)],

@@ -16,8 +16,12 @@ struct CopyId {
   Time departed;             ///< when the step that sent it was done
 
   CopyId with_copy(std::uint32_t other) const { return {from, other, number, departed}; }
-  /// As link rules see it.
+  /// As link rules see it, if it leaves at once.
   Envelope envelope(AgentId to) const { return {from, to, Envelope::identify(from, number), departed}; }
+  /// The same for a copy whose first and last bit leave at these times.
+  Envelope envelope(AgentId to, Time leaves, Time left) const {
+    return {from, to, Envelope::identify(from, number), departed, leaves, left};
+  }
 
   /// The entry of a queue which says that this happens to it, then and there.
   QueueEntry entry(Occurrence what, Time time, AgentId at, std::uint32_t slot = 0) const {

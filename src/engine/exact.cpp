@@ -199,15 +199,16 @@ void ExactExecutor::on_activity(const QueueEntry& entry) {
 }
 
 void ExactExecutor::finished(Ticket ticket, Time at, bool completed) {
-  const Errand errand = std::move(errands_[ticket]);
+  Errand errand = std::move(errands_[ticket]);
   errands_.give_back(ticket);
   const Time when = std::max(at, now_);
   if (completed) note_use(errand);
+  if (completed && !errand.fate.lost) errand.fate.lost = interruption(errand, when);
   if (errand.kind != Errand::Kind::compute) land_flow(errand, when + errand.fate.delay, completed);
   if (errand.kind == Errand::Kind::message) return;
   const std::uint32_t slot = incoming_.take();
   incoming_[slot] = {
-      {.kind = WaitingInput::Kind::worked, .completed = completed && !errand.fate.lost, .work = errand.work},
+      {.kind = WaitingInput::Kind::worked, .completed = completed && !errand.fate.lost, .of = errand.work},
       agent(errand.agent).outage,
       std::nullopt};
   queue_.push({.time = when,
@@ -216,6 +217,15 @@ void ExactExecutor::finished(Ticket ticket, Time at, bool completed) {
                .source = errand.work.name,
                .slot = slot,
                .number = errand.work.id});
+}
+
+/// A partition that begins while a flow is leaving loses it. That shows when the flow would have ended.
+std::optional<DropReason> ExactExecutor::interruption(const Errand& errand, Time ended) const {
+  const auto* flow = std::get_if<StartFlow>(&errand.request);
+  if (!flow || flow->from == flow->to || !simulation_.link_faults.any()) return std::nullopt;
+  const RouteTable& routes = simulation_.routes;
+  const Time left = routes.on_demand() ? ended : ended - routes.latency(flow->from, flow->to);
+  return simulation_.link_faults.interruption(*errand.body, errand.id.envelope(errand.to, errand.id.departed, left));
 }
 
 /// What SimGrid has done counts as use of the hosts that took part.
@@ -239,7 +249,7 @@ void ExactExecutor::land_flow(const Errand& errand, Time when, bool completed) {
     const std::uint32_t slot = incoming_.take();
     const CopyId id = errand.id.with_copy(copy);
     incoming_[slot] = {
-        {.kind = WaitingInput::Kind::message, .id = id, .body = errand.body}, agent(errand.to).outage, lost};
+        {.kind = WaitingInput::Kind::message, .of = id, .body = errand.body}, agent(errand.to).outage, lost};
     queue_.push(id.entry(Occurrence::flow, when + errand.fate.gap * copy, errand.to, slot));
   }
 }

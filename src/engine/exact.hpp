@@ -68,6 +68,7 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   void buffer_flow(Agent& from, const Agent& to, const Departure& departure);
   void launch_flows(Agent& from, const Departure& departure);
   void begin_errand(Time at, Errand&& errand);
+  std::optional<DropReason> interruption(const Errand& errand, Time ended) const;
   void note_use(const Errand& errand);
   void land_flow(const Errand& errand, Time when, bool completed);
 

@@ -72,10 +72,10 @@ class Mechanics {
   void drop(Agent& at, const Carried& message, DropReason reason);
   Injected injected(const Agent& to, const Carried& message) const;
   static WaitingInput waiting(const Carried& message) {
-    return {.kind = WaitingInput::Kind::message, .id = message.id, .body = message.body};
+    return {.kind = WaitingInput::Kind::message, .of = message.id, .body = message.body};
   }
   /// Requires a message.
-  static Carried carried(const WaitingInput& input) { return {input.id, input.body}; }
+  static Carried carried(const WaitingInput& input) { return {input.of.id, input.body}; }
   void start(Agent& agent);
   void step(Agent& agent, const Input& input);
 
@@ -246,7 +246,7 @@ void Mechanics<Derived>::on_timer(const QueueEntry& entry) {
     return derived().schedule(later);
   }
   timer->queued = kNever;
-  offer(owner, {.kind = WaitingInput::Kind::timer, .deadline = entry.time, .timer = key});
+  offer(owner, {.kind = WaitingInput::Kind::timer, .of = WaitingInput::DueTimer{entry.time, key}});
 }
 
 template <class Derived>
@@ -262,7 +262,7 @@ void Mechanics<Derived>::on_request(const QueueEntry& entry) {
   if (!asked.running) return;  // nobody is there to be asked
   offer(asked, {.kind = WaitingInput::Kind::request,
                 .payload = static_cast<std::uint32_t>(workload.payload.bytes),
-                .number = entry.number});
+                .of = entry.number});
 }
 
 template <class Derived>
@@ -333,20 +333,20 @@ void Mechanics<Derived>::take_up(Agent& agent, const WaitingInput& input) {
   switch (input.kind) {
     case WaitingInput::Kind::message: return take_up_message(agent, carried(input));
     case WaitingInput::Kind::timer: {
-      PendingTimer* timer = agent.timers.find(input.timer);
-      if (!timer || timer->deadline != input.deadline) return;  // cancelled or set again in time
+      PendingTimer* timer = agent.timers.find(input.of.timer.key);
+      if (!timer || timer->deadline != input.of.timer.deadline) return;  // cancelled or set again in time
       agent.timers.erase(timer);
       metrics_.timers_fired++;
-      stream_.timer(agent.log, agent.id, now_, input.timer);
-      return step(agent, TimerFired{input.timer});
+      stream_.timer(agent.log, agent.id, now_, input.of.timer.key);
+      return step(agent, TimerFired{input.of.timer.key});
     }
     case WaitingInput::Kind::request:
       metrics_.requests++;
-      stream_.requested(agent.log, agent.id, now_, input.number);
-      return step(agent, Request{input.number, input.payload});
+      stream_.requested(agent.log, agent.id, now_, input.of.number);
+      return step(agent, Request{input.of.number, input.payload});
     case WaitingInput::Kind::worked:
-      stream_.worked(agent.log, agent.id, now_, input.work, input.completed);
-      return step(agent, WorkFinished{input.work, input.completed});
+      stream_.worked(agent.log, agent.id, now_, input.of.work, input.completed);
+      return step(agent, WorkFinished{input.of.work, input.completed});
   }
 }
 
@@ -393,7 +393,8 @@ void Mechanics<Derived>::drop(Agent& at, const Carried& message, DropReason reas
 template <class Derived>
 Injected Mechanics<Derived>::injected(const Agent& to, const Carried& message) const {
   if (!simulation_.link_faults.any()) return {};
-  const Fate fate = simulation_.link_faults.judge(*message.body, message.id.envelope(to.id));
+  const Envelope envelope = simulation_.departures.completed(message.id.envelope(to.id));
+  const Fate fate = simulation_.link_faults.judge(*message.body, envelope);
   return {fate.delay + fate.gap * message.id.copy, message.id.copy};
 }
 

@@ -11,7 +11,9 @@
 
 #include "core/crypto.hpp"
 #include "engine/agent.hpp"
+#include "engine/leader_choice.hpp"
 #include "engine/network/changing_links.hpp"
+#include "engine/network/departure_log.hpp"
 #include "engine/network/link_faults.hpp"
 #include "engine/network/link_traffic.hpp"
 #include "engine/network/outages.hpp"
@@ -75,7 +77,9 @@ struct Simulation {
   std::map<std::uint32_t, std::vector<BandwidthCut>> slow_times;  ///< by host, of its access link, against its best
   OutageSchedule outages;
   LinkFaults link_faults;
+  DepartureLog departures;
   Processors processors;
+  std::vector<std::unique_ptr<LeaderChoice>> leader_choices;  ///< they outlive the agents' layers
   std::vector<Agent> agents;
   /// By agent, then zone: when what it has sent there is through the slowest link on the way. Empty where every access
   /// link is slower than what lies behind it.
@@ -96,6 +100,12 @@ struct Simulation {
   bool calm() const {
     return !link_faults.any() && !link_faults.cuts() && !changing_links.any() && !outages.any() && !one_links &&
            core_free.empty() && !routes.on_demand();
+  }
+
+  /// True if the events of a copy that waits and leaves between these times need an entry in `departures`.
+  bool logs_departure(Time departs, Time left) const {
+    return (stream.wants(EventKind::delivered) || stream.wants(EventKind::dropped)) &&
+           link_faults.waiting_changes_delay(departs, left);
   }
 
   explicit Simulation(const Scenario& chosen) : scenario(chosen), stop_at(Time(chosen.stop_at)) {}

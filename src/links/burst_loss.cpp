@@ -32,10 +32,10 @@ class BurstLoss final : public EachCopy<BurstLoss> {
                                                   .most = std::chrono::hours(24)};
       static const auto table =
           Params<Options>()
-              .add("good", &Options::good, "mean time for which a link is good", kSomeTime)
-              .add("bad", &Options::bad, "mean time for which it is bad", kSomeTime)
-              .add("loss_when_good", &Options::loss_when_good, "share of copies lost on a good link")
-              .add("loss_when_bad", &Options::loss_when_bad, "share of copies lost on a bad link");
+              .add("good", &Options::good, "mean duration of a link's good state", kSomeTime)
+              .add("bad", &Options::bad, "mean duration of a link's bad state", kSomeTime)
+              .add("loss_when_good", &Options::loss_when_good, "loss probability in the good state")
+              .add("loss_when_bad", &Options::loss_when_bad, "loss probability in the bad state");
       return table;
     }
   };
@@ -49,6 +49,7 @@ class BurstLoss final : public EachCopy<BurstLoss> {
         loss_when_bad_(options.loss_when_bad) {}
 
   bool loses() const override { return true; }
+  bool reads_time() const override { return true; }
   void befall(const Envelope& envelope, const Stream& draws, Fate& fate) const {
     const Probability& loss = bad_at(envelope) ? loss_when_bad_ : loss_when_good_;
     if (loss.hits(draws.at(1))) fate.lost = DropReason::loss;
@@ -65,7 +66,7 @@ class BurstLoss final : public EachCopy<BurstLoss> {
 
   bool bad_at(const Envelope& envelope) const {
     const Stream link = links_.child(index(envelope.from)).child(index(envelope.to));
-    const std::int64_t at = nanoseconds(envelope.departs);
+    const std::int64_t at = nanoseconds(envelope.leaves);
     for (std::int64_t cell = at / cell_; cell >= 0; cell--) {
       const Stream points = link.child(static_cast<std::uint64_t>(cell));
       if (const auto state = last_point(points, at - cell * cell_)) return bad_share_.hits(*state);

@@ -10,6 +10,7 @@ namespace {
 class Partition final : public EachCopy<Partition> {
  public:
   bool loses() const override { return true; }
+  bool interrupts() const override { return true; }
   void befall(const Envelope&, const Stream&, Fate& fate) const { fate.lost = DropReason::partition; }
 };
 

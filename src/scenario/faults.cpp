@@ -19,7 +19,7 @@ namespace {
 
 /// What an earlier entry has said of which agents.
 struct Claim {
-  std::string behaviour;
+  std::string behaviour;  ///< empty if it conflicts with no other
   TimeWindow window;
   std::optional<Moment> when;
   bool silences;
@@ -57,7 +57,7 @@ std::string span(const TimeWindow& window) {
 bool claim(Claim&& wanted, Claims& claims, Draft& draft) {
   for (const Claim& earlier : claims) {
     const std::optional<AgentId> both = in_both(wanted.agents, earlier.agents);
-    if (!both) continue;
+    if (!both || earlier.behaviour.empty()) continue;
     const std::string name = draft.scenario.roster.name(*both);
     const std::string line = fmt::format("line {} says so", earlier.at.line % OtherFiles::kLinesMax);
     if (earlier.behaviour == wanted.behaviour) {
@@ -156,8 +156,9 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
   const std::size_t errors_before = draft.diagnostics.count();
   FaultSection section;
   FaultSection::params().read(keys, &section, draft.diagnostics);
+  const std::optional<Value> leaders = group_of_timed_leader(entry);
   const std::vector<AgentRange> chosen =
-      select_agents(section.agents.written, draft.scenario.roster, draft.diagnostics);
+      select_agents(leaders ? *leaders : section.agents.written, draft.scenario.roster, draft.diagnostics);
   const Value* named = keys.find("behaviour");
   if (!named || !named->is_scalar()) return;
   if (!BehaviourCatalog::has(section.behaviour))
@@ -177,11 +178,18 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
   const Location at = place_of(entry, "agents");
   const std::optional<Moment> moment = moment_of(fault.behaviour);
   const bool silences = fault.behaviour.silences && !moment;  // until that moment it can do other things
-  if (!claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at}, claims, draft)) return;
+  fault.leader_only = leaders && !chosen.empty() && chosen.front().count > 0;
+  if (leaders && fault.behaviour.window.from == kStartOfRun)
+    return draft.diagnostics.error(at, "no agent is known to lead before the run begins",
+                                   "give a later time, or name the agent by its number");
+  // The leader is not known yet, so its fault conflicts with no other one. It only counts as a layer.
+  if (leaders) claims.push_back({{}, {}, {}, false, chosen, at});
+  if (!leaders && !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at}, claims, draft))
+    return;
   if (!check_height(chosen, claims, at, draft)) return;
   for (const AgentRange range : chosen) {
-    const bool may_be_found =
-        range.count > 0 && ((fault.behaviour.silences && moment) || finds_elected(moment, range.first, draft));
+    const bool may_be_found = range.count > 0 && (leaders || (fault.behaviour.silences && moment) ||
+                                                  finds_elected(moment, range.first, draft));
     for (const AgentId id : range) {
       fault.agents.push_back(id);
       Roster& roster = draft.scenario.roster;

@@ -119,8 +119,7 @@ class Spreading {
     if (!order && part.views_later == 0 && says_it_itself()) return elected_ = true;
     if (!order) {
       draft_.diagnostics.error(
-          scalar.at,
-          fmt::format("nobody knows before the run who will lead: `{}` has no fixed order", agents->protocol),
+          scalar.at, fmt::format("the leader is not known before the run: `{}` has no fixed order", agents->protocol),
           "expected `[leader]` in the `agents` of a behaviour, or in the `senders` of a link");
       return false;
     }
@@ -150,7 +149,7 @@ class Spreading {
     Value& when = *plain.find("when");
     const Value* role = when.find("role");
     if (role && role->text != "proposal") {
-      draft_.diagnostics.error(role->at, "who is elected is known by its proposals", "leave out `role`");
+      draft_.diagnostics.error(role->at, "an elected leader is known by its proposals", "leave out `role`");
       return {};
     }
     if (!role) when.set("role", Value::scalar("proposal"));
@@ -170,8 +169,9 @@ class Spreading {
   void report(std::string_view key) const {
     draft_.diagnostics.error(
         place_of(entry_, "when"),
-        fmt::format("who leads changes with the {}: `when` must say which, {} at most", key, kMomentsMax),
-        fmt::format("such as `when: {{ {}: 2..5 }}`", key));
+        fmt::format("the leader changes with the {}: `when` must say which, {} at most", key, kMomentsMax),
+        fmt::format("such as `when: {{ {}: 2..5 }}`{}", key,
+                    entry_.find("behaviour") ? "; or leave out `when` and give a time, such as `at: 2s`" : ""));
   }
 
   Cast cast_of(std::uint64_t view, std::uint64_t slot) const {
@@ -207,7 +207,17 @@ class Spreading {
 
 }  // namespace
 
+std::optional<Value> group_of_timed_leader(const Value& entry) {
+  if (!entry.is_map() || !entry.find("behaviour") || entry.find("when")) return std::nullopt;
+  const Value* agents = entry.find("agents");
+  if (!agents || !agents->is_scalar() || (!entry.find("at") && !entry.find("from"))) return std::nullopt;
+  const std::optional<Part> part = part_in(agents->text);
+  if (!part || part->views_later > 0 || part->group.find('[') != std::string_view::npos) return std::nullopt;
+  return Value::scalar(std::string(part->group), false, agents->at);
+}
+
 std::vector<Value> spread_over_leaders(const Value& entry, Draft& draft) {
+  if (group_of_timed_leader(entry)) return {entry};
   return Spreading(entry, draft).entries();
 }
 

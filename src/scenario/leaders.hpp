@@ -1,6 +1,7 @@
 // Entries of `faults` that name agents by the part they play: `replica[leader]`, `replica[next_leader]`.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "scenario/draft.hpp"
@@ -11,5 +12,9 @@ namespace conclave {
 /// leads. Where leaders are elected it is about the proposals of all who may be. Any other entry comes back as it is.
 /// None after reporting what is wrong. Requires the roster.
 std::vector<Value> spread_over_leaders(const Value& entry, Draft& draft);
+
+/// For a behaviour of `GROUP[leader]` that begins at a time and has no `when`: the selection `GROUP`. The engine finds
+/// that leader during the run.
+std::optional<Value> group_of_timed_leader(const Value& entry);
 
 }  // namespace conclave

@@ -122,46 +122,6 @@ void check_bandwidth(const LinkFaultSection& section, const Value& entry, Draft&
   refuse("probability", section.probability != Probability::of(1));
 }
 
-bool overlap(const LinkSide& a, const LinkSide& b) {
-  if (a.everyone() || b.everyone()) return true;
-  for (const std::string& host : a.hosts)
-    if (std::find(b.hosts.begin(), b.hosts.end(), host) != b.hosts.end()) return true;
-  for (const AgentRange first : a.agents)
-    for (const AgentRange second : b.agents)
-      if (first.contains(second.first) || second.contains(first.first)) return true;
-  return false;
-}
-
-bool overlap(const std::vector<LinkDirection>& a, const std::vector<LinkDirection>& b) {
-  if (a.empty() || b.empty()) return true;
-  for (const LinkDirection& first : a)
-    for (const LinkDirection& second : b) {
-      if (!overlap(first.senders, second.senders)) continue;
-      for (const LinkSide& to : first.receivers)
-        for (const LinkSide& other : second.receivers)
-          if (overlap(to, other)) return true;
-    }
-  return false;
-}
-
-bool overlap(const std::vector<const RecordType*>& a, const std::vector<const RecordType*>& b) {
-  if (a.empty() || b.empty()) return true;
-  return std::any_of(a.begin(), a.end(),
-                     [&](const RecordType* kind) { return std::find(b.begin(), b.end(), kind) != b.end(); });
-}
-
-/// The same rule twice on the same messages: whatever is meant, the two cannot both be it. Those that are tied to
-/// moments can be: a schedule is made of them.
-void check_contradiction(const LinkFault& fault, Location at, Draft& draft) {
-  for (const LinkFault& other : draft.scenario.link_faults) {
-    if (other.rule.name != fault.rule.name || other.from >= fault.until || fault.from >= other.until) continue;
-    if (!overlap(other.kinds, fault.kinds) || !overlap(other.directions, fault.directions)) continue;
-    if (fault.when || other.when) continue;
-    return draft.diagnostics.error(at, fmt::format("another `{}` is about some of these messages", fault.rule.name),
-                                   other.line > 0 ? fmt::format("line {} says so", other.line) : "");
-  }
-}
-
 }  // namespace
 
 std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
@@ -194,7 +154,6 @@ std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
   if (rule->bandwidth()) check_bandwidth(section, entry, draft);
   read_window(section, entry, rule->loses(), draft, fault);
   if (draft.diagnostics.count() > errors_before) return std::nullopt;
-  check_contradiction(fault, entry.at, draft);
 
   Value resolved = LinkFaultSection::params().write(&section);
   for (const Value::Entry& option : fault.rule.options.entries) resolved.set(option.key, option.value);

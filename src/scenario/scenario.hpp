@@ -120,6 +120,8 @@ struct BehaviourFault {
   BehaviourCatalog::Chosen behaviour;
   std::vector<AgentId> agents;
   std::string written;  ///< the selection as the scenario has it
+  /// If true, `agents` is a whole group, and only the agent that leads when the behaviour begins is affected.
+  bool leader_only = false;
 };
 
 /// The agents at one end of links: those of the ranges and those that live on hosts of these names (`*` for any text).

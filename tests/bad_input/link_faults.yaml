@@ -22,8 +22,5 @@ faults:
   - { link: jitter, mean: 1ms, distribution: pareto, alpha: 1, agents: "replica[3]" }   #! 61: a tail of index 1 has no mean
   - { link: bandwidth, limit: 1Mbps, kinds: [prepare] }   #! 45: `kinds` has no effect on the bandwidth of access links
   - { link: duplicate, copies: 9 }               #! 32: `9` is out of range
-  - { link: reorder, spread: 1ms, between: [replica, replica] }
-  - { link: reorder, spread: 2ms, senders: "replica[2]", from: 1s }   #! 5: another `reorder` is about some of these messages => line 25 says so
-  - { link: reorder, spread: 2ms, senders: "replica[2]", until: 500ms, kinds: [request] }   #! 5: another `reorder`
 heal_at: 8s
 stop_at: 10s

@@ -145,6 +145,35 @@ TEST_CASE("executors agree through link rules and outages") {
           "  - { link: rack-2.uplink, at: 1ms, until: 4ms }\n");
 }
 
+// Without observers a broadcast stays one object even if a rule begins or ends while its copies leave.
+TEST_CASE("executors agree without observers while rules begin and end during broadcasts") {
+  const std::string faults = every_link_rule(30) +
+                             "  - { link: loss, probability: 30%, from: 2ms, until: 7ms }\n"
+                             "  - { link: slow, by: 3ms, from: 1500us, until: 9ms }\n"
+                             "  - { link: partition, agents: \"actor[2]\", from: 4500us, until: 11ms }\n";
+  for (const char* platform :
+       {"hosts: 30, latency: 5ms, bandwidth: 100Mbps", "hosts: 30, latency: 30us, bandwidth: 20Mbps",
+        "hosts: 7, latency: 200us, spread: 13us, bandwidth: 50Mbps"}) {
+    for (const char* outages : {"", "outages: [ { host: host-3, at: 2ms, until: 12345us } ]\n"}) {
+      for (const char* burst : {"burst_loss, good: 5ms, bad: 1ms", "loss"}) {
+        std::string yaml = fmt::format("platform: {{ star: {{ {} }} }}\n", platform) + agents(30) + faults + outages;
+        const std::string_view written = "burst_loss, good: 5ms, bad: 1ms";
+        yaml.replace(yaml.find(written), written.size(), burst);
+        CAPTURE(yaml);
+        const auto result = [&](const std::string& executor, unsigned threads) {
+          return in_child([&] {
+            const RunResult run = play_unobserved(yaml + "executor: " + executor + "\n", chatter, threads);
+            return run.fingerprint.text() + run.metrics.value().dump();
+          });
+        };
+        const std::string exact = result("exact", 1);
+        CHECK(exact.size() > 100);
+        for (const unsigned threads : {1u, 2u}) CHECK(result("windowed", threads) == exact);
+      }
+    }
+  }
+}
+
 TEST_CASE("executors agree on a workload") {
   compare("platform: { star: { hosts: 20, latency: 200us, bandwidth: 100Mbps } }\n" +
           agents(20, ", workload: { requests: 5, every: 700us }"));

@@ -1,5 +1,5 @@
 // The same random traffic twice: as messages of ours, and as transfers of SimGrid's own actors, which share links
-// fairly instead of queueing. docs/network.md has the figures that these tests print.
+// fairly instead of queueing. docs/validation.md has the figures that these tests print.
 
 #include <doctest/doctest.h>
 #include <fmt/core.h>

@@ -52,9 +52,10 @@ void LinkEnds::add(const LinkSide& side, std::uint32_t bit, std::uint32_t agents
   }
 }
 
-LinkScope::LinkScope(const LinkFault& fault, std::uint32_t agents, const std::vector<std::string>& hosts,
-                     std::shared_ptr<const std::vector<std::uint32_t>> placed)
+LinkScope::LinkScope(const LinkFault& fault, bool interrupts, std::uint32_t agents,
+                     const std::vector<std::string>& hosts, std::shared_ptr<const std::vector<std::uint32_t>> placed)
     : everyone_(fault.directions.empty()),
+      interrupts_(interrupts),
       placed_(std::move(placed)),
       kinds_(fault.kinds),
       when_(fault.when),
@@ -94,8 +95,8 @@ LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>&
   std::vector<std::pair<LinkScope, BandwidthCut>> cuts;
   for (std::size_t i = 0; i < scenario.link_faults.size(); i++) {
     const LinkFault& fault = scenario.link_faults[i];
-    LinkScope scope(fault, scenario.roster.size(), hosts, shared);
     std::unique_ptr<const LinkRule> rule = fault.rule.make({scenario.roster, draws.child(i)});
+    LinkScope scope(fault, rule->interrupts(), scenario.roster.size(), hosts, shared);
     if (const auto limit = rule->bandwidth()) {
       const SerialisationRate rate(static_cast<double>(limit->bits_per_second));
       cuts.emplace_back(std::move(scope), BandwidthCut{fault.from, fault.until, rate});
@@ -104,10 +105,14 @@ LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>&
       continue;
     }
     doubles_ = doubles_ || rule->doubles();
+    reads_time_ = reads_time_ || rule->reads_time();
+    delays_by_time_ = delays_by_time_ || (rule->reads_time() && !rule->loses());
+    rule_changes_.insert(rule_changes_.end(), {fault.from, fault.until});
     const auto* plain = dynamic_cast<const PlainRule*>(rule.get());
     const std::optional<PlainFate> fate = plain ? plain->plainly() : std::nullopt;
     rules_.push_back({std::move(scope), std::move(rule), draws.child(i), i, fate});
   }
+  std::sort(rule_changes_.begin(), rule_changes_.end());
   if (!cuts.empty()) cut_links(cuts, scenario.roster.size());
   limits_ = cuts_;
 }
@@ -176,9 +181,16 @@ void LinkFaults::judge(const RecordType& kind, CopyBatch& copies) const {
 Fate LinkFaults::judge(const Record& message, const Envelope& envelope) const {
   Fate fate;
   for (const Rule& rule : rules_)
-    if (rule.scope.covers(message, envelope)) befall(rule, {&envelope, 1}, {&fate, 1});
+    if (rule.scope.covers(message, envelope)) befall(rule, envelope, fate);
   if (fate.lost) fate.copies = 0;
   return fate;
+}
+
+std::optional<DropReason> LinkFaults::interruption(const Record& message, const Envelope& envelope) const {
+  Fate fate;
+  for (const Rule& rule : rules_)
+    if (rule.rule->interrupts() && rule.scope.covers(message, envelope)) befall(rule, envelope, fate);
+  return fate.lost;
 }
 
 std::vector<bool> LinkFaults::struck() const {
@@ -212,11 +224,25 @@ void LinkFaults::befall(const Rule& rule, std::span<const Envelope> envelopes, s
   rule.rule->judge({befallen.data(), count}, envelopes, fates);
 }
 
+/// The same for one copy, without the arrays.
+void LinkFaults::befall(const Rule& rule, const Envelope& envelope, Fate& fate) const {
+  if (!rule.scope.covers(envelope)) return;
+  const Befallen befallen{0, rule.draws.child(index(envelope.to)).child(envelope.identity)};
+  if (!rule.scope.share().hits(befallen.draws.at(0))) return;
+  note_struck(rule);
+  rule.rule->judge({&befallen, 1}, {&envelope, 1}, {&fate, 1});
+}
+
 void LinkFaults::befall(const Rule& rule, CopyBatch& copies) const {
-  std::array<Envelope, CopyBatch::kMost> envelopes;
-  std::array<Fate, CopyBatch::kMost> fates;
-  for (std::size_t i = 0; i < copies.count; i++)
-    envelopes[i] = {copies.from[i], copies.to, copies.identity[i], copies.departs[i]};
+  // Most batches are short, so the arrays are not initialised anew for each.
+  thread_local std::array<Envelope, CopyBatch::kMost> envelopes;
+  thread_local std::array<Fate, CopyBatch::kMost> fates;
+  for (std::size_t i = 0; i < copies.count; i++) {
+    const Time leaves = copies.turn ? copies.leaves[i] : copies.departs[i];
+    const Time left = leaves + copies.turn.value_or(Duration::zero());
+    envelopes[i] = {copies.from[i], copies.to, copies.identity[i], copies.departs[i], leaves, left};
+    fates[i] = {};
+  }
   befall(rule, {envelopes.data(), copies.count}, {fates.data(), copies.count});
   for (std::size_t i = 0; i < copies.count; i++) {
     copies.arrives[i] += fates[i].delay.count();

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -40,17 +41,19 @@ class LinkScope {
  public:
   /// `hosts` are the names of the hosts, `placed` the host of each agent, which is shared: there can be many scopes.
   /// Throws PlatformError if a pattern of the fault matches no host.
-  LinkScope(const LinkFault& fault, std::uint32_t agents, const std::vector<std::string>& hosts,
+  /// `interrupts` is that of the fault's rule.
+  LinkScope(const LinkFault& fault, bool interrupts, std::uint32_t agents, const std::vector<std::string>& hosts,
             std::shared_ptr<const std::vector<std::uint32_t>> placed);
 
   bool covers(const RecordType& kind) const;
   /// Also asks what the message is for, where the fault is tied to that. Where it counts them, requires that
   /// messages of one sender are first asked about in their order.
   bool covers(const Record& message, const Envelope& envelope) const;
-  /// True for all copies to one agent that depart from the first time to the last.
+  /// True for all copies to one agent that leave from the first time to the last.
   bool covers_all(Time first, Time last) const { return everyone_ && first >= from_ && last < until_; }
   bool covers(const Envelope& envelope) const {
-    return envelope.departs >= from_ && envelope.departs < until_ && envelope.from != envelope.to &&
+    const bool begun = envelope.leaves >= from_ || (interrupts_ && envelope.left > from_);
+    return begun && envelope.leaves < until_ && envelope.from != envelope.to &&
            (everyone_ || (senders_.of(envelope.from, *placed_) & receivers_.of(envelope.to, *placed_)) != 0);
   }
   /// True if the agent is among the first direction's senders: those whose links a fault about bandwidth names.
@@ -61,6 +64,7 @@ class LinkScope {
 
  private:
   const bool everyone_;
+  const bool interrupts_;
   std::shared_ptr<const std::vector<std::uint32_t>> placed_;
   LinkEnds senders_;
   LinkEnds receivers_;
@@ -87,10 +91,13 @@ struct CopyBatch {
   AgentId to{};
   std::size_t count = 0;
   Time first_departs;  ///< none departs earlier
-  Time last_departs;   ///< and none later
+  Time last_departs;   ///< and none begins to leave later, as far as that matters to a rule
+  /// How long a copy takes to leave. Set only if the times in `leaves` matter; otherwise those in `departs` stand in.
+  std::optional<Duration> turn;
   std::array<AgentId, kMost> from;
   std::array<std::uint64_t, kMost> identity;  ///< as in Envelope
   std::array<Time, kMost> departs;
+  std::array<Time, kMost> leaves;
   std::array<std::int64_t, kMost> arrives;  ///< ns; rules add to it
   std::array<std::uint8_t, kMost> lost;     ///< 0 if it is not, else the DropReason and 1
 };
@@ -111,6 +118,14 @@ class LinkFaults {
   /// is tied to a moment of the protocol.
   void judge(const RecordType& kind, CopyBatch& copies) const;
   Fate judge(const Record& message, const Envelope& envelope) const;
+  /// Why a flow that is on its way during the envelope's times is lost, by the rules that interrupt a message.
+  std::optional<DropReason> interruption(const Record& message, const Envelope& envelope) const;
+  /// False if no rule can tell a copy that leaves at some time up to `left` from one that leaves at `departs`.
+  bool waiting_matters(Time departs, Time left) const { return reads_time_ || changes_between(departs, left); }
+  /// The same for the delay of a copy, and for which rules apply to it.
+  bool waiting_changes_delay(Time departs, Time left) const {
+    return delays_by_time_ || changes_between(departs, left);
+  }
   /// By entry of the scenario's link faults: whether any message so far was one that it is about.
   std::vector<bool> struck() const;
 
@@ -155,8 +170,14 @@ class LinkFaults {
     return after != own.begin() && at < std::prev(after)->until ? &std::prev(after)->rate : nullptr;
   }
 
+  /// True if a rule begins or ends after `first` and no later than `last`.
+  bool changes_between(Time first, Time last) const {
+    const auto next = std::upper_bound(rule_changes_.begin(), rule_changes_.end(), first);
+    return next != rule_changes_.end() && *next <= last;
+  }
   void cut_links(const std::vector<std::pair<LinkScope, BandwidthCut>>& cuts, std::uint32_t agents);
   void befall(const Rule& rule, std::span<const Envelope> envelopes, std::span<Fate> fates) const;
+  void befall(const Rule& rule, const Envelope& envelope, Fate& fate) const;
   void befall(const Rule& rule, CopyBatch& copies) const;
   void befall_plainly(const Rule& rule, CopyBatch& copies) const;
   void note_struck(const Rule& rule) const {
@@ -168,6 +189,9 @@ class LinkFaults {
   CutsByAgent cuts_;  ///< agents whose links are cut alike share them
   CutsByAgent limits_;
   std::set<Time> limit_changes_;
+  std::vector<Time> rule_changes_;  ///< ascending: when rules begin and end
+  bool reads_time_ = false;
+  bool delays_by_time_ = false;
   bool doubles_ = false;
   std::size_t entries_ = 0;
   std::unique_ptr<std::atomic<bool>[]> struck_;  ///< by entry; rules are asked on several threads

@@ -31,6 +31,12 @@ inline bool off_during(const OutageList& outages, Time from, Time until) {
                      [&](const Outage& outage) { return outage.from <= until && from < outage.until; });
 }
 
+/// True if an outage of the list ends after `from`, and no later than `until`.
+inline bool ends_during(const OutageList& outages, Time from, Time until) {
+  return std::any_of(outages.begin(), outages.end(),
+                     [&](const Outage& outage) { return from < outage.until && outage.until <= until; });
+}
+
 struct OutageSchedule {
   std::map<std::uint32_t, OutageList> hosts;      ///< by host
   std::map<std::string, OutageList> links;        ///< by SimGrid's name of the link

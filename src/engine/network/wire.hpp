@@ -37,6 +37,12 @@ inline std::optional<DropReason> loss(const Simulation& simulation, const Agent&
   return off ? std::optional(DropReason::link_off) : std::nullopt;
 }
 
+/// True if the receiver's host comes back while the bits of a copy arrive, so that it misses the first of them. A host
+/// that is still off at the last bit drops the copy by itself.
+inline bool misses_beginning(const Simulation& simulation, std::uint32_t host, Time first_bit, Time last_bit) {
+  return ends_during(simulation.outages.of_host(host), first_bit, last_bit);
+}
+
 /// How long the sender's access link takes for one copy of a message that begins to leave at this time.
 inline Duration serialisation(const Simulation& simulation, const Agent& from, std::uint64_t bytes, Time leaves) {
   return simulation.link_faults.crossing(from.id, simulation.routes.access[from.host].up, bytes, leaves);
@@ -95,10 +101,14 @@ class WireOf {
 
   [[gnu::always_inline]] Copy next(AgentId to) {  // every message by itself comes this way
     const Destination& destination = simulation_.destinations[index(to)];
+    if (!kCalm) passing_ = {departure_.id.departed, departure_.id.departed, {}};
     Copy copy = destination.host == from_.host
                     ? Copy{departure_.id.departed + simulation_.routes.loopback, std::nullopt, {}}
                     : cross(to, destination);  // agents of one host need no link
     if (!kCalm && faults_) befall(copy, to);
+    if (!kCalm && outages_ && !copy.lost &&
+        misses_beginning(simulation_, destination.host, copy.tail - passing_.arriving, copy.tail))
+      copy.lost = DropReason::host_off;
     return copy;
   }
 
@@ -109,7 +119,9 @@ class WireOf {
 
  private:
   [[gnu::noinline]] void befall(Copy& copy, AgentId to) const {
-    copy.fate = simulation_.link_faults.judge(*departure_.body, departure_.id.envelope(to));
+    const Envelope envelope = departure_.id.envelope(to, passing_.leaves, passing_.left);
+    if (simulation_.logs_departure(envelope.departs, envelope.left)) simulation_.departures.add(envelope);
+    copy.fate = simulation_.link_faults.judge(*departure_.body, envelope);
     copy.tail = std::min(copy.tail + copy.fate.delay, kFarFuture);
     if (!copy.lost) copy.lost = copy.fate.lost;
   }
@@ -126,7 +138,9 @@ class WireOf {
     }
     const Duration slowest = std::max(serialisation_, slower(core.rate, destination.down).of(departure_.bytes));
     const Duration latency = routes.access[from_.host].up_latency + core.latency + destination.down_latency;
-    const Time tail = pass_core(destination.zone, core.rate) + latency + slowest;
+    const Time begins = pass_core(destination.zone, core.rate);
+    const Time tail = begins + latency + slowest;
+    if (!kCalm) passing_ = {begins, begins + std::max(serialisation_, core.rate.of(departure_.bytes)), slowest};
     Copy copy{tail, std::nullopt, {}};
     if (!kCalm && outages_) copy.lost = lost_until(tail, to);
     leaves_ = std::min(leaves_ + serialisation_, kFarFuture);
@@ -163,12 +177,20 @@ class WireOf {
     return queue == free.end() ? leaves_ : std::max(leaves_, queue->second);
   }
 
+  /// Of the copy at hand. Where it queues at a slower link behind the access link, it leaves when it enters that one.
+  struct Passing {
+    Time leaves;
+    Time left;
+    Duration arriving;  ///< from its first bit at the receiver to its last
+  };
+
   Simulation& simulation_;
   const Agent& from_;
   const Departure& departure_;
   Time leaves_;
   const bool cut_;
   Duration serialisation_;  ///< of the copy at hand
+  Passing passing_{};
   std::int64_t copies_ = 0;
   const bool changing_;
   const bool outages_;

@@ -113,7 +113,9 @@ void Arrivals::collect(const Audience::Member& member, std::span<const Lane::Ent
   if (simulation_.link_faults.any()) {  // broadcasts that would arrive in the window are judged many at a time
     judged_.to = to;
     judged_.first_departs = member.first_departed;
-    judged_.last_departs = member.last_departed;
+    const bool timed = simulation_.link_faults.waiting_matters(member.first_departed, ends_);
+    judged_.last_departs = timed ? ends_ : member.last_departed;
+    judged_.turn = timed ? std::optional(member.lane.serialisation) : std::nullopt;
     while (!entries.empty()) {
       const std::span batch = entries.first(std::min(entries.size(), CopyBatch::kMost));
       entries = entries.subspan(batch.size());
@@ -128,6 +130,8 @@ void Arrivals::collect(const Audience::Member& member, std::span<const Lane::Ent
         count += static_cast<std::uint64_t>(due) < length && !elsewhere(entry);
       }
       judged_.count = count;
+      for (std::size_t i = 0; timed && i < count; i++)
+        judged_.leaves[i] = state_.leaves(state_.broadcasts[slots_judged_[i]], to, member.lane.serialisation);
       simulation_.link_faults.judge(*member.lane.kind, judged_);
       sentence();
     }

@@ -69,12 +69,16 @@ SparseBroadcasts::Page& SparseBroadcasts::page(std::int64_t window, AgentId to) 
 }
 
 /// For a copy that would be there at this time but for link rules. Requires a receiver of the open page.
-[[gnu::always_inline]] inline void SparseBroadcasts::arrive(std::uint32_t slot, AgentId to, Time at) {
+[[gnu::always_inline]] inline void SparseBroadcasts::arrive(const SparseBroadcast& sparse, AgentId to, Duration waited,
+                                                            Time at) {
+  const std::uint32_t slot = sparse.slot;
   const Simulation& simulation = state_.simulation;
   std::uint32_t fate_and_slot = slot;
   if (simulation.link_faults.any()) {
     const Broadcast& broadcast = state_.broadcasts[slot];
-    const Fate fate = simulation.link_faults.judge(*broadcast.body, broadcast.id.envelope(to));
+    const Time leaves = broadcast.first_leaves + waited;
+    const Fate fate =
+        simulation.link_faults.judge(*broadcast.body, broadcast.id.envelope(to, leaves, leaves + sparse.turn));
     if (fate.lost) fate_and_slot |= (1 + static_cast<std::uint32_t>(*fate.lost)) << kSlotBits;
     at += fate.delay;
     if (at <= simulation.stop_at) late_until_[slot] = std::max(late_until_[slot], at);
@@ -110,7 +114,7 @@ void SparseBroadcasts::advance(Cursor cursor, std::uint32_t part) {
     if (first_due + waited >= ends || agents_.rank(id) / kPart != part)
       return page(std::max(window_, state_.window_of(first_due + waited)), id).cursors.push_back(cursor);
     const Duration slowest = std::max(sparse.turn, slower(core.rate, to.down).of(broadcast.bytes));
-    arrive(sparse.slot, id, sparse.head + waited + core.latency + to.down_latency + slowest);
+    arrive(sparse, id, waited, sparse.head + waited + core.latency + to.down_latency + slowest);
   }
 }
 

@@ -76,7 +76,7 @@ class SparseBroadcasts {
   void start_cursor(const SparseBroadcast& sparse, std::uint32_t latency_class, std::int64_t window);
   Time soonest(const SparseBroadcast& sparse, const LatencyClass& latency_class) const;
   void advance(Cursor cursor, std::uint32_t part);
-  void arrive(std::uint32_t slot, AgentId to, Time at);
+  void arrive(const SparseBroadcast& sparse, AgentId to, Duration waited, Time at);
   void turn_pages();
   Page& page(std::int64_t window, AgentId to);
   Pages::pointer& recent(Place place);

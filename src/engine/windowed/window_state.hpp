@@ -30,6 +30,12 @@ struct WindowState {
   Pool<Broadcast> broadcasts{};
   std::vector<Notice> notices{};  ///< by slot of the broadcast
 
+  /// When the copy of a broadcast for this receiver begins to leave, if each copy takes `turn`.
+  Time leaves(const Broadcast& broadcast, AgentId to, Duration turn) const {
+    const std::uint32_t host = simulation.destinations[index(broadcast.id.from)].host;
+    return broadcast.first_leaves + colocation.turns_before(to, broadcast.to, host) * turn;
+  }
+
   /// The window's number at an instant.
   std::int64_t window_of(Time time) const { return nanoseconds(time) / lookahead.count(); }
 };

@@ -352,8 +352,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     now_ = next.at;
     const Broadcast& broadcast = state_.broadcasts[next.broadcast];
     if (simulation_.outages.any()) {
-      const std::optional<DropReason> on_the_way = lost_on_the_way(broadcast, self);
-      receive(self, carried(broadcast), broadcast.bytes, false, on_the_way ? on_the_way : next.lost());
+      receive(self, carried(broadcast), broadcast.bytes, false, lost_on_the_way(broadcast, self, next.lost()));
     } else if (next.lost()) {
       drop(self, {state_.notices[next.broadcast].id(), broadcast.body}, *next.lost());
     } else {
@@ -485,15 +484,20 @@ class WindowWorker : public Mechanics<WindowWorker> {
     if (idle) schedule_link(to);
   }
 
-  std::optional<DropReason> lost_on_the_way(const Broadcast& broadcast, const Agent& to) {
+  /// Why a copy that arrives now is lost, where there are outages. `by_rule` is the decision of the link rules.
+  std::optional<DropReason> lost_on_the_way(const Broadcast& broadcast, const Agent& to,
+                                            std::optional<DropReason> by_rule) {
     const Agent& from = agent(broadcast.id.from);
     const Duration turn = serialisation(simulation_, from, broadcast.bytes, broadcast.first_leaves);
-    const Time leaves = broadcast.first_leaves + state_.colocation.turns_before(to.id, broadcast.to, from.host) * turn;
+    const Time leaves = state_.leaves(broadcast, to.id, turn);
     Duration held_back{};
-    if (simulation_.link_faults.any()) {
-      held_back = simulation_.link_faults.judge(*broadcast.body, broadcast.id.envelope(to.id)).delay;
-    }
-    return loss(simulation_, from, to, {broadcast.id.departed, leaves, leaves + turn, now_ - held_back});
+    if (simulation_.link_faults.any())
+      held_back =
+          simulation_.link_faults.judge(*broadcast.body, broadcast.id.envelope(to.id, leaves, leaves + turn)).delay;
+    if (const auto off = loss(simulation_, from, to, {broadcast.id.departed, leaves, leaves + turn, now_ - held_back}))
+      return off;
+    const Time first_bit = leaves + simulation_.routes.latency(from.host, to.host) + held_back;
+    return !by_rule && misses_beginning(simulation_, to.host, first_bit, now_) ? DropReason::host_off : by_rule;
   }
 
   void land_single(Agent& to, Left& left, const QueueEntry& entry) {
@@ -545,8 +549,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
     const Duration turn = serialisation(simulation_, from, departure.bytes, begins);
     const bool bearable = turn < kLongestDuration / static_cast<std::int64_t>(simulation_.agents.size()) &&
                           nanoseconds(from.uplink_free) < nanoseconds(kFarFuture) / 2;
-    const bool steady =
-        bearable && simulation_.link_faults.steady(from.id, begins, begins + departure.to.count(from.id) * turn);
+    const Time ends = bearable ? begins + departure.to.count(from.id) * turn : kNever;
+    const bool steady = bearable && simulation_.link_faults.steady(from.id, begins, ends) &&
+                        !simulation_.logs_departure(departure.id.departed, ends);
     steady ? launch_broadcast(from, departure, turn) : launch_singles<Wire>(from, departure);
   }
 

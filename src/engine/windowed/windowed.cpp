@@ -180,7 +180,7 @@ void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once
   } else {
     sparse_.push_back({head, turn, from.host, slot});
     const Duration latest = extremes_.core_most + extremes_.down_most + extremes_.slowest.of(broadcast.bytes);
-    // Its rays are followed in the next window at the earliest, also where all receivers are on the sender's host.
+    // Its cursors advance in the next window at the earliest, even if all receivers are on the sender's host.
     fanned_.emplace(std::max(head + broadcast.to.count * turn + latest, now_ + state_.lookahead), slot);
   }
   state_.notices.resize(state_.broadcasts.made());

@@ -71,7 +71,7 @@ TEST_CASE("where leaders go by slots too a fault must name them") {
         Faults{"replica[1] view=0 slot=1", "replica[2] view=1 slot=1", "replica[2] view=0 slot=2",
                "replica[3] view=1 slot=2"});
   CHECK(load(tendermint, R"({ link: partition, senders: "replica[proposer]", when: { view: 0 } })")
-            .errors.find("who leads changes with the slot") != std::string::npos);
+            .errors.find("the leader changes with the slot") != std::string::npos);
 }
 
 TEST_CASE("who is elected is known by its proposals, and honest until then") {
@@ -97,7 +97,7 @@ TEST_CASE("who leads must be known before the run") {
   refused("stack: [pbft]", R"({ link: loss, agents: "replica[leader]", probability: 1%, when: { view: 2.. } })",
           "`when` must say which");
   refused("stack: [raft]", R"({ link: partition, between: ["replica[leader]", client], when: { view: 1 } })",
-          "nobody knows before the run who will lead");
+          "the leader is not known before the run");
   refused("stack: [raft]", R"({ behaviour: crash, agents: "replica[leader]", when: { view: 1, role: vote } })",
           "known by its proposals");
   refused("stack: [pbft]", R"({ behaviour: equivocate, agents: "replicas[leader]", when: { view: 1 } })",

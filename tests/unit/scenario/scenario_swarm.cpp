@@ -100,13 +100,11 @@ TEST_CASE("a range is judged at both its ends whether it is drawn or not") {
 }
 
 TEST_CASE("faults that contradict each other are not drawn together") {
-  const std::string text = with("{ link: slow, by: 2ms, senders: replica }");
+  const std::string text = with("{ behaviour: silent, agents: replica, from: 2ms }");
   for (std::uint64_t seed = 1; seed <= 50; seed++) {
     const Loaded loaded = load(text, seed, true);
     REQUIRE_MESSAGE(loaded.scenario.has_value(), loaded.errors);
-    std::size_t slow = 0;
-    for (const LinkFault& fault : loaded.scenario->link_faults) slow += fault.rule.name == "slow";
-    CHECK(slow <= 1);
+    CHECK(loaded.scenario->faults.size() <= 1);  // no agent is silent twice
   }
 }
 

@@ -1,0 +1,59 @@
+#include "engine/agent_behaviours.hpp"
+
+#include <algorithm>
+#include <cassert>
+#include <string>
+
+#include "engine/derived_options.hpp"
+#include "engine/platform/platform.hpp"
+#include "engine/windowed/windowed.hpp"
+
+namespace conclave {
+
+AgentBehaviours::AgentBehaviours(Simulation& simulation)
+    : by_agent_(simulation.scenario.roster.size()), choices_(simulation.scenario.groups.size()) {
+  for (const BehaviourFault& fault : simulation.scenario.faults) {
+    const BehaviourCatalog::Chosen* behaviour = fault.leader_only ? &gated(fault, simulation) : &fault.behaviour;
+    for (const AgentId id : fault.agents) by_agent_[index(id)].push_back(behaviour);
+  }
+}
+
+std::shared_ptr<const StackPlan> AgentBehaviours::plan(AgentId id, std::size_t position, const GroupSection& group,
+                                                       const std::shared_ptr<const StackPlan>& honest) const {
+  const auto& own = by_agent_[index(id)];
+  if (own.empty()) return honest;
+  if (choices_[position].empty()) return std::make_shared<const StackPlan>(with_behaviours(*honest, group.stack, own));
+  // Any element of the stack may be the one with a leader, and layers further out hide its messages.
+  StackPlan observed{.protocol = honest->protocol, .layers = {}};
+  for (std::size_t inside = 0; inside <= honest->layers.size(); inside++) {
+    for (LeaderChoice* choice : choices_[position])
+      observed.layers.emplace_back([choice](const Deployment&) { return choice->make_observer(); });
+    if (inside < honest->layers.size()) observed.layers.push_back(honest->layers[inside]);
+  }
+  std::vector<std::string> names;  // an observer goes by the name of the element that it observes
+  for (const std::string& name : group.stack) names.insert(names.end(), choices_[position].size() + 1, name);
+  if (observed.layers.size() + own.size() > kLayersMax)
+    throw PlatformError("faults: too many faults are about the leader of `" + group.name + "` at a given time");
+  return std::make_shared<const StackPlan>(with_behaviours(observed, names, own));
+}
+
+const BehaviourCatalog::Chosen& AgentBehaviours::gated(const BehaviourFault& fault, Simulation& simulation) {
+  assert(!fault.agents.empty());
+  const Roster& roster = simulation.scenario.roster;
+  const Group& group = roster.group_of(fault.agents.front());
+  const auto position = static_cast<std::size_t>(&group - roster.groups().data());
+  const ProtocolCatalog::Chosen& protocol = simulation.options->stack(position).protocol;
+  LeaderChoice& choice = *simulation.leader_choices.emplace_back(std::make_unique<LeaderChoice>(
+      group.agents, leader_order(protocol.name, protocol.options, group.agents), fault.behaviour.window.from,
+      std::min(simulation.routes.smallest_latency, kLookaheadMax)));
+  choices_[position].push_back(&choice);
+  BehaviourCatalog::Chosen& behaviour = gated_.emplace_back(fault.behaviour);
+  behaviour.make = [make = fault.behaviour.make, &choice](const Deployment& deployment) {
+    std::unique_ptr<Layer> layer = make(deployment);
+    layer->set_gate(choice);
+    return layer;
+  };
+  return behaviour;
+}
+
+}  // namespace conclave
