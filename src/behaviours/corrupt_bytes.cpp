@@ -18,9 +18,9 @@ class CorruptBytes final : public Behaviour {
   struct Options : MessageOptions {
     std::uint32_t bits = 1;
     static const ParamTable& params() {
-      static const auto table =
-          message_params<Options>().add("bits", &Options::bits, "bits that are flipped in a message, at drawn places",
-                                        {.least = 1, .most = kFlipsMax});
+      static const auto table = message_params<Options>().add(
+          "bits", &Options::bits, "number of bits flipped in a message, at random positions",
+          {.least = 1, .most = kFlipsMax});
       return table;
     }
   };
@@ -56,11 +56,10 @@ class CorruptBytes final : public Behaviour {
 const bool registered = BehaviourCatalog::add<CorruptBytes>(
     {.name = "corrupt_bytes",
      .family = "any",
-     .summary = "flips bits of what it sends",
-     .about =
-         "Real bit flips in the encoded message, one and the same for all its receivers. What no longer decodes is "
-         "dropped as `undecodable`; what still does arrives altered, and signatures and checks must refuse it. For "
-         "decoders, and for fields that no signature covers.",
+     .summary = "flips bits in the messages it sends",
+     .about = "Flips bits in the encoded message, the same bits for all its receivers. A message that no longer "
+              "decodes is dropped as `undecodable`. One that still decodes arrives altered, and signatures and "
+              "validation must reject it. This tests decoders, and fields that no signature covers.",
      .example = "- { behaviour: corrupt_bytes, agents: \"replica[3]\", bits: 3, probability: 10% }"});
 
 }  // namespace

@@ -21,8 +21,8 @@ class Crash final : public Behaviour {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("at", &Options::at, "when it stops for good")
-              .add("when", &Options::when, "instead: before it says anything of this moment of the protocol");
+              .add("at", &Options::at, "when the agent crashes")
+              .add("when", &Options::when, "instead of `at`: crash before sending a message of this protocol step");
       return table;
     }
   };
@@ -63,12 +63,12 @@ class Crash final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Crash>(
     {.name = "crash",
      .family = "any",
-     .summary = "stops for good at a given time or moment of the protocol",
+     .summary = "stops permanently at a given time or protocol step",
      .silences = true,
-     .about = "The crash-stop fault: honest until `at`, then it does nothing any more, neither to messages nor to its "
-              "own timers. With `when` it stops as it is about to say something of that moment. For what a protocol "
-              "must survive without any malice; crash-tolerant protocols bear a minority of these. Where the whole "
-              "host dies, with all that is in flight to it, use `outages`.",
+     .about = "The crash-stop fault: the agent is honest until `at`, and then ignores all messages and timers. With"
+              " `when` it stops just before it would send a message of that protocol step. Crash-tolerant protocols"
+              " tolerate a minority of these. With `agents: GROUP[leader]` and `at`, the agent that leads at that "
+              "time crashes. To stop a whole host and lose the messages in flight to it, use `outages`.",
      .example = "- { behaviour: crash, agents: \"replica[3]\", at: 2s }"});
 
 }  // namespace

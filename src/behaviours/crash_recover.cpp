@@ -43,11 +43,11 @@ class CrashRecover final : public Behaviour {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("at", &Options::at, "when it crashes")
-              .add("until", &Options::until, "when it is back")
-              .add("when", &Options::when, "instead of `at`: before it says anything of this moment of the protocol")
-              .add("lasts", &Options::lasts, "instead of `until`: how long it is down")
-              .add("state", &Options::state, "what it knows when it is back: all that it knew, or nothing");
+              .add("at", &Options::at, "when the agent crashes")
+              .add("until", &Options::until, "when the agent restarts")
+              .add("when", &Options::when, "instead of `at`: crash before sending a message of this protocol step")
+              .add("lasts", &Options::lasts, "instead of `until`: how long the agent is down")
+              .add("state", &Options::state, "whether the agent restarts with all of its state or with none");
       return table;
     }
   };
@@ -154,15 +154,13 @@ class CrashRecover final : public Behaviour {
 const bool registered = BehaviourCatalog::add<CrashRecover>(
     {.name = "crash_recover",
      .family = "any",
-     .summary = "crashes, and is back later with its state kept or lost",
+     .summary = "crashes and restarts later, with or without its state",
      .silences = true,
-     .about =
-         "Down from `at` until `until`, or from a moment of the protocol for as long as `lasts` says: messages "
-         "meanwhile are lost, pending timers and work are gone. With `state: "
-         "kept` the protocol goes on from what it knew, as if from disk, and gets Restarted. With `state: lost` a "
-         "fresh "
-         "instance gets Start: it has forgotten its votes and may vote again, otherwise. For recovery, state transfer "
-         "and what a protocol must write to disk before it speaks.",
+     .about = "The agent is down from `at` until `until`, or from a protocol step for the time in `lasts`. Messages"
+              " that arrive meanwhile are lost, as are pending timers and work. With `state: kept` the protocol "
+              "continues from its state, as if read from disk, and gets Restarted. With `state: lost` a new "
+              "instance gets Start: it has forgotten its votes and may vote differently. This tests recovery, state"
+              " transfer, and which state a protocol must persist before it sends.",
      .example = "- { behaviour: crash_recover, agents: \"replica[3]\", at: 1s, until: 3s, state: lost }"});
 
 }  // namespace

@@ -15,8 +15,8 @@ class Delay final : public Behaviour {
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
-              .require("by", &Options::by, "time by which each message leaves late", {.most = std::chrono::hours(1)})
-              .add("spread", &Options::spread, "up to this much more, drawn evenly for each message",
+              .require("by", &Options::by, "delay of each message", {.most = std::chrono::hours(1)})
+              .add("spread", &Options::spread, "maximum extra delay, sampled uniformly for each message",
                    {.most = std::chrono::hours(1)});
       return table;
     }
@@ -61,10 +61,10 @@ class Delay final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Delay>(
     {.name = "delay",
      .family = "any",
-     .summary = "holds its own messages back for a while",
-     .about = "Each message leaves `by` later than it should, and up to `spread` more, drawn for each: with a spread "
-              "they overtake each other. For the leader who stays just below every timeout, and for votes that come "
-              "when nobody needs them any more. At most 65 536 messages are held; those beyond leave at once.",
+     .summary = "delays the messages it sends",
+     .about = "Each message leaves `by` later than it should, plus a random time of up to `spread`, so messages can"
+              " overtake each other. This models a leader that stays just below every timeout, or votes that arrive"
+              " too late to matter. At most 65,536 messages are held; further ones leave at once.",
      .example = "- { behaviour: delay, agents: \"replica[0]\", by: 50ms, spread: 20ms, kinds: [pre_prepare] }"});
 
 }  // namespace

@@ -25,9 +25,10 @@ class Equivocate final : public Behaviour {
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
-              .add("share", &Options::share, "that a receiver is one of those who are told the lie, drawn once")
+              .add("share", &Options::share,
+                   "probability that a receiver gets the altered version, sampled once per receiver")
               .add("fields", &Options::fields,
-                   "names of the fields that are changed; if none are given digests, or texts, or numbers");
+                   "names of the fields to alter; by default digests, or else strings, or else numbers");
       return table;
     }
   };
@@ -106,13 +107,12 @@ class Equivocate final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Equivocate>(
     {.name = "equivocate",
      .family = "any",
-     .summary = "tells different receivers of one message different things, each properly signed",
-     .about =
-         "Each receiver belongs to one of two camps for the whole run; one is told the truth and the other a changed "
-         "message, signed anew. All liars of a run share the camps and turn the same truth into the same lie, so f of "
-         "them are a conspiracy. What changes are digests, or where there are none texts, or else numbers, or the "
-         "named "
-         "`fields`. The Byzantine fault that quorums are made for.",
+     .summary = "sends different, correctly signed versions of one message to different receivers",
+     .about = "Each receiver belongs to one of two sets for the whole run. One set gets the original message, and "
+              "the other an altered one with a new signature. All equivocating agents of a run use the same sets "
+              "and make the same alteration, so they collude. The named `fields` are altered; by default the "
+              "digests, or else the strings, or else the numbers. This is the Byzantine fault that quorums are "
+              "designed for.",
      .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }"});
 
 }  // namespace

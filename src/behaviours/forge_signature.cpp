@@ -68,11 +68,10 @@ class ForgeSignature final : public Behaviour {
 const bool registered = BehaviourCatalog::add<ForgeSignature>(
     {.name = "forge_signature",
      .family = "any",
-     .summary = "claims another agent's name under signatures that it cannot make",
-     .about =
-         "Wherever a message of its own names its sender, it names another agent, drawn anew for each message, and "
-         "signs with the only key that it has: its own. The network still stamps who a message came from. For "
-         "verification that is forgotten, or that trusts the name in a message.",
+     .summary = "claims to be another agent, with an invalid signature",
+     .about = "Wherever one of its messages names the sender, the agent names another agent, chosen at random for "
+              "each message, and signs with its own key. The network still reports the true sender. This finds "
+              "missing verification, and code that trusts the name inside a message.",
      .example = "- { behaviour: forge_signature, agents: \"replica[3]\", kinds: [prepare, commit] }"});
 
 }  // namespace

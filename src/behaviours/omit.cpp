@@ -17,10 +17,9 @@ class Omit final : public Behaviour {
       static const auto table =
           window_params<Options>()
               .add("kinds", &Options::kinds, "kinds of messages, such as `prepare`; all if not given")
-              .add("when", &Options::when,
-                   "messages of this moment of the protocol, such as `{ view: 2, phase: prepare }`")
-              .add("sends", &Options::sends, "that a copy is not sent, for each receiver")
-              .add("receives", &Options::receives, "that a message that arrives is not taken in");
+              .add("when", &Options::when, "only messages of this protocol step, such as `{ view: 2, phase: prepare }`")
+              .add("sends", &Options::sends, "probability that a copy is not sent, per receiver")
+              .add("receives", &Options::receives, "probability that an arriving message is ignored");
       return table;
     }
   };
@@ -63,11 +62,11 @@ class Omit final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Omit>(
     {.name = "omit",
      .family = "any",
-     .summary = "leaves out some of what it should send or take in",
-     .about = "The omission fault: each copy that it sends is left out with probability `sends`, for each receiver for "
-              "itself, and each message that arrives is ignored with probability `receives`. Between crash and malice: "
-              "full buffers, broken network cards, and attackers who want to look like those. Links that lose messages "
-              "are another thing: this one hits all ways of one agent.",
+     .summary = "omits some of the messages it should send or receive",
+     .about = "The omission fault: each copy that the agent sends is omitted with probability `sends`, "
+              "independently per receiver, and each arriving message is ignored with probability `receives`. This "
+              "models full buffers, broken network cards, and attackers that imitate them. Unlike `link: loss`, it "
+              "is a fault of the agent.",
      .example = "- { behaviour: omit, agents: \"replica[3]\", sends: 10%, receives: 5%, kinds: [prepare] }"});
 
 }  // namespace

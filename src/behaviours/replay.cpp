@@ -39,9 +39,9 @@ class Replay final : public Behaviour {
     Options() { probability = Probability::of(0.125); }
     static const ParamTable& params() {
       static const auto table = message_params<Options>()
-                                    .add("of", &Options::of, "which messages it remembers")
-                                    .add("to", &Options::to, "whom it sends them to: its group, or anyone in the run")
-                                    .add("memory", &Options::memory, "messages that it remembers, the latest ones",
+                                    .add("of", &Options::of, "which messages the agent remembers")
+                                    .add("to", &Options::to, "the possible receivers: its own group, or any agent")
+                                    .add("memory", &Options::memory, "number of most recent messages that it remembers",
                                          {.least = 1, .most = kMemoryMax});
       return table;
     }
@@ -88,10 +88,10 @@ class Replay final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Replay>(
     {.name = "replay",
      .family = "any",
-     .summary = "sends old messages of its own and of others again",
-     .about = "It remembers the last `memory` messages that it has sent or received, and after each input sends, with "
-              "`probability`, one of them again to an agent that it draws. Their signatures are genuine. For duplicate "
-              "suppression, and for whether messages are bound to their view, round, sender and request.",
+     .summary = "replays old messages, its own and those of other agents",
+     .about = "The agent remembers the last `memory` messages that it sent or received. After each input it sends "
+              "one of them, with `probability`, to a random agent. Their signatures are valid. This tests "
+              "deduplication, and whether messages are bound to their view, round, sender and request.",
      .example = "- { behaviour: replay, agents: \"replica[3]\", probability: 20%, memory: 100, to: anyone }"});
 
 }  // namespace

@@ -37,9 +37,9 @@ struct Part {
   static const ParamTable& params() {
     static const auto table =
         Params<Part>()
-            .add("agents", &Part::agents, "those at the other end, such as `[replica[2]]`; everybody if not given")
+            .add("agents", &Part::agents, "the agents at the other end, such as `[replica[2]]`; all if not given")
             .add("kinds", &Part::kinds, "kinds of messages; all if not given")
-            .add("when", &Part::when, "messages of this moment of the protocol");
+            .add("when", &Part::when, "only messages of this protocol step");
     return table;
   }
 };
@@ -51,9 +51,9 @@ struct Alteration : Part {
   static const ParamTable& params() {
     static const auto table =
         Params<Alteration>()
-            .add("agents", &Alteration::agents, "those who are told; everybody if not given")
+            .add("agents", &Alteration::agents, "the receivers of the altered message; all if not given")
             .add("kinds", &Alteration::kinds, "kinds of messages; all if not given")
-            .add("when", &Alteration::when, "messages of this moment of the protocol")
+            .add("when", &Alteration::when, "only messages of this protocol step")
             .require("field", &Alteration::field, "the field, as `conclave trace` shows it")
             .add(
                 "says", &Alteration::says,
@@ -76,9 +76,9 @@ class SecondSelf final : public TwoInstances {
     static const ParamTable& params() {
       static const auto table =
           window_params<Options>()
-              .add("misses", &Options::misses, "messages that the second instance does not hear")
+              .add("misses", &Options::misses, "messages that the second instance does not receive")
               .add("tells", &Options::tells, "messages that come from the second instance instead of the first")
-              .add("alters", &Options::alters, "messages in which a field says something else")
+              .add("alters", &Options::alters, "messages in which one field is altered")
               .add("withholds", &Options::withholds, "messages that neither instance sends");
       return table;
     }
@@ -243,12 +243,12 @@ class SecondSelf final : public TwoInstances {
 const bool registered = BehaviourCatalog::add<SecondSelf>(
     {.name = "second_self",
      .family = "any",
-     .summary = "a second instance that misses some messages speaks in place of the first where one says so",
-     .about =
-         "Everybody deals with an honest agent, which keeps a second instance of itself. That one does not hear what "
-         "`misses` names, and so comes to know and to say something else; whom `tells` names hears it instead of "
-         "the first. So an agent hides a certificate in one view and shows it in the next, or proposes different "
-         "sound values, without a line of code that knows the protocol. `conclave explore` writes its liars so.",
+     .summary = "runs a twin instance that misses some messages and answers chosen receivers",
+     .about = "The agent runs honestly and keeps a twin instance of itself. The twin does not receive the messages "
+              "in `misses`, so its state and its messages diverge. The receivers in `tells` get the twin's messages"
+              " instead of the first instance's. In this way an agent can hide a certificate in one view and reveal"
+              " it in the next, or propose different valid values, without protocol-specific code. `conclave "
+              "explore` writes its Byzantine agents in this form.",
      .example = "- { behaviour: second_self, agents: \"replica[0]\", misses: [{ agents: [\"client[0]\"] }], "
                 "tells: [{ agents: [\"replica[3]\"], when: { view: 0 } }] }"});
 

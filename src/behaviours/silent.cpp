@@ -29,9 +29,9 @@ const bool registered = BehaviourCatalog::add<Silent>(
      .family = "any",
      .summary = "receives everything, sends nothing",
      .silences = true,
-     .about =
-         "Its protocol runs on, hears everyone and decides with them, but none of its messages leaves. The mildest "
-         "Byzantine fault: it costs the others exactly its votes and answers, and nobody can prove it.",
+     .about = "The protocol keeps running, receives all messages and decides with the others, but none of its "
+              "messages is sent. This is the mildest Byzantine fault: the others lose exactly its votes and "
+              "replies, and there is no evidence of it.",
      .example = "- { behaviour: silent, agents: \"replica[3]\", from: 1s, until: 4s }"});
 
 }  // namespace

@@ -12,7 +12,7 @@ class Slow final : public Behaviour {
     Duration by{};
     static const ParamTable& params() {
       static const auto table =
-          message_params<Options>().require("by", &Options::by, "time that an input takes on top",
+          message_params<Options>().require("by", &Options::by, "extra processing time per input",
                                             {.least = std::chrono::nanoseconds(1), .most = std::chrono::hours(1)});
       return table;
     }
@@ -37,12 +37,11 @@ class Slow final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Slow>(
     {.name = "slow",
      .family = "any",
-     .summary = "takes longer over each input",
-     .about =
-         "Each input that it strikes takes `by` longer: what it causes comes that much later, and what arrives "
-         "meanwhile waits. For stragglers: protocols that wait for a quorum should not wait for them. With a small "
-         "`probability` and a large `by` it is the pause of a garbage collector. With `kinds` only these are "
-         "slow, otherwise timers and requests too.",
+     .summary = "takes longer to process each input",
+     .about = "Each affected input takes `by` longer: its effects happen that much later, and inputs that arrive "
+              "meanwhile wait. This models stragglers, which a quorum protocol should not wait for. With a small "
+              "`probability` and a large `by` it models garbage-collection pauses. With `kinds` only those messages"
+              " are slow; otherwise timers and requests are too.",
      .example = "- { behaviour: slow, agents: \"replica[3]\", by: 5ms, from: 1s, until: 4s }"});
 
 }  // namespace

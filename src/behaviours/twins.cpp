@@ -63,16 +63,14 @@ class Twins final : public TwoInstances {
   const Stream halves_;  ///< the same for all twins of a run
 };
 
-const bool registered =
-    BehaviourCatalog::add<Twins>({.name = "twins",
-                                  .family = "any",
-                                  .summary = "two instances under one name and one key, each for half of the others",
-                                  .about = "Both instances are honest and run the whole stack, but each hears and is "
-                                           "heard by half of the agents only, so "
-                                           "that together they propose and vote twice. Equivocation with sound content "
-                                           "in any protocol, without a line of "
-                                           "code that knows it. All twins of a run split the others alike.",
-                                  .example = "- { behaviour: twins, agents: \"replica[0]\", split: halves }"});
+const bool registered = BehaviourCatalog::add<Twins>(
+    {.name = "twins",
+     .family = "any",
+     .summary = "runs two instances with one name and one key, each for half of the other agents",
+     .about = "Both instances are honest and run the whole stack, but each exchanges messages with only half of the"
+              " agents, so together they propose and vote twice. This gives equivocation with valid content in any "
+              "protocol, without protocol-specific code. All twins of a run split the other agents in the same way.",
+     .example = "- { behaviour: twins, agents: \"replica[0]\", split: halves }"});
 
 }  // namespace
 }  // namespace conclave

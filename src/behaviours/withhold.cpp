@@ -26,9 +26,9 @@ class Withhold final : public Behaviour {
       static const auto table =
           message_params<Options>()
               .add("to", &Options::to,
-                   "those who do not get them, such as `[replica[2]]`; nobody gets them if not given")
+                   "the agents that do not get the messages, such as `[replica[2]]`; all if not given")
               .add("shown", &Options::shown,
-                   "they are sent after the agent's next message of this moment of the protocol; never if not given");
+                   "send them after the agent's next message of this protocol step; never if not given");
       return table;
     }
   };
@@ -94,10 +94,10 @@ class Withhold final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Withhold>(
     {.name = "withhold",
      .family = "any",
-     .summary = "keeps messages from some receivers and shows them later, if at all",
-     .about = "Messages that are chosen by `kinds` and `when` do not reach those of `to`. With `shown` they are sent "
-              "later, after the agent's next message of that moment of the protocol: a vote when the view has been "
-              "given up, a certificate that nobody counted on any more. `delay` does the same by the clock.",
+     .summary = "withholds messages from some receivers, and may send them later",
+     .about = "Messages selected by `kinds` and `when` do not reach the agents in `to`. With `shown` they are sent "
+              "later, after the agent's next message of that protocol step: for example a vote after the view has "
+              "changed, or a certificate that the others no longer expect. `delay` does the same by time.",
      .example = "- { behaviour: withhold, agents: \"replica[3]\", when: { role: vote }, shown: { role: new_view } }"});
 
 }  // namespace

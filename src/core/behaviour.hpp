@@ -50,15 +50,15 @@ struct MessageOptions : WindowOptions {
 template <class Options>
 Params<Options> window_params() {
   return Params<Options>()
-      .add("from", &Options::from, "when it begins")
-      .add("until", &Options::until, "when it is over; never if not given");
+      .add("from", &Options::from, "when the behaviour begins")
+      .add("until", &Options::until, "when the behaviour ends; never if not given");
 }
 template <class Options>
 Params<Options> message_params() {
   return window_params<Options>()
       .add("kinds", &Options::kinds, "kinds of messages, such as `prepare`; all if not given")
-      .add("when", &Options::when, "messages of this moment of the protocol, such as `{ view: 2, phase: prepare }`")
-      .add("probability", &Options::probability, "that it strikes, drawn each time");
+      .add("when", &Options::when, "only messages of this protocol step, such as `{ view: 2, phase: prepare }`")
+      .add("probability", &Options::probability, "probability that it applies, sampled each time");
 }
 
 /// A message that an effect would send.

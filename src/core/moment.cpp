@@ -95,10 +95,10 @@ bool Moment::overlaps(const Moment& other) const {
 const ParamTable& Moment::params() {
   static const auto table =
       Params<Moment>()
-          .add("role", &Moment::role, "what the messages are for")
+          .add("role", &Moment::role, "the purpose of the messages")
           .add("phase", &Moment::phase, "the phase as the protocol's paper calls it, such as `prepare`")
           .add("view", &Moment::view, "views, rounds or terms: `2`, `2..4`, `5..`, `[1, 3..7]`")
-          .add("slot", &Moment::slot, "slots, heights or indices, likewise")
+          .add("slot", &Moment::slot, "slots, heights or log indices, written like `view`")
           .add("nth", &Moment::nth, "which of these messages, counted from 1 for each sender");
   return table;
 }

@@ -16,8 +16,8 @@ class BandwidthCut final : public EachCopy<BandwidthCut> {
   struct Options {
     Bandwidth limit{};
     static const ParamTable& params() {
-      static const auto table =
-          Params<Options>().require("limit", &Options::limit, "of each link, in each direction", {.least = kLeast});
+      static const auto table = Params<Options>().require(
+          "limit", &Options::limit, "bandwidth of each access link, in each direction", {.least = kLeast});
       return table;
     }
   };
@@ -31,7 +31,7 @@ class BandwidthCut final : public EachCopy<BandwidthCut> {
 };
 
 const bool registered = LinkCatalog::add<BandwidthCut>(
-    {.name = "bandwidth", .family = "any", .summary = "access links of agents carry less than they should"});
+    {.name = "bandwidth", .family = "any", .summary = "limits the bandwidth of agents' access links"});
 
 }  // namespace
 }  // namespace conclave

@@ -18,8 +18,8 @@ class Duplicate final : public EachCopy<Duplicate> {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("copies", &Options::copies, "further copies of one message", {.least = 1, .most = kCopiesMax})
-              .add("within", &Options::within, "from one copy to the next it takes at most so long");
+              .add("copies", &Options::copies, "number of extra copies of a message", {.least = 1, .most = kCopiesMax})
+              .add("within", &Options::within, "maximum time between two copies");
       return table;
     }
   };

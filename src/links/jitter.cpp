@@ -45,13 +45,12 @@ class Jitter final : public EachCopy<Jitter>, public PlainRule {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("distribution", &Options::distribution, "of the time that is added to the latency")
-              .require("mean", &Options::mean, "of that time, before `cap`", {.least = Duration(1)})
-              .add("deviation", &Options::deviation,
-                   "with `normal`, its standard deviation; a quarter of the mean if "
-                   "not given")
-              .add("alpha", &Options::alpha, "with `pareto`, its tail index, more than 1; 2.5 if not given")
-              .add("cap", &Options::cap, "no draw is longer; 20 means if not given", {.least = Duration(1)});
+              .add("distribution", &Options::distribution, "distribution of the extra delay")
+              .require("mean", &Options::mean, "mean of the extra delay, before `cap` is applied",
+                       {.least = Duration(1)})
+              .add("deviation", &Options::deviation, "standard deviation for `normal`; 25% of the mean if not given")
+              .add("alpha", &Options::alpha, "tail index for `pareto`, more than 1; 2.5 if not given")
+              .add("cap", &Options::cap, "maximum extra delay; 20 times the mean if not given", {.least = Duration(1)});
       return table;
     }
   };
@@ -110,8 +109,8 @@ class Jitter final : public EachCopy<Jitter>, public PlainRule {
   const Duration cap_;
 };
 
-const bool registered = LinkCatalog::add<Jitter>(
-    {.name = "jitter", .family = "any", .summary = "messages take longer, each by a time of its own"});
+const bool registered =
+    LinkCatalog::add<Jitter>({.name = "jitter", .family = "any", .summary = "adds a random delay to each message"});
 
 }  // namespace
 }  // namespace conclave

@@ -15,7 +15,7 @@ class Loss final : public EachCopy<Loss>, public PlainRule {
 };
 
 const bool registered = LinkCatalog::add<Loss>(
-    {.name = "loss", .family = "any", .summary = "copies of messages are lost, each independently of the others"});
+    {.name = "loss", .family = "any", .summary = "loses copies of messages, each independently"});
 
 }  // namespace
 }  // namespace conclave

@@ -14,8 +14,8 @@ class Reorder final : public EachCopy<Reorder>, public PlainRule {
   struct Options {
     Duration spread{};
     static const ParamTable& params() {
-      static const auto table = Params<Options>().require("spread", &Options::spread, "held back for at most so long",
-                                                          {.least = Duration(1)});
+      static const auto table = Params<Options>().require(
+          "spread", &Options::spread, "maximum delay of an affected message", {.least = Duration(1)});
       return table;
     }
   };
@@ -32,7 +32,7 @@ class Reorder final : public EachCopy<Reorder>, public PlainRule {
 };
 
 const bool registered = LinkCatalog::add<Reorder>(
-    {.name = "reorder", .family = "any", .summary = "some messages are held back, and others overtake them"});
+    {.name = "reorder", .family = "any", .summary = "delays some messages, so that others overtake them"});
 
 }  // namespace
 }  // namespace conclave

@@ -12,7 +12,7 @@ class Slow final : public EachCopy<Slow> {
     Duration by{};
     static const ParamTable& params() {
       static const auto table =
-          Params<Options>().require("by", &Options::by, "added to the latency", {.least = Duration(1)});
+          Params<Options>().require("by", &Options::by, "delay added to the latency", {.least = Duration(1)});
       return table;
     }
   };
@@ -25,7 +25,7 @@ class Slow final : public EachCopy<Slow> {
 };
 
 const bool registered =
-    LinkCatalog::add<Slow>({.name = "slow", .family = "any", .summary = "messages take longer, all by the same time"});
+    LinkCatalog::add<Slow>({.name = "slow", .family = "any", .summary = "adds the same delay to every message"});
 
 }  // namespace
 }  // namespace conclave
