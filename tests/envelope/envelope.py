@@ -1,0 +1,89 @@
+#!/usr/bin/env python3
+"""Run random scenarios with default timers and check that each completes its work with bounded traffic.
+
+Every scenario is feasible by construction: no link or processor is more than 30% loaded, faults stay within the
+protocol's fault model, and partitions and outages end. Scenario FAMILY:SEED is the same on every machine.
+The exit code is 1 if a scenario fails for a reason that known_defects.py does not list.
+"""
+
+import argparse
+import collections
+import concurrent.futures
+import json
+import os
+import pathlib
+import sys
+
+import families
+import judge
+from known_defects import known_defect
+
+
+def scenario_name(text: str) -> tuple[str, int]:
+    family, _, seed = text.partition(":")
+    if family not in families.FAMILIES or not seed.isdecimal():
+        raise argparse.ArgumentTypeError(f"found `{text}`, expected FAMILY:SEED with one of {', '.join(families.FAMILIES)}")
+    return family, int(seed)
+
+
+def positive(text: str) -> int:
+    if not text.isdecimal() or int(text) == 0:
+        raise argparse.ArgumentTypeError(f"found `{text}`, expected a positive integer")
+    return int(text)
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program", type=pathlib.Path, help="the conclave binary")
+    parser.add_argument("--count", type=positive, default=350, help="scenarios in total, from the families in turn")
+    parser.add_argument("--first", type=positive, default=1, metavar="SEED", help="first seed of each family")
+    parser.add_argument("--family", action="append", choices=families.FAMILIES, help="run only this family; may be repeated")
+    parser.add_argument("--only", action="append", type=scenario_name, metavar="FAMILY:SEED",
+                        help="reproduce this scenario; may be repeated")
+    parser.add_argument("--keep", type=pathlib.Path, metavar="DIR",
+                        help="save the failing scenarios, or all those of --only, as DIR/FAMILY_SEED.yaml")
+    parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
+    arguments = parser.parse_args()
+    if not (arguments.program.is_file() and os.access(arguments.program, os.X_OK)):
+        parser.error(f"`{arguments.program}` is not an executable file")
+    return arguments
+
+
+def keep(folder: pathlib.Path, result: judge.Result) -> None:
+    folder.mkdir(parents=True, exist_ok=True)
+    path = folder / f"{result.case.name.replace(':', '_')}.yaml"
+    path.write_text(json.dumps(result.case.scenario, indent=1) + "\n", encoding="utf-8")
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    chosen = arguments.family or list(families.FAMILIES)
+    names = arguments.only or [(chosen[i % len(chosen)], arguments.first + i // len(chosen)) for i in range(arguments.count)]
+    program = arguments.program.resolve()
+    passed: collections.Counter[str] = collections.Counter()
+    known: dict[str, list[str]] = collections.defaultdict(list)
+    failed = 0
+    pool = concurrent.futures.ThreadPoolExecutor(arguments.jobs)
+    try:
+        for (family, _), result in zip(names, pool.map(lambda name: judge.run(program, families.generate(*name)), names)):
+            if arguments.keep and (result.problems or arguments.only):
+                keep(arguments.keep, result)
+            if not result.problems:
+                passed[family] += 1
+            elif defect := known_defect(result):
+                known[defect.description].append(result.case.name)
+            else:
+                failed += 1
+                print(f"FAIL {result.case.name}  {result.case.scenario['title']}", *result.problems, sep="\n    ", flush=True)
+    finally:
+        pool.shutdown(cancel_futures=True)
+    for description, cases in known.items():
+        print(f"known defect in {len(cases)} ({', '.join(cases[:5])}{', ...' * (len(cases) > 5)}): {description}")
+    totals = collections.Counter(family for family, _ in names)
+    print(", ".join(f"{family} {passed[family]}/{total}" for family, total in totals.items()))
+    print(f"{len(names)} scenarios: {passed.total()} passed, {sum(map(len, known.values()))} known defects, {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

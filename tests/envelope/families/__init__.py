@@ -1,0 +1,28 @@
+"""One generator per family. A new protocol joins its family's table; a new family joins FAMILIES."""
+
+from typing import Callable
+
+from draft import Case, Draft
+from families import auction, broadcast, bundles, consensus, delivery, hierarchy, pipeline
+
+FAMILIES: dict[str, Callable[[Draft], Case]] = {
+    "consensus": consensus.generate,
+    "broadcast": broadcast.generate,
+    "delivery": delivery.generate,
+    "auction": auction.generate,
+    "bundles": bundles.generate,
+    "hierarchy": hierarchy.generate,
+    "pipeline": pipeline.generate,
+}
+
+# Components of `conclave list` that no family generates, and why.
+EXCLUDED = {
+    "maelstrom": "runs an external program, whose timers are the program's own",
+    "maelstrom_client": "talks only to external programs",
+    "maelstrom_kv": "serves only external programs",
+    "maelstrom_tso": "serves only external programs",
+}
+
+
+def generate(family: str, seed: int) -> Case:
+    return FAMILIES[family](Draft(family, seed))

@@ -1,0 +1,67 @@
+"""The generator covers every component, sets no timer, and its judge can fail.
+
+CONCLAVE=build/conclave python3 tests/envelope/generator_test.py
+"""
+
+import dataclasses
+import json
+import os
+import pathlib
+import re
+import subprocess
+import unittest
+
+import families
+import judge
+from draft import Case
+from known_defects import known_defect
+from networks import NETWORKS
+
+PROGRAM = pathlib.Path(os.environ["CONCLAVE"]).resolve()
+CASES = [families.generate(family, seed) for family in families.FAMILIES for seed in range(1, 201)]
+FEATURES = frozenset().union(*(case.features for case in CASES))
+
+
+def fault_free_pbft() -> Case:
+    return next(case for case in CASES if case.name.startswith("consensus:") and {"pbft", "lan"} <= case.features
+                and not case.scenario["faults"] and not case.scenario["outages"])
+
+
+class GeneratorTest(unittest.TestCase):
+    def test_every_protocol_layer_and_mechanism_is_generated_or_excluded(self) -> None:
+        listing = json.loads(subprocess.run([PROGRAM, "list", "--json"], capture_output=True, check=True).stdout)
+        names = {entry["name"] for entry in listing if entry["kind"] in ("protocol", "layer", "mechanism")}
+        self.assertEqual(names - FEATURES, set(families.EXCLUDED), "add it to a file in tests/envelope/families/")
+
+    def test_every_network_and_kind_of_fault_is_generated(self) -> None:
+        wanted = {"loss", "burst_loss", "jitter", "reorder", "duplicate", "partition", "outage", "pause", "crash",
+                  "crash_recover", "lost state", "byzantine", "long fault", *(network.name for network in NETWORKS)}
+        self.assertEqual(wanted - FEATURES, set())
+        self.assertTrue(any(len(case.scenario["faults"]) >= 4 for case in CASES))
+
+    def test_no_scenario_sets_a_timer(self) -> None:
+        for case in CASES:
+            for group in case.scenario["agents"]:
+                options = json.dumps([group.get(component) for component in group["stack"]])
+                self.assertIsNone(re.search(r'"[0-9.]+ ?(ns|us|ms|s|min|h)"', options), case.name)
+
+    def test_a_name_reproduces_its_scenario(self) -> None:
+        self.assertEqual(families.generate("pipeline", 5).scenario, families.generate("pipeline", 5).scenario)
+        self.assertNotEqual(families.generate("pipeline", 5).scenario["agents"], families.generate("pipeline", 6).scenario["agents"])
+
+    def test_missing_work_fails_although_all_checks_pass(self) -> None:
+        case = fault_free_pbft()
+        self.assertEqual(judge.run(PROGRAM, case).problems, [])
+        result = judge.run(PROGRAM, dataclasses.replace(case, scenario={**case.scenario, "stop_at": "100ms"}))
+        self.assertRegex(" ".join(result.problems), r"^\d+ of \d+ requests completed$")
+        self.assertIsNone(known_defect(result))
+
+    def test_excess_traffic_fails(self) -> None:
+        case = fault_free_pbft()
+        result = judge.run(PROGRAM, dataclasses.replace(case, bytes_limit=case.bytes_limit / 50))
+        self.assertRegex(" ".join(result.problems), "^traffic: ")
+        self.assertIsNone(known_defect(result))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,44 @@
+"""Runs one case through the `conclave` binary and lists the requirements that it misses."""
+
+import dataclasses
+import json
+import pathlib
+import signal
+import subprocess
+import tempfile
+
+from draft import Case, Json
+
+CPU_SECONDS = 60  # far above the slowest correct run; it stops a retransmission storm
+
+
+@dataclasses.dataclass(frozen=True)
+class Result:
+    case: Case
+    problems: list[str]
+    report: Json  # the output of `conclave run --json`; empty if the run did not finish
+
+
+def problems_in(case: Case, report: Json) -> list[str]:
+    problems = [f"{check['name']}: {check['detail']}" for check in report["checks"] if check["verdict"] != "pass"]
+    try:
+        problems += case.oracle(report["outcome"])
+    except KeyError as missing:
+        problems.append(f"the outcome has no {missing}")
+    if report["metrics"]["bytes_sent"] > case.bytes_limit:
+        problems.append(f"traffic: {report['metrics']['bytes_sent'] / 1e6:.2f} MB sent, limit {case.bytes_limit / 1e6:.2f} MB")
+    return problems
+
+
+def run(program: pathlib.Path, case: Case) -> Result:
+    with tempfile.TemporaryDirectory() as folder:
+        pathlib.Path(folder, "scenario.yaml").write_text(json.dumps(case.scenario), encoding="utf-8")
+        command = ["prlimit", f"--cpu={CPU_SECONDS}", str(program), "run", "scenario.yaml", "--json", "--no-trace",
+                   "--threads", "1", "--out", "results"]
+        finished = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    if finished.returncode == -signal.SIGKILL:
+        return Result(case, [f"killed; the limit is {CPU_SECONDS} CPU seconds"], {})
+    if finished.returncode not in (0, 1):
+        return Result(case, [f"exit code {finished.returncode}: {(finished.stderr or finished.stdout).strip()[:400]}"], {})
+    report = json.loads(finished.stdout)
+    return Result(case, problems_in(case, report), report)
