@@ -21,8 +21,8 @@ struct DeliveryCheckerOptions {
 template <class Options>
 Params<Options> delivery_checker_params() {
   return Params<Options>()
-      .add("faulty", &Options::faulty, "judge what concerns faulty agents too, to show what a fault does")
-      .add("group", &Options::group, "judge what its members write to each other; all agents if not given");
+      .add("faulty", &Options::faulty, "also check messages from and to faulty agents, to show the effect of a fault")
+      .add("group", &Options::group, "check only messages between members of this group; all agents if not given");
 }
 
 class DeliveryChecker : public Checker {

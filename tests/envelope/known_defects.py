@@ -18,7 +18,22 @@ class KnownDefect:
     cause: Callable[[Result], bool]
 
 
-KNOWN_DEFECTS: tuple[KnownDefect, ...] = ()
+def with_behaviour(result: Result, *behaviours: str) -> set[str]:
+    """The agents that have one of these behaviours, or any behaviour if none is named."""
+    return {fault["agents"] for fault in result.case.scenario["faults"]
+            if "behaviour" in fault and (not behaviours or fault["behaviour"] in behaviours)}
+
+
+def too_few_peers_count_as_honest(result: Result) -> bool:
+    needed = 3 if "common_order" in result.case.scenario["checks"] else 2
+    honest = int(result.case.scenario["agents"][0]["count"]) - len(with_behaviour(result))
+    return "traffic" in result.case.features and honest < needed <= honest + len(with_behaviour(result, "pause", "crash_recover"))
+
+
+KNOWN_DEFECTS: tuple[KnownDefect, ...] = (
+    KnownDefect("delivery checkers exclude agents that only pause or restart, and then have nothing to check",
+                r"\w+: (nothing was judged|no message was (submitted|received by two agents))", too_few_peers_count_as_honest),
+)
 
 
 def known_defect(result: Result) -> Optional[KnownDefect]:

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/derivation.hpp"
 #include "core/event.hpp"
 #include "lab/words.hpp"
 
@@ -131,6 +132,10 @@ typename Catalog::Chosen choose(const Component& component, const typename Catal
   auto chosen = Catalog::configure(component.name, component.options, diagnostics);
   if (diagnostics.empty()) chosen.check(context, diagnostics);
   if (!diagnostics.empty()) throw LabError(diagnostics.text(component.name, {}));
+  if constexpr (std::same_as<Catalog, ProtocolCatalog> || std::same_as<Catalog, LayerCatalog>) {
+    std::vector<std::string> warnings;  // the network is ideal, so only rules between options apply
+    Derivation(context, component.name, warnings).apply(component.name, chosen);
+  }
   return chosen;
 }
 

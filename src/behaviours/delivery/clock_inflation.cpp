@@ -15,7 +15,7 @@ class ClockInflation final : public Behaviour {
     std::uint64_t by = 1'000'000;
     static const ParamTable& params() {
       static const auto table =
-          message_params<Options>().add("by", &Options::by, "by which it raises each count", {.least = 1});
+          message_params<Options>().add("by", &Options::by, "amount added to each count", {.least = 1});
       return table;
     }
   };
@@ -43,11 +43,10 @@ class ClockInflation final : public Behaviour {
 const bool registered = BehaviourCatalog::add<ClockInflation>(
     {.name = "clock_inflation",
      .family = "delivery",
-     .summary = "makes others believe in messages to third parties that never were",
-     .about =
-         "In what the layer `causal` sends to one receiver it raises the counts of messages to all others. Its own "
-         "message is handed over, and what its receiver writes from then on carries the lie: third parties hold it "
-         "back for ever. The attack that makes causal order with liveness impossible among liars.",
+     .summary = "inflates causal counts, so that third parties wait for messages that were never sent",
+     .about = "In a message of the `causal` layer to one receiver, it raises the counts of messages to all others. The "
+              "receiver delivers the message and passes the false counts on, so third parties buffer that receiver's "
+              "later messages for ever. This attack makes live causal order impossible with Byzantine agents.",
      .example = "- { behaviour: clock_inflation, agents: \"replica[3]\", from: 1s }"});
 
 }  // namespace

@@ -13,8 +13,8 @@ class EarlyAck final : public Behaviour {
   struct Options : MessageOptions {
     Duration by = std::chrono::milliseconds(100);
     static const ParamTable& params() {
-      static const auto table =
-          message_params<Options>().add("by", &Options::by, "how much later it looks at them", {.least = Duration(1)});
+      static const auto table = message_params<Options>().add(
+          "by", &Options::by, "delay between acknowledgement and delivery", {.least = Duration(1)});
       return table;
     }
   };
@@ -52,10 +52,9 @@ class EarlyAck final : public Behaviour {
 const bool registered = BehaviourCatalog::add<EarlyAck>(
     {.name = "early_ack",
      .family = "delivery",
-     .summary = "acknowledges messages before it has looked at them",
-     .about =
-         "Acknowledges each message of a reliable layer at once and hands it to its protocol `by` later. If its host "
-         "goes off in between, the message is lost for good, and its sender believes that it was delivered.",
+     .summary = "acknowledges messages before it processes them",
+     .about = "Acknowledges each message of a reliable layer at once and delivers it to its protocol `by` later. If "
+              "its host goes down in between, the message is lost although its sender believes that it was delivered.",
      .example = "- { behaviour: early_ack, agents: \"replica[3]\", by: 200ms }"});
 
 }  // namespace

@@ -17,7 +17,7 @@ class EpochRollback final : public Behaviour {
     Options() { probability = Probability::of(0.125); }
     static const ParamTable& params() {
       static const auto table = message_params<Options>().add(
-          "by", &Options::by, "how much older its epoch becomes; to the first if it is not so old",
+          "by", &Options::by, "amount by which its epoch is lowered, down to the first epoch at most",
           {.least = Duration(1)});
       return table;
     }
@@ -56,11 +56,10 @@ class EpochRollback final : public Behaviour {
 const bool registered = BehaviourCatalog::add<EpochRollback>(
     {.name = "epoch_rollback",
      .family = "delivery",
-     .summary = "sends messages as if from a former life",
+     .summary = "sends messages with the epoch of an earlier incarnation",
      .about =
-         "Makes the epoch in its envelopes older. Receivers fence old epochs and throw such messages away as "
-         "stale_epoch. An agent that has lived from the beginning has no older epoch to go back to: combine it with "
-         "`crash_recover, state: lost`.",
+         "Lowers the epoch in its envelopes. Receivers fence old epochs and discard such messages as `stale_epoch`. An "
+         "agent that has never restarted has no older epoch, so combine it with `crash_recover, state: lost`.",
      .example = "- { behaviour: epoch_rollback, agents: \"replica[3]\", by: 2s }"});
 
 }  // namespace

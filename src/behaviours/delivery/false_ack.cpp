@@ -39,10 +39,10 @@ class FalseAck final : public Behaviour {
 const bool registered = BehaviourCatalog::add<FalseAck>(
     {.name = "false_ack",
      .family = "delivery",
-     .summary = "acknowledges messages and throws them away",
+     .summary = "acknowledges messages and discards them",
      .about =
-         "Answers each message of a reliable layer with a perfect acknowledgement and never hands it over. No sender "
-         "can find out: that an honest receiver has what it acknowledged is all that such layers can promise.",
+         "Sends a valid acknowledgement for each message of a reliable layer and never delivers the message. No sender "
+         "can detect this: a reliable layer guarantees only that an honest receiver has what it acknowledged.",
      .example = "- { behaviour: false_ack, agents: \"replica[3]\", probability: 50% }"});
 
 }  // namespace

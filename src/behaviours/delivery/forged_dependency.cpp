@@ -12,8 +12,8 @@ class ForgedDependency final : public Behaviour {
   struct Options : MessageOptions {
     std::uint64_t by = 1;
     static const ParamTable& params() {
-      static const auto table =
-          message_params<Options>().add("by", &Options::by, "messages that never were, of each sender", {.least = 1});
+      static const auto table = message_params<Options>().add(
+          "by", &Options::by, "number of nonexistent messages claimed for each sender", {.least = 1});
       return table;
     }
   };
@@ -41,10 +41,10 @@ class ForgedDependency final : public Behaviour {
 const bool registered = BehaviourCatalog::add<ForgedDependency>(
     {.name = "forged_dependency",
      .family = "delivery",
-     .summary = "says that its messages depend on messages that were never sent",
-     .about = "In what the layer `causal` sends it raises the counts of messages that others have sent to the same "
-              "receivers. The receiver waits for messages that never were, with this message and all later ones of "
-              "the liar: it harms its own messages, and fills a bounded buffer.",
+     .summary = "claims that its messages depend on messages that were never sent",
+     .about = "In its messages of the `causal` layer, it raises the counts of messages that others have sent to the "
+              "same receivers. A receiver then buffers this message and all later ones of the Byzantine agent. It "
+              "harms only its own messages and fills a bounded buffer.",
      .example = "- { behaviour: forged_dependency, agents: \"replica[3]\", probability: 10% }"});
 
 }  // namespace

@@ -13,7 +13,7 @@ class NakStorm final : public Behaviour {
     std::uint32_t naks = 10;
     static const ParamTable& params() {
       static const auto table = message_params<Options>().add(
-          "naks", &Options::naks, "questions for each message that it gets", {.least = 1, .most = 10'000});
+          "naks", &Options::naks, "NAKs sent for each received message", {.least = 1, .most = 10'000});
       return table;
     }
   };
@@ -43,11 +43,10 @@ class NakStorm final : public Behaviour {
 const bool registered = BehaviourCatalog::add<NakStorm>(
     {.name = "nak_storm",
      .family = "delivery",
-     .summary = "asks again and again for messages that it has",
-     .about =
-         "For each message of the layers `fifo` and `per_key` it asks `naks` times for all that came before. Honest "
-         "senders answer each receiver with so many messages within their patience and no more. Where a reliable "
-         "layer is outside of those, the questions have no envelope and are refused.",
+     .summary = "repeatedly requests messages that it already has",
+     .about = "For each message of the layers `fifo` and `per_key`, it sends `naks` NAKs for all earlier messages. "
+              "Honest senders limit the rate of repairs per receiver. If a reliable layer is outside those layers, the "
+              "NAKs have no envelope and are rejected.",
      .example = "- { behaviour: nak_storm, agents: \"replica[3]\", naks: 20 }"});
 
 }  // namespace

@@ -14,8 +14,9 @@ class ReplayLate final : public Behaviour {
   struct Options : MessageOptions {
     std::uint32_t after = 2000;
     static const ParamTable& params() {
-      static const auto table = message_params<Options>().add(
-          "after", &Options::after, "messages that go by in between", {.least = 1, .most = 1'000'000});
+      static const auto table = message_params<Options>().add("after", &Options::after,
+                                                              "number of messages between the original and its replay",
+                                                              {.least = 1, .most = 1'000'000});
       return table;
     }
   };
@@ -44,10 +45,10 @@ class ReplayLate final : public Behaviour {
 const bool registered = BehaviourCatalog::add<ReplayLate>(
     {.name = "replay_late",
      .family = "delivery",
-     .summary = "sends its messages again when their receivers may have forgotten them",
-     .about = "Remembers what it sends with a numbering layer and sends each message again, unchanged, after `after` "
-              "others. A window without a low watermark forgets what it has had and takes it for new; one with a "
-              "watermark refuses everything below, however old.",
+     .summary = "replays its messages when their receivers may have forgotten them",
+     .about = "Records the messages that it sends through a numbering layer and replays each, unchanged, after `after` "
+              "others. A deduplication window without a low watermark would accept the replay as new. One with a "
+              "watermark rejects everything below it, however old.",
      .example = "- { behaviour: replay_late, agents: \"replica[3]\", after: 5000 }"});
 
 }  // namespace

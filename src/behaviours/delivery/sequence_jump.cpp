@@ -15,7 +15,7 @@ class SequenceJump final : public Behaviour {
     Options() { probability = Probability::of(0.125); }
     static const ParamTable& params() {
       static const auto table =
-          message_params<Options>().add("by", &Options::by, "numbers that it leaves out", {.least = 1});
+          message_params<Options>().add("by", &Options::by, "sequence numbers skipped", {.least = 1});
       return table;
     }
   };
@@ -51,11 +51,10 @@ class SequenceJump final : public Behaviour {
 const bool registered = BehaviourCatalog::add<SequenceJump>(
     {.name = "sequence_jump",
      .family = "delivery",
-     .summary = "leaves out sequence numbers that it never fills",
-     .about =
-         "Adds `by` to the sequence number of messages that it strikes, in the envelopes of whatever delivery layers "
-         "it has. Receivers refuse what is beyond their window, hold the rest within their buffer, ask for the gap "
-         "in vain and pass it over: the liar harms its own messages only.",
+     .summary = "skips sequence numbers and never fills the gap",
+     .about = "Adds `by` to the sequence number of affected messages, in the envelopes of all its delivery layers. "
+              "Receivers refuse numbers beyond their window, buffer the rest, request the gap in vain and skip it. It "
+              "harms only its own messages.",
      .example = "- { behaviour: sequence_jump, agents: \"replica[3]\", by: 5000, probability: 10% }"});
 
 }  // namespace

@@ -50,10 +50,9 @@ const bool registered = BehaviourCatalog::add<SlotEquivocation>(
     {.name = "slot_equivocation",
      .family = "delivery",
      .summary = "sends two different messages under one sequence number",
-     .about =
-         "After a message it sends another body under the same number to the same receivers. Receivers hand one of "
-         "them over and report the other as equivocation; which of them comes first is up to the network, so an "
-         "agreement on what a liar said takes `bracha` and not a delivery layer.",
+     .about = "After a message, it sends a different body under the same number to the same receivers. Each receiver "
+              "delivers one and reports the other as equivocation. The network decides which arrives first, so "
+              "agreement on a Byzantine sender's message needs `bracha`, not a delivery layer.",
      .example = "- { behaviour: slot_equivocation, agents: \"replica[3]\", probability: 20% }"});
 
 }  // namespace

@@ -40,10 +40,9 @@ const bool registered = BehaviourCatalog::add<StarveWindow>(
     {.name = "starve_window",
      .family = "delivery",
      .summary = "grants its senders no credit",
-     .about =
-         "Sets the credit in its acknowledgements to nothing. Senders keep one message in flight all the same, as TCP "
-         "probes a closed window; the others wait in a buffer of bounded size, and are given up with its reason when "
-         "that is full. What is for other receivers is not held up.",
+     .about = "Sets the credit in its acknowledgements to 0. Senders still keep one message in flight, as TCP probes a "
+              "closed window. Further messages wait in a bounded buffer and are given up when it is full. Messages to "
+              "other receivers are not delayed.",
      .example = "- { behaviour: starve_window, agents: \"replica[3]\" }"});
 
 }  // namespace

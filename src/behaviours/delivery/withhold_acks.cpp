@@ -29,10 +29,10 @@ class WithholdAcks final : public Behaviour {
 const bool registered = BehaviourCatalog::add<WithholdAcks>(
     {.name = "withhold_acks",
      .family = "delivery",
-     .summary = "takes messages without acknowledging them",
-     .about =
-         "Hands over what it gets and never says so: senders repeat each message until their attempts, deadline or "
-         "retry budget is used up, and believe it lost. What it costs is bounded by those three and by the window.",
+     .summary = "receives messages without acknowledging them",
+     .about = "Delivers the messages that it receives but never acknowledges them. Senders retransmit until their "
+              "attempts, deadline or retry budget run out, and then consider the message lost. Those three limits, the "
+              "window and congestion control bound the cost.",
      .example = "- { behaviour: withhold_acks, agents: \"replica[3]\" }"});
 
 }  // namespace

@@ -14,7 +14,8 @@ class BoundedBuffers final : public DeliveryChecker {
     std::optional<std::uint64_t> most;
     static const ParamTable& params() {
       static const auto table = Params<Options>().add(
-          "most", &Options::most, "messages in any buffer; each buffer's own bound if not given", {.least = 1});
+          "most", &Options::most, "maximum number of messages in any buffer; each buffer's own bound if not given",
+          {.least = 1});
       return table;
     }
   };

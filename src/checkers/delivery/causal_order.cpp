@@ -98,10 +98,10 @@ class CausalOrder final : public DeliveryChecker {
   std::uint64_t received_ = 0;
 };
 
-const bool registered = CheckerCatalog::add<CausalOrder>(
-    {.name = "causal_order",
-     .family = "delivery",
-     .summary = "nobody is handed a message after one that depends on it, by whatever way"});
+const bool registered =
+    CheckerCatalog::add<CausalOrder>({.name = "causal_order",
+                                      .family = "delivery",
+                                      .summary = "no message is delivered after one that causally depends on it"});
 
 }  // namespace
 }  // namespace conclave

@@ -78,10 +78,10 @@ class CommonOrder final : public DeliveryChecker {
   std::uint64_t common_ = 0;
 };
 
-const bool registered = CheckerCatalog::add<CommonOrder>(
-    {.name = "common_order",
-     .family = "delivery",
-     .summary = "agents that are handed the same messages are handed them in the same order"});
+const bool registered =
+    CheckerCatalog::add<CommonOrder>({.name = "common_order",
+                                      .family = "delivery",
+                                      .summary = "any two agents deliver their common messages in the same order"});
 
 }  // namespace
 }  // namespace conclave

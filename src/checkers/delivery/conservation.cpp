@@ -17,11 +17,11 @@ class Conservation final : public DeliveryChecker {
     Duration within = std::chrono::seconds(10);
     bool complete = false;
     static const ParamTable& params() {
-      static const auto table =
-          delivery_checker_params<Options>()
-              .add("within", &Options::within, "time in which a message must be received or given up",
-                   {.least = Duration(1)})
-              .add("complete", &Options::complete, "nothing that is submitted from heal_at on may be given up either");
+      static const auto table = delivery_checker_params<Options>()
+                                    .add("within", &Options::within,
+                                         "time in which a message must be received or given up", {.least = Duration(1)})
+                                    .add("complete", &Options::complete,
+                                         "also require that no message submitted from `heal_at` on is given up");
       return table;
     }
   };
@@ -87,7 +87,7 @@ class Conservation final : public DeliveryChecker {
 const bool registered = CheckerCatalog::add<Conservation>(
     {.name = "conservation",
      .family = "delivery",
-     .summary = "every message is received, or given up and its sender told, or still in flight"});
+     .summary = "every message is delivered, reported to its sender as given up, or still in flight"});
 
 }  // namespace
 }  // namespace conclave

@@ -58,10 +58,10 @@ class DeliveryIntegrity final : public DeliveryChecker {
   std::uint64_t received_ = 0;
 };
 
-const bool registered =
-    CheckerCatalog::add<DeliveryIntegrity>({.name = "delivery_integrity",
-                                            .family = "delivery",
-                                            .summary = "what is handed over was written so, and for this receiver"});
+const bool registered = CheckerCatalog::add<DeliveryIntegrity>(
+    {.name = "delivery_integrity",
+     .family = "delivery",
+     .summary = "every delivered message is unaltered and was addressed to its receiver"});
 
 }  // namespace
 }  // namespace conclave

@@ -68,10 +68,10 @@ class DependencyOrder final : public DeliveryChecker {
   std::uint64_t met_ = 0;
 };
 
-const bool registered = CheckerCatalog::add<DependencyOrder>(
-    {.name = "dependency_order",
-     .family = "delivery",
-     .summary = "messages are handed over after those that they name as required"});
+const bool registered =
+    CheckerCatalog::add<DependencyOrder>({.name = "dependency_order",
+                                          .family = "delivery",
+                                          .summary = "messages are delivered after their declared dependencies"});
 
 }  // namespace
 }  // namespace conclave

@@ -22,7 +22,7 @@ class FifoOrder final : public OrderChecker {
 const bool registered = CheckerCatalog::add<FifoOrder>(
     {.name = "fifo_order",
      .family = "delivery",
-     .summary = "messages of one author and conversation are handed over in the order in which they were written"});
+     .summary = "messages of one sender and conversation are delivered in the order in which they were sent"});
 
 }  // namespace
 }  // namespace conclave

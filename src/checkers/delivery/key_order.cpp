@@ -22,7 +22,7 @@ class KeyOrder final : public OrderChecker {
 const bool registered = CheckerCatalog::add<KeyOrder>(
     {.name = "key_order",
      .family = "delivery",
-     .summary = "messages of one author and key are handed over in the order in which they were written"});
+     .summary = "messages of one sender and key are delivered in the order in which they were sent"});
 
 }  // namespace
 }  // namespace conclave

@@ -42,7 +42,7 @@ class NoDuplication final : public DeliveryChecker {
 };
 
 const bool registered = CheckerCatalog::add<NoDuplication>(
-    {.name = "no_duplication", .family = "delivery", .summary = "nobody is handed the same message twice"});
+    {.name = "no_duplication", .family = "delivery", .summary = "no message is delivered twice to one receiver"});
 
 }  // namespace
 }  // namespace conclave

@@ -15,8 +15,7 @@ class SenderBelief final : public DeliveryChecker {
     Duration within{};
     static const ParamTable& params() {
       static const auto table = delivery_checker_params<Options>().add(
-          "within", &Options::within,
-          "how much later than told a message may be handed over, where order holds it back");
+          "within", &Options::within, "time by which an ordering layer may delay a delivery after its confirmation");
       return table;
     }
   };
@@ -81,10 +80,10 @@ class SenderBelief final : public DeliveryChecker {
   std::uint64_t given_up_ = 0;
 };
 
-const bool registered =
-    CheckerCatalog::add<SenderBelief>({.name = "sender_belief",
-                                       .family = "delivery",
-                                       .summary = "what a sender is told was delivered, was, and it is told once"});
+const bool registered = CheckerCatalog::add<SenderBelief>(
+    {.name = "sender_belief",
+     .family = "delivery",
+     .summary = "confirmed messages were delivered, and each outcome is reported once"});
 
 }  // namespace
 }  // namespace conclave

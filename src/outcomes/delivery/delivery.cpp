@@ -219,10 +219,10 @@ class DeliveryOutcome final : public Outcome {
   std::map<std::string, std::uint64_t> asked_;  ///< answers by state
 };
 
-const bool registered =
-    OutcomeCatalog::add<DeliveryOutcome>({.name = "delivery",
-                                          .family = "delivery",
-                                          .summary = "messages: delivered, repeated, given up, held back, and when"});
+const bool registered = OutcomeCatalog::add<DeliveryOutcome>(
+    {.name = "delivery",
+     .family = "delivery",
+     .summary = "messages delivered, retransmitted, given up and buffered, with latencies"});
 
 }  // namespace
 }  // namespace conclave

@@ -25,9 +25,9 @@ class AtLeastOnce final : public ReliableLayer {
 const bool registered = LayerCatalog::add<AtLeastOnce>(
     {.name = "at_least_once",
      .family = "delivery",
-     .summary = "messages are sent again until acknowledged, and may be handed over more than once",
-     .about = "As `exactly_once`, but the receiver remembers nothing: it hands over whatever comes. For protocols that "
-              "know repetitions by themselves, as most consensus does, and to see what they make of them.",
+     .summary = "retransmits messages until they are acknowledged; may deliver duplicates",
+     .about = "Like `exactly_once`, but the receiver does not deduplicate. Use it for protocols that tolerate "
+              "duplicates, as most consensus protocols do, or to test whether they do.",
      .example = "- { group: replica, count: 4, stack: [at_least_once, pbft] }"});
 
 }  // namespace

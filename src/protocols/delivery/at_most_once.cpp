@@ -20,8 +20,9 @@ class AtMostOnce final : public Layer {
   struct Options {
     std::uint32_t window = 1024;
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add(
-          "window", &Options::window, "numbers of one sender that a receiver remembers", {.least = 1, .most = 65'536});
+      static const auto table =
+          Params<Options>().add("window", &Options::window, "sequence numbers per sender that a receiver remembers",
+                                {.least = 1, .most = 65'536});
       return table;
     }
   };
@@ -84,9 +85,9 @@ class AtMostOnce final : public Layer {
 const bool registered = LayerCatalog::add<AtMostOnce>(
     {.name = "at_most_once",
      .family = "delivery",
-     .summary = "messages are sent once, and copies that the network makes are thrown away",
-     .about = "Numbers each message and throws away what has been had or is too old to tell. No acknowledgement, no "
-              "repetition: what the network loses is lost.",
+     .summary = "sends each message once and discards duplicates that the network creates",
+     .about = "Numbers each message. The receiver discards duplicates and messages too old to check. There are no "
+              "acknowledgements and no retransmissions, so a lost message stays lost.",
      .example = "- { group: replica, count: 4, stack: [at_most_once, pbft] }"});
 
 }  // namespace

@@ -26,6 +26,7 @@
 
 #include "core/catalog.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "words/consensus/events.hpp"
 
@@ -65,13 +66,17 @@ class AtomicBroadcast final : public Layer {
       static const auto table =
           Params<Options>()
               .add("election_timeout", &Options::election_timeout,
-                   "least time without a leader after which a replica wants to be one; up to twice that is drawn",
+                   "minimum time without a leader before a replica starts an election; the actual timeout is random, "
+                   "up to twice this. If not given, it is raised to 4 times the round trip behind the relayed bundles "
+                   "of all members, and to 4 times a given `heartbeat`",
                    {.least = Duration(1)})
-              .add(
-                  "heartbeat", &Options::heartbeat,
-                  "time between two signs of life of a leader; the others hear of what is agreed with the next of them",
-                  {.least = Duration(1)})
-              .add("retry", &Options::retry, "time after which an author asks again for a place in the order",
+              .add("heartbeat", &Options::heartbeat,
+                   "interval of the leader's heartbeats, which also announce what is committed. If not given, it is a "
+                   "tenth of a derived `election_timeout`, or half of a given one that is too short for the default",
+                   {.least = Duration(1)})
+              .add("retry", &Options::retry,
+                   "wait before an author repeats its request for a place in the order; it doubles twice. If not "
+                   "given, it is raised to twice a derived `election_timeout`",
                    {.least = Duration(1)});
       return table;
     }
@@ -82,10 +87,30 @@ class AtomicBroadcast final : public Layer {
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
     const Value* heartbeat = written.find("heartbeat");
-    if (options.heartbeat >= options.election_timeout)
-      diagnostics.error(heartbeat ? heartbeat->at : written.at,
-                        "followers would miss the leader between two heartbeats",
+    if (heartbeat && is_given(written, "election_timeout") && options.heartbeat >= options.election_timeout)
+      diagnostics.error(heartbeat->at, "followers would miss the leader between two heartbeats",
                         "expected less than election_timeout");
+  }
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    const AgentRange members = deployment.group.agents;
+    const PathEstimate path = deployment.estimate.between(members, members);
+    // Each member relays one bundle of every author to all others, and a heartbeat may queue behind them all.
+    const std::uint64_t bundles = members.count * (path.senders.payload_bytes + kBundleHeaderBytes);
+    const Duration loaded = path.all_to_all({.bytes = bundles, .signatures = members.count}) + path.message();
+    const Duration before = options.election_timeout;
+    derivation.at_least("election_timeout", options.election_timeout, repeated(loaded, 4), path.round_trip(),
+                        "a vote takes that long, so elections time out before they can be won");
+    if (derivation.given("heartbeat") && options.heartbeat >= options.election_timeout / 2)
+      derivation.at_least("election_timeout", options.election_timeout, repeated(options.heartbeat, 4));
+    if (options.election_timeout > before) {
+      derivation.at_least("heartbeat", options.heartbeat, options.election_timeout / 10);
+      derivation.at_least("retry", options.retry, repeated(options.election_timeout, 2));
+    }
+    if (!derivation.given("heartbeat") && options.heartbeat >= options.election_timeout)
+      options.heartbeat = std::max(Duration(1), options.election_timeout / 2);
+    derivation.at_least("retry", options.retry, Duration::zero(), repeated(path.round_trip(), 2),
+                        "ordering a request takes that long, so each one is repeated");
   }
 
  protected:
@@ -118,7 +143,8 @@ class AtomicBroadcast final : public Layer {
 
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
     if (key.name == kRetry) {
-      out.set_timer(timer(kRetry), retry_);
+      retries_ = std::min(retries_ + 1, kRetryDoublings);
+      out.set_timer_after_send(timer(kRetry), repeated(retry_, 1u << retries_));
       consult(view, Message{view.self, asked_}, out);
     } else {
       consult(view, TimerFired{{.name = key.name - kReplica, .id = key.id}}, out);
@@ -129,6 +155,8 @@ class AtomicBroadcast final : public Layer {
  private:
   /// Of this layer's timers. Those of the replica are numbered from kReplica.
   enum Timer : std::uint32_t { kRetry, kReplica };
+  static constexpr std::uint32_t kRetryDoublings = 2;
+  static constexpr std::uint64_t kBundleHeaderBytes = 200;
   /// Author and number.
   using Name = std::pair<AgentId, std::uint64_t>;
 
@@ -138,7 +166,10 @@ class AtomicBroadcast final : public Layer {
     written.set("election_spread", ParamType<Duration>::write(options.election_timeout));
     written.set("heartbeat", ParamType<Duration>::write(options.heartbeat));
     Diagnostics none;
-    return ProtocolCatalog::configure("raft", written, none).make(deployment);
+    auto raft = ProtocolCatalog::configure("raft", written, none);
+    std::vector<std::string> warned_by_derive;
+    Derivation(deployment, "atomic_broadcast", warned_by_derive).apply("raft", raft);  // options that the layer hides
+    return raft.make(deployment);
   }
 
   /// What is outside may give up a bundle or a word of the replica: the replica says it again, and others pass bundles
@@ -187,7 +218,9 @@ class AtomicBroadcast final : public Layer {
     out.spend(wanted.spent());
     for (const Effect& effect : wanted.effects()) {
       if (const auto* set = std::get_if<SetTimer>(&effect)) {
-        out.set_timer(timer(kReplica + set->key.name, set->key.id), set->after);
+        SetTimer rekeyed = *set;
+        rekeyed.key = timer(kReplica + set->key.name, set->key.id);
+        out.put(rekeyed);
       } else if (const auto* cancel = std::get_if<CancelTimer>(&effect)) {
         out.cancel_timer(timer(kReplica + cancel->key.name, cancel->key.id));
       } else if (const auto* send = std::get_if<Send>(&effect); !send || !send->body->as<ClientReply>()) {
@@ -240,11 +273,13 @@ class AtomicBroadcast final : public Layer {
     out.broadcast(view.peers, shared);
     asked_ = view.crypto.sign(ClientRequest{.client = view.self, .number = number_});
     out.emit(RequestIssued{.request = number_, .digest = asked_->digest()});
-    out.set_timer(timer(kRetry), retry_);
+    retries_ = 0;
+    out.set_timer_after_send(timer(kRetry), retry_);
     consult(view, Message{view.self, asked_}, out);
   }
 
   const Duration retry_;
+  std::uint32_t retries_ = 0;  ///< of the open request, up to kRetryDoublings
   const std::unique_ptr<Protocol> replica_;
   std::vector<BundledMessage> written_;           ///< by whoever is inside, since the last bundle
   std::uint64_t number_ = 0;                      ///< of its last bundle
@@ -258,11 +293,10 @@ class AtomicBroadcast final : public Layer {
 const bool registered = LayerCatalog::add<AtomicBroadcast>(
     {.name = "atomic_broadcast",
      .family = "delivery",
-     .summary = "all messages of a group in one order, agreed by consensus",
+     .summary = "total order within a group, agreed by consensus",
      .about =
-         "As `sequencer`, but the order is agreed by replicas of Raft, one in each member: it goes on while a majority "
-         "is up, whoever crashes. Messages to other groups are not carried. Use it inside of `exactly_once` and "
-         "`fifo`.",
+         "Like `sequencer`, but each member runs a Raft replica, and the replicas agree on the order. It tolerates the "
+         "crash of any minority. Messages to other groups are not carried. Use it inside `exactly_once` and `fifo`.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, fifo, atomic_broadcast, traffic], traffic: { "
                 "pattern: all } }"});
 

@@ -42,6 +42,7 @@
 #include "protocols/delivery/causal_counts.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "protocols/delivery/turns.hpp"
 
@@ -108,16 +109,23 @@ class Causal final : public Layer {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("buffer", &Options::buffer, "messages that wait for others at most; further ones must be sent again",
+              .add("buffer", &Options::buffer,
+                   "maximum number of messages buffered until their causes arrive; further ones are refused and sent "
+                   "again",
                    {.least = 1, .most = 1u << 20})
               .add("again", &Options::again,
-                   "time after which it is said again that a message was given up, or asked why one does not come",
+                   "wait before an undelivered notice of a given-up message is repeated, or a sender is asked about a "
+                   "missing message; questions back off. If not given, it is raised to two round trips",
                    {.least = Duration(1)});
       return table;
     }
   };
   Causal(const Options& options, const Deployment& deployment)
       : options_(options), knowledge_(deployment.self), high_water_("held for causes", options.buffer) {}
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_again(options.again, deployment, derivation);
+  }
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
@@ -350,7 +358,7 @@ class Causal final : public Layer {
     out.send(to, share(std::move(gone)));
   }
   void declare_later(AgentId to, const CausalStream& stream, std::uint64_t first, std::uint64_t below, Outbox& out) {
-    if (undeclared_.empty()) out.set_timer(timer(kDeclare), options_.again);
+    if (undeclared_.empty()) out.set_timer_after_send(timer(kDeclare), options_.again);
     undeclared_[{to, stream}].add(first, below);
   }
 
@@ -401,7 +409,7 @@ class Causal final : public Layer {
   void ask_later(Outbox& out) {
     if (asking_ || waiting_.empty() || !turns_.carried()) return;
     asking_ = true;
-    out.set_timer(timer(kAsk), options_.again * (1 << std::min(asked_++, kPatienceDoubled)));
+    out.set_timer_after_send(timer(kAsk), repeated(options_.again, 1u << std::min(asked_++, kPatienceDoubled)));
   }
   void ask(const View& view, Outbox& out) {
     std::set<CausalStream> asked;
@@ -438,12 +446,11 @@ class Causal final : public Layer {
 const bool registered = LayerCatalog::add<Causal>(
     {.name = "causal",
      .family = "delivery",
-     .summary = "messages after all those that their senders knew of",
-     .about =
-         "Carries with each message how many messages its sender knows each to have sent to whom, and holds back what "
-         "depends on a message that has not come yet: the dependencies are transitive, and messages may go to one or "
-         "to many. Where all write to all these are vectors, one count for each sender; where each writes to one at a "
-         "time, one for each pair. It must not lose anything: put it inside of `exactly_once`.",
+     .summary = "delivers a message after all messages that causally precede it",
+     .about = "Each message carries its sender's count of who has sent how many messages to whom. The receiver buffers "
+              "it until its causal predecessors have been delivered. Dependencies are transitive, and unicasts and "
+              "multicasts can be mixed. Broadcasts need a vector clock with one count per sender; unicasts need one "
+              "count per pair. It does not tolerate loss, so use it inside `exactly_once`.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, causal, traffic], traffic: { answers: 50% } }"});
 
 }  // namespace

@@ -15,6 +15,7 @@
 
 #include "core/catalog.hpp"
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
 
 namespace conclave {
@@ -60,9 +61,15 @@ class Conversations final : public Layer {
  public:
   struct Options {
     std::vector<ConversationOrder> orders{ConversationOrder::strict};
+    Duration again = std::chrono::seconds(1);
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add(
-          "orders", &Options::orders, "the order of conversation 0, 1, 2…; the last is that of all further ones");
+      static const auto table =
+          Params<Options>()
+              .add("orders", &Options::orders,
+                   "the order of conversations 0, 1, 2 and so on; the last entry applies to all further ones")
+              .add("again", &Options::again,
+                   "the option `again` of `causal` and `dag`. If not given, it is raised to two round trips",
+                   {.least = Duration(1)});
       return table;
     }
   };
@@ -71,7 +78,10 @@ class Conversations final : public Layer {
       Diagnostics none;
       Value given = Value::map();
       // What is missing comes by the reliable layer outside, or not at all.
-      if (kLayers[i] == "fifo" || kLayers[i] == "per_key") given.set("naks", Value::scalar("0"));
+      if (kLayers[i] == "fifo" || kLayers[i] == "per_key")
+        given.set("naks", Value::scalar("0"));
+      else
+        given.set("again", ParamType<Duration>::write(options.again));
       lines_[i].layer = LayerCatalog::configure(kLayers[i], given, none).make(deployment);
       const auto listen = [this, i](std::uint64_t) {
         auto ear = std::make_unique<Ear>();
@@ -80,6 +90,10 @@ class Conversations final : public Layer {
       };
       lines_[i].layer->wrap(listen, i + 1);
     }
+  }
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_again(options.again, deployment, derivation);
   }
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
@@ -181,7 +195,9 @@ class Conversations final : public Layer {
       } else if (send) {
         out.put(enveloped(static_cast<ConversationOrder>(line), *send));
       } else if (const auto* set = std::get_if<SetTimer>(&effect)) {
-        out.set_timer(own(set->key), set->after);
+        SetTimer rekeyed = *set;
+        rekeyed.key = own(set->key);
+        out.put(rekeyed);
       } else if (const auto* cancel = std::get_if<CancelTimer>(&effect)) {
         out.cancel_timer(own(cancel->key));
       } else {
@@ -200,11 +216,10 @@ class Conversations final : public Layer {
 const bool registered = LayerCatalog::add<Conversations>(
     {.name = "conversations",
      .family = "delivery",
-     .summary = "each conversation in an order of its own: strict, causal, partial or none",
+     .summary = "gives each conversation its own order: strict, causal, partial or none",
      .about =
-         "Sends each message through `fifo`, `causal`, `per_key` or `dag`, or through none of them, as the order of "
-         "its conversation has it. Messages without a conversation belong to conversation 0. Use it inside of "
-         "`exactly_once`.",
+         "Sends each message through `fifo`, `causal`, `per_key`, `dag` or none of them, according to the order of its "
+         "conversation. Messages without a conversation belong to conversation 0. Use it inside `exactly_once`.",
      .example = "- { group: peer, count: 4, stack: [exactly_once, conversations, traffic], conversations: { orders: "
                 "[strict, causal, none] }, traffic: { conversations: 3 } }"});
 

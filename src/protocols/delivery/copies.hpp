@@ -37,6 +37,12 @@ class Copies {
     }
   }
 
+  /// Calls visit(receiver, key) for each copy. After send(), the order is that in which the copies leave.
+  template <class Visit>
+  void each(Visit&& visit) const {
+    for (const Copy& copy : copies_) visit(copy.to, copy.key);
+  }
+
  private:
   struct Copy {
     Key key;

@@ -26,6 +26,7 @@
 #include "protocols/delivery/dedup_window.hpp"
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "protocols/delivery/sequence_buffer.hpp"
 #include "protocols/delivery/turns.hpp"
@@ -60,20 +61,28 @@ class Dag final : public Layer {
     std::uint32_t history = 256;
     Duration again = std::chrono::seconds(1);
     static const ParamTable& params() {
-      static const auto table =
-          Params<Options>()
-              .add("buffer", &Options::buffer,
-                   "messages of one sender that wait for others; further ones must be sent again",
-                   {.least = 1, .most = 1u << 20})
-              .add("history", &Options::history, "messages to each receiver that a sender remembers by name",
-                   {.least = 1, .most = 1u << 20})
-              .add("again", &Options::again, "time after which it is said again that a message was given up",
-                   {.least = Duration(1)});
+      static const auto table = Params<Options>()
+                                    .add("buffer", &Options::buffer,
+                                         "maximum number of messages buffered per sender until their dependencies "
+                                         "arrive; further ones are refused and sent again",
+                                         {.least = 1, .most = 1u << 20})
+                                    .add("history", &Options::history,
+                                         "recent messages per receiver that can be named as dependencies; a dependency "
+                                         "on an older one covers all older ones",
+                                         {.least = 1, .most = 1u << 20})
+                                    .add("again", &Options::again,
+                                         "wait before an undelivered notice of a given-up message is repeated. If not "
+                                         "given, it is raised to two round trips",
+                                         {.least = Duration(1)});
       return table;
     }
   };
   Dag(const Options& options, const Deployment&)
       : options_(options), declarations_(options.again), high_water_("held for requirements", options.buffer) {}
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_again(options.again, deployment, derivation);
+  }
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
@@ -333,10 +342,9 @@ class Dag final : public Layer {
 const bool registered = LayerCatalog::add<Dag>(
     {.name = "dag",
      .family = "delivery",
-     .summary = "messages after those that they name as required",
-     .about =
-         "Holds a message back until what it requires has been handed over; messages that require nothing wait for "
-         "nothing. Messages without a label require everything before them. Use it inside of `exactly_once`.",
+     .summary = "delivers a message after the messages that it names as dependencies",
+     .about = "Buffers a message until its dependencies have been delivered. A message without dependencies never "
+              "waits. A message without a label depends on all earlier ones. Use it inside `exactly_once`.",
      .example = "- { group: peer, count: 4, stack: [exactly_once, dag, traffic], traffic: { requires: 50% } }"});
 
 }  // namespace

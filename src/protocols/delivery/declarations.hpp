@@ -64,7 +64,7 @@ class Declarations {
 
  private:
   void say_later(const Lane& to, std::uint64_t first, std::uint64_t below, TimerKey timer, Outbox& out) {
-    if (unsaid_.empty()) out.set_timer(timer, again_);
+    if (unsaid_.empty()) out.set_timer_after_send(timer, again_);
     unsaid_[to].add(first, below);
   }
 

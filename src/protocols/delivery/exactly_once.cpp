@@ -24,8 +24,7 @@ class ExactlyOnce final : public ReliableLayer {
     static const ParamTable& params() {
       static const auto table = reliable_params<Options>().add(
           "evidence", &Options::evidence,
-          "latest messages of each sender that a receiver keeps, to tell a repetition from another message under the "
-          "same number",
+          "recent messages per sender whose hash a receiver keeps, to distinguish a duplicate from equivocation",
           {.most = 65'536});
       return table;
     }
@@ -37,11 +36,11 @@ class ExactlyOnce final : public ReliableLayer {
 const bool registered = LayerCatalog::add<ExactlyOnce>(
     {.name = "exactly_once",
      .family = "delivery",
-     .summary = "messages are sent again until acknowledged, and handed over once",
+     .summary = "retransmits messages until they are acknowledged, and delivers each once",
      .about =
-         "Around any protocol: each message is numbered, acknowledged, repeated with growing waits, and known again "
-         "by its receiver. What could not be delivered is reported with its reason as `dead_lettered`. Both ends "
-         "need it. It costs acknowledgements, one for all that comes within a moment, and a header of 40 bytes.",
+         "Wraps any protocol. Each message is numbered, acknowledged, retransmitted with backoff, and deduplicated by "
+         "its receiver. An undeliverable message is reported with its reason as `dead_lettered`. Both ends need the "
+         "layer. It costs a header of 40 bytes and acknowledgements, each of which may cover several messages.",
      .example = "- { group: replica, count: 4, stack: [exactly_once, pbft], exactly_once: { timeout: 50ms } }"});
 
 }  // namespace

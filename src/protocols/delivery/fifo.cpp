@@ -21,7 +21,8 @@ class Fifo final : public SequencedLayer {
       return table;
     }
   };
-  Fifo(const Options& options, const Deployment&) : SequencedLayer("held in sequence", options) {}
+  Fifo(const Options& options, const Deployment& deployment)
+      : SequencedLayer("held in sequence", options, deployment) {}
 
  protected:
   std::uint32_t lane_of(const Record& body) const override {
@@ -33,9 +34,10 @@ class Fifo final : public SequencedLayer {
 const bool registered = LayerCatalog::add<Fifo>(
     {.name = "fifo",
      .family = "delivery",
-     .summary = "messages of one sender in the order in which they were sent",
-     .about = "Numbers messages in each conversation with each receiver, holds what comes too early, asks for what is "
-              "missing, and passes over what cannot be had. Messages without a conversation belong to one.",
+     .summary = "delivers the messages of each sender in the order in which they were sent",
+     .about = "Numbers messages per conversation and receiver, and buffers those that arrive early. Without a reliable "
+              "layer outside, it requests missing messages by NAK and skips those that the sender no longer has. "
+              "Messages without a conversation share one.",
      .example = "- { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }"});
 
 }  // namespace

@@ -15,7 +15,7 @@ class PerKey final : public SequencedLayer {
       return table;
     }
   };
-  PerKey(const Options& options, const Deployment&) : SequencedLayer("held by key", options) {}
+  PerKey(const Options& options, const Deployment& deployment) : SequencedLayer("held by key", options, deployment) {}
 
  protected:
   std::uint32_t lane_of(const Record& body) const override {
@@ -27,10 +27,9 @@ class PerKey final : public SequencedLayer {
 const bool registered = LayerCatalog::add<PerKey>(
     {.name = "per_key",
      .family = "delivery",
-     .summary = "messages of one sender and one key in the order in which they were sent",
-     .about =
-         "As `fifo`, but among messages of one key only. Messages without a key have key 0, so that they are ordered "
-         "rather than not.",
+     .summary = "delivers the messages of each sender and key in the order in which they were sent",
+     .about = "Like `fifo`, but orders only messages with the same key. Messages without a key have key 0, so they are "
+              "ordered among themselves.",
      .example = "- { group: peer, count: 4, stack: [exactly_once, per_key, traffic], traffic: { keys: 8 } }"});
 
 }  // namespace

@@ -12,11 +12,12 @@
 //
 // An answer is a message too. So a receiver may wait with it for as long as the envelope says, a twentieth of the
 // sender's timeout, and then answers all that has come in order with one, which names how far it has everything. It
-// answers at once where somebody waits for that: for a gap, a repetition, a window that is half full, an adaptive
-// timer, a sender that is told of each delivery.
+// answers at once where somebody waits for that: for a gap, a repetition, a window that is half full, a very short
+// adaptive timer, a sender that is told of each delivery.
 //
 // When others wait for a message, in an order inside or for room in the window, it is lost as soon as something has
-// been answered that was sent a round trip later (RFC 8985), and is repeated at once. Otherwise it has its timeout.
+// been answered that was sent a round trip later (RFC 8985), and is repeated at once. Otherwise it has its timeout,
+// which starts when it has left the link. reliable_retransmission.cpp describes how a timeout is handled.
 //
 // A message is in flight until it is acknowledged, or given up because of its attempts, its deadline, the retry budget
 // or a full buffer. Whoever sent it is told then (DeliveryNotice). Numbers that were given up will never come, and
@@ -43,8 +44,10 @@
 #include "protocols/delivery/backoff.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/dedup_window.hpp"
+#include "protocols/delivery/departures.hpp"
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/ledger.hpp"
+#include "protocols/delivery/reliable_options.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "protocols/delivery/round_trip.hpp"
 #include "protocols/delivery/sequence_buffer.hpp"
@@ -52,62 +55,12 @@
 
 namespace conclave {
 
-enum class RetryTimer { fixed, adaptive };
-template <>
-struct Choices<RetryTimer> {
-  static constexpr std::pair<RetryTimer, std::string_view> kNames[] = {{RetryTimer::fixed, "fixed"},
-                                                                       {RetryTimer::adaptive, "adaptive"}};
-};
-
-/// Messages that an option can speak of at most, ten times those of the largest runs: a digit too many is told before
-/// it takes all memory.
-inline constexpr std::uint32_t kMessagesMax = 100'000'000;
-
-struct ReliableOptions : Backoff {
-  ReliableOptions() { cap = std::chrono::seconds(10); }
-  RetryTimer timer = RetryTimer::fixed;
-  Duration timeout = std::chrono::milliseconds(200);
-  Duration least = std::chrono::milliseconds(1);
-  std::uint32_t attempts = 100;
-  std::optional<Duration> deadline;
-  std::optional<Factor> budget;
-  std::uint32_t window = 1024;
-  std::uint32_t buffer = 65'536;
-  std::uint32_t credit = 1024;
-  std::uint32_t remember = 1024;
-  std::uint32_t evidence = 8;
-  bool confirm = false;
-};
-
-/// The rows that both tables begin with.
-template <class Options>
-Params<Options> reliable_params() {
-  return Params<Options>()
-      .add("timer", &Options::timer, "fixed: `timeout`; adaptive: as RFC 6298 measures it, `timeout` at first")
-      .add("timeout", &Options::timeout, "time without an acknowledgement after which the second attempt is made",
-           {.least = Duration(1)})
-      .add("least", &Options::least, "the adaptive timer is never shorter", {.least = Duration(1)})
-      .add("factor", &Options::factor, "by which each further wait is longer", {.least = Factor::of(1)})
-      .add("cap", &Options::cap, "no wait is longer, before jitter", {.least = Duration(1)})
-      .add("jitter", &Options::jitter, "what of a wait is drawn at random")
-      .add("attempts", &Options::attempts, "after so many without an answer a message is given up",
-           {.least = 1, .most = 1'000'000'000})
-      .add("deadline", &Options::deadline, "after that time it is given up as expired; never if not given",
-           {.least = Duration(1)})
-      .add("budget", &Options::budget,
-           "further attempts as a share of messages, 10 besides; a message that would exceed it is given up; "
-           "unlimited if not given")
-      .add("window", &Options::window, "messages in flight to one receiver at most; further ones wait",
-           {.least = 1, .most = 65'536})
-      .add("buffer", &Options::buffer, "messages in flight to one receiver or waiting; further ones are given up",
-           {.least = 1, .most = kMessagesMax})
-      .add("credit", &Options::credit, "messages in flight that a receiver grants a sender",
-           {.least = 1, .most = kMessagesMax})
-      .add("remember", &Options::remember, "states of ended messages that can be asked for", {.most = kMessagesMax})
-      .add("confirm", &Options::confirm, "tell the sender of each delivery, not only of what was given up");
-}
-
 class ReliableLayer : public Layer {
+ public:
+  static void derive(ReliableOptions& options, const Deployment& deployment, Derivation& derivation) {
+    derive_reliable_options(options, deployment, derivation);
+  }
+
  protected:
   enum class Repeats { delivered, suppressed };
   ReliableLayer(std::string_view name, const ReliableOptions& options, const Deployment& deployment, Repeats repeats);
@@ -118,23 +71,32 @@ class ReliableLayer : public Layer {
 
  private:
   enum Timer : std::uint32_t { kRetry, kNotify, kAnswer };
+  /// Numbers above the low end that a receiver knows by name, for each message in flight that it grants: what is lost
+  /// again and again does not stop the others.
+  static constexpr std::uint32_t kAhead = 64;
 
   /// Where a message is, as far as its sender knows: it waits here for room in the window, is in flight, waits at its
-  /// receiver for its turn, or found no room there and waits here until others have left.
-  enum class Stage : std::uint8_t { waiting, flying, held, refused };
+  /// receiver for its turn, or found no room there and waits here until others have left. It is suspended if
+  /// it has timed out and is not retransmitted until its receiver answers again.
+  enum class Stage : std::uint8_t { waiting, flying, held, refused, suspended };
   /// A message that was given to this layer, for one receiver.
   struct Pending {
     RecordPtr body;  ///< nullptr once it has ended
     std::uint64_t token = 0;
     Time due = kNever;  ///< when it has waited long enough; all else that says so is of the past
     Time submitted;
-    Time first_sent;
+    Time first_sent;  ///< when the first attempt left the link
     Time last_sent;
+    Time skipped_at;  ///< the last timeout without a retransmission
     Backoff::State backoff;
+    std::uint64_t bytes = 0;         ///< of the body; 0 without `congestion_control`
+    std::uint64_t transmission = 0;  ///< the position of its last attempt among all transmissions to this receiver
+    std::uint32_t skipped = 0;       ///< timeouts without a retransmission since the receiver fell silent
     std::uint32_t attempts = 0;
     std::uint32_t answered = 0;  ///< attempts before the last answer that said that it waits
     Stage stage = Stage::waiting;
-    bool gone = false;  ///< the receiver will not get it any more: given up, or had in a former life
+    bool deferred = false;  ///< the timeout of its last attempt was extended because the link was busy
+    bool gone = false;      ///< the receiver will not get it any more: given up, or had in a former life
   };
   /// What goes to one receiver.
   struct Outgoing {
@@ -149,6 +111,15 @@ class ReliableLayer : public Layer {
     std::uint64_t resumed = 1;              ///< `missing` when some of those were last sent again
     std::uint32_t open = 0;                 ///< neither known to have arrived nor given up
     std::uint64_t hurried = 0;              ///< below this number all that others waited for has been repeated once
+    std::uint64_t flying_bytes = 0;
+    std::uint64_t transmissions = 0;
+    std::uint64_t acknowledged = 0;  ///< the latest transmission that is known to have arrived
+    Time heard{};                    ///< the last acknowledgement
+    std::uint64_t probe = 0;  ///< the message that is retransmitted while the receiver is silent; 0 if it answers
+    std::uint32_t probe_messages = 0;  ///< retransmitted beside the last attempt of the probe
+    std::uint32_t probe_bytes = 0;
+    std::uint32_t suspended = 0;
+    std::uint64_t first_suspended = 0;  ///< no lower number is suspended
     SequenceBuffer<Pending> pending;
     RoundTrip round_trip;
   };
@@ -185,20 +156,35 @@ class ReliableLayer : public Layer {
   /// Names a message that has come: its sender and its number.
   using Place = std::pair<AgentId, std::uint64_t>;
 
+  // reliable_sending.cpp
   void submit(const View& view, const Send& send, Outbox& out);
   Outgoing& outgoing_to(AgentId to);
-  std::optional<CopyKey> accept(const View& view, AgentId to, const RecordPtr& body, Outbox& out);
-  void await(AgentId to, Outgoing& stream, std::uint64_t sequence, Time until);
-  void look_again(AgentId to, Outgoing& stream);
+  std::optional<CopyKey> accept(const View& view, AgentId to, const RecordPtr& body, std::uint64_t bytes, Outbox& out);
+  Duration patience_with(const Outgoing& stream) const;
   void note_attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
   std::shared_ptr<const DeliveryEnvelope> envelope(const CopyKey& key, std::uint32_t attempt,
                                                    const RecordPtr& body) const;
   void attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out);
+  bool window_open(const Outgoing& stream) const;
+  bool has_room(const Outgoing& stream, std::uint64_t sequence) const;
+  void resume(const View& view, AgentId to, Outgoing& stream, Outbox& out);
   void release(const View& view, AgentId to, Outgoing& stream, Outbox& out);
-  bool budget_left() const;
-  void hurry(const View& view, AgentId to, Outgoing& stream, Time answered, Outbox& out);
-  Duration patience_with(const Outgoing& stream) const;
+  void send_untried(const View& view, AgentId to, Outgoing& stream, std::uint64_t most, Outbox& out);
+  static void enter(Outgoing& stream, Pending& pending, Stage stage);
 
+  // reliable_retransmission.cpp
+  Duration timeout_of(const Outgoing& stream) const;
+  void start_timeout(AgentId to, Outgoing& stream, std::uint64_t sequence, Time from);
+  bool budget_left() const;
+  void on_timeout(const View& view, AgentId to, std::uint64_t sequence, Outbox& out);
+  bool defer(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
+  static bool may_probe(Outgoing& stream, std::uint64_t sequence);
+  void suspend(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
+  void resume_suspended(const View& view, AgentId to, Outgoing& stream, Outbox& out);
+  void hurry(const View& view, AgentId to, Outgoing& stream, Time answered, Outbox& out);
+  void retransmit(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out);
+
+  // reliable_acknowledgements.cpp
   void on_ack(const View& view, AgentId from, const DeliveryAck& ack, bool held, Outbox& out);
   static std::optional<Time> sent_at(const Pending& pending, std::uint32_t attempt);
   void meet(const View& view, AgentId to, Outgoing& stream, std::uint64_t life, Outbox& out);
@@ -208,13 +194,11 @@ class ReliableLayer : public Layer {
                Outbox& out);
   void bury(AgentId to, Pending& pending, TokenState state, std::string_view reason, Outbox& out);
   void arrived(AgentId from, Outgoing& stream, Pending& pending);
-  static void enter(Outgoing& stream, Pending& pending, Stage stage);
   void on_refused(const View& view, AgentId from, Outgoing& stream, std::uint64_t sequence);
-  void resume(const View& view, AgentId to, Outgoing& stream, Outbox& out);
   void end(AgentId to, Pending& pending, TokenState state, bool tell);
-  static bool has_room(const Outgoing& stream, std::uint64_t sequence);
   void settle_floor(Outgoing& stream);
 
+  // reliable_receiving.cpp
   void on_envelope(const View& view, AgentId from, const DeliveryEnvelope& envelope, Outbox& out);
   void on_life(const View& view, AgentId from, std::uint64_t life, Outbox& out);
   void on_fresh(const View& view, AgentId from, Incoming& incoming, const DeliveryEnvelope& envelope, Outbox& out);
@@ -230,13 +214,17 @@ class ReliableLayer : public Layer {
   void on_turn(const DeliveryTurn& turn);
   void acknowledge_turns(AgentId told, Outbox& out);
 
-  void retry(const View& view, AgentId to, std::uint64_t sequence, Outbox& out);
-  void settle(const View& view, AgentId told, Outbox& out);
+  // reliable_timers.cpp
+  void await(AgentId to, Outgoing& stream, std::uint64_t sequence, Time until);
+  void look_again(AgentId to, Outgoing& stream);
   void arm(const View& view, Outbox& out);
   const Due* next_due();
   static Time earliest(const Outgoing& stream);
   void retry_due(const View& view, const Due& due, Outbox& out);
   void want_next();
+
+  // reliable_layer.cpp
+  void settle(const View& view, AgentId told, Outbox& out);
   void answer(const View& view, const DeliveryQuery& query, Outbox& out);
   void tell_order(const View& view, const Record& body, Outbox& out);
   void notify(const View& view, Outbox& out);
@@ -245,6 +233,8 @@ class ReliableLayer : public Layer {
   const Repeats repeats_;
   const Duration patience_;  ///< with answers
   const Stream draws_;
+  const InitialCredit initial_credit_;
+  Departures departures_;
   std::uint64_t epoch_ = 0;
   FlatTable<Outgoing> outgoing_;  ///< by receiver
   FlatTable<Incoming> incoming_;  ///< by sender

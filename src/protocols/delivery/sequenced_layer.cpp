@@ -6,10 +6,6 @@ namespace {
 
 /// Lanes of one sender that a receiver keeps at most: a liar could open one with each message.
 constexpr std::uint32_t kLanesMax = 1u << 20;
-/// Numbers that one answer repeats at most: the receiver asks again for the rest.
-constexpr std::uint64_t kResentMax = 64;
-/// Gaps of one lane that are asked for at once.
-constexpr std::uint32_t kGapsMax = 64;
 
 }  // namespace
 
@@ -18,9 +14,8 @@ void SequencedLayer::on_input(const View& view, const Input& input, Outbox& out)
     declarations_.begin(epoch_ = static_cast<std::uint64_t>(nanoseconds(view.now)));
   if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
     for (auto& [name, gap] : gaps_) {
-      const Incoming& lane = *incoming_.find(packed(name));
-      gap.asking = false;
-      if (gap.highest >= lane.expected) ask_later(name, lane, gap, out);
+      gap.armed = kNever;
+      if (!gap.missing.empty()) arm(view, name, gap, view.now + options_.patience, out);
     }
     declarations_.restart(declare_timer(), out);
   }
@@ -68,7 +63,7 @@ std::uint64_t SequencedLayer::number(AgentId to, std::uint32_t lane, const Recor
   Outgoing& stream = outgoing_.get(packed({to, lane}), [] { return Outgoing(); });
   stream.last++;
   if (!turns_.carried()) {
-    stream.history.push(body);
+    stream.history.push({body});
     if (stream.history.size() > options_.history) stream.history.pop();
   }
   if (lives_.empty()) return stream.last;
@@ -106,11 +101,7 @@ void SequencedLayer::on_envelope(const View& view, AgentId from, const EnvelopeP
   if (!lane->gap) return forward(view, Message{from, envelope->body}, out);
   Gap& gap = gaps_.at(name);
   gap.highest = std::max(gap.highest, envelope->sequence);
-  if (gap.naks > 0) {
-    const Duration answer = view.now - gap.asked;
-    lane->answer = lane->answer == Duration::zero() ? answer : lane->answer + (answer - lane->answer) / 8;
-    gap.naks = 0;
-  }
+  measure_repair(view, *lane, gap, envelope->sequence);
   forward(view, Message{from, envelope->body}, out);
   drain(view, name, *lane, gap, out);
 }
@@ -155,8 +146,10 @@ void SequencedLayer::hold(const View& view, const Lane& name, Incoming& lane, co
     out.emit(violation(kind, from, lane.expected, sequence, conversation_of(*envelope)));
   };
   Gap& gap = gap_of(name, lane);
-  gap.highest = std::max(gap.highest, std::min(sequence, lane.expected + options_.buffer));
-  ask_later(name, lane, gap, out);
+  const std::uint64_t highest = std::min(sequence, lane.expected + options_.buffer);
+  const bool has_room = held_[from] < options_.buffer && sequence == highest;
+  note_missing(view, name, lane, gap, has_room ? sequence - 1 : highest, out);
+  gap.highest = std::max(gap.highest, highest);
   const auto held = gap.held.find(sequence);
   if (held != gap.held.end())
     return tell(same_content(held->second.envelope->body, envelope->body) ? "duplicate" : "equivocation");
@@ -195,7 +188,8 @@ void SequencedLayer::drain(const View& view, const Lane& name, Incoming& lane, G
     out.emit(std::move(drained));
   }
   if (gap.highest >= lane.expected) return;
-  if (std::exchange(gap.asking, false)) out.cancel_timer(timer(name.second, index(name.first)));
+  gap.missing.clear();
+  if (std::exchange(gap.armed, kNever) != kNever) out.cancel_timer(timer(name.second, index(name.first)));
   if (!gap.gone.empty()) return;
   lane.gap = false;
   gaps_.erase(Lane(name));
@@ -215,7 +209,6 @@ void SequencedLayer::pass_over(const Lane& name, Incoming& lane, Gap& gap, std::
   out.emit(std::move(event));
   lane.skipped = next - 1;
   lane.expected = next;
-  gap.naks = 0;
 }
 
 /// The sender says that some numbers will never come: those that are next are passed over, others when it is their
@@ -231,72 +224,11 @@ void SequencedLayer::on_skip(const View& view, AgentId from, const SequencedSkip
   drain(view, name, *lane, gap, out);
 }
 
-// Asking and answering.
-
-void SequencedLayer::ask_later(const Lane& name, const Incoming& lane, Gap& gap, Outbox& out) {
-  if (gap.asking || turns_.carried() || options_.naks == 0) return;
-  gap.asking = true;
-  const Duration patience = gap.naks == 0 ? options_.patience : std::max(options_.patience, lane.answer);
-  out.set_timer(timer(name.second, index(name.first)), patience * (1 << std::min(gap.naks, kPatienceDoubled)));
-}
-
 void SequencedLayer::on_timer(const View& view, TimerKey key, Outbox& out) {
   if (key == declare_timer()) return declarations_.say_again(out);
   const Lane name{agent(key.id), key.name};
   const auto known = gaps_.find(name);
-  if (known == gaps_.end()) return;
-  Gap& gap = known->second;
-  Incoming& lane = *incoming_.find(packed(name));
-  gap.asking = false;
-  if (gap.highest < lane.expected) return;
-  if (options_.naks && gap.naks >= *options_.naks) {
-    pass_over(name, lane, gap, gap.highest + 1, "nobody answers", out);
-    drain(view, name, lane, gap, out);
-    if (!lane.gap) return;
-  } else {
-    if (gap.naks++ == 0) gap.asked = view.now;
-    ask(name, lane, gap, out);
-  }
-  if (gap.highest >= lane.expected) ask_later(name, lane, gap, out);
-}
-
-/// Asks for all that is missing, gap by gap.
-void SequencedLayer::ask(const Lane& name, const Incoming& lane, const Gap& gap, Outbox& out) const {
-  std::uint64_t next = lane.expected;
-  auto held = gap.held.begin();
-  for (std::uint32_t gaps = 0; gaps < kGapsMax && next <= gap.highest; gaps++) {
-    const std::uint64_t end = held == gap.held.end() ? gap.highest + 1 : held->first;
-    SequencedNak nak;
-    nak.epoch = lane.epoch;
-    nak.lane = name.second;
-    nak.first = next;
-    nak.last = end - 1;
-    out.send(name.first, share(std::move(nak)));
-    for (next = end; held != gap.held.end() && held->first == next; ++held) next++;
-  }
-}
-
-/// Sends again what is asked for, or says that it is gone. Each receiver is answered so much within `patience` and no
-/// more, so that a storm of questions costs little more than it says.
-void SequencedLayer::on_nak(const View& view, AgentId from, const SequencedNak& nak, Outbox& out) {
-  Outgoing* known = outgoing_.find(packed({from, nak.lane}));
-  if (!known || nak.epoch != epoch_ || nak.first == 0 || nak.last < nak.first || nak.last > known->last)
-    return out.emit(refusal(from, nak, "it asks for what was never sent"));
-  if (turns_.carried()) return out.emit(refusal(from, nak, "it asks for what comes by itself"));
-  const Outgoing& lane = *known;
-  Answers& answers = answers_[from];
-  if (view.now >= answers.since + options_.patience / 2) answers = {view.now};
-  if (answers.resent >= kResentMax) return out.emit(refusal(from, nak, "it asks too often"));
-  std::uint64_t next = nak.first;
-  next = std::min(std::max(next, lane.history.first()), nak.last + 1);
-  if (next > nak.first) {
-    declarations_.say({from, nak.lane}, nak.first, next, out);
-    answers.resent++;
-  }
-  for (; next <= nak.last && answers.resent < kResentMax; next++) {
-    answers.resent++;
-    out.send(from, envelope(nak.lane, next, lane.history[next]));
-  }
+  if (known != gaps_.end()) on_nak_timer(view, name, *incoming_.find(packed(name)), known->second, out);
 }
 
 /// A layer outside has given a message up, or delivered it: whoever is inside knows it by its own name, and whoever

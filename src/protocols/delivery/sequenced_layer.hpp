@@ -31,8 +31,10 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/derivation.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
+#include "protocols/delivery/departures.hpp"
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
 #include "protocols/delivery/label.hpp"
@@ -44,6 +46,7 @@ namespace conclave {
 
 struct SequencedOptions {
   Duration patience = std::chrono::milliseconds(10);
+  std::optional<Duration> retry;
   std::optional<std::uint32_t> naks;
   std::uint32_t buffer = 65'536;
   std::uint32_t history = 1024;
@@ -53,22 +56,34 @@ template <class Options>
 Params<Options> sequenced_params() {
   return Params<Options>()
       .add("patience", &Options::patience,
-           "time after which a receiver asks for what is missing; twice as long until it asks again, up to 64 times, "
-           "and never less than answers take",
+           "time for which a receiver tolerates reordering before it sends a NAK for a missing message",
+           {.least = Duration(1)})
+      .add("retry", &Options::retry,
+           "minimum wait for a repair before the NAK is repeated; it doubles with each NAK, up to 32 times, and grows "
+           "with the measured repair time. If not given: twice `patience`, or 1.25 round trips if that is longer",
            {.least = Duration(1)})
       .add("naks", &Options::naks,
-           "questions without an answer after which it passes a gap over; it asks for ever if not given; 0: it never "
-           "asks")
-      .add("buffer", &Options::buffer, "messages of one sender that a receiver holds until their turn",
+           "unanswered NAKs after which a receiver skips a gap; unlimited if not given; 0: send no NAKs and wait")
+      .add("buffer", &Options::buffer, "maximum number of out-of-order messages that a receiver buffers per sender",
            {.least = 1, .most = 1u << 20})
-      .add("history", &Options::history, "messages that a sender keeps for each receiver and lane, to send them again",
+      .add("history", &Options::history,
+           "messages that a sender keeps per receiver and conversation or key, to answer NAKs. If not given, it is "
+           "raised to the workload's requests within `patience` plus 16 round trips",
            {.least = 1, .most = 1u << 20});
 }
 
 class SequencedLayer : public Layer {
+ public:
+  static void derive(SequencedOptions& options, const Deployment& deployment, Derivation& derivation);
+
  protected:
   SequencedLayer(std::string_view buffer, const SequencedOptions& options)
       : options_(options), declarations_(kDeclareAgain), high_water_(buffer, options.buffer) {}
+  /// With a deployment, the layer also predicts when its repairs leave the link.
+  SequencedLayer(std::string_view buffer, const SequencedOptions& options, const Deployment& deployment)
+      : SequencedLayer(buffer, options) {
+    departures_ = Departures(deployment);
+  }
 
   /// Among which messages this one is ordered.
   virtual std::uint32_t lane_of(const Record& body) const = 0;
@@ -81,10 +96,14 @@ class SequencedLayer : public Layer {
   using Lane = Declarations::Lane;  ///< with whom, and which
   static std::uint64_t packed(const Lane& name) { return std::uint64_t{index(name.first)} << 32 | name.second; }
 
+  struct Kept {
+    RecordPtr body;
+    Time repair_leaves{};  ///< when its last retransmission leaves the link
+  };
   struct Outgoing {
-    std::uint64_t last = 0;             ///< number that was given
-    SequenceBuffer<RecordPtr> history;  ///< the latest, for questions
-    std::uint32_t life = 0;             ///< of the receiver, that knows where this lane begins
+    std::uint64_t last = 0;        ///< number that was given
+    SequenceBuffer<Kept> history;  ///< the latest, for questions
+    std::uint32_t life = 0;        ///< of the receiver, that knows where this lane begins
   };
   /// What questions of one agent have cost lately.
   struct Answers {
@@ -104,13 +123,19 @@ class SequencedLayer : public Layer {
     Duration answer{};          ///< what answers take, smoothed
     bool gap = false;           ///< something is known of what comes after a missing one: in gaps_
   };
+  /// Consecutive numbers that were found missing at the same time. Each such range has its own NAK schedule.
+  struct Missing {
+    std::uint64_t first = 0;  ///< the lowest that was still missing at the last timeout
+    Time due;                 ///< of the next NAK
+    Time asked{};             ///< the first NAK since the last progress
+    std::uint32_t naks = 0;   ///< since the last progress
+  };
   struct Gap {
     std::uint64_t highest = 0;  ///< number that has come, but not beyond the buffer
     std::map<std::uint64_t, Held> held;
     GoneNumbers gone;
-    std::uint32_t naks = 0;  ///< since the last progress
-    bool asking = false;     ///< its timer is set
-    Time asked;              ///< the first question since the last progress
+    std::map<std::uint64_t, Missing> missing;  ///< by the last number of each range; empty if the layer sends no NAKs
+    Time armed = kNever;                       ///< when its timer fires
   };
 
   std::uint64_t number(AgentId to, std::uint32_t lane, const RecordPtr& body, Outbox& out);
@@ -122,8 +147,15 @@ class SequencedLayer : public Layer {
   void drain(const View& view, const Lane& name, Incoming& lane, Gap& gap, Outbox& out);
   static void pass_over(const Lane& name, Incoming& lane, Gap& gap, std::uint64_t below, std::string_view reason,
                         Outbox& out);
-  void ask(const Lane& name, const Incoming& lane, const Gap& gap, Outbox& out) const;
-  void ask_later(const Lane& name, const Incoming& lane, Gap& gap, Outbox& out);
+  void note_missing(const View& view, const Lane& name, const Incoming& lane, Gap& gap, std::uint64_t last,
+                    Outbox& out);
+  static void measure_repair(const View& view, Incoming& lane, const Gap& gap, std::uint64_t sequence);
+  void arm(const View& view, const Lane& name, Gap& gap, Time due, Outbox& out);
+  void on_nak_timer(const View& view, const Lane& name, Incoming& lane, Gap& gap, Outbox& out);
+  static void note_progress(const Incoming& lane, const Gap& gap, Missing& range);
+  Duration nak_wait(const Incoming& lane, std::uint32_t naks) const;
+  static void ask(const Lane& name, const Incoming& lane, const Gap& gap, std::uint64_t first, std::uint64_t last,
+                  std::uint32_t& allowed, Outbox& out);
   void on_nak(const View& view, AgentId from, const SequencedNak& nak, Outbox& out);
   void on_own(const View& view, const Message& message, Outbox& out);
   void on_notice(const View& view, const DeliveryNotice& notice, Outbox& out);
@@ -144,6 +176,7 @@ class SequencedLayer : public Layer {
   std::map<AgentId, std::uint64_t> held_;   ///< messages of each sender that wait
   std::map<AgentId, std::uint32_t> lanes_;  ///< of each sender
   std::map<AgentId, std::uint32_t> lives_;  ///< how often a receiver has lost its memory
+  Departures departures_;
   Turns turns_;
   Declarations declarations_;
   Copies<std::uint64_t> copies_;

@@ -31,6 +31,7 @@
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "protocols/delivery/turns.hpp"
 
@@ -94,10 +95,12 @@ class Sequencer final : public Layer {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("rank", &Options::rank, "which member of the group gives the numbers, from 0")
-              .add("buffer", &Options::buffer, "messages that a receiver holds until their turn",
+              .add("rank", &Options::rank, "rank of the member that acts as sequencer, from 0")
+              .add("buffer", &Options::buffer, "maximum number of out-of-order messages that a receiver buffers",
                    {.least = 1, .most = 1u << 20})
-              .add("again", &Options::again, "time after which it is said again that a message was given up",
+              .add("again", &Options::again,
+                   "wait before an undelivered notice of a given-up message is repeated. If not given, it is raised to "
+                   "two round trips",
                    {.least = Duration(1)});
       return table;
     }
@@ -108,6 +111,10 @@ class Sequencer final : public Layer {
         group_(deployment.group.agents),
         declarations_(options.again),
         high_water_("held in total order", options.buffer) {}
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_again(options.again, deployment, derivation);
+  }
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics) {
@@ -352,7 +359,7 @@ class Sequencer final : public Layer {
     } else if (!notice->body->as<SequencerReceipt>()) {
       forward(view, message, out);
     } else if (notice->state != "delivered") {  // its author must hear of it
-      if (untold_.empty()) out.set_timer(timer(kTell), options_.again);
+      if (untold_.empty()) out.set_timer_after_send(timer(kTell), options_.again);
       untold_.emplace_back(notice->to, notice->body);
     }
   }
@@ -390,11 +397,10 @@ class Sequencer final : public Layer {
 const bool registered = LayerCatalog::add<Sequencer>(
     {.name = "sequencer",
      .family = "delivery",
-     .summary = "all messages of a group in one order, given by one of its members",
-     .about =
-         "Every message within the group takes the way by the member of `rank`, which gives it its number; all hand "
-         "over in that order. Cheap and without fault tolerance: where the sequencer may fail, use `atomic_broadcast`. "
-         "Messages to other groups are not carried. Use it inside of `exactly_once`.",
+     .summary = "total order within a group, assigned by one of its members",
+     .about = "Every message within the group goes through the member `rank`, which numbers it. All members deliver in "
+              "that order. It is cheap but not fault-tolerant: if the sequencer may fail, use `atomic_broadcast`. "
+              "Messages to other groups are not carried. Use it inside `exactly_once`.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, sequencer, traffic], traffic: { pattern: all } }"});
 
 }  // namespace

@@ -57,22 +57,26 @@ class Traffic final : public Protocol {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("to", &Options::to, "group that it writes to; its own if not given")
+              .add("to", &Options::to, "group that receives its messages; its own if not given")
               .add("pattern", &Options::pattern,
-                   "whom: one after the other, one at random, the one of the same rank, or all at once")
-              .add("burst", &Options::burst, "messages that a request makes it write", {.most = kBurstMax})
-              .add("conversations", &Options::conversations, "that its messages belong to in turn", {.least = 1})
-              .add("keys", &Options::keys, "that its messages have in turn", {.least = 1})
-              .add("requires", &Options::requires_before, "that a message names an earlier one that it needs")
-              .add("answers", &Options::answers, "that a message makes its receiver write one")
-              .add("generations", &Options::generations, "answers to answers to answers that end it", {.least = 1})
+                   "receivers: each in turn, one at random, the one of the same rank, or all at once")
+              .add("burst", &Options::burst, "messages sent for each request of the workload", {.most = kBurstMax})
+              .add("conversations", &Options::conversations, "number of conversations, assigned to messages in turn",
+                   {.least = 1})
+              .add("keys", &Options::keys, "number of keys, assigned to messages in turn", {.least = 1})
+              .add("requires", &Options::requires_before,
+                   "probability that a message depends on a recent one of the same sender")
+              .add("answers", &Options::answers, "probability that a received message triggers a new one")
+              .add("generations", &Options::generations,
+                   "maximum length of a chain of answers, the first message included", {.least = 1})
               .add("poisson", &Options::poisson,
-                   "mean time between messages that it writes by itself, exponentially distributed",
+                   "mean interval of messages sent by a Poisson process, independently of the workload",
                    {.least = Duration(1)})
-              .add("messages", &Options::messages, "that it writes by itself")
-              .add("asks", &Options::asks, "time after which it asks what has become of a message; never if not given",
+              .add("messages", &Options::messages, "number of messages that the Poisson process sends")
+              .add("asks", &Options::asks,
+                   "delay after which it queries the delivery state of each message; never if not given",
                    {.least = Duration(1)})
-              .add("payload", &Options::payload, "of messages that it writes by itself, or as answers",
+              .add("payload", &Options::payload, "size of answers and of the messages of the Poisson process",
                    {.most = ByteCount{std::uint64_t{1} << 30}});
       return table;
     }
@@ -284,10 +288,9 @@ class Traffic final : public Protocol {
 const bool registered = ProtocolCatalog::add<Traffic>(
     {.name = "traffic",
      .family = "delivery",
-     .summary = "writes and receives messages without a purpose, to see what becomes of them",
-     .about =
-         "Source and sink for delivery layers: messages in conversations, with keys and dependencies, at the times "
-         "of the workload or of a Poisson process, and answers to them.",
+     .summary = "generates and receives test messages for delivery layers",
+     .about = "A source and sink for delivery layers. It sends messages with conversations, keys and dependencies, at "
+              "the times of the workload or of a Poisson process, and can answer those that it receives.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, traffic], traffic: { answers: 50% }, workload: { "
                 "requests: 100 } }"});
 

@@ -81,11 +81,10 @@ class Witness final : public Layer {
 const bool registered = LayerCatalog::add<Witness>(
     {.name = "witness",
      .family = "delivery",
-     .summary = "names messages of any protocol, for the checkers of delivery",
-     .about =
-         "Innermost of the layers, around the protocol: it tells in the trace which messages the protocol sent and "
-         "which it got, under names that no other layer gives. `no_duplication`, `conservation`, `causal_order` "
-         "and the other checkers of delivery go by these.",
+     .summary = "records the messages of any protocol for the delivery checkers",
+     .about = "Place it innermost, directly around the protocol. It records each message that the protocol sends or "
+              "receives under an identity that is independent of other layers. `no_duplication`, `conservation`, "
+              "`causal_order` and the other delivery checkers use these records.",
      .example = "- { group: replica, count: 4, stack: [exactly_once, witness, pbft] }"});
 
 }  // namespace

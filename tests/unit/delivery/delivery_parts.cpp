@@ -50,7 +50,7 @@ TEST_CASE("delivery parts: jitter takes its share of the wait") {
   const auto mean = [](BackoffJitter jitter) {
     return mean_wait({.factor = Factor::of(2), .cap = std::chrono::seconds(1), .jitter = jitter}, milliseconds(10), 4);
   };
-  CHECK(mean(BackoffJitter::none) == doctest::Approx(0.080));
+  CHECK(mean(BackoffJitter::none) == doctest::Approx(0.080).scale(0).epsilon(1e-9));
   CHECK(std::abs(mean(BackoffJitter::equal) - 0.060) < 0.0005);
   CHECK(std::abs(mean(BackoffJitter::full) - 0.040) < 0.001);
   // Decorrelated: E[w1] = (b + 3b) / 2 = 2b, and E[w] = (b + 3 E[w before]) / 2: 20, 35, 57.5, 91.25 ms.

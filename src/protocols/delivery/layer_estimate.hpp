@@ -1,0 +1,49 @@
+// The figures of a deployment from which delivery layers derive their timers.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+
+#include "core/derivation.hpp"
+
+namespace conclave {
+
+/// A layer does not know whom the protocol inside will address, so all figures are for the worst peer of the run.
+class LayerEstimate {
+ public:
+  explicit LayerEstimate(const Deployment& deployment)
+      : path_(deployment.estimate.between(deployment.group.agents, everyone(deployment))),
+        message_{.bytes = path_.receivers.payload_bytes + kHeaderBytes, .signatures = 1} {}
+
+  const PathEstimate& path() const { return path_; }
+  /// The size of a message with the largest payload of any workload.
+  std::uint64_t message_bytes() const { return message_.bytes; }
+
+  /// A small message and its reply on idle links. No reply can be expected sooner.
+  Duration round_trip() const { return path_.round_trip(); }
+  /// A reply to a message that is queued with `messages` - 1 others of the largest payload.
+  Duration round_trip_behind(std::uint64_t messages) const {
+    return std::max(path_.broadcast(message_, messages), path_.fan_in(message_, messages)) + path_.reversed().message();
+  }
+  /// A reply from an agent to which all others have just sent a message. The queue of a periodic workload must drain
+  /// within one period, which bounds this figure if the agents do not in fact share a receiver.
+  Duration round_trip_after_fan_in() const {
+    const AgentsEstimate& all = path_.receivers;
+    const Duration queued = round_trip_behind(std::max(all.count, 2u) - 1);
+    const bool periodic = all.requests > all.count;
+    return periodic ? std::min(queued, round_trip_behind(1) + all.every) : queued;
+  }
+
+ private:
+  static constexpr std::uint64_t kHeaderBytes = 128;
+
+  PathEstimate path_;
+  MessageEstimate message_;
+};
+
+/// Derives an ordering layer's `again`: the interval of its declarations and queries.
+inline void derive_again(Duration& again, const Deployment& deployment, Derivation& derivation) {
+  derivation.at_least("again", again, repeated(LayerEstimate(deployment).round_trip_behind(1), 2));
+}
+
+}  // namespace conclave

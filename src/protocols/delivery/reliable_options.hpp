@@ -1,0 +1,111 @@
+// The options of `at_least_once` and `exactly_once`, and the defaults that follow from the deployment.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/derivation.hpp"
+#include "protocols/delivery/backoff.hpp"
+
+namespace conclave {
+
+enum class RetryTimer { fixed, adaptive };
+template <>
+struct Choices<RetryTimer> {
+  static constexpr std::pair<RetryTimer, std::string_view> kNames[] = {{RetryTimer::fixed, "fixed"},
+                                                                       {RetryTimer::adaptive, "adaptive"}};
+};
+
+/// The limit of options that count messages: ten times the largest runs, so that a typo is rejected before it exhausts
+/// memory.
+inline constexpr std::uint32_t kMessagesMax = 100'000'000;
+
+struct ReliableOptions : Backoff {
+  ReliableOptions() { cap = std::chrono::seconds(10); }
+  RetryTimer timer = RetryTimer::adaptive;
+  Duration timeout = std::chrono::milliseconds(200);
+  Duration least = std::chrono::milliseconds(1);
+  std::uint32_t attempts = 100;
+  std::optional<Duration> deadline;
+  std::optional<Factor> budget;
+  bool congestion_control = true;
+  std::uint32_t window = 1024;
+  ByteCount window_bytes{1u << 20};
+  std::uint32_t buffer = 65'536;
+  std::uint32_t credit = 1024;
+  std::uint32_t remember = 1024;
+  std::uint32_t evidence = 8;
+  bool confirm = false;
+};
+
+/// The options that both layers have.
+template <class Options>
+Params<Options> reliable_params() {
+  return Params<Options>()
+      .add("timer", &Options::timer,
+           "fixed: always start from `timeout`; adaptive: measure round trips (RFC 6298) and use `timeout` until the "
+           "first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
+      .add("timeout", &Options::timeout,
+           "wait for an acknowledgement before the first retransmission. If not given, it is raised to twice the round "
+           "trip to an agent that has just received a workload message from all others",
+           {.least = Duration(1)})
+      .add("least", &Options::least,
+           "minimum of the adaptive timer. If neither this nor `timer` is given, it is raised to 200 ms, or to twice "
+           "the round trip behind 4 workload messages if that is longer",
+           {.least = Duration(1)})
+      .add("factor", &Options::factor, "backoff: each further wait is longer by this factor", {.least = Factor::of(1)})
+      .add("cap", &Options::cap,
+           "maximum wait, before jitter. If not given, it is raised to a given `timeout` or `least`, or to 4 times a "
+           "derived `timeout`",
+           {.least = Duration(1)})
+      .add("jitter", &Options::jitter,
+           "random part of a wait; it shortens the waits of a fixed timer, but never undercuts a measured timeout")
+      .add("attempts", &Options::attempts,
+           "a message is given up after this many unacknowledged attempts; timeouts while it is suspended behind a "
+           "probe count as attempts until the receiver answers",
+           {.least = 1, .most = 1'000'000'000})
+      .add("deadline", &Options::deadline, "a message expires this long after it was submitted; never if not given",
+           {.least = Duration(1)})
+      .add("budget", &Options::budget,
+           "retransmissions allowed per submitted message, plus 10 in total; a message that would exceed this is given "
+           "up; unlimited if not given")
+      .add("congestion_control", &Options::congestion_control,
+           "true: timers start when a message has left the link, `window_bytes` applies, and a silent receiver gets "
+           "only "
+           "probes; false: every message is retransmitted on its own timer, which can cause a retry storm")
+      .add("window", &Options::window, "maximum number of messages in flight to one receiver; further ones wait",
+           {.least = 1, .most = 65'536})
+      .add("window_bytes", &Options::window_bytes,
+           "further messages to a receiver wait while this many bytes are in flight to it. If not given, it is raised "
+           "to twice the bandwidth-delay product plus 4 workload messages",
+           {.least = ByteCount{1}})
+      .add("buffer", &Options::buffer,
+           "maximum number of unacknowledged messages for one receiver; further ones are given up",
+           {.least = 1, .most = kMessagesMax})
+      .add("credit", &Options::credit,
+           "messages in flight that this agent allows each of its senders, from their first message on",
+           {.least = 1, .most = kMessagesMax})
+      .add("remember", &Options::remember, "number of finished messages whose state can still be queried",
+           {.most = kMessagesMax})
+      .add("confirm", &Options::confirm, "notify the sender of each delivery, not only of messages that are given up");
+}
+
+/// Applies the rules in the descriptions above, and warns about given values that cannot work.
+void derive_reliable_options(ReliableOptions& options, const Deployment& deployment, Derivation& derivation);
+
+/// The number of messages that may be in flight to a receiver before its first acknowledgement. This is the `credit` of
+/// the receiver's group, which a connection handshake would announce. If that is unknown, the sender assumes its own.
+class InitialCredit {
+ public:
+  InitialCredit(std::string_view layer, const ReliableOptions& own, const Deployment& deployment);
+  std::uint32_t of(AgentId receiver) const;
+
+ private:
+  std::uint32_t own_;
+  std::vector<std::pair<AgentRange, std::uint32_t>> others_;  ///< the groups whose credit differs
+};
+
+}  // namespace conclave
