@@ -46,8 +46,9 @@ class GeneratorTest(unittest.TestCase):
                 self.assertIsNone(re.search(r'"[0-9.]+ ?(ns|us|ms|s|min|h)"', options), case.name)
 
     def test_a_name_reproduces_its_scenario(self) -> None:
-        self.assertEqual(families.generate("pipeline", 5).scenario, families.generate("pipeline", 5).scenario)
-        self.assertNotEqual(families.generate("pipeline", 5).scenario["agents"], families.generate("pipeline", 6).scenario["agents"])
+        first, again, other = (families.generate("pipeline", seed).scenario for seed in (5, 5, 6))
+        self.assertEqual(first, again)
+        self.assertNotEqual(first["agents"], other["agents"])
 
     def test_missing_work_fails_although_all_checks_pass(self) -> None:
         case = fault_free_pbft()

@@ -26,7 +26,7 @@ AUCTIONS = 4
 
 def generate(draft: Draft) -> Case:
     mechanism = draft.random.choice(list(MECHANISMS))
-    layers = draft.random.choice([[], [], ["exactly_once"]])
+    layers: list[str] = draft.random.choice([[], [], ["exactly_once"]])
     n = draft.random.choice([10, 40] if mechanism == "bertsekas" else [10, 40, 120])
     lot = MECHANISMS[mechanism].get("lot", 1)
     data = draft.payload([0, 100_000], 10)

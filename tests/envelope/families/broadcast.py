@@ -11,7 +11,7 @@ REQUESTS = 5
 
 def generate(draft: Draft) -> Case:
     # Bracha's protocol assumes reliable links, so it meets message loss only inside a reliable layer.
-    layers = draft.random.choice([[], ["at_least_once"], ["exactly_once"]])
+    layers: list[str] = draft.random.choice([[], ["at_least_once"], ["exactly_once"]])
     n = draft.random.choice([4, 7, 10])
     payload = draft.payload([100, 10_000], 2 * n * n)
     message = payload + 300

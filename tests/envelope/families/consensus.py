@@ -56,7 +56,8 @@ def generate(draft: Draft) -> Case:
     votes = n * (3 * n if protocol.all_to_all else 10) * VOTE_BYTES
     work = clients * REQUESTS * (2 * n * payload + votes)
     # While a fault blocks progress, clients retransmit their open requests and replicas exchange status and view changes.
-    recovery = (10 + draft.longest_fault) * (votes + clients * outstanding * n * payload / 4) if draft.faults or draft.outages else 0
+    blocked_for = 10 + draft.longest_fault if draft.faults or draft.outages else 0
+    recovery = blocked_for * (votes + clients * outstanding * n * payload / 4)
     idle = stop_at * protocol.idle_messages * n * VOTE_BYTES
 
     def oracle(outcome: Json) -> Iterator[str]:

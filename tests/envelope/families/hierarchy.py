@@ -20,7 +20,7 @@ ELECTORS = 3
 
 def generate(draft: Draft) -> Case:
     n = draft.random.choice([6, 20, 50])
-    layers = draft.random.choice([[], [], [], ["exactly_once"]])
+    layers: list[str] = draft.random.choice([[], [], [], ["exactly_once"]])
     structure = draft.random.choice(["tree", "tree", "flat", "teams", "best"])
     tasks = 3 * n
     draft.add_group("member", n, [*layers, "hierarchy_member"], hierarchy_member={"structure": structure})
