@@ -156,9 +156,10 @@ const ParamTable& FaultSection::params() {
       Params<FaultSection>()
           .require("behaviour", &FaultSection::behaviour,
                    "name of the behaviour to inject; set its options as further keys")
-          .require("agents", &FaultSection::agents,
-                   "affected agents: `replica`, `replica[3]`, `replica[0..2]`, or a list of these; also "
-                   "`replica[leader]` and `replica[next_leader]` if `when` names the views");
+          .require(
+              "agents", &FaultSection::agents,
+              "affected agents: `replica`, `replica[3]`, `replica[0..2]`, or a list of these; `replica[leader]` is the "
+              "leader at the time `at` or `from`, or of the views in `when`, which also allows `replica[next_leader]`");
   return table;
 }
 
@@ -178,7 +179,7 @@ const ParamTable& LinkFaultSection::params() {
           .add("when", &LinkFaultSection::when,
                "affect the messages of one protocol step, such as `{ view: 2, phase: prepare }`, regardless of "
                "timeouts and latencies")
-          .add("from", &LinkFaultSection::from, "start time of the fault")
+          .add("from", &LinkFaultSection::from, "affect messages that begin to leave at or after this time")
           .add("until", &LinkFaultSection::until,
                "end time of the fault; by default `heal_at` for rules that lose messages, and otherwise the end of the "
                "run")

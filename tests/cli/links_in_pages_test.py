@@ -1,0 +1,58 @@
+"""Links in the manual lead to existing files and headings, and the source files that it names exist."""
+
+import os
+import re
+import sys
+import unittest
+
+from support import PROJECT
+
+sys.path.insert(0, str(PROJECT / "tests/docs"))
+from pages import all_pages  # noqa: E402
+
+# Files that the reader is told to create.
+EXAMPLE_FILES = {"ledger.cpp", "plot.py"}
+
+
+def prose(page):
+    """The page without its fenced blocks."""
+    return re.sub(r"^ *```.*?^ *```$", "", page.read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
+
+
+def anchors(page):
+    """The anchors that GitHub generates for the headings."""
+    headings = re.findall(r"^#+ (.+)$", prose(page), re.MULTILINE)
+    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+def links(page):
+    """The target file and the anchor of each link within the project."""
+    for target in re.findall(r"\]\(([^)\s]+)\)", re.sub(r"`[^`\n]*`", "", prose(page))):
+        if "://" not in target:
+            path, _, anchor = target.partition("#")
+            yield (page.parent / path).resolve() if path else page, anchor
+
+
+class Manual(unittest.TestCase):
+    maxDiff = None
+
+    def test_links_resolve(self):
+        broken = [f"{page.name}: {os.path.relpath(file, page.parent)}#{anchor}"
+                  for page in all_pages() for file, anchor in links(page)
+                  if not file.exists() or (anchor and anchor not in anchors(file))]
+        self.assertEqual([], broken)
+
+    def test_readme_lists_every_page(self):
+        listed = {file for file, _ in links(PROJECT / "README.md")}
+        self.assertEqual([], [page.name for page in PROJECT.glob("docs/*.md") if page not in listed])
+
+    def test_named_source_files_exist(self):
+        files = [str(file) for folder in ("src", "tests", "analysis", "docs") for file in (PROJECT / folder).rglob("*.*")]
+        missing = [f"{page.name}: {name}" for page in all_pages()
+                   for name in re.findall(r"`([a-z_][a-z0-9_/]*\.(?:cpp|hpp|py|cmake))`", prose(page))
+                   if name not in EXAMPLE_FILES and not any(file.endswith(f"/{name}") for file in files)]
+        self.assertEqual([], missing)
+
+
+if __name__ == "__main__":
+    unittest.main()
