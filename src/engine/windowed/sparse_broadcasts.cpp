@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
+#include <cassert>
 #include <numeric>
 #include <span>
 
@@ -31,7 +33,7 @@ void SparseBroadcasts::add(const SparseBroadcast& sparse, std::int64_t window) {
   const std::uint32_t end = std::min(index(to.first) + to.count, index(agents_.first) + agents_.count);
   if (first >= end) return;
   if (classes_.empty()) form_classes();
-  recent_.resize(kRecent);
+  if (recent_.empty()) recent_.resize(kRecent);
   for (std::uint32_t latency_class = 0; latency_class < classes_.size(); latency_class++)
     start_cursor(sparse, latency_class, window);
 }
@@ -57,15 +59,24 @@ Time SparseBroadcasts::soonest(const SparseBroadcast& sparse, const LatencyClass
 }
 
 SparseBroadcasts::Pages::pointer& SparseBroadcasts::recent(Place place) {
-  constexpr std::size_t kApart = 1265;  // the golden section of kRecent: the near windows of all parts seldom meet
-  return recent_[(static_cast<std::size_t>(place.first) + place.second * kApart) % kRecent];
+  assert(std::has_single_bit(recent_.size()));
+  // The golden section of the table's size, so that the near windows of different parts seldom collide.
+  const std::size_t apart = recent_.size() / kRecent * 1265;
+  return recent_[(static_cast<std::size_t>(place.first) + place.second * apart) & (recent_.size() - 1)];
 }
 
 SparseBroadcasts::Page& SparseBroadcasts::page(std::int64_t window, AgentId to) {
   const Place place{window, agents_.rank(to) / kPart};
-  Pages::pointer& found = recent(place);
-  if (!found || found->first != place) found = &*pages_.try_emplace(place).first;
-  return found->second;
+  if (const Pages::pointer found = recent(place); found && found->first == place) return found->second;
+  Pages::value_type& found = *pages_.try_emplace(place).first;
+  // Jitter with short windows spreads copies over thousands of pages at a time. A search in the map for each copy
+  // would be the largest cost of such a run.
+  if (pages_.size() > recent_.size() / 2) {
+    recent_.assign(recent_.size() * 2, nullptr);
+    for (Pages::value_type& each : pages_) recent(each.first) = &each;
+  }
+  recent(place) = &found;
+  return found.second;
 }
 
 /// For a copy that would be there at this time but for link rules. Requires a receiver of the open page.
