@@ -6,6 +6,8 @@ TYPE ?= Release
 # For us: a warning of a compiler that we do not know is no reason to fail.
 STRICT := -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
 JOBS ?= $(shell nproc)
+# Mutants take longer to build than everything else, so only the targets that run them turn this on.
+MUTANTS := OFF
 S ?= scenarios/consensus/pbft_4.yaml
 # Bash counts up a SECONDS of its own, so only one given to make itself is meant.
 FUZZ_SECONDS := $(if $(filter command line,$(origin SECONDS)),$(SECONDS),60)
@@ -20,14 +22,16 @@ ANALYSIS := python3-pandas python3-matplotlib
 # The browser in which `make test` opens reports.
 BROWSER := chromium
 
-# The cluster to which `make test` submits sweeps. Where it cannot be installed, that test is skipped.
+# The cluster to which `make test` submits sweeps, and the compiler for its node in Go. If these cannot be installed,
+# ctest lists their tests as skipped, which fails CI.
 CLUSTER := slurmctld slurmd slurm-client munge
+GO := golang-go
 
 # What only `make lint`, `make matrix` and `make fuzz` need on top.
 TOOLS := clang clang-format clang-tidy libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help page page-tools node packages tools build run install package outside outside-tools container test bench peer swarm explore chaos published lint check matrix sanitize fuzz golden pictures pipeline docs format clean closed-forms big figures
+.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package outside outside-tools container test bench peer swarm explore chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1).
 define install
@@ -49,7 +53,7 @@ tools: packages ## install what check, matrix and fuzz need as well
 	$(call install,$(TOOLS))
 
 build: packages ## configure and build (TYPE=Release, BUILD=build)
-	@mkdir -p $(BUILD); cmake -S . -B $(BUILD) -G Ninja -DCMAKE_BUILD_TYPE=$(TYPE) $(CMAKE_FLAGS) >$(BUILD)/configure.log 2>&1 || { cat $(BUILD)/configure.log; exit 1; }
+	@mkdir -p $(BUILD); cmake -S . -B $(BUILD) -G Ninja -DCMAKE_BUILD_TYPE=$(TYPE) -DCONCLAVE_BUILD_MUTANTS=$(MUTANTS) $(CMAKE_FLAGS) >$(BUILD)/configure.log 2>&1 || { cat $(BUILD)/configure.log; exit 1; }
 	@cmake --build $(BUILD) -j $(JOBS) $(TARGET)
 
 run: TARGET := --target conclave
@@ -69,22 +73,30 @@ package: build ## the Debian packages conclave and conclave-dev, in build/
 	@cd $(BUILD) && cpack >package.log || { cat package.log; exit 1; }
 	@ls $(BUILD)/*.deb
 
-outside: package outside-tools ## the packages on an empty Debian (root only), and a project that fetches Conclave: 10 minutes
+outside: package ## install the packages on an empty Debian and use them there (root only)
+	$(call install,debootstrap)
 	@tests/installed/package_test.sh $(BUILD) $(DEBIAN)
-	@tests/installed/fetched_test.sh $(BUILD)/conclave .
 
-outside-tools:
-	$(call install,debootstrap git)
+fetched: TARGET := --target conclave
+fetched: build ## build a project that fetches Conclave with git, with ASan and UBSan, and run the shipped scenarios in it
+	$(call install,git)
+	@tests/installed/fetched_test.sh $(BUILD)/conclave .
 
 container: ## build on Debian 13 by the recipe for containers, and run the scenarios there (root only): 15 minutes
 	$(call install,debootstrap git)
 	@mkdir -p $(BUILD)/debian_13
 	@/usr/bin/python3 tests/installed/container_test.py . $(BUILD)/debian_13
 
+test: MUTANTS := ON
 test: build ## build and run all tests
 	$(call install,$(ANALYSIS) $(BROWSER))
 	-$(call install,$(CLUSTER))
+	-$(call install,$(GO))
 	@cd $(BUILD) && ctest --output-on-failure -j $(JOBS)
+
+quick: build ## build and run the tests without mutants and without those labelled slow (R=regex selects tests)
+	$(call install,$(ANALYSIS) $(BROWSER))
+	@cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error $(if $(R),-R '$(R)',-LE slow)
 
 bench: TARGET := --target conclave_bench
 bench: build ## measure against SimGrid's actors and bare event loops; writes build/bench.json
@@ -111,12 +123,12 @@ big: build ## one decision among a hundred thousand replicas, and ten million me
 
 SEEDS ?= 10000
 swarm: TARGET := --target conclave
-swarm: build ## draw faults for many seeds of the shipped scenarios (SEEDS=10000): no crash, no alarm
+swarm: build ## random faults for many seeds of the shipped scenarios (SEEDS=10000): no crash, no violation
 	@$(BUILD)/conclave swarm $$(grep -lE '^swarm:' -r scenarios --include='*.yaml' | sort) --seeds $(SEEDS) --jobs $(JOBS)
 
 SCHEDULES ?= 10000000
 explore: TARGET := --target conclave
-explore: build ## search for schedules that break the protocols (SCHEDULES=10000000 of each): no alarm
+explore: build ## search for schedules that break the protocols (SCHEDULES=10000000 of each): no violation
 	@for name in pbft_4 hotstuff_4 tendermint_4 raft_5 "bracha_7 --reliable --set faults=[]"; do set -- $$name; file=$$1; shift; \
 	echo "== $$file"; \
 	$(BUILD)/conclave explore scenarios/consensus/$$file.yaml --schedules $(SCHEDULES) --jobs $(JOBS) --out $(BUILD)/found_$$file.yaml "$$@" || exit 1; done
@@ -124,7 +136,7 @@ explore: build ## search for schedules that break the protocols (SCHEDULES=10000
 RUNS ?= 20000
 CHAOS := pbft pbft_with_macs hotstuff hotstuff_with_short_proposals tendermint raft raft_with_its_options bracha delivery
 chaos: TARGET := --target conclave_unit
-chaos: build ## random adversaries against each consensus protocol and all that delivery promises (RUNS=20000 of each): no alarm
+chaos: build ## random adversaries against each consensus protocol and the delivery layers (RUNS=20000 of each): no violation
 	@per=$$(( ($(RUNS) + $(JOBS) - 1) / $(JOBS) )); \
 	for protocol in $(CHAOS); do for job in $$(seq 0 $$(( $(JOBS) - 1 ))); do echo $$(( 1 + job * per )) "chaos:?$${protocol//_/?}"; done; done | \
 	xargs -n 2 -P $(JOBS) sh -c 'CHAOS_FIRST=$$0 CHAOS_SEEDS='$$per' nice $(BUILD)/tests/conclave_unit --test-case="$$1" || exit 255'
@@ -140,7 +152,7 @@ check: lint test ## lint and test
 RELEASED := fdddf99
 NEW := git diff --name-only --find-copies-harder -C50% --diff-filter=A $(RELEASED) --
 lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new since the last release
-	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so nobody can tell what is new: git fetch --unshallow"; exit 1; }
+	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so new files cannot be identified: git fetch --unshallow"; exit 1; }
 	@$(NEW) '*.cpp' '*.hpp' | xargs -r clang-format --dry-run --Werror
 	@cmake -S . -B build-tidy -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON -DCONCLAVE_TOGETHER=OFF -DBUILD_TESTING=OFF >/dev/null
 	@/usr/bin/python3 tests/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp')
@@ -158,25 +170,29 @@ matrix: tools ## the scenarios under gcc and clang, Debug and Release, and on De
 sanitize: packages ## all tests under the address and undefined-behaviour sanitizers
 	@$(MAKE) --no-print-directory test BUILD=build-sanitize TYPE=RelWithDebInfo CMAKE_FLAGS=-DCONCLAVE_SANITIZE=ON
 
-fuzz: tools ## throw bytes at the decoders and the scenario loader (SECONDS=60 for each)
-	@$(MAKE) --no-print-directory build BUILD=build-fuzz TYPE=RelWithDebInfo TARGET="--target conclave_fuzz_messages conclave_fuzz_scenarios conclave_fuzz_seeds" \
+fuzz: tools ## fuzz the message decoders, the scenario loader and the table and workflow readers (SECONDS=60 for each)
+	@$(MAKE) --no-print-directory build BUILD=build-fuzz TYPE=RelWithDebInfo TARGET="--target conclave_fuzz_messages conclave_fuzz_scenarios conclave_fuzz_imports conclave_fuzz_seeds" \
 	  CMAKE_FLAGS="-DCMAKE_CXX_COMPILER=clang++ -DCONCLAVE_FUZZ=ON -DBUILD_TESTING=OFF"
-	@mkdir -p build-fuzz/messages build-fuzz/scenarios
+	@mkdir -p build-fuzz/messages build-fuzz/scenarios build-fuzz/imports
 	@build-fuzz/tests/fuzz/conclave_fuzz_seeds build-fuzz/seeds
 	@cd build-fuzz && nice tests/fuzz/conclave_fuzz_messages -max_total_time=$(FUZZ_SECONDS) -max_len=4096 -print_final_stats=1 \
 	  messages seeds $(addprefix ../,$(wildcard tests/fuzz/messages))
 	@cd build-fuzz && nice tests/fuzz/conclave_fuzz_scenarios -max_total_time=$(FUZZ_SECONDS) -max_len=8192 -print_final_stats=1 \
 	  scenarios $(addprefix ../,$(wildcard scenarios/*) tests/bad_input $(wildcard tests/fuzz/scenarios))
+	@cd build-fuzz && nice tests/fuzz/conclave_fuzz_imports -max_total_time=$(FUZZ_SECONDS) -max_len=4096 -print_final_stats=1 \
+	  -dict=../tests/fuzz/imports.dict imports ../tests/fuzz/imports
 
+golden: TARGET := --target conclave conclave_unit
 golden: build ## rewrite expected notebooks and fingerprints, then show the diff
 	@REWRITE=1 $(BUILD)/tests/conclave_unit -tc='*notebook*' || echo "some notebooks cannot be read: see above"
 	@$(BUILD)/conclave test --update
 	@git status --short tests/notebooks scenarios
 
+pictures: TARGET := --target conclave
 pictures: build ## draw the pictures of the documentation again
 	@$(BUILD)/conclave report scenarios/byzantine/two_faced_f_plus_1.yaml -o docs/report.svg
 
-page: page-tools ## build the page of reports again, which is part of the program (CHECK=--check: only compare); takes Node and npm
+page: page-tools ## rebuild the report page that is compiled into the binary (CHECK=--check: only compare); needs Node and npm
 	@cd src/report/web && node build.mjs $(CHECK)
 
 page-tools:
@@ -197,14 +213,18 @@ figures: build ## run the sweeps of analysis/ and draw docs/figures (F="consensu
 	    $(BUILD)/conclave sweep run $$sweep --jobs $(JOBS) --db $(BUILD)/figures/$$(basename $$sweep .yaml).sqlite; done; \
 	  /usr/bin/python3 analysis/figure_$$figure.py $(BUILD)/figures docs/figures; done
 
-pipeline: TARGET := --target conclave
-pipeline: build ## the table of docs/pipeline.md: what guarantees of delivery cost
+docs: TARGET := --target conclave_installable
+docs: build ## regenerate the reference and the example output in the manual
 	$(call install,$(ANALYSIS))
-	@$(BUILD)/conclave sweep run analysis/sweeps/pipeline.yaml --db $(BUILD)/pipeline.sqlite
-	@/usr/bin/python3 analysis/table_pipeline.py $(BUILD)/pipeline.sqlite
+	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --update
+	@/usr/bin/python3 -B tests/installed/tutorial_test.py cmake $(BUILD) --update
 
-docs: build ## write docs/scenarios.md from the declared parameters
-	@$(BUILD)/conclave explain --all > $(BUILD)/scenarios.md && mv $(BUILD)/scenarios.md docs/scenarios.md
+tables: TARGET := --target conclave conclave_unit conclave_engine_test
+tables: build ## regenerate the slow tables of the manual too (CHECK=1: only compare)
+	$(call install,$(ANALYSIS))
+	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --slow $(if $(CHECK),,--update)
+
+pipeline: tables
 
 format: tools ## format all sources
 	@git ls-files '*.cpp' '*.hpp' | xargs clang-format -i

@@ -3,6 +3,7 @@
 import re
 import shutil
 import subprocess
+import sys
 import unittest
 
 from support import PROJECT
@@ -38,7 +39,7 @@ class Packages(unittest.TestCase):
 
     def test_have_every_header(self):
         if not shutil.which("dpkg-query") or not shutil.which("g++"):
-            return  # not Debian: nothing that could be compared
+            self.skipTest("not Debian")
         files = headers_read()
         owners = packages_of(files)
         self.assertLessEqual({"libsimgrid-dev", "libfmt-dev"}, owners)
@@ -81,4 +82,5 @@ def with_dependencies(packages):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    result = unittest.main(exit=False).result
+    sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)  # ctest reports 77 as skipped

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A project that gets Conclave by FetchContent from a git URL, here this checkout's last commit, and builds all of it:
+# A project that gets Conclave by FetchContent from a git URL, here this checkout's last commit, and builds all of it with the
+# address and undefined-behaviour sanitizers. That build then runs the shipped scenarios.
 # fetched_test.sh PROGRAM SOURCE_FOLDER
 set -euo pipefail
 program=$(realpath "$1")
@@ -9,7 +10,10 @@ trap 'rm -rf "$folder"' EXIT
 cd "$folder"
 "$program" new protocol ledger --from "file://$(git -C "$source" rev-parse --path-format=absolute --git-common-dir)" >/dev/null
 sed -i "s/GIT_TAG main/GIT_TAG $(git -C "$source" rev-parse HEAD)/" ledger/CMakeLists.txt
-# Nothing here takes long to run, so nothing is optimised.
-cmake -S ledger -B ledger/build -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_DISABLE_FIND_PACKAGE_Conclave=ON >/dev/null
+cmake -S ledger -B ledger/build -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS=-Og -DCONCLAVE_SANITIZE=ON \
+      -DCMAKE_DISABLE_FIND_PACKAGE_Conclave=ON >/dev/null
 cmake --build ledger/build --target ledger_conclave ledger_conclave_quorum_one_too_small | tail -n 1
 ctest --test-dir ledger/build --output-on-failure | tail -n 4
+# The scenarios with a thousand agents would take an hour under the sanitizers.
+mapfile -t folders < <(find "$source/scenarios" -mindepth 1 -maxdepth 1 -type d ! -name thousands | sort)
+ledger/build/ledger_conclave test "${folders[@]}" | grep -v '^✔'

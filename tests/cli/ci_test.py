@@ -1,0 +1,45 @@
+""".ci/run fails when a step cannot run, unless the step is skipped by name. `make` is a stand-in here."""
+
+import os
+import subprocess
+import unittest
+
+from support import PROJECT, CliTest
+
+MAKE = """#!/bin/sh
+case " $BROKEN " in *" $1 "*) exit 2;; esac
+[ "$1" = test ] || exit 0
+echo "100% tests passed, 0 tests failed out of 3"
+[ -z "$SKIPPED_TEST" ] || printf 'The following tests did not run:\\n\\t  2 - cli: %s (Skipped)\\n' "$SKIPPED_TEST"
+"""
+
+
+class Ci(CliTest):
+    def ci(self, namespaces=True, **variables):
+        self.write("bin/make", MAKE).chmod(0o755)
+        self.write("bin/unshare", f"#!/bin/sh\nexit {0 if namespaces else 1}\n").chmod(0o755)
+        environment = {"PATH": f"{self.folder}/bin:{os.environ['PATH']}", **variables}
+        return subprocess.run([str(PROJECT / ".ci/run")], env=environment, capture_output=True, text=True)
+
+    def test_prints_durations_and_ends_with_the_summary_of_ctest(self):
+        output = self.expect(0, self.ci()).stdout
+        self.assertRegex(output, r"lint +passed in \d+ s")
+        self.assertEqual("100% tests passed, 0 tests failed out of 3", output.splitlines()[-1])
+
+    def test_each_step_can_fail_and_can_be_skipped_by_name(self):
+        steps = {"page": "page", "lint": "lint", "packages": "outside", "sanitizers": "fetched", "tests": "test", "tables": "tables"}
+        for step, target in steps.items():
+            self.assertRegex(self.expect(1, self.ci(BROKEN=target)).stdout, f"{step} +FAILED")
+            self.assertRegex(self.expect(0, self.ci(BROKEN=target, CI_SKIP=step)).stdout, f"{step} +skipped by CI_SKIP")
+        self.assertIn("unknown step", self.expect(2, self.ci(CI_SKIP="lnit")).stderr)
+
+    def test_a_skipped_test_fails(self):
+        self.assertRegex(self.expect(1, self.ci(SKIPPED_TEST="maelstrom_go")).stdout, "maelstrom_go +FAILED")
+        self.expect(0, self.ci(SKIPPED_TEST="maelstrom_go", CI_SKIP="maelstrom_go"))
+
+    def test_a_machine_without_namespaces_is_named_in_the_summary(self):
+        self.assertIn("forbids", self.expect(0, self.ci(namespaces=False, BROKEN="outside")).stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()
