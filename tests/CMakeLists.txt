@@ -12,7 +12,7 @@ set_source_files_properties(source_dir.cpp PROPERTIES COMPILE_DEFINITIONS CONCLA
 # What programs of tests share: doctest's runner, the lab's world, and a precompiled header.
 add_library(conclave_test_main OBJECT main.cpp source_dir.cpp)
 target_link_libraries(conclave_test_main PUBLIC conclave_options conclave_test_options)
-file(GLOB LAB_SOURCES lab/rehearsal.cpp lab/words.cpp lab/world.cpp)
+file(GLOB LAB_SOURCES lab/agent_host.cpp lab/rehearsal.cpp lab/words.cpp lab/world.cpp)
 add_library(conclave_lab OBJECT ${LAB_SOURCES})
 target_link_libraries(conclave_lab PUBLIC conclave_options conclave_test_options)
 target_precompile_headers(conclave_lab PRIVATE <deque> <set> <doctest/doctest.h> <fmt/format.h> <nlohmann/json.hpp>)
@@ -30,13 +30,17 @@ add_executable(conclave_unit ${UNIT_SOURCES} ${NOTEBOOK_SOURCES} fuzz/properties
 target_link_libraries(conclave_unit PRIVATE ${CONCLAVE_PARTS} conclave_lab conclave_test_main)
 target_precompile_headers(conclave_unit REUSE_FROM conclave_lab)
 add_test(NAME unit COMMAND conclave_unit)
+add_test(NAME "unit: an empty selection fails" COMMAND conclave_unit "--test-case=no such test")
+set_tests_properties("unit: an empty selection fails" PROPERTIES WILL_FAIL ON)
 set_tests_properties(unit PROPERTIES COST 100)  # those that take long begin first: nobody waits for them at the end
 
 # The engine: SimGrid runs once per process, so each test case is a process.
 file(GLOB ENGINE_TEST_SOURCES CONFIGURE_DEPENDS engine/*.cpp)
-add_executable(conclave_engine_test ${ENGINE_TEST_SOURCES})
+add_library(conclave_engine_test_cases OBJECT ${ENGINE_TEST_SOURCES})
+target_link_libraries(conclave_engine_test_cases PRIVATE ${CONCLAVE_PARTS} conclave_test_main)
+target_precompile_headers(conclave_engine_test_cases REUSE_FROM conclave_lab)
+add_executable(conclave_engine_test $<TARGET_OBJECTS:conclave_engine_test_cases>)
 target_link_libraries(conclave_engine_test PRIVATE ${CONCLAVE_PARTS} conclave_test_main)
-target_precompile_headers(conclave_engine_test REUSE_FROM conclave_lab)
 doctest_discover_tests(conclave_engine_test TEST_PREFIX "engine: ")
 
 # The benchmark: compiled like the program itself. `make bench` builds and runs it.
@@ -60,7 +64,11 @@ endif()
 find_program(CONCLAVE_PYTHON python3 HINTS /usr/bin REQUIRED)
 add_subdirectory(programs)
 add_subdirectory(cli)
-add_subdirectory(mutants)
+option(CONCLAVE_BUILD_MUTANTS "Build and run the mutants of protocols and of the engine" ON)
+if(CONCLAVE_BUILD_MUTANTS)
+  add_subdirectory(mutants)
+  add_subdirectory(engine/mutants)
+endif()
 add_subdirectory(bugs)
 add_subdirectory(installed)
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/envelope/CMakeLists.txt)

@@ -64,7 +64,7 @@ Option Option::needs(Option other) const {
   return Option(option_->needs(other.option_));
 }
 Option Option::between(std::uint64_t least, std::uint64_t most) const {
-  return Option(option_->check(CLI::Range(least, most)));
+  return Option(option_->check(CLI::Range(least, most).description(""))->type_name("N"));
 }
 Option Option::one_of(std::vector<std::string> names) const {
   such_as([names] { return names; });
@@ -82,7 +82,13 @@ Option Option::shipped() const {
 }
 
 Command Command::add(std::string name, std::string about) const {
-  return {*app_->add_subcommand(std::move(name), std::move(about)), *exit_code_};
+  // Without this, a command inherits the examples of its parent.
+  return {*app_->add_subcommand(std::move(name), std::move(about))->footer(""), *exit_code_};
+}
+void Command::examples(const std::string& lines) const {
+  std::string text = "Examples:\n  ";
+  for (const char c : lines) text += c == '\n' ? "\n  " : std::string(1, c);
+  app_->footer(text);
 }
 DeclaredCommand Command::declared() const {
   return declared_command(*app_);
@@ -131,16 +137,19 @@ Option Command::flag(std::string names, bool& value, std::string about) const {
 }
 
 Option Command::seed(std::optional<std::uint64_t>& value, std::string about) const {
-  return Option(app_->add_option("--seed", value, std::move(about))->check(is_seed));
+  return Option(app_->add_option("--seed", value, std::move(about))->check(is_seed)->type_name("N"));
 }
 Option Command::changes(std::string name, std::vector<std::string>& values, std::string about) const {
   CLI::Option* option = app_->add_option(std::move(name), values, std::move(about));
   // One value each time: the words after it are not its own, even where a file's name has not come yet.
-  return Option(option->expected(1)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll));
+  return Option(option->expected(1)
+                    ->allow_extra_args(false)
+                    ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)
+                    ->type_name("PATH=VALUE"));
 }
 Option Command::jobs(unsigned& value) const {
   value = usable_cores();
-  return option("--jobs", value, "runs at a time (default: the cores that it may use)").between(1, 1024);
+  return option("--jobs", value, "number of parallel runs (default: the available cores)").between(1, 1024);
 }
 Option Command::time_limit(Duration& value) const {
   const auto read = [&value](const std::string& written) {
@@ -148,8 +157,9 @@ Option Command::time_limit(Duration& value) const {
     if (wrong) throw CLI::ValidationError("--time-limit", wrong->problem + "; expected " + wrong->expected);
     if (value <= Duration::zero()) throw CLI::ValidationError("--time-limit", "no run can end within " + written);
   };
-  return Option(app_->add_option_function<std::string>("--time-limit", read,
-                                                       fmt::format("of each run (default: {})", text(value))));
+  return Option(app_->add_option_function<std::string>(
+                        "--time-limit", read, fmt::format("wall-clock limit for each run (default: {})", text(value)))
+                    ->type_name("TIME"));
 }
 
 }  // namespace conclave

@@ -64,6 +64,8 @@ class Command {
   Command add(std::string name, std::string about) const;
   /// The command and all below it, as declared so far.
   DeclaredCommand declared() const;
+  /// Sets the examples at the end of its help, one per line.
+  void examples(const std::string& lines) const;
   /// Keeps it out of help: it is for programs.
   void hide() const;
   /// One of its own commands must follow.

@@ -116,6 +116,7 @@ void add_completion(const Command& app) {
   completion.option("SHELL", *shell, "shell to generate it for: bash, zsh or fish")
       .one_of({"bash", "zsh", "fish"})
       .required();
+  completion.examples("source <(conclave completion bash)");
   completion.runs([shell] {
     const std::string_view script = *shell == "bash" ? kBash : *shell == "zsh" ? kZsh : kFish;
     fmt::print("{}", fmt::format(fmt::runtime(script), program_name()));

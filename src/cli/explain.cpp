@@ -166,6 +166,9 @@ void add_explain(const Command& app) {
   command.option("--reference", *part, "print one part of the reference, in Markdown: scenario, any, or a family")
       .of("PART")
       .such_as(reference_parts);
+  command.examples(R"(conclave explain pbft                       the options of a component
+conclave explain metrics                    the numbers in results
+conclave explain --reference consensus      a page of the reference)");
   command.runs([name, all, part] {
     if (!*all && part->empty()) return explain(*name);
     fmt::print("{}", part->empty() ? whole_reference() : reference_part(*part));

@@ -73,6 +73,7 @@ void add_list(const Command& app) {
               "(default: all)")
       .such_as([] { return std::vector<std::string>(kKinds.begin(), kKinds.end()); });
   command.flag("--json", wanted->json, "print one JSON array");
+  command.examples("conclave list protocol\nconclave list checker --json");
   command.runs([wanted] { return list(wanted->kind, wanted->json); });
 }
 

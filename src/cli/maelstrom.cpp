@@ -21,6 +21,7 @@
 #include "process/shell_word.hpp"
 #include "run/determinism_check.hpp"
 #include "run/judged_run.hpp"
+#include "run/output_guard.hpp"
 #include "scenario/maelstrom_scenario.hpp"
 
 namespace conclave {
@@ -144,6 +145,7 @@ int execute(MaelstromCommand command, const std::string& file, const std::vector
   const std::filesystem::path folder =
       command.out.empty() ? std::filesystem::path("results") / fmt::format("{}-{}", scenario.file.string(), test.seed)
                           : std::filesystem::path(command.out);
+  check_run_folder(folder, scenario, {test.program.begin(), test.program.end()});
   Report report = record_run(
       scenario, run, {folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain}, std::move(options));
   progress.clear();
@@ -201,6 +203,10 @@ void add_maelstrom(const Command& app) {
   for (const char* name : {"--log-stderr", "--log-net-send", "--log-net-recv"})
     test.flag(name, command->ignored, "accepted for compatibility; the trace always contains this");
   test.option("ARGUMENTS", *arguments, "arguments for the program, after --");
+  const std::string examples = R"(conclave maelstrom test -w echo --bin ./node --node-count 1 --time-limit 10
+conclave maelstrom test -w broadcast --bin ./node --node-count 5 --nemesis partition)";
+  maelstrom.examples(examples);
+  test.examples(examples);
   test.runs([command, file, arguments] { return execute(*command, *file, *arguments); });
 }
 

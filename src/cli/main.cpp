@@ -18,10 +18,10 @@ namespace {
 
 constexpr const char* kExamples = R"(Examples:
   conclave run scenarios/consensus/pbft_4.yaml        run a scenario
-  conclave run FILE --seed 8 --set stop_at=10s        the same with a change or two
-  conclave validate scenarios/consensus/*.yaml        look for errors only
-  conclave list protocol                              what a scenario can name
-  conclave explain pbft                               its options
+  conclave run FILE --seed 8 --set stop_at=10s        run it with another seed and an override
+  conclave validate scenarios/consensus/*.yaml        check for errors without running
+  conclave list protocol                              list the available protocols
+  conclave explain pbft                               describe the options of one
 
 Exit codes: 0 all checks hold, 1 a check failed, 2 bad usage or scenario, 3 internal error,
 130 interrupted)";
@@ -80,7 +80,8 @@ void report_bad_usage(const CLI::App& app, const CLI::ParseError& error) {
 }
 
 int run_command_line(int argc, char** argv) {
-  CLI::App app("Conclave: a deterministic simulator of coordinating agents, some of them Byzantine", program_name());
+  CLI::App app("Conclave: a deterministic simulator for distributed protocols under Byzantine and network faults",
+               program_name());
   app.set_version_flag("--version", "conclave " CONCLAVE_VERSION);
   app.require_subcommand(1);
   app.footer(kExamples);

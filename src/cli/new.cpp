@@ -130,12 +130,12 @@ int create(const NewCommand& command) {
   if (fs::exists(target)) throw UserError(fmt::format("{} exists already", target.string()));
   for (const fs::path& source : sources) copy_adapted(source, target, command);
   fmt::print(
-      "{0}/ holds a protocol that works, its scenarios and tests\n\n"
+      "{0}/ holds a working protocol with scenarios and tests\n\n"
       "  cd {0}\n"
       "  cmake -B build && cmake --build build\n"
       "  build/{0}_conclave run scenarios/{0}.yaml\n"
       "  ctest --test-dir build --output-on-failure\n\n"
-      "{0}.cpp is yours to change: its first page says what it does and what it does not.\n",
+      "{0}.cpp is the file to edit. Its opening comment describes the protocol and its limits.\n",
       command.name);
   return kExitOk;
 }
@@ -143,16 +143,19 @@ int create(const NewCommand& command) {
 }  // namespace
 
 void add_new(const Command& app) {
-  const Command start = app.add("new", "begin a protocol of your own, in a folder of its own");
+  const Command start = app.add("new", "create a project for your own protocol");
   start.asks_for_command();
   auto command = std::make_shared<NewCommand>();
-  const Command protocol = start.add("protocol", "write a folder NAME that builds, runs and passes its tests");
-  protocol.option("NAME", command->name, "of the protocol, such as my_protocol").required();
+  const Command protocol = start.add("protocol", "create the folder NAME with a working protocol, scenarios and tests");
+  protocol.option("NAME", command->name, "name of the protocol, such as my_protocol").required();
   protocol.option("--family", command->family,
-                  "what it begins as: consensus or hierarchy (protocols), delivery (a layer), auction (a mechanism); "
+                  "the template: consensus or hierarchy (protocols), delivery (a layer), auction (a mechanism); "
                   "default: consensus");
-  protocol.option("--from", command->from,
-                  "the git URL that CMake and CI get Conclave from, where it is not installed");
+  protocol.option("--from", command->from, "the git URL from which CMake and CI fetch Conclave if it is not installed");
+  const std::string examples = R"(conclave new protocol my_paxos
+conclave new protocol my_layer --family delivery)";
+  start.examples(examples);
+  protocol.examples(examples);
   protocol.runs([command] { return create(*command); });
 }
 

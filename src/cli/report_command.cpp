@@ -1,4 +1,4 @@
-// conclave report WHAT [OTHER]: one page that explains a run or a sweep, or shows where two runs part.
+// conclave report SOURCE [OTHER]: a page that explains a run or a sweep, or shows where two runs diverge.
 
 #include <fmt/format.h>
 
@@ -8,12 +8,14 @@
 #include <vector>
 
 #include "cli/commands.hpp"
+#include "cli/run_sources.hpp"
 #include "core/units.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
-#include "process/workers.hpp"
 #include "report/report_page.hpp"
-#include "run/judged_run.hpp"
+#include "run/output_guard.hpp"
+#include "scenario/file_kind.hpp"
+#include "sweep/locations.hpp"
 
 namespace conclave {
 
@@ -22,47 +24,19 @@ namespace fs = std::filesystem;
 namespace {
 
 struct ReportCommand {
-  std::string given;
-  std::string other;
+  RunSourceOptions runs;
   std::string output = "report.html";
   std::string from;
   std::string until;
-  std::vector<std::string> set;
-  std::vector<std::string> set_b;
-  std::optional<std::uint64_t> seed;
-  Duration time_limit = std::chrono::minutes(10);
 };
 
-/// Runs a scenario in a process of its own and keeps its results in the folder. Throws UserError.
-void run_into(const fs::path& folder, const std::string& file, const Overrides& overrides, Duration time_limit) {
-  Workers workers(1, time_limit);
-  workers.start(0, [&] {
-    run_file(file, overrides, {folder, Recording::Trace::compressed});
-    return std::string();  // the results are in the folder
-  });
-  while (!workers.idle()) {
-    for (const Workers::Ended& run : workers.wait()) {
-      if (run.timed_out) throw UserError(fmt::format("the run of {} takes longer than {}", file, rounded(time_limit)));
-      if (!run.crash.empty()) throw UserError(run.crash);
-    }
-  }
-}
-
-std::string changed(const std::string& file, const Overrides& overrides) {
-  std::string text = shell_word(file);
-  if (overrides.seed) text += fmt::format(" --seed {}", *overrides.seed);
-  for (const std::string& change : overrides.set) text += " --set " + shell_word(change);
+/// The arguments of `conclave run` that reproduce the run.
+std::string arguments_of(const RunSource& source) {
+  if (source.is_folder()) return shell_word((source.path / "scenario.yaml").lexically_normal().string());
+  std::string text = shell_word(source.path.string());
+  if (source.overrides.seed) text += fmt::format(" --seed {}", *source.overrides.seed);
+  for (const std::string& change : source.overrides.set) text += " --set " + shell_word(change);
   return text;
-}
-
-/// The results that are given by their folder, or those of a run that is made of the scenario.
-RunResults results_of(const std::string& given, const Overrides& overrides, const fs::path& scratch, Duration limit) {
-  std::error_code ignored;
-  if (fs::is_directory(given, ignored)) {
-    return {given, shell_word((fs::path(given) / "scenario.yaml").lexically_normal().string())};
-  }
-  run_into(scratch, given, overrides, limit);
-  return {scratch, changed(given, overrides)};
 }
 
 bool is_drawing(const ReportCommand& command) {
@@ -82,39 +56,46 @@ std::optional<TimeFrame> frame_of(const ReportCommand& command) {
   return frame;
 }
 
-ReportPage page_of(const ReportCommand& command) {
-  if (fs::path(command.given).extension() == ".sqlite") {
-    if (!command.other.empty()) throw UserError("two runs can be compared, and a sweep only be shown by itself");
-    return report_of_sweep(command.given);
-  }
-  const Scratch scratch;
-  Overrides overrides{.set = command.set, .seed = command.seed};
-  const RunResults first = results_of(command.given, overrides, scratch.path() / "a", command.time_limit);
-  if (command.other.empty()) return report_of_run(first);
-  overrides.set.insert(overrides.set.end(), command.set_b.begin(), command.set_b.end());
-  return report_of_two(first, results_of(command.other, overrides, scratch.path() / "b", command.time_limit));
+/// The database that the command names, directly or by its sweep file. Throws UserError.
+std::optional<fs::path> database_named(const ReportCommand& command) {
+  const RunSourceOptions& runs = command.runs;
+  const FileKind kind = file_kind(runs.first);
+  const bool named_like_one = kind == FileKind::other && fs::path(runs.first).extension() == ".sqlite";
+  if (kind != FileKind::database && kind != FileKind::sweep && !named_like_one) return std::nullopt;
+  if (!runs.second.empty()) throw UserError("two runs can be compared, and a sweep only be shown by itself");
+  if (!runs.set.empty() || !runs.set_second.empty() || runs.seed)
+    throw UserError(fmt::format("--set, --set-b and --seed apply to scenarios, and {} is a sweep", runs.first));
+  if (is_drawing(command))
+    throw UserError(fmt::format("only a run can be drawn as SVG, and {} is a sweep; name an HTML file", runs.first));
+  if (kind != FileKind::sweep) return runs.first;
+  const fs::path database = database_of(runs.first);
+  shown_plan(runs.first, Store(database, Store::Access::read));  // refuses the results of another version of the file
+  return database;
 }
 
-/// The page, or the drawing.
-void write(const ReportCommand& command, Output& out) {
-  if (!is_drawing(command)) return write_page(page_of(command), out);
-  const Scratch scratch;
-  const Overrides overrides{.set = command.set, .seed = command.seed};
+void write_runs(const ReportCommand& command, const std::vector<RunSource>& sources, Output& out) {
+  if (is_drawing(command) && sources.size() > 1)
+    throw UserError("an SVG drawing shows one run; to compare two, name an HTML file and omit --from and --until");
   const std::optional<TimeFrame> frame = frame_of(command);
-  out.write(picture_of_run(results_of(command.given, overrides, scratch.path() / "a", command.time_limit), frame));
+  const Scratch scratch;
+  const std::vector<fs::path> folders = recorded_runs(sources, scratch.path(), command.runs.time_limit);
+  const RunResults first{folders.front(), arguments_of(sources.front())};
+  if (sources.size() > 1) return write_page(report_of_two(first, {folders.back(), arguments_of(sources.back())}), out);
+  if (!is_drawing(command)) return write_page(report_of_run(first), out);
+  out.write(picture_of_run(first, frame));
   out.write("\n");
   out.close();
 }
 
 int execute(const ReportCommand& command) {
-  if (command.output == "-") {
-    Output out = Output::to_standard_output();
-    write(command, out);
-    return kExitOk;
-  }
-  Output out(command.output);
-  write(command, out);
-  fmt::print("{}\n", command.output);
+  const std::optional<fs::path> database = database_named(command);
+  const std::vector<RunSource> sources = command.runs.sources();
+  const bool to_file = command.output != "-";
+  if (to_file)
+    for (const RunSource& source : sources) check_output_of({source.path}, source.overrides, command.output, "-o");
+  Output out = to_file ? Output(command.output) : Output::to_standard_output();
+  database ? write_page(report_of_sweep(*database), out) : write_runs(command, sources, out);
+  if (to_file) fmt::print("{}\n", command.output);
   return kExitOk;
 }
 
@@ -122,19 +103,21 @@ int execute(const ReportCommand& command) {
 
 void add_report(const Command& app) {
   auto command = std::make_shared<ReportCommand>();
-  const Command report = app.add("report", "explain a run or a sweep on one page, for any browser");
-  report.option("WHAT", command->given, "folder of a run, database of a sweep, or a scenario, which is run").required();
-  report.option("OTHER", command->other, "a second run, to see where it parts from the first");
+  const Command report = app.add("report", "write an HTML page or SVG diagram that explains a run or a sweep");
+  report.option("SOURCE", command->runs.first, "a run folder, a scenario to run, a sweep file or a sweep database")
+      .shipped()
+      .required();
+  report.option("OTHER", command->runs.second, "a second run, to show where it diverges from the first").shipped();
   report
-      .option("-o,--output", command->output,
-              "the page; FILE.svg for a drawing, `-` for the standard output (default: report.html)")
+      .option("-o,--output,--out", command->output,
+              "the file to write: HTML, or SVG if it ends in .svg; `-` is standard output (default: report.html)")
       .of("FILE");
-  report.option("--from", command->from, "draw all messages that left from then on, as in 80ms, not those that matter");
-  report.option("--until", command->until, "and up to then");
-  report.changes("--set", command->set, "change one value of scenarios, as for `run`");
-  report.changes("--set-b", command->set_b, "change one value of OTHER only");
-  report.seed(command->seed, "seed in place of the scenarios' own");
-  report.time_limit(command->time_limit);
+  report.option("--from", command->from, "draw every message sent from this time on, as in 80ms, as SVG").of("TIME");
+  report.option("--until", command->until, "draw every message sent up to this time, as SVG").of("TIME");
+  command->runs.declare(report);
+  report.examples(R"(conclave report results/pbft_4-7                      explain a finished run
+conclave report results/loss.sqlite -o loss.html      plot a sweep
+conclave report scenarios/byzantine/two_faced_f_plus_1.yaml -o why.svg)");
   report.runs([command] { return execute(*command); });
 }
 

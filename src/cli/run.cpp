@@ -27,6 +27,7 @@
 #include "run/given_scenario.hpp"
 #include "run/judged_run.hpp"
 #include "run/memory_estimate.hpp"
+#include "run/output_guard.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -79,7 +80,7 @@ void print_or_throw(const std::string& text) {
 }
 
 /// Runs a valid scenario on a valid platform. Throws PlatformError and OutputError.
-int run_scenario(const RunCommand& command, const Scenario& scenario) {
+int run_and_print(const RunCommand& command, const Scenario& scenario) {
   std::optional<std::string> second;
   if (command.twice && !(second = second_fingerprint(scenario))) return kExitInterrupted;
   const auto wall_start = std::chrono::steady_clock::now();
@@ -115,22 +116,29 @@ bool fits_memory(const RunCommand& command, const GivenScenario& given, const Sc
   if (!estimate || estimate->fits()) return true;
   const std::string needed = rounded_bytes(estimate->needed_bytes), free = rounded_bytes(estimate->free_bytes);
   if (estimate->may_fit()) {
-    fmt::print(stderr,
-               "{}: warning: this run may need up to {} of memory, and {} are free: so runs with fewer agents tell\n",
-               command.file, needed, free);
+    fmt::print(
+        stderr,
+        "{}: warning: this run may need up to {} of memory (estimated from smaller trial runs), and {} is free\n",
+        command.file, needed, free);
     return true;
   }
   fmt::print(stderr,
-             "{}: error: this run will need about {} of memory, and {} are free: so runs with fewer agents tell\n"
-             "      = take fewer agents, or try it with `--any-memory`\n",
+             "{}: error: this run needs about {} of memory (estimated from smaller trial runs), but only {} is free\n"
+             "      = use fewer agents, or run it anyway with `--any-memory`\n",
              command.file, needed, free);
   return false;
 }
 
 int execute(const RunCommand& command) {
   if (command.seeds > 1 && !command.out.empty())
-    throw UserError("`--seeds` writes no results: leave `--out` away, or use `conclave sweep`");
-  if (command.seeds > 1 && command.twice) throw UserError("`--twice` is for one seed: leave `--seeds` away");
+    throw UserError("`--seeds` writes no results: omit `--out`, or use `conclave sweep`");
+  if (command.seeds > 1 && command.twice) throw UserError("`--twice` is for one seed: omit `--seeds`");
+  if (command.no_trace && command.compress)
+    fmt::print(stderr, "conclave: warning: --compress has no effect with --no-trace\n");
+  if (command.seeds > 1 && (command.compress || command.threads > 1))
+    fmt::print(stderr, "conclave: warning: --compress and --threads have no effect with --seeds\n");
+  const InputRecord inputs;
+  require_scenario(command.file);
   const GivenScenario given(command.file);
   const Loaded loaded = given.load({.set = command.set, .seed = command.seed, .swarm = command.swarm});
   if (!loaded.scenario) {
@@ -147,8 +155,10 @@ int execute(const RunCommand& command) {
                       .count = command.seeds,
                       .jobs = command.jobs},
                      given);
+  check_run_folder(results_folder(command, *loaded.scenario), *loaded.scenario,
+                   scenario_inputs(*loaded.scenario, inputs));
   try {
-    return run_scenario(command, *loaded.scenario);
+    return run_and_print(command, *loaded.scenario);
   } catch (const PlatformError& error) {
     fmt::print(stderr, "{}: error: platform: {}\n", command.file, error.what());
     return kExitUsage;
@@ -159,26 +169,27 @@ int execute(const RunCommand& command) {
 
 void add_run(const Command& app) {
   auto command = std::make_shared<RunCommand>();
-  const Command run = app.add("run", "run a scenario: trace, metrics, verdict and fingerprint");
-  run.option("FILE", command->file, "scenario in YAML; - reads it from the standard input").shipped().required();
-  run.seed(command->seed, "seed in place of the scenario's");
-  run.option("--out", command->out,
-             "folder for the results (default: results/NAME-SEED, with --set also a hash of it)");
-  run.changes("--set", command->set, "change one value: path=value, as in agents.replica.count=7");
+  const Command run = app.add("run", "run a scenario and write its trace, metrics, verdict and fingerprint");
+  run.option("FILE", command->file, "the scenario; `-` reads it from standard input").shipped().required();
+  run.seed(command->seed, "use this seed instead of the scenario's");
+  run.option("--out", command->out, "the run folder (default: results/NAME-SEED, plus a hash of any --set)").of("DIR");
+  run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   run.flag("--json", command->json, "print one JSON object instead of the summary");
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
-  run.flag("--swarm", command->swarm, "draw faults for this seed from the scenario's section `swarm`");
-  run.flag("--compress", command->compress, "write the trace with zstd");
-  run.option("--threads", command->threads, "threads of the windowed executor; the result is the same")
+  run.flag("--swarm", command->swarm, "generate random faults for this seed from the scenario's `swarm` section");
+  run.flag("--compress", command->compress, "compress the trace with zstd");
+  run.option("--threads", command->threads, "threads for the windowed executor; the result does not depend on it")
       .between(1, kThreadsMax);
-  run.flag("--twice", command->twice, "run it a second time, and fail unless that has the same fingerprint");
-  run.flag("--any-memory", command->any_memory, "run it though memory is likely to run out");
+  run.flag("--twice", command->twice, "check determinism: run twice, and fail if the fingerprints differ");
+  run.flag("--any-memory", command->any_memory, "run even if the memory estimate exceeds the free memory");
   const Option seeds =
       run.option("--seeds", command->seeds,
-                 "run this many seeds, from the scenario's or --seed on, and print means with confidence intervals; "
-                 "no results are written")
+                 "run N consecutive seeds and print means with confidence intervals; writes no run folder")
           .between(1, kSeedsMax);
   run.jobs(command->jobs).needs(seeds);
+  run.examples(R"(conclave run scenarios/consensus/pbft_4.yaml
+conclave run FILE --seed 8 --set stop_at=10s      with another seed and an override
+conclave run FILE --seeds 20                      means and confidence intervals over 20 seeds)");
   run.runs([command] { return execute(*command); });
 }
 

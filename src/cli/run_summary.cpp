@@ -25,26 +25,26 @@ std::string per_second(std::uint64_t count, double wall_s) {
   return rounded_count(static_cast<std::uint64_t>(static_cast<double>(count) / std::max(wall_s, 1e-6)));
 }
 
-/// Hosts that are busy for less of the time are nobody's bottleneck.
+/// The utilisation from which a host is reported as the bottleneck.
 constexpr double kBusy = 0.1;
 
-/// Where time went: what messages waited for, and who was busiest. Empty if nobody was busy.
+/// Queueing delays and the busiest resource. Empty if no host reaches kBusy.
 std::string use_text(const Metrics& metrics) {
   std::string waited;
   const auto add = [&](Duration mean, std::string_view what) {
     if (mean > Duration::zero()) waited += fmt::format("{}{} {}", waited.empty() ? "" : ", ", rounded(mean), what);
   };
-  add(metrics.waited_to_leave, "to leave");
-  add(metrics.waited_to_come_in, "to come in");
-  add(metrics.waited_to_be_handled, "for a free agent");
+  add(metrics.waited_to_leave, "egress");
+  add(metrics.waited_to_come_in, "ingress");
+  add(metrics.waited_to_be_handled, "at the agent");
   if (waited.empty() || metrics.hosts.empty() || metrics.hosts.front().most() < kBusy) return {};
   const HostUse& busiest = metrics.hosts.front();
   const auto share = [&](double use) { return use == busiest.most(); };
-  const std::string_view doing = share(busiest.sending)     ? "sent"
-                                 : share(busiest.receiving) ? "received"
-                                 : share(busiest.handling)  ? "handled inputs"
-                                                            : "computed";
-  return fmt::format("waited {} on average · {} {} {:.0f} % of the time", waited, busiest.host, doing,
+  const std::string_view doing = share(busiest.sending)     ? "uplink"
+                                 : share(busiest.receiving) ? "downlink"
+                                 : share(busiest.handling)  ? "message handling"
+                                                            : "CPU";
+  return fmt::format("mean queueing delay {} · bottleneck: {} {}, {:.0f} % utilised", waited, busiest.host, doing,
                      busiest.most() * 100);
 }
 
@@ -61,7 +61,7 @@ std::string report_text(const Report& report, bool colour) {
                                report.plan.simgrid_version));
   for (const std::string& warning : report.result.warnings) out += fmt::format("  warning: {}\n", warning);
   if (!report.result.warnings.empty()) out += '\n';
-  for (const std::string& fault : scenario.drawn) out += fmt::format("  drawn: {}\n", fault);
+  for (const std::string& fault : scenario.drawn) out += fmt::format("  generated fault: {}\n", fault);
   if (!scenario.drawn.empty()) out += '\n';
   std::size_t width = 11;
   for (const CheckResult& check : report.checks) width = std::max(width, check.name.size());
@@ -69,7 +69,7 @@ std::string report_text(const Report& report, bool colour) {
     out += fmt::format("  {} {:<{}}  {}\n", check.verdict.holds ? style.green("✔") : style.red("✘"), check.name, width,
                        check.verdict.detail);
   }
-  if (report.checks.empty()) out += "  no checks: nothing was judged\n";
+  if (report.checks.empty()) out += "  no checks: the scenario lists none\n";
   for (const std::string& warning : report.warnings) out += fmt::format("  {} warning: {}\n", style.red("!"), warning);
   out += '\n';
   const auto line = [&](std::string_view name, std::string_view text) {
@@ -77,10 +77,10 @@ std::string report_text(const Report& report, bool colour) {
   };
   for (const OutcomeResult& outcome : report.outcomes)
     if (!outcome.summary.empty()) line(outcome.family, outcome.summary);
-  for (const auto& [work, course] : report.over_time.items()) {
-    const auto mean = course["latency_ns"]["mean"].get<std::int64_t>();
-    line(work, fmt::format("{:.4g} done a second, {:.4g} open at a time, {} each, after {}",
-                           course["done_per_s"].get<double>(), course["open"].get<double>(), rounded(Duration(mean)),
+  for (const auto& [work, series] : report.over_time.items()) {
+    const auto mean = series["latency_ns"]["mean"].get<std::int64_t>();
+    line(work, fmt::format("{:.4g} completed per second, {:.4g} open on average, {} mean latency, measured from {}",
+                           series["done_per_s"].get<double>(), series["open"].get<double>(), rounded(Duration(mean)),
                            rounded(scenario.over_time->after)));
   }
   line("messages", fmt::format("{} sent, {} delivered, {} dropped · {}", rounded_count(metrics.messages_sent),
@@ -101,7 +101,7 @@ std::string report_text(const Report& report, bool colour) {
   out += fmt::format("\n{}", verdict == "pass"   ? style.green("PASS")
                              : verdict == "fail" ? style.red("FAIL")
                                                  : style.red("INTERRUPTED"));
-  out += fmt::format("   {}\n", style.dim("again: " + report.command));
+  out += fmt::format("   {}\n", style.dim("reproduce: " + report.command));
   return out;
 }
 

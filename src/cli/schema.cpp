@@ -15,6 +15,7 @@ void add_schema(const Command& app) {
   auto of_sweeps = std::make_shared<bool>(false);
   const Command command = app.add("schema", "print the JSON Schema of scenarios, for editors");
   command.flag("--sweep", *of_sweeps, "that of sweep files instead");
+  command.examples("conclave schema > scenario.schema.json\nconclave schema --sweep > sweep.schema.json");
   command.runs([of_sweeps] {
     fmt::print("{}\n", *of_sweeps ? sweep_schema() : scenario_schema());
     return kExitOk;

@@ -8,6 +8,7 @@
 
 #include "cli/commands.hpp"
 #include "core/diagnostics.hpp"
+#include "run/output_guard.hpp"
 #include "trace/exporters.hpp"
 #include "trace/trace_reader.hpp"
 
@@ -37,8 +38,7 @@ int export_trace(const TraceExport& options) {
   }
   const fs::path target =
       options.output.empty() ? fs::path(options.folder) / exporter->file_name : fs::path(options.output);
-  if (std::error_code ignored; fs::equivalent(target, trace, ignored))
-    throw OutputError(target, "is the trace itself; choose another file with -o");
+  check_output(target, OutputKind::other, {trace}, "-o");
   Output out(target);
   const std::uint64_t events = exporter->write(trace, out);
   out.close();
@@ -49,18 +49,22 @@ int export_trace(const TraceExport& options) {
 }  // namespace
 
 void add_trace(const Command& app) {
-  const Command trace = app.add("trace", "turn the trace of a run into the format of another program");
+  const Command trace = app.add("trace", "convert the trace of a run for other tools");
   trace.asks_for_command();
-  const Command command = trace.add("export", "write the trace of a run in another format");
+  const Command command = trace.add("export", "export the trace of a run for Perfetto or ShiViz");
   const auto options = std::make_shared<TraceExport>();
-  command.option("folder", options->folder, "the folder of the run").of("DIR").required();
+  command.option("folder", options->folder, "the run folder").of("DIR").required();
   command.option("--format", options->format, fmt::format("one of: {}", fmt::join(export_formats(), ", ")))
       .of("FORMAT")
       .required();
   command
-      .option("-o,--output", options->output,
-              "where to write it; `-` for the standard output (default: a file in the folder of the run)")
+      .option("-o,--output,--out", options->output,
+              "the file to write; `-` is standard output (default: a file in the run folder)")
       .of("FILE");
+  const std::string examples = R"(conclave trace export results/pbft_4-7 --format perfetto
+conclave trace export results/pbft_4-7 --format shiviz -o run.log)";
+  trace.examples(examples);
+  command.examples(examples);
   command.runs([options] { return export_trace(*options); });
 }
 

@@ -6,21 +6,36 @@
 
 #include "cli/commands.hpp"
 #include "cli/style.hpp"
+#include "core/user_error.hpp"
 #include "run/given_scenario.hpp"
+#include "scenario/file_kind.hpp"
+#include "sweep/sweep_campaign.hpp"
 
 namespace conclave {
 
 namespace {
 
+/// Prints the errors of a scenario or a sweep.
+bool is_valid(const std::string& file) {
+  try {
+    if (file_kind(file) == FileKind::sweep) return load_campaign(file).has_value();
+    require_scenario(file);
+    const Loaded loaded = GivenScenario(file).load();
+    fmt::print(stderr, "{}", loaded.errors);
+    return loaded.scenario.has_value();
+  } catch (const UserError& error) {
+    fmt::print(stderr, "conclave: error: {}\n", error.what());
+    return false;
+  }
+}
+
 int validate(const std::vector<std::string>& files) {
   const Style style(colour_allowed(stdout));
   int exit_code = kExitOk;
   for (const std::string& file : files) {
-    const Loaded loaded = GivenScenario(file).load();
-    if (loaded.scenario) {
+    if (is_valid(file)) {
       fmt::print("{}: {}\n", file, style.green("ok"));
     } else {
-      fmt::print(stderr, "{}", loaded.errors);
       exit_code = kExitUsage;
     }
   }
@@ -31,8 +46,9 @@ int validate(const std::vector<std::string>& files) {
 
 void add_validate(const Command& app) {
   auto files = std::make_shared<std::vector<std::string>>();
-  const Command command = app.add("validate", "look for errors in scenarios without running them");
-  command.option("FILE", *files, "scenarios in YAML").shipped().required();
+  const Command command = app.add("validate", "check scenarios and sweeps for errors without running them");
+  command.option("FILE", *files, "scenario or sweep files").shipped().required();
+  command.examples("conclave validate scenarios/consensus/*.yaml      report every error with its position");
   command.runs([files] { return validate(*files); });
 }
 

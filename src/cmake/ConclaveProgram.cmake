@@ -7,6 +7,13 @@ function(conclave_program name)
   conclave_finds_files(${name} ${share})
 endfunction()
 
+# conclave_link_library(TARGET): gives an executable with its own `main` the API of run/experiment.hpp and the shipped files.
+function(conclave_link_library target)
+  target_link_libraries(${target} PRIVATE Conclave::Library)
+  get_target_property(share Conclave::Library CONCLAVE_SHARE)
+  conclave_finds_files(${target} ${share})
+endfunction()
+
 # A program finds scenarios and platforms in `share/conclave` beside itself: here a link to them.
 function(conclave_finds_files program share)
   add_custom_command(TARGET ${program} POST_BUILD

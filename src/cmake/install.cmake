@@ -24,7 +24,8 @@ install(DIRECTORY scenarios platforms analysis DESTINATION share/conclave
 install(PROGRAMS tests/programs/node.py DESTINATION share/conclave/tests/programs)  # scenarios/programs/ runs it
 install(FILES ${TOLD}/scenario.schema.json DESTINATION share/conclave)
 install(DIRECTORY docs DESTINATION share/doc/conclave PATTERN templates EXCLUDE)
-install(FILES README.md CHANGELOG.md DESTINATION share/doc/conclave)
+install(FILES README.md CHANGELOG.md CONTRIBUTING.md LICENSE DESTINATION share/doc/conclave)
+install(FILES platforms/README.md DESTINATION share/doc/conclave/platforms)
 install(FILES LICENSE DESTINATION share/doc/conclave RENAME copyright)
 install(FILES ${TOLD}/conclave.1 DESTINATION share/man/man1)
 install(FILES ${TOLD}/conclave DESTINATION share/bash-completion/completions)

@@ -6,7 +6,7 @@
 # The installed headers: those that components may include, and the API.
 file(GLOB_RECURSE PUBLIC_HEADERS CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/src
      src/core/*.hpp src/words/*.hpp src/protocols/*.hpp src/behaviours/*.hpp src/links/*.hpp src/checkers/*.hpp
-     src/compat/*.hpp src/run/api.hpp)
+     src/compat/*.hpp src/run/experiment.hpp)
 list(TRANSFORM PUBLIC_HEADERS PREPEND ${PROJECT_SOURCE_DIR}/src/ OUTPUT_VARIABLE HEADER_FILES)
 set(HEADERS_FIT ${PROJECT_BINARY_DIR}/headers_fit)
 add_custom_command(

@@ -28,12 +28,6 @@ void move_document(Value& document, const Scenario& scenario, const fs::path& ou
               Value::scalar(fs::absolute(platform->path).lexically_proximate(fs::absolute(out).parent_path()), true));
 }
 
-void keep_own_file(const fs::path& file, const fs::path& out) {
-  std::error_code not_there;
-  if (fs::equivalent(file, out, not_there))
-    throw UserError(out.string() + " is the scenario itself: name another file by `--out`");
-}
-
 void expect_failure(Value& document, const std::string& check, const std::string& detail) {
   Value checks = Value::map();
   checks.set(check, Value::scalar("fail"));

@@ -16,9 +16,6 @@ Value own_document(const std::filesystem::path& file, const std::vector<std::str
 /// Lets a document that will stand in `out` name the platform file that it has now.
 void move_document(Value& document, const Scenario& scenario, const std::filesystem::path& out);
 
-/// Throws UserError if what is written to `out` would take the place of the user's own file.
-void keep_own_file(const std::filesystem::path& file, const std::filesystem::path& out);
-
 /// `expect`: this check fails, for that reason.
 void expect_failure(Value& document, const std::string& check, const std::string& detail);
 

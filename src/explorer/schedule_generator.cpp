@@ -15,10 +15,10 @@ namespace {
 constexpr std::int64_t kDelays[] = {3, 6, 20, 100, 400};
 
 /// Fields of a kind of message, and of the statements that travel in it.
-std::vector<std::string_view> fields_of(const InjectionPoint& occasion) {
-  std::vector<std::string_view> names = field_names(*occasion.kind);
-  if (!occasion.statement) return names;
-  for (const std::string_view name : field_names(*occasion.statement))
+std::vector<std::string_view> fields_of(const InjectionPoint& injection_point) {
+  std::vector<std::string_view> names = field_names(*injection_point.kind);
+  if (!injection_point.statement) return names;
+  for (const std::string_view name : field_names(*injection_point.statement))
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
   return names;
 }
@@ -52,22 +52,22 @@ AgentSet draw_some(AgentSet among, Random& random) {
   return some;
 }
 
-std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& occasions, const Roster& roster,
+std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
                                          std::uint32_t liars, Duration hop) {
   std::vector<Deviation> all;
   const AgentSet everyone = everybody(roster);
-  for (const InjectionPoint& occasion : occasions) {
-    const AgentSet others = everyone & ~only(occasion.from);
+  for (const InjectionPoint& injection_point : injection_points) {
+    const AgentSet others = everyone & ~only(injection_point.from);
     std::vector<AgentSet> choices{others};
     for (std::uint32_t i = 0; i < roster.size(); i++)
       if (const AgentSet one = only(agent(i)); others & one) choices.insert(choices.end(), {one, others & ~one});
     for (const AgentSet chosen : choices) {
       Deviation deviation{.act = Deviation::Act::lose,
-                          .agent = occasion.from,
+                          .agent = injection_point.from,
                           .others = chosen,
-                          .kind = occasion.kind,
-                          .view = occasion.view,
-                          .slot = occasion.slot};
+                          .kind = injection_point.kind,
+                          .view = injection_point.view,
+                          .slot = injection_point.slot};
       all.push_back(deviation);
       deviation.act = Deviation::Act::delay;
       for (const std::int64_t half_hops : kDelays) {
@@ -75,25 +75,25 @@ std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& occa
         all.push_back(deviation);
       }
     }
-    if (liars == 0 || !searched_group(roster).agents.contains(occasion.from)) continue;
-    for (const std::string_view field : fields_of(occasion))
+    if (liars == 0 || !searched_group(roster).agents.contains(injection_point.from)) continue;
+    for (const std::string_view field : fields_of(injection_point))
       for (const std::string_view says : kFalseWords)
         all.push_back({.act = Deviation::Act::alter,
-                       .agent = occasion.from,
+                       .agent = injection_point.from,
                        .others = others,
-                       .kind = occasion.kind,
-                       .view = occasion.view,
-                       .slot = occasion.slot,
+                       .kind = injection_point.kind,
+                       .view = injection_point.view,
+                       .slot = injection_point.slot,
                        .field = field,
                        .says = says});
   }
   return all;
 }
 
-ScheduleGenerator::ScheduleGenerator(const Execution& play, AgentSet sound, const Roster& roster, std::uint32_t liars,
-                                     Duration hop, Random random)
-    : occasions_(play.occasions),
-      moments_(play.moments),
+ScheduleGenerator::ScheduleGenerator(const Execution& execution, AgentSet sound, const Roster& roster,
+                                     std::uint32_t liars, Duration hop, Random random)
+    : injection_points_(execution.injection_points),
+      moments_(execution.moments),
       sound_(sound),
       roster_(roster),
       liars_max_(liars),
@@ -110,11 +110,11 @@ Schedule ScheduleGenerator::vary(const Schedule& schedule) {
 }
 
 Schedule ScheduleGenerator::go_on(const Schedule& schedule) {
-  return draw_view_by_view(occasions_, roster_, liars_max_, random_, Vocabulary::all, &schedule);
+  return draw_view_by_view(injection_points_, roster_, liars_max_, random_, Vocabulary::all, &schedule);
 }
 
 Schedule ScheduleGenerator::draw(Vocabulary vocabulary) {
-  return draw_view_by_view(occasions_, roster_, liars_max_, random_, vocabulary);
+  return draw_view_by_view(injection_points_, roster_, liars_max_, random_, vocabulary);
 }
 
 void ScheduleGenerator::add(Schedule& schedule) {
@@ -166,17 +166,17 @@ void ScheduleGenerator::add_double_life(Schedule& schedule, AgentId liar) {
 /// as busy ones.
 const InjectionPoint* ScheduleGenerator::draw_occasion(AgentId of) {
   std::vector<const InjectionPoint*> left;
-  for (const InjectionPoint& occasion : occasions_)
-    if (of == kNobody || occasion.from == of) left.push_back(&occasion);
+  for (const InjectionPoint& injection_point : injection_points_)
+    if (of == kNobody || injection_point.from == of) left.push_back(&injection_point);
   if (left.empty()) return nullptr;
   const auto narrow = [&](auto property, auto choose) {
     std::vector<std::uint64_t> values(left.size());
     std::transform(left.begin(), left.end(), values.begin(),
-                   [&](const InjectionPoint* occasion) { return property(*occasion); });
+                   [&](const InjectionPoint* injection_point) { return property(*injection_point); });
     std::sort(values.begin(), values.end());
     values.erase(std::unique(values.begin(), values.end()), values.end());
     const std::uint64_t chosen = values[choose(values.size())];
-    std::erase_if(left, [&](const InjectionPoint* occasion) { return property(*occasion) != chosen; });
+    std::erase_if(left, [&](const InjectionPoint* injection_point) { return property(*injection_point) != chosen; });
   };
   const auto early = [&](std::size_t count) {
     std::size_t rank = 0;
@@ -184,31 +184,32 @@ const InjectionPoint* ScheduleGenerator::draw_occasion(AgentId of) {
     return rank;
   };
   const auto any = [&](std::size_t count) { return random_.below(count); };
-  narrow([](const InjectionPoint& occasion) { return occasion.view.number + 1; }, early);  // first what is of no view
-  narrow([](const InjectionPoint& occasion) { return std::uint64_t{occasion.kind->tag}; }, any);
+  narrow([](const InjectionPoint& injection_point) { return injection_point.view.number + 1; },
+         early);  // first what is of no view
+  narrow([](const InjectionPoint& injection_point) { return std::uint64_t{injection_point.kind->tag}; }, any);
   return left[random_.below(left.size())];
 }
 
 Deviation ScheduleGenerator::draw_fate() {
-  const InjectionPoint& occasion = *draw_occasion(kNobody);
-  if (chance(occasion.view.any() ? 10 : 30)) {
-    Deviation split{.act = Deviation::Act::part, .others = some(set_of(roster_.group_of(occasion.from).agents))};
-    if (split.others == everybody(roster_)) split.others &= ~only(occasion.from);
-    if (chance(80)) split.view = occasion.view;
+  const InjectionPoint& injection_point = *draw_occasion(kNobody);
+  if (chance(injection_point.view.any() ? 10 : 30)) {
+    Deviation split{.act = Deviation::Act::part, .others = some(set_of(roster_.group_of(injection_point.from).agents))};
+    if (split.others == everybody(roster_)) split.others &= ~only(injection_point.from);
+    if (chance(80)) split.view = injection_point.view;
     while (!split.view.any() && split.further_views < 3 && chance(30)) split.further_views++;
     return split;
   }
-  Deviation fate{.act = chance(65) ? Deviation::Act::lose : Deviation::Act::delay, .agent = occasion.from};
+  Deviation fate{.act = chance(65) ? Deviation::Act::lose : Deviation::Act::delay, .agent = injection_point.from};
   if (chance(35)) fate.agent = kNobody;
   // Among those who speak so, or everybody.
-  const AgentSet group = set_of(roster_.group_of(occasion.from).agents);
+  const AgentSet group = set_of(roster_.group_of(injection_point.from).agents);
   AgentSet among = chance(75) && std::popcount(group) > 1 ? group : everybody(roster_);
   if (fate.agent != kNobody) among &= ~only(fate.agent);
   fate.others = some(among);
-  if (occasion.view.any() || chance(80)) fate.kind = occasion.kind;
-  if (chance(85)) fate.view = occasion.view;
-  if (chance(30)) fate.slot = occasion.slot;
-  if (occasion.count > 1 && chance(30)) fate.nth.number = 1 + random_.below(occasion.count);
+  if (injection_point.view.any() || chance(80)) fate.kind = injection_point.kind;
+  if (chance(85)) fate.view = injection_point.view;
+  if (chance(30)) fate.slot = injection_point.slot;
+  if (injection_point.count > 1 && chance(30)) fate.nth.number = 1 + random_.below(injection_point.count);
   if (fate.act == Deviation::Act::delay) fate.by = hop_ * kDelays[random_.below(std::size(kDelays))] / 2;
   return fate;
 }
@@ -225,41 +226,41 @@ AgentId ScheduleGenerator::draw_liar(AgentSet known) {
 }
 
 std::optional<Deviation> ScheduleGenerator::draw_miss(AgentId liar) {
-  const InjectionPoint& occasion = *draw_occasion(kNobody);
-  if (occasion.from == liar) return std::nullopt;
+  const InjectionPoint& injection_point = *draw_occasion(kNobody);
+  if (injection_point.from == liar) return std::nullopt;
   Deviation miss{.act = Deviation::Act::miss, .agent = liar};
-  miss.others = chance(60) ? only(occasion.from) : everybody(roster_) & ~only(liar);
-  if (occasion.view.any() || chance(75)) miss.kind = occasion.kind;
-  miss.view = occasion.view;
-  if (chance(25)) miss.slot = occasion.slot;
-  if (occasion.count > 1 && chance(50)) miss.nth.number = 1 + random_.below(occasion.count);
+  miss.others = chance(60) ? only(injection_point.from) : everybody(roster_) & ~only(liar);
+  if (injection_point.view.any() || chance(75)) miss.kind = injection_point.kind;
+  miss.view = injection_point.view;
+  if (chance(25)) miss.slot = injection_point.slot;
+  if (injection_point.count > 1 && chance(50)) miss.nth.number = 1 + random_.below(injection_point.count);
   return miss;
 }
 
 std::optional<Deviation> ScheduleGenerator::draw_tell(AgentId liar) {
-  const InjectionPoint* occasion = draw_occasion(liar);
-  if (!occasion) return std::nullopt;
+  const InjectionPoint* injection_point = draw_occasion(liar);
+  if (!injection_point) return std::nullopt;
   Deviation tell{.act = Deviation::Act::tell, .agent = liar};
   tell.others = some(everybody(roster_) & ~only(liar));
-  if (occasion->view.any() || chance(50)) tell.kind = occasion->kind;
-  tell.view = occasion->view;
-  if (chance(25)) tell.slot = occasion->slot;
+  if (injection_point->view.any() || chance(50)) tell.kind = injection_point->kind;
+  tell.view = injection_point->view;
+  if (chance(25)) tell.slot = injection_point->slot;
   return tell;
 }
 
 std::optional<Deviation> ScheduleGenerator::draw_alteration(AgentId liar) {
   std::optional<Deviation> alteration = draw_tell(liar);
   if (!alteration) return std::nullopt;
-  const auto spoken = [&](const InjectionPoint& occasion) {
-    return occasion.from == liar && occasion.view == alteration->view &&
-           (!alteration->kind || occasion.kind == alteration->kind);
+  const auto spoken = [&](const InjectionPoint& injection_point) {
+    return injection_point.from == liar && injection_point.view == alteration->view &&
+           (!alteration->kind || injection_point.kind == alteration->kind);
   };
-  const auto occasion = std::find_if(occasions_.begin(), occasions_.end(), spoken);
-  if (occasion == occasions_.end()) return std::nullopt;
-  const std::vector<std::string_view> fields = fields_of(*occasion);
+  const auto injection_point = std::find_if(injection_points_.begin(), injection_points_.end(), spoken);
+  if (injection_point == injection_points_.end()) return std::nullopt;
+  const std::vector<std::string_view> fields = fields_of(*injection_point);
   if (fields.empty()) return std::nullopt;
   alteration->act = Deviation::Act::alter;
-  alteration->kind = occasion->kind;
+  alteration->kind = injection_point->kind;
   alteration->field = fields[random_.below(fields.size())];
   alteration->says = kFalseWords[random_.below(std::size(kFalseWords))];
   return alteration;

@@ -29,14 +29,14 @@ AgentSet draw_some(AgentSet among, Random& random);
 /// Every fate of the messages of every occasion: they are lost, or late, for one receiver, for all but one or for all;
 /// and, if somebody may lie, every field that says something else. A second instance alone makes no difference: it has
 /// heard the same.
-std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& occasions, const Roster& roster,
+std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
                                          std::uint32_t liars, Duration hop);
 
 /// Draws variations of a schedule that was played so. Borrows all.
 class ScheduleGenerator {
  public:
   /// `sound` may restart.
-  ScheduleGenerator(const Execution& play, AgentSet sound, const Roster& roster, std::uint32_t liars, Duration hop,
+  ScheduleGenerator(const Execution& execution, AgentSet sound, const Roster& roster, std::uint32_t liars, Duration hop,
                     Random random);
 
   /// Mostly with a deviation more; now and then without one, or with another one in its place.
@@ -59,7 +59,7 @@ class ScheduleGenerator {
   AgentSet some(AgentSet among) { return draw_some(among, random_); }
   bool chance(std::uint32_t percent) { return random_.below(100) < percent; }
 
-  const std::vector<InjectionPoint>& occasions_;
+  const std::vector<InjectionPoint>& injection_points_;
   const std::vector<Time>& moments_;
   const AgentSet sound_;
   const Roster& roster_;

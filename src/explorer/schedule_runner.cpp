@@ -5,6 +5,7 @@
 
 #include "core/hash.hpp"
 #include "core/own_statement.hpp"
+#include "run/checker_set.hpp"
 #include "scenario/honest_faults.hpp"
 #include "words/consensus/events.hpp"
 
@@ -53,37 +54,39 @@ class CoverageObserver final : public Observer {
     said_[index(event.agent)] += mix(rank + 1);
   }
 
-  void conclude(Execution& play) {
-    play.occasions = std::move(occasions_);
-    play.situations = situations_;
-    play.moments = std::move(moments_);
+  void conclude(Execution& execution) {
+    execution.injection_points = std::move(injection_points_);
+    execution.situations = situations_;
+    execution.moments = std::move(moments_);
     for (std::uint32_t i = 0; i < said_.size(); i++) {
       const Group& group = roster_.group_of(agent(i));
-      play.kind += mix(said_[i] + mix(index(group.agents.first) + (roster_.honest(agent(i)) ? 0 : 1u << 20)));
+      execution.coverage_hash +=
+          mix(said_[i] + mix(index(group.agents.first) + (roster_.honest(agent(i)) ? 0 : 1u << 20)));
     }
   }
 
  private:
   void hear(const Event& event) {
     const Meaning meaning = event.record->meaning();
-    const InjectionPoint occasion{event.agent,
-                                  event.type,
-                                  {meaning.view.value_or(NumberFilter::kAny)},
-                                  {meaning.slot.value_or(NumberFilter::kAny)}};
+    const InjectionPoint injection_point{event.agent,
+                                         event.type,
+                                         {meaning.view.value_or(NumberFilter::kAny)},
+                                         {meaning.slot.value_or(NumberFilter::kAny)}};
     const auto same = [&](const InjectionPoint& other) {
-      return other.from == occasion.from && other.kind == occasion.kind && other.view == occasion.view &&
-             other.slot == occasion.slot;
+      return other.from == injection_point.from && other.kind == injection_point.kind &&
+             other.view == injection_point.view && other.slot == injection_point.slot;
     };
-    const auto known = std::find_if(occasions_.rbegin(), occasions_.rend(), same);
-    if (known == occasions_.rend()) {
-      occasions_.push_back(occasion);
-      occasions_.back().count = 1;
+    const auto known = std::find_if(injection_points_.rbegin(), injection_points_.rend(), same);
+    if (known == injection_points_.rend()) {
+      injection_points_.push_back(injection_point);
+      injection_points_.back().count = 1;
       if (const Record* statement = own_statement(*event.record, event.agent);
           statement && statement != event.record.get())
-        occasions_.back().statement = statement->type;
-      if (!first_of_all_ && !occasion.view.any()) first_of_all_ = occasion.view.number;
-      if (occasion.view.any() || occasion.view.number < *first_of_all_ + kViewsOfInterest)
-        said_[index(event.agent)] += mix(event.type->tag + mix(occasion.view.number + mix(occasion.slot.number)));
+        injection_points_.back().statement = statement->type;
+      if (!first_of_all_ && !injection_point.view.any()) first_of_all_ = injection_point.view.number;
+      if (injection_point.view.any() || injection_point.view.number < *first_of_all_ + kViewsOfInterest)
+        said_[index(event.agent)] +=
+            mix(event.type->tag + mix(injection_point.view.number + mix(injection_point.slot.number)));
     } else {
       known->count++;
     }
@@ -127,7 +130,7 @@ class CoverageObserver final : public Observer {
   }
 
   const Roster& roster_;
-  std::vector<InjectionPoint> occasions_;
+  std::vector<InjectionPoint> injection_points_;
   std::vector<std::uint64_t> said_;  ///< by agent: a sum over what is different in it
   std::vector<std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t>> firsts_;  ///< proposals, by agent
   std::vector<std::uint64_t> decisions_;
@@ -169,18 +172,18 @@ bool Failure::same_as(const Failure& other) const {
 }
 
 ScheduleRunner::ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run)
-    : scenario_(scenario), patient_(extended), run_(run), variant_(scenario), lose_(rule("partition", {})) {
+    : scenario_(scenario), extended_(extended), run_(run), variant_(scenario), lose_(rule("partition", {})) {
   variant_.crypto.signatures = SignatureScheme::modelled;  // as large, as slow and as safe, and quicker to compute
   for (std::uint32_t from = 0; from < scenario.roster.size(); from++)
     for (std::uint32_t to = 0; to < from; to++) hop_ = std::max(hop_, run.latency(agent(from), agent(to)));
 }
 
-Execution ScheduleRunner::play(const Schedule& schedule) {
+Execution ScheduleRunner::run(const Schedule& schedule) {
   change(schedule, kNever);
   return execute();
 }
 
-Execution ScheduleRunner::play_until(const Schedule& schedule, Time faults_end, std::uint64_t number) {
+Execution ScheduleRunner::run_until(const Schedule& schedule, Time faults_end, std::uint64_t number) {
   change(schedule, faults_end);
   variant_.link_faults.push_back({.rule = rule("jitter", jitter()),
                                   .directions = {},
@@ -190,9 +193,9 @@ Execution ScheduleRunner::play_until(const Schedule& schedule, Time faults_end, 
                                   .until = kNever,
                                   .probability = Probability::of(1)});
   variant_.seed = scenario_.seed + number;
-  Execution play = execute();
+  Execution execution = execute();
   variant_.seed = scenario_.seed;
-  return play;
+  return execution;
 }
 
 Value ScheduleRunner::jitter() const {
@@ -303,38 +306,36 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation, Time faults_end
 }
 
 Execution ScheduleRunner::execute() {
-  Execution play = execute(scenario_);
-  if (!play.failure) return play;
-  const Execution extended = execute(patient_);
-  play.failure = extended.failure;
-  play.cut_at = extended.cut_at;
-  return play;
+  Execution execution = execute(scenario_);
+  if (!execution.failure) return execution;
+  const Execution extended = execute(extended_);
+  execution.failure = extended.failure;
+  execution.cut_at = extended.cut_at;
+  return execution;
 }
 
 Execution ScheduleRunner::execute(const Scenario& timed) {
-  played_++;
+  executed_++;
   variant_.stop_at = timed.stop_at;
   const RunFacts facts{
       variant_.roster, variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
       run_.estimate()};
-  CoverageObserver witness(variant_.roster);
-  RunOptions options{.observers = {&witness}};
-  std::vector<std::unique_ptr<Checker>> checkers;
-  for (const CheckerCatalog::Chosen& chosen : timed.checks) {
-    checkers.push_back(chosen.make(facts));
-    options.observers.push_back(checkers.back().get());
-  }
+  CoverageObserver coverage(variant_.roster);
+  RunOptions options{.observers = {&coverage}};
+  CheckerSet checkers(timed, facts);
+  checkers.subscribe(options.observers);
   std::uint64_t polls = 0;
-  options.poll = [&](Time) { return ++polls * 4096 > kPlayEventsMax; };
+  options.poll = [&](Time) { return ++polls * 4096 > kExecutionEventsMax; };
   const RunEnd end = run_.rehearse(variant_, options);
-  Execution play;
-  witness.conclude(play);
-  if (end.interrupted) play.cut_at = end.at;
-  for (std::uint32_t i = 0; i < checkers.size() && !play.failure; i++) {
-    Verdict verdict = checkers[i]->conclude(end);
-    if (!verdict.holds && verdict.judged != 0) play.failure = Failure{i, std::move(verdict)};
+  Execution execution;
+  coverage.conclude(execution);
+  if (end.interrupted) execution.cut_at = end.at;
+  std::vector<CheckResult> results = checkers.conclude(end);
+  for (std::uint32_t i = 0; i < results.size(); i++) {
+    if (results[i].verdict.judged == 0 && results[i].vacuity != Vacuity::expected) execution.vacuous.push_back(i);
+    if (results[i].violated() && !execution.failure) execution.failure = Failure{i, std::move(results[i].verdict)};
   }
-  return play;
+  return execution;
 }
 
 }  // namespace conclave

@@ -1,5 +1,5 @@
-// Plays a scenario under one schedule after the other, and looks at each play: what failed, what was said (which is
-// where further deviations can be put), and what situation it came to.
+// Executes a scenario under one schedule after the other, and looks at each execution: what failed, what was said
+// (which is where further deviations can be put), and what situation it came to.
 #pragma once
 
 #include <cstdint>
@@ -25,7 +25,7 @@ struct InjectionPoint {
   const RecordType* statement = nullptr;  ///< what the sender has signed in it, if that is not the message itself
 };
 
-/// What a play came to that is worth knowing.
+/// What an execution came to that is worth knowing.
 enum class CoverageGoal : std::uint8_t {
   view_change,      ///< somebody wished to leave a view
   later_view,       ///< somebody proposed in a view that is not the first
@@ -38,7 +38,7 @@ enum class CoverageGoal : std::uint8_t {
 };
 inline constexpr std::size_t kSituations = 8;
 std::string_view describe(CoverageGoal situation);
-inline constexpr std::uint32_t kPromiseMax = 3;
+inline constexpr std::uint32_t kFitnessMax = 3;
 
 struct Failure {
   std::uint32_t check = 0;  ///< index into the scenario's checks
@@ -49,40 +49,41 @@ struct Failure {
 
 struct Execution {
   std::optional<Failure> failure;
-  std::vector<InjectionPoint> occasions;  ///< in the order in which they came
-  std::uint8_t situations = 0;            ///< a bit for each
+  std::vector<std::uint32_t> vacuous;            ///< checks that examined nothing, by index
+  std::vector<InjectionPoint> injection_points;  ///< in the order in which they came
+  std::uint8_t situations = 0;                   ///< a bit for each
   bool came_to(CoverageGoal situation) const { return situations >> static_cast<unsigned>(situation) & 1u; }
-  /// How many steps it went towards disagreement, up to kPromiseMax.
+  /// How many steps it went towards disagreement, up to kFitnessMax.
   std::uint32_t fitness() const;
-  /// What each agent has said and decided, whoever it was: equal for plays that differ in names only.
-  std::uint64_t kind = 0;
+  /// What each agent has said and decided, whoever it was: equal for executions that differ in names only.
+  std::uint64_t coverage_hash = 0;
   std::vector<Time> moments;   ///< at which something was said, ascending
-  std::optional<Time> cut_at;  ///< it had kPlayEventsMax events by then, and was stopped
+  std::optional<Time> cut_at;  ///< it had kExecutionEventsMax events by then, and was stopped
 };
 
 /// What can go wrong within a view or a few can go wrong in the first ones: a search looks no further.
 inline constexpr std::uint64_t kViewsOfInterest = 12;
 
-/// Events that one play may have at most: a protocol that runs in circles is stopped there.
-inline constexpr std::uint64_t kPlayEventsMax = 1u << 20;
+/// Events that one execution may have at most: a protocol that runs in circles is stopped there.
+inline constexpr std::uint64_t kExecutionEventsMax = 1u << 20;
 
 class ScheduleRunner {
  public:
-  /// `patient` is the same scenario with more time: what fails must fail there too, or it was only late. Borrows all.
+  /// `extended` is the same scenario with more time: what fails must fail there too, or it was only late. Borrows all.
   /// Requires at most kExploredAgentsMax agents.
   ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run);
 
-  Execution play(const Schedule& schedule);
+  Execution run(const Schedule& schedule);
   /// The schedule up to a time; from there on no faults, and every message takes up to half a hop longer, as drawn from
   /// this number.
-  Execution play_until(const Schedule& schedule, Time faults_end, std::uint64_t number);
-  /// What play_until() plays, for a scenario whose seed is higher by the number.
+  Execution run_until(const Schedule& schedule, Time faults_end, std::uint64_t number);
+  /// What run_until() plays, for a scenario whose seed is higher by the number.
   Value faults_until(const Schedule& schedule, Time faults_end) const;
 
   const Scenario& scenario() const { return scenario_; }
   /// Agents with no fault in the scenario itself.
   AgentSet sound() const;
-  std::uint64_t played() const { return played_; }
+  std::uint64_t executed() const { return executed_; }
   Duration hop() const { return hop_; }
 
  private:
@@ -94,13 +95,13 @@ class ScheduleRunner {
   Execution execute(const Scenario& timed);
 
   const Scenario& scenario_;
-  const Scenario& patient_;
+  const Scenario& extended_;
   const Run& run_;
   Scenario variant_;
   Duration hop_{};  ///< the longest latency between two agents
   LinkCatalog::Chosen lose_;
   std::map<Duration, LinkCatalog::Chosen> delays_;
-  std::uint64_t played_ = 0;
+  std::uint64_t executed_ = 0;
 };
 
 }  // namespace conclave

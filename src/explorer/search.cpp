@@ -7,14 +7,14 @@
 #include <type_traits>
 
 #include "explorer/schedule_generator.hpp"
-#include "process/workers.hpp"
+#include "process/jobs.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// Jobs of a generation, and how many plays each of them has. More would learn later, fewer would wait longer for each
-/// other.
+/// Jobs of a generation, and how many executions each of them has. More would learn later, fewer would wait longer for
+/// each other.
 constexpr std::size_t kJobs = 16;
 constexpr std::size_t kParents = 24;   ///< of a job
 constexpr std::size_t kChildren = 20;  ///< of a parent
@@ -27,10 +27,10 @@ constexpr std::chrono::minutes kJobLimit{5};
 struct Seen {
   struct Novel {
     std::uint64_t kind;
-    std::uint32_t promise;
+    std::uint32_t fitness;
     Schedule schedule;
   };
-  std::uint64_t plays = 0;
+  std::uint64_t executions = 0;
   std::array<std::uint64_t, kSituations> situations{};
   std::optional<Schedule> failing;
   std::vector<Novel> novel;
@@ -66,42 +66,41 @@ Schedule take_schedule(const std::string& bytes, std::size_t& at) {
 
 std::string Seen::bytes() const {
   std::string out;
-  append(out, plays);
+  append(out, executions);
   append(out, situations);
   append(out, failing.has_value());
   if (failing) append(out, *failing);
   append(out, novel.size());
-  for (const Novel& each : novel) append(out, each.kind), append(out, each.promise), append(out, each.schedule);
+  for (const Novel& each : novel) append(out, each.kind), append(out, each.fitness), append(out, each.schedule);
   return out;
 }
 
 Seen::Seen(const std::string& bytes) {
   std::size_t at = 0;
-  plays = take<std::uint64_t>(bytes, at);
+  executions = take<std::uint64_t>(bytes, at);
   situations = take<decltype(situations)>(bytes, at);
   if (take<bool>(bytes, at)) failing = take_schedule(bytes, at);
   for (auto left = take<std::size_t>(bytes, at); left > 0; left--) {
     const auto kind = take<std::uint64_t>(bytes, at);
-    const auto promise = take<std::uint32_t>(bytes, at);
-    novel.push_back({kind, promise, take_schedule(bytes, at)});
+    const auto fitness = take<std::uint32_t>(bytes, at);
+    novel.push_back({kind, fitness, take_schedule(bytes, at)});
   }
 }
 
 class Search {
  public:
-  Search(ScheduleRunner& runner, const SearchOptions& options)
-      : runner_(runner), options_(options), workers_(options.jobs, kJobLimit) {}
+  Search(ScheduleRunner& runner, const SearchOptions& options) : runner_(runner), options_(options) {}
 
   SearchResult run() {
     if (options_.known) state_ = *options_.known;
     for (std::size_t i = 0; i < state_.entries.size(); i++) {
       known_.insert(state_.entries[i].kind);
-      by_promise_[state_.entries[i].promise].push_back(i);
+      by_fitness_[state_.entries[i].fitness].push_back(i);
     }
-    const Execution undisturbed = runner_.play({});
+    const Execution undisturbed = runner_.run({});
     if (state_.schedules == 0) {
       state_.schedules = 1;
-      learn({undisturbed.kind, undisturbed.fitness(), {}});
+      learn({undisturbed.coverage_hash, undisturbed.fitness(), {}});
     }
     if (undisturbed.failure) {
       result_.found = Schedule();
@@ -135,7 +134,7 @@ class Search {
 
   void all_single(const Execution& undisturbed) {
     const std::vector<Deviation> all =
-        single_deviations(undisturbed.occasions, runner_.scenario().roster, options_.liars, runner_.hop());
+        single_deviations(undisturbed.injection_points, runner_.scenario().roster, options_.liars, runner_.hop());
     std::size_t next = state_.single;
     while (next < all.size() && !over()) {
       const std::size_t first = next;
@@ -170,10 +169,10 @@ class Search {
       Seen seen;
       for (std::size_t i = job * kParents; i < std::min(parents.size(), (job + 1) * kParents); i++) {
         const Schedule& parent = state_.entries[parents[i]].schedule;
-        const Execution play = runner_.play(parent);
+        const Execution execution = runner_.run(parent);
         // Who is off loses what comes: not where nothing may be lost.
         const AgentSet restartable = options_.kept > Duration::zero() ? 0 : runner_.sound();
-        ScheduleGenerator drawing(play, restartable, runner_.scenario().roster, options_.liars, runner_.hop(),
+        ScheduleGenerator drawing(execution, restartable, runner_.scenario().roster, options_.liars, runner_.hop(),
                                   Random(draws.child(i)));
         const std::size_t children = std::min<std::size_t>(kChildren, left - i * kChildren);
         for (std::size_t child = 0; child < children && !seen.failing; child++)
@@ -201,9 +200,9 @@ class Search {
     Random random(draws.child(~std::uint64_t{0}));
     std::vector<std::size_t> parents;
     for (std::size_t i = 0; i < kJobs * kParents; i++) {
-      std::uint32_t promise = i % (kPromiseMax + 1);
-      while (by_promise_[promise].empty()) promise = (promise + kPromiseMax) % (kPromiseMax + 1);
-      const std::vector<std::size_t>& alike = by_promise_[promise];
+      std::uint32_t fitness = i % (kFitnessMax + 1);
+      while (by_fitness_[fitness].empty()) fitness = (fitness + kFitnessMax) % (kFitnessMax + 1);
+      const std::vector<std::size_t>& alike = by_fitness_[fitness];
       const auto any = [&] { return alike[random.below(alike.size())]; };
       std::size_t best = any();
       for (std::size_t rival = 1; rival < kRivals; rival++) {
@@ -220,31 +219,27 @@ class Search {
     if (options_.kept > Duration::zero())
       for (Deviation& deviation : schedule)
         if (deviation.loses()) deviation.by = options_.kept;
-    const Execution play = runner_.play(schedule);
-    seen.plays++;
-    for (std::size_t i = 0; i < kSituations; i++) seen.situations[i] += play.situations >> i & 1u;
-    if (play.failure) {
+    const Execution execution = runner_.run(schedule);
+    seen.executions++;
+    for (std::size_t i = 0; i < kSituations; i++) seen.situations[i] += execution.situations >> i & 1u;
+    if (execution.failure) {
       seen.failing = std::move(schedule);
-    } else if (!known_.contains(play.kind)) {
-      known_.insert(play.kind);  // of this process
-      seen.novel.push_back({play.kind, play.fitness(), std::move(schedule)});
+    } else if (!known_.contains(execution.coverage_hash)) {
+      known_.insert(execution.coverage_hash);  // of this process
+      seen.novel.push_back({execution.coverage_hash, execution.fitness(), std::move(schedule)});
     }
   }
 
   /// Runs so many jobs, each in a process of its own, and takes in what they have seen in their order.
   void carry_out(std::size_t jobs, const std::function<Seen(std::size_t)>& job) {
-    std::vector<Workers::Ended> ended(jobs);
-    std::size_t next = 0;
-    while (next < jobs || !workers_.idle()) {
-      while (next < jobs && !workers_.full()) {
-        workers_.start(next, [&, number = next] { return job(number).bytes(); });
-        next++;
-      }
-      for (Workers::Ended& each : workers_.wait()) ended[each.tag] = std::move(each);
-    }
-    for (const Workers::Ended& each : ended) {
+    std::vector<JobResult> ended(jobs);
+    // A generation always completes, so that the saved state does not depend on when an interrupt came.
+    run_jobs(
+        jobs, {options_.jobs, kJobLimit, OnInterrupt::ignore}, [&](std::size_t number) { return job(number).bytes(); },
+        [&](JobResult&& each) { ended[each.tag] = std::move(each); });
+    for (const JobResult& each : ended) {
       if (each.timed_out || !each.crash.empty()) {
-        result_.crashes.push_back(each.timed_out ? "a play does not end" : each.crash);
+        result_.crashes.push_back(each.timed_out ? "an execution does not end" : each.crash);
         return;
       }
       take_in(Seen(each.output));
@@ -253,7 +248,7 @@ class Search {
   }
 
   void take_in(Seen&& seen) {
-    state_.schedules += seen.plays;
+    state_.schedules += seen.executions;
     for (std::size_t i = 0; i < kSituations; i++) state_.situations[i] += seen.situations[i];
     result_.found = std::move(seen.failing);
     for (Seen::Novel& each : seen.novel) learn(std::move(each));
@@ -261,15 +256,14 @@ class Search {
 
   void learn(Seen::Novel each) {
     if (!known_.insert(each.kind).second) return;
-    by_promise_[each.promise].push_back(state_.entries.size());
-    state_.entries.push_back({std::move(each.schedule), each.kind, each.promise});
+    by_fitness_[each.fitness].push_back(state_.entries.size());
+    state_.entries.push_back({std::move(each.schedule), each.kind, each.fitness});
   }
 
   ScheduleRunner& runner_;
   const SearchOptions& options_;
-  Workers workers_;
-  std::set<std::uint64_t> known_;                                     ///< kinds of plays
-  std::array<std::vector<std::size_t>, kPromiseMax + 1> by_promise_;  ///< positions of the entries
+  std::set<std::uint64_t> known_;                                     ///< kinds of executions
+  std::array<std::vector<std::size_t>, kFitnessMax + 1> by_fitness_;  ///< positions of the entries
   SearchState state_;
   bool cut_short_ = false;
   SearchResult result_;

@@ -12,9 +12,9 @@ namespace conclave {
 
 namespace {
 
-using Json = nlohmann::json;
+using StateJson = nlohmann::json;
 
-Json written(const Deviation& deviation) {
+StateJson written(const Deviation& deviation) {
   return {static_cast<int>(deviation.act),
           index(deviation.agent),
           deviation.others,
@@ -42,7 +42,7 @@ std::string_view lasting_word(const std::string& word) {
   return *found;
 }
 
-Deviation read_deviation(const Json& json) {
+Deviation read_deviation(const StateJson& json) {
   Deviation deviation{.act = static_cast<Deviation::Act>(json.at(0).get<int>()),
                       .agent = AgentId{json.at(1).get<std::uint32_t>()},
                       .others = json.at(2),
@@ -63,24 +63,24 @@ Deviation read_deviation(const Json& json) {
 }  // namespace
 
 std::string write_state(const SearchState& state, const std::string& search) {
-  Json entries = Json::array();
+  StateJson entries = StateJson::array();
   for (const SearchState::Entry& entry : state.entries) {
-    Json schedule = Json::array();
+    StateJson schedule = StateJson::array();
     for (const Deviation& deviation : entry.schedule) schedule.push_back(written(deviation));
-    entries.push_back({entry.kind, entry.promise, entry.chosen, std::move(schedule)});
+    entries.push_back({entry.kind, entry.fitness, entry.chosen, std::move(schedule)});
   }
-  return json_line(Json{{"conclave_search", 1},
-                        {"search", search},
-                        {"schedules", state.schedules},
-                        {"single", state.single},
-                        {"all_single", state.all_single},
-                        {"generation", state.generation},
-                        {"situations", state.situations},
-                        {"entries", std::move(entries)}});
+  return json_line(StateJson{{"conclave_search", 1},
+                             {"search", search},
+                             {"schedules", state.schedules},
+                             {"single", state.single},
+                             {"all_single", state.all_single},
+                             {"generation", state.generation},
+                             {"situations", state.situations},
+                             {"entries", std::move(entries)}});
 }
 
 SearchState read_state(const std::string& text, const std::string& search) try {
-  const Json json = parse_json<Json>(text);
+  const StateJson json = parse_json<StateJson>(text);
   if (json.at("search") != search) throw std::runtime_error("it belongs to another search");
   SearchState state{.schedules = json.at("schedules"),
                     .single = json.at("single"),
@@ -88,13 +88,13 @@ SearchState read_state(const std::string& text, const std::string& search) try {
                     .generation = json.at("generation"),
                     .situations = json.at("situations"),
                     .entries = {}};
-  for (const Json& entry : json.at("entries")) {
-    SearchState::Entry read{.schedule = {}, .kind = entry.at(0), .promise = entry.at(1), .chosen = entry.at(2)};
-    for (const Json& deviation : entry.at(3)) read.schedule.push_back(read_deviation(deviation));
+  for (const StateJson& entry : json.at("entries")) {
+    SearchState::Entry read{.schedule = {}, .kind = entry.at(0), .fitness = entry.at(1), .chosen = entry.at(2)};
+    for (const StateJson& deviation : entry.at(3)) read.schedule.push_back(read_deviation(deviation));
     state.entries.push_back(std::move(read));
   }
   return state;
-} catch (const Json::exception&) {
+} catch (const StateJson::exception&) {
   throw std::runtime_error("it is not what `conclave explore --state` writes");
 }
 

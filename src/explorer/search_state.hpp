@@ -15,7 +15,7 @@ struct SearchState {
   struct Entry {
     Schedule schedule;
     std::uint64_t kind = 0;     ///< of play
-    std::uint32_t promise = 0;  ///< of the play
+    std::uint32_t fitness = 0;  ///< of the execution
     std::uint64_t chosen = 0;   ///< times that something was added to it
   };
 

@@ -9,10 +9,10 @@ constexpr std::uint32_t kContinuations = 100;
 }  // namespace
 
 Schedule shrink(ScheduleRunner& runner, Schedule schedule) {
-  const Failure failure = *runner.play(schedule).failure;
+  const Failure failure = *runner.run(schedule).failure;
   const auto still_fails = [&](const Schedule& smaller) {
-    const Execution play = runner.play(smaller);
-    return play.failure && play.failure->same_as(failure);
+    const Execution execution = runner.run(smaller);
+    return execution.failure && execution.failure->same_as(failure);
   };
   for (bool smaller = true; smaller;) {
     smaller = false;
@@ -35,15 +35,15 @@ Schedule shrink(ScheduleRunner& runner, Schedule schedule) {
 }
 
 std::optional<NoReturn> point_of_no_return(ScheduleRunner& runner, const Schedule& schedule) {
-  const Execution whole = runner.play(schedule);
+  const Execution whole = runner.run(schedule);
   std::optional<Time> last_good;
   std::uint32_t good_number = 0;
   for (const Time moment : whole.moments) {
     // Faults end just behind it: what it does to the messages of this moment still counts.
     std::uint32_t failed = 0;
     while (failed < kContinuations) {
-      const Execution play = runner.play_until(schedule, moment + Duration(1), failed);
-      if (!play.failure || play.failure->check != whole.failure->check) break;
+      const Execution execution = runner.run_until(schedule, moment + Duration(1), failed);
+      if (!execution.failure || execution.failure->check != whole.failure->check) break;
       failed++;
     }
     if (failed == kContinuations) return NoReturn{moment, last_good, good_number, kContinuations};

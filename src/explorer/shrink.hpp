@@ -18,7 +18,7 @@ struct NoReturn {
   Time at;
   std::optional<Time>
       last_good;  ///< the moment before, from which at least one went well; nothing if `at` is the first
-  std::uint64_t good_number = 0;  ///< of that continuation, for ScheduleRunner::play_until()
+  std::uint64_t good_number = 0;  ///< of that continuation, for ScheduleRunner::run_until()
   std::uint32_t continuations = 0;
 };
 

@@ -11,13 +11,13 @@ namespace {
 
 class ViewByView {
  public:
-  ViewByView(const std::vector<InjectionPoint>& occasions, const Roster& roster, std::uint32_t liars, Random& random,
-             Vocabulary vocabulary)
+  ViewByView(const std::vector<InjectionPoint>& injection_points, const Roster& roster, std::uint32_t liars,
+             Random& random, Vocabulary vocabulary)
       : twins_(vocabulary == Vocabulary::twins),
         group_(searched_group(roster)),
         replicas_(set_of(group_.agents)),
         random_(random) {
-    for (const InjectionPoint& occasion : occasions) learn(occasion);
+    for (const InjectionPoint& injection_point : injection_points) learn(injection_point);
     if (liars > 0 && (twins_ || chance(60))) liar_ = group_.agents[random_.below(group_.agents.count)];
   }
 
@@ -110,17 +110,17 @@ class ViewByView {
     std::uint64_t count;
   };
 
-  void learn(const InjectionPoint& occasion) {
-    if (!group_.agents.contains(occasion.from)) {
-      requests_.push_back({occasion.from, occasion.kind, occasion.count});
-    } else if (!occasion.view.any()) {
+  void learn(const InjectionPoint& injection_point) {
+    if (!group_.agents.contains(injection_point.from)) {
+      requests_.push_back({injection_point.from, injection_point.kind, injection_point.count});
+    } else if (!injection_point.view.any()) {
       return;
-    } else if (std::find(phases_.begin(), phases_.end(), occasion.kind) == phases_.end()) {
-      phases_.push_back(occasion.kind);
+    } else if (std::find(phases_.begin(), phases_.end(), injection_point.kind) == phases_.end()) {
+      phases_.push_back(injection_point.kind);
     }
-    if (!occasion.view.any())
-      first_view_ = first_seen_ ? std::min(first_view_, occasion.view.number) : occasion.view.number;
-    first_seen_ = first_seen_ || !occasion.view.any();
+    if (!injection_point.view.any())
+      first_view_ = first_seen_ ? std::min(first_view_, injection_point.view.number) : injection_point.view.number;
+    first_seen_ = first_seen_ || !injection_point.view.any();
   }
 
   /// What the second instance does not know, and whether the liar falls silent in the end.
@@ -191,9 +191,9 @@ class ViewByView {
 
 }  // namespace
 
-Schedule draw_view_by_view(const std::vector<InjectionPoint>& occasions, const Roster& roster, std::uint32_t liars,
-                           Random& random, Vocabulary vocabulary, const Schedule* beginning) {
-  ViewByView views(occasions, roster, liars, random, vocabulary);
+Schedule draw_view_by_view(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
+                           std::uint32_t liars, Random& random, Vocabulary vocabulary, const Schedule* beginning) {
+  ViewByView views(injection_points, roster, liars, random, vocabulary);
   return beginning ? views.go_on(*beginning) : views.draw();
 }
 

@@ -14,7 +14,8 @@ enum class Vocabulary { all, twins };
 
 /// `occasions` are those of any play: they say which kinds of messages there are. At most `liars` agents lie. With a
 /// `beginning`, the views before some later one are as there.
-Schedule draw_view_by_view(const std::vector<InjectionPoint>& occasions, const Roster& roster, std::uint32_t liars,
-                           Random& random, Vocabulary vocabulary, const Schedule* beginning = nullptr);
+Schedule draw_view_by_view(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
+                           std::uint32_t liars, Random& random, Vocabulary vocabulary,
+                           const Schedule* beginning = nullptr);
 
 }  // namespace conclave

@@ -25,7 +25,7 @@ using Clock = std::chrono::steady_clock;
 /// Of what a job prints, the last so many bytes are kept: a crash may have said why.
 constexpr std::size_t kErrorsKept = 2048;
 /// A job's result is at most so long.
-constexpr std::size_t kOutputMax = std::size_t{64} << 20;
+constexpr std::size_t kOutputMax = std::size_t{1} << 30;
 constexpr int kLookMs = 200;
 
 /// What a process holds of the machine's memory now.
@@ -161,6 +161,8 @@ void Workers::finish(Child& child, bool timed_out, std::vector<Ended>& ended) {
   if (WIFSIGNALED(status)) {
     end.crash = fmt::format("signal {} ({}){}", WTERMSIG(status), ::strsignal(WTERMSIG(status)),
                             WTERMSIG(status) == SIGKILL ? ", as the system does when memory runs out" : "");
+  } else if (returned.text.size() == kOutputMax) {
+    end.crash = "its result exceeds the limit of 1 GiB";
   } else if (WEXITSTATUS(status) == 0) {
     end.output = std::move(returned.text);
   } else {  // an exception's text, or somebody called exit()

@@ -10,9 +10,9 @@
 #include <stdexcept>
 
 #include "core/json.hpp"
+#include "process/jobs.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
-#include "process/workers.hpp"
 #include "run/judged_run.hpp"
 #include "trace/parting.hpp"
 #include "trace/run_folder.hpp"
@@ -22,10 +22,6 @@ namespace conclave {
 namespace fs = std::filesystem;
 
 namespace {
-
-bool is_run(const fs::path& folder) {
-  return fs::exists(folder / kVerdictFile);
-}
 
 /// A recorded run of the scenario with that fingerprint; empty if there is none.
 fs::path recorded_run(const fs::path& scenario, const std::string& fingerprint) {
@@ -55,22 +51,21 @@ std::string first_difference(const fs::path& scenario, const std::string& expect
         program_name(), shell_word(scenario.native()));
   const Scratch scratch;
   const fs::path now = scratch.path() / "now";
-  std::string problem;
-  Workers workers(2, limit);
-  workers.start(0, [&] {
-    run_file(scenario, {}, {now, Recording::Trace::compressed});
-    return std::string();
-  });
-  if (then.empty()) {
-    then = scratch.path() / "then";
-    workers.start(1, [&]() -> std::string {
+  const bool run_other = then.empty();
+  if (run_other) then = scratch.path() / "then";
+  const auto job = [&](std::size_t number) {
+    if (number == 1) {
       ::execlp(program.c_str(), program.c_str(), "run", scenario.c_str(), "--compress", "--out", then.c_str(), nullptr);
       throw std::runtime_error(std::strerror(errno));
-    });
-  }
-  while (!workers.idle())
-    for (const Workers::Ended& run : workers.wait())
-      if (!is_run(run.tag == 0 ? now : then)) problem = run.timed_out ? "it takes too long" : run.crash;
+    }
+    run_file(scenario, {}, {now, Recording::Trace::compressed});
+    return std::string();
+  };
+  std::string problem;
+  const bool complete = run_jobs(run_other ? 2 : 1, {2, limit}, job, [&](JobResult&& run) {
+    if (!is_run_folder(run.tag == 0 ? now : then)) problem = run.timed_out ? "it takes too long" : run.crash;
+  });
+  if (!complete) problem = "interrupted";
   if (!problem.empty()) return fmt::format("\nthe runs cannot be compared: {}", problem);
   try {
     const std::optional<Parting> parting = compare_runs(then, now).parting;

@@ -58,12 +58,15 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
   Expectations expectations;
   std::istringstream lines(read_all(file));
   std::size_t number = 0;
+  std::error_code ignored;
   for (std::string line; std::getline(lines, line);) {
     number++;
     if (line.ends_with('\r')) line.pop_back();  // Git and editors on Windows
     if (number == 1 && line.starts_with("\xef\xbb\xbf")) line.erase(0, 3);
-    if (line.empty() || line.starts_with('#')) continue;
     const auto entry = parse_line(line);
+    // A file name may begin with `#`; a commented-out entry names no existing file.
+    if (line.empty() || (line.starts_with('#') && !(entry && std::filesystem::exists(folder / entry->first, ignored))))
+      continue;
     if (!entry) {
       problems.push_back(fmt::format("{}:{}: error: `{}` is not `NAME.yaml VERDICT FINGERPRINT DECISIONS`",
                                      file.string(), number, line));

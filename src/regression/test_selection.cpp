@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "core/user_error.hpp"
+#include "run/given_scenario.hpp"
+#include "scenario/file_kind.hpp"
 #include "scenario/include.hpp"
 #include "scenario/named_file.hpp"
 #include "scenario/sections.hpp"
@@ -21,17 +23,8 @@ bool holds_results(const fs::path& folder) {
   return fs::exists(folder / "verdict.json") && fs::exists(folder / "scenario.yaml");
 }
 
-/// Sweep files name a scenario instead of being one. What cannot be read is a scenario: its test says what is wrong.
-bool is_sweep(const fs::path& file) {
-  const std::string text = text_of_file(file);
-  if (text.find("scenario") == std::string::npos) return false;
-  Diagnostics ignored;
-  const std::optional<Value> document = parse_yaml(text, ignored);
-  return document && document->is_map() && document->find("scenario") && !document->find("agents");
-}
-
 bool is_scenario(const fs::path& file) {
-  return (file.extension() == ".yaml" || file.extension() == ".yml") && !is_sweep(file);
+  return (file.extension() == ".yaml" || file.extension() == ".yml") && file_kind(file) != FileKind::sweep;
 }
 
 /// False if there is no scenario in it.
@@ -97,6 +90,7 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths) {
     try {
       if (!fs::exists(path)) throw UserError(fmt::format("{}: there is no such file or folder", written));
       if (!fs::is_directory(path)) {
+        require_scenario(path);
         scenarios.insert(path);
       } else {
         std::set<fs::path> found;

@@ -34,7 +34,7 @@ std::string first_line(const std::string& text) {
 
 /// The command in the failure that reproduces it.
 std::string reproduction(const TestCase& test) {
-  constexpr std::string_view kMark = "\nrepeat: ";
+  constexpr std::string_view kMark = "\nreproduce: ";
   const std::size_t at = test.failure.rfind(kMark);
   return at == std::string::npos ? std::string() : first_line(test.failure.substr(at + kMark.size()));
 }

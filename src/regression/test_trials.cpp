@@ -6,7 +6,8 @@
 
 #include "core/json.hpp"
 #include "core/units.hpp"
-#include "process/interrupt.hpp"
+#include "process/jobs.hpp"
+#include "process/scratch.hpp"
 #include "regression/test_expect.hpp"
 #include "run/judged_run.hpp"
 
@@ -51,6 +52,21 @@ Trial read_trial(const Workers::Ended& run, std::string_view which, Duration lim
   return trial;
 }
 
+Trial compare_trials(const JobResult& with_trace, const JobResult& without, Duration limit) {
+  Trial trial = read_trial(with_trace, "with a trace", limit);
+  const Trial untraced = read_trial(without, "without a trace", limit);
+  trial.wall_time_s += untraced.wall_time_s;
+  if (!trial.found) return trial;
+  if (!untraced.found) {
+    trial.failure = untraced.failure;
+  } else if (*trial.found != *untraced.found) {
+    trial.failure = fmt::format("two runs differ\n  with a trace     {}\n  without a trace  {}", trial.found->text(),
+                                untraced.found->text());
+  }
+  if (!trial.failure.empty()) trial.found.reset();
+  return trial;
+}
+
 }  // namespace
 
 std::string indented(std::string_view text, std::size_t columns) {
@@ -62,49 +78,26 @@ std::string indented(std::string_view text, std::size_t columns) {
   return out;
 }
 
-Trials::Trials(const std::vector<fs::path>& scenarios, unsigned jobs, Duration limit)
-    : scenarios_(scenarios), limit_(limit), runs_(scenarios.size()), workers_(jobs, limit) {}
-
-std::optional<Trial> Trials::next() {
-  Runs& runs = runs_.at(told_);
-  while (!runs.ended[0] || !runs.ended[1]) {
-    while (!interrupt_asked && !workers_.full() && started_ < 2 * scenarios_.size()) start_next();
-    if (interrupt_asked) return std::nullopt;
-    for (Workers::Ended& ended : workers_.wait()) {
-      const std::size_t tag = ended.tag;
-      runs_[tag / 2].ended[tag % 2] = std::move(ended);
-    }
-  }
-  told_++;
-  return judge(runs);
-}
-
-void Trials::start_next() {
-  const std::size_t tag = started_++;
-  const fs::path& scenario = scenarios_[tag / 2];
-  if (tag % 2 == 1) return workers_.start(tag, [&] { return run_once(scenario, {}); });
-  workers_.start(tag, [&] {
+bool run_trials(const std::vector<fs::path>& scenarios, unsigned jobs, Duration limit,
+                const std::function<void(const fs::path&, const Trial&)>& report) {
+  const Scratch scratch;
+  const auto job = [&](std::size_t number) {
+    const fs::path& scenario = scenarios[number / 2];
+    if (number % 2 == 1) return run_once(scenario, {});
     // Compressed, because the trace of a large scenario is hundreds of megabytes.
-    const Recording recording{scratch_.path() / fmt::format("{}", tag), Recording::Trace::compressed};
-    const std::string found = run_once(scenario, recording);
+    const Recording recording{scratch.path() / fmt::format("{}", number), Recording::Trace::compressed};
+    std::string found = run_once(scenario, recording);
     fs::remove_all(recording.folder);
     return found;
+  };
+  std::vector<std::optional<JobResult>> ended(2 * scenarios.size());
+  std::size_t reported = 0;
+  return run_jobs(ended.size(), {jobs, limit}, job, [&](JobResult&& result) {
+    const std::size_t number = result.tag;
+    ended[number] = std::move(result);
+    for (; reported < scenarios.size() && ended[2 * reported] && ended[2 * reported + 1]; reported++)
+      report(scenarios[reported], compare_trials(*ended[2 * reported], *ended[2 * reported + 1], limit));
   });
-}
-
-Trial Trials::judge(const Runs& runs) const {
-  Trial trial = read_trial(*runs.ended[0], "with a trace", limit_);
-  const Trial untraced = read_trial(*runs.ended[1], "without a trace", limit_);
-  trial.wall_time_s += untraced.wall_time_s;
-  if (!trial.found) return trial;
-  if (!untraced.found) {
-    trial.failure = untraced.failure;
-  } else if (*trial.found != *untraced.found) {
-    trial.failure = fmt::format("two runs differ\n  with a trace     {}\n  without a trace  {}", trial.found->text(),
-                                untraced.found->text());
-  }
-  if (!trial.failure.empty()) trial.found.reset();
-  return trial;
 }
 
 }  // namespace conclave

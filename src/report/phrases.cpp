@@ -13,66 +13,10 @@ namespace conclave {
 
 namespace {
 
-constexpr Phrase kPhrases[] = {
-    {"accused", "accuses {@accused} of lying"},
-    {"auction_opened", "opens auction {auction}"},
-    {"bid_placed", "bids {#price} for task {task}"},
-    {"bid_refused", "refuses the bid of {@bidder}: {reason}"},
-    {"bid_scored", "gives the bid of {@bidder} for task {task} a score of {#score}"},
-    {"bid_taken", "takes the bid of {@bidder}"},
-    {"bidder_ability", "knows what tasks cost it"},
-    {"bidder_paid", "pays {@bidder} {#amount} for task {task}"},
-    {"broadcast_delivered", "delivers broadcast {number} of {@origin}"},
-    {"broadcast_refused", "refuses broadcast {number} of {@origin}: {reason}"},
-    {"broadcast_started", "begins broadcast {number}"},
-    {"bundle_agreed", "takes tasks {tasks} for its own"},
-    {"capability_assessed", "judges from experience what {@bidder} will deliver"},
-    {"certified", "has seen a quorum for {digest} ({phase}, slot {sequence}, view {view})"},
-    {"contract_ended", "ends the contract with {@bidder} for task {task}"},
-    {"dead_lettered", "gives up a {message} to {@to}: {reason}"},
-    {"decided", "decides {digest} for slot {sequence} in view {view}"},
-    {"escalated", "gives all its work back"},
-    {"executed", "executes request {request} of {@client} at slot {sequence}"},
+// The events of core/.
+const bool registered = add_phrases({
     {"fault_injected", "misbehaves ({behaviour}): {what}"},
-    {"gap_skipped", "passes over messages {first} to {last} of {@from}: {reason}"},
-    {"job_accepted", "is told the end of its job: {completed} tasks done, {failed} failed"},
-    {"job_finished", "has settled all tasks of its job"},
-    {"job_started", "begins the job"},
-    {"job_submitted", "submits a job of {tasks} tasks"},
-    {"leader_elected", "leads term {epoch.term}"},
-    {"member_joined", "reports to {@manager}"},
-    {"message_received", "is handed message {message.number} of {@message.author}"},
-    {"message_settled", "is told that its message {number} to {@to} is {state}"},
-    {"message_submitted", "hands message {number} to its layers"},
-    {"operation_begun", "asks for {function} {value}"},
-    {"operation_ended", "has the answer to {function}: {end}, {value}"},
-    {"performance_predicted", "expects the job to take {~makespan}"},
-    {"phase_timed_out", "has waited too long (phase {phase}, view {view})"},
-    {"place_left", "gives up its place: {reason}"},
-    {"proposal_refused", "refuses what {@proposer} proposes for slot {sequence}: {reason}"},
-    {"proposed", "proposes {digest} for slot {sequence} in view {view}"},
-    {"reorganised", "changes its organisation: {reason}"},
-    {"request_completed", "has the answer to its request {request}"},
-    {"request_issued", "asks for request {request}"},
-    {"retransmitted", "sends to {@to} again, attempt {attempt}"},
-    {"sequence_violation", "sees a {kind} from {@from}: {received} where {expected} was due"},
-    {"structure_designed", "designs a structure of {members} members: {structure}"},
-    {"structure_ready", "has heard from all {members} members"},
-    {"suspected", "has heard nothing from {@suspect} for {~silence}"},
-    {"task_analysed", "analyses a job of {tasks} tasks"},
-    {"task_awarded", "awards task {task} to {@bidder} for {#payment}"},
-    {"task_begun", "begins to work on task {task}"},
-    {"task_closed", "closes task {task}"},
-    {"task_finished", "has done task {task} in {~elapsed}"},
-    {"task_held", "holds task {task}"},
-    {"task_left", "no longer holds task {task}: {reason}"},
-    {"task_put_off", "puts task {task} off: {reason}"},
-    {"task_settled", "settles task {task}, done by {@worker}"},
-    {"task_started", "begins task {task}"},
-    {"view_entered", "enters view {view}"},
-    {"voted", "votes for {digest} ({phase}, slot {sequence}, view {view})"},
-    {"work_stopped", "stops the work of {@report}"},
-};
+});
 
 /// The value at a path such as `epoch.term`.
 std::string_view value_at(std::string_view object, std::string_view path) {
@@ -110,9 +54,9 @@ std::string show(char as, std::string_view value, const Roster& roster, const Sh
 
 std::string said(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names) {
   const std::string_view name = trace.subject(row);
-  const auto* phrase = std::find_if(std::begin(kPhrases), std::end(kPhrases),
-                                    [name](const Phrase& candidate) { return candidate.record == name; });
-  if (phrase == std::end(kPhrases)) return "says: " + spoken(name);
+  const auto phrase = std::find_if(phrases().begin(), phrases().end(),
+                                   [name](const Phrase& candidate) { return candidate.record == name; });
+  if (phrase == phrases().end()) return "emits " + spoken(name);
   std::string out;
   std::string_view words = phrase->words;
   for (std::size_t open = words.find('{'); open != words.npos; open = words.find('{')) {
@@ -130,21 +74,17 @@ std::string said(const CausalTrace& trace, const CausalTraceRow& row, const Shor
 
 }  // namespace
 
-std::span<const Phrase> phrases() {
-  return kPhrases;
-}
-
 std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names) {
   std::string who = agent_name(row.agent, trace.roster());
   const std::string what = spoken(trace.subject(row));
   const std::string other = row.peer == index(kNobody) ? "several" : agent_name(row.peer, trace.roster());
   switch (row.kind) {
     case EventKind::started: return who + " starts";
-    case EventKind::stopped: return fmt::format("the host of {} is switched off", who);
-    case EventKind::restarted: return fmt::format("the host of {} is back", who);
-    case EventKind::requested: return fmt::format("the workload asks {} for number {}", who, row.message);
+    case EventKind::stopped: return fmt::format("the host of {} goes down", who);
+    case EventKind::restarted: return fmt::format("the host of {} restarts", who);
+    case EventKind::requested: return fmt::format("the workload gives request {} to {}", row.message, who);
     case EventKind::sent: return fmt::format("{} sends {} to {}", who, what, other);
-    case EventKind::delivered: return fmt::format("{} takes up {} from {}", who, what, other);
+    case EventKind::delivered: return fmt::format("{} processes {} from {}", who, what, other);
     case EventKind::dropped:
       return fmt::format("{} from {} does not reach {}: {}", what, other, who,
                          in_words(static_cast<DropReason>(row.reason)));
@@ -186,11 +126,11 @@ std::vector<std::string> what_happened(const CausalTrace& trace, std::int64_t ti
 
 std::string_view in_words(DropReason reason) {
   switch (reason) {
-    case DropReason::host_off: return "its host is off";
-    case DropReason::link_off: return "a link is off";
-    case DropReason::loss: return "lost on the way";
-    case DropReason::partition: return "kept apart by a partition";
-    case DropReason::undecodable: return "its bytes were damaged";
+    case DropReason::host_off: return "its host is down";
+    case DropReason::link_off: return "a link is down";
+    case DropReason::loss: return "lost in transit";
+    case DropReason::partition: return "blocked by a partition";
+    case DropReason::undecodable: return "its bytes were corrupted";
   }
   return "dropped";
 }

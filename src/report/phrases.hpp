@@ -4,22 +4,14 @@
 #include <cstdint>
 #include <map>
 #include <set>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/reporting.hpp"
 #include "report/causal_trace.hpp"
 
 namespace conclave {
-
-/// How a record reads after the name of the agent that says it: `decides {digest} for slot {sequence}`. A field may lie
-/// deeper, `{epoch.term}`, and be an agent, `{@client}`, a duration, `{~elapsed}`, or an amount, `{#payment}`.
-struct Phrase {
-  std::string_view record;
-  std::string_view words;
-};
-std::span<const Phrase> phrases();
 
 /// Short names for digests: `5e1aab3d28a6f7d7` is `a` to the reader.
 using ShortNames = std::map<std::string, std::string, std::less<>>;
@@ -34,7 +26,7 @@ std::vector<std::string> what_happened(const CausalTrace& trace, std::int64_t ti
 /// `replica[0..2], replica[5]`
 std::string in_words(const std::set<std::uint32_t>& agents, const Roster& roster);
 
-/// Of a message that will not arrive: `lost on the way`.
+/// Of a message that will not arrive: `lost in transit`.
 std::string_view in_words(DropReason reason);
 
 /// The kind of a message or record as people say it: `pre prepare`.

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "process/in_child.hpp"
 #include "process/interrupt.hpp"
+#include "process/jobs.hpp"
 #include "process/shell_word.hpp"
 #include "run/judged_run.hpp"
 
@@ -23,8 +23,8 @@ bool is_repeated(const Hash128& first, const std::string& second, bool quiet) {
     return true;
   }
   fmt::print(stderr,
-             "error: a second run had another fingerprint, {}: this cannot be repeated\n"
-             "      = `{} diff` of the scenario with itself shows where they part\n",
+             "error: a second run had another fingerprint, {}: the run is not deterministic\n"
+             "      = `{} diff` of the scenario with itself shows where the runs diverge\n",
              second, program_name());
   return false;
 }

@@ -10,6 +10,9 @@
 
 namespace conclave {
 
+/// Throws UserError, naming the right command, if the file is a sweep or holds the results of one.
+void require_scenario(const std::filesystem::path& file);
+
 class GivenScenario {
  public:
   /// Reads the standard input if that is meant.

@@ -27,5 +27,7 @@ Report record_run(const Scenario& scenario, Run& run, const Recording& recording
 /// commands that run scenarios in processes of their own. Throws std::runtime_error with what `conclave run` would say.
 nlohmann::ordered_json run_file(const std::filesystem::path& file, const Overrides& overrides,
                                 const Recording& recording);
+/// The same for a scenario that is already loaded.
+nlohmann::ordered_json run_scenario(const Scenario& scenario, const Recording& recording);
 
 }  // namespace conclave

@@ -15,7 +15,7 @@
 #endif
 
 #include "engine/run.hpp"
-#include "process/workers.hpp"
+#include "process/jobs.hpp"
 
 namespace conclave {
 
@@ -79,11 +79,9 @@ std::optional<Sample> sample(const GivenScenario& given, Overrides overrides, co
                       std::max(kLargeGroup / 64, static_cast<std::uint32_t>(group.count / smaller))));
   const Loaded loaded = given.load(overrides);
   if (!loaded.scenario) return std::nullopt;
-  Workers workers(1, kTrialMax);
-  workers.start(0, [&] { return try_run(*loaded.scenario, until_ns); });
   Sample found;
-  while (!workers.idle())
-    for (const Workers::Ended& run : workers.wait()) std::istringstream(run.output) >> found.bytes >> found.until_ns;
+  if (const auto run = run_job([&] { return try_run(*loaded.scenario, until_ns); }, {.time_limit = kTrialMax}))
+    std::istringstream(run->output) >> found.bytes >> found.until_ns;
   return found.bytes > 0 ? std::optional(found) : std::nullopt;
 }
 

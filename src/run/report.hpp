@@ -7,15 +7,11 @@
 #include <vector>
 
 #include "engine/run.hpp"
+#include "run/checker_set.hpp"
 #include "scenario/scenario.hpp"
 #include "trace/run_folder.hpp"
 
 namespace conclave {
-
-struct CheckResult {
-  std::string name;
-  Verdict verdict;
-};
 
 struct OutcomeResult {
   std::string family;

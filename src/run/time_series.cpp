@@ -3,13 +3,6 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "words/auction/events.hpp"
-#include "words/consensus/broadcast_events.hpp"
-#include "words/consensus/events.hpp"
-#include "words/delivery/events.hpp"
-#include "words/hierarchy/job_events.hpp"
-#include "words/maelstrom/events.hpp"
-
 namespace conclave {
 
 using OrderedJson = nlohmann::ordered_json;
@@ -101,53 +94,13 @@ OrderedJson WorkSeries::value(Time until) const {
 }
 
 void TimeSeries::observe(const Event& event) {
-  const Record& record = *event.record;
-  const Time at = event.time;
-  const std::uint64_t agent = index(event.agent);
-  if (const auto* issued = record.as<RequestIssued>()) {
-    of("requests").begin({agent, issued->request}, at);
-  } else if (const auto* completed = record.as<RequestCompleted>()) {
-    of("requests").end({agent, completed->request}, at);
-  } else if (const auto* started = record.as<BroadcastStarted>()) {
-    of("broadcasts").begin({agent, started->number}, at);
-  } else if (const auto* delivered = record.as<BroadcastDelivered>()) {  // the first honest agent counts
-    if (roster_.honest(event.agent)) of("broadcasts").end({index(delivered->origin), delivered->number}, at);
-  } else if (const auto* submitted = record.as<MessageSubmitted>()) {
-    submitted->to.each(event.agent, [&](AgentId to) {
-      of("messages").begin({agent, submitted->life, submitted->number, index(to)}, at);
-    });
-  } else if (const auto* received = record.as<MessageReceived>()) {
-    const MessageName& message = received->message;
-    of("messages").end({index(message.author), message.life, message.number, agent}, at);
-  } else if (const auto* settled = record.as<MessageSettled>()) {
-    if (settled->state != "delivered")
-      of("messages").end({agent, settled->life, settled->number, index(settled->to)}, at, false);
-  } else if (const auto* opened = record.as<AuctionOpened>()) {
-    for (const AuctionTask& task : opened->tasks) of("auctioned_tasks").begin({agent, task.number}, at);
-  } else if (const auto* closed = record.as<TaskClosed>()) {
-    of("auctioned_tasks").end({agent, closed->task}, at, closed->done);
-  } else if (record.as<BundlesBegun>()) {
-    of("bundles").begin({agent}, at);
-  } else if (record.as<BundleAgreed>()) {
-    of("bundles").end({agent}, at);
-  } else if (const auto* job = record.as<JobSubmitted>()) {
-    of("jobs").begin({agent, job->job}, at);
-  } else if (const auto* accepted = record.as<JobAccepted>()) {
-    of("jobs").end({agent, accepted->job}, at);
-  } else if (const auto* finished = record.as<TaskFinished>()) {
-    of("tasks").did(at - finished->elapsed, at);
-  } else if (const auto* asked = record.as<OperationBegun>()) {
-    of("operations").begin({agent, asked->process}, at);
-  } else if (const auto* answered = record.as<OperationEnded>()) {
-    of("operations").end({agent, answered->process}, at, answered->end == kOk);
-  } else {
-    return;
-  }
-  last_ = at;
+  now_ = event.time;
+  for (const WorkTracker track : work_trackers())
+    if (track(event, roster_, *this)) last_ = now_;
 }
 
-OrderedJson TimeSeries::value(const RunEnd& end) const {
-  Time until = end.at;
+OrderedJson TimeSeries::value(const RunEnd& run_end) const {
+  Time until = run_end.at;
   if (std::all_of(work_.begin(), work_.end(), [](const auto& entry) { return entry.second.idle(); })) {
     const Duration since = std::max(Duration::zero(), last_ - Time(steps_.after));
     until = std::min(until, Time(steps_.after) + (since + steps_.every - Duration{1}) / steps_.every * steps_.every);

@@ -1,8 +1,7 @@
-// The course of a run: how much work was begun, done and open in each step of time, and how long it took, whatever the
-// family calls work. For `over_time` of a scenario.
+// Time series for the `over_time` section: the work that was begun, completed and open in each interval, and its
+// latency. Families define their units of work with add_work_tracker().
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <map>
 #include <nlohmann/json_fwd.hpp>
@@ -11,6 +10,7 @@
 
 #include "core/checker.hpp"
 #include "core/duration_histogram.hpp"
+#include "core/reporting.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -18,7 +18,7 @@ namespace conclave {
 /// Work of one kind: requests, messages, tasks.
 class WorkSeries {
  public:
-  using Key = std::array<std::uint64_t, 4>;
+  using Key = WorkLog::Key;
 
   explicit WorkSeries(const OverTimeSection& steps) : every_(steps.every), after_(Time(steps.after)) {}
 
@@ -55,7 +55,7 @@ class WorkSeries {
   std::uint64_t done_ = 0, failed_ = 0;
 };
 
-class TimeSeries final : public Observer {
+class TimeSeries final : public Observer, private WorkLog {
  public:
   TimeSeries(const OverTimeSection& steps, const Roster& roster) : steps_(steps), roster_(roster) {}
 
@@ -64,15 +64,19 @@ class TimeSeries final : public Observer {
 
   /// An object for each kind of work that there was. It covers the steps until all work was done, or the run
   /// ended.
-  nlohmann::ordered_json value(const RunEnd& end) const;
+  nlohmann::ordered_json value(const RunEnd& run_end) const;
 
  private:
+  void begin(std::string_view kind, const Key& key) override { of(kind).begin(key, now_); }
+  void end(std::string_view kind, const Key& key, bool done) override { of(kind).end(key, now_, done); }
+  void completed(std::string_view kind, Duration elapsed) override { of(kind).did(now_ - elapsed, now_); }
   WorkSeries& of(std::string_view work) { return work_.try_emplace(work, steps_).first->second; }
 
   const OverTimeSection steps_;
   const Roster& roster_;
   std::map<std::string_view, WorkSeries> work_;
-  Time last_ = kStartOfRun;
+  Time now_ = kStartOfRun;   ///< of the event that is being observed
+  Time last_ = kStartOfRun;  ///< of the last event about work
 };
 
 }  // namespace conclave

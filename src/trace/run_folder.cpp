@@ -1,13 +1,18 @@
 #include "trace/run_folder.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstdio>
+#include <fstream>
+#include <nlohmann/json.hpp>
 #include <system_error>
 
+#include "core/json.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -36,15 +41,40 @@ bool is_mount_point(const fs::path& folder) {
          own.st_dev != parent.st_dev;
 }
 
-bool rename_folder(const fs::path& from, const fs::path& to) {
+bool rename_path(const fs::path& from, const fs::path& to) {
   return std::rename(from.c_str(), to.c_str()) == 0;
 }
 
+/// The former verdict while a run's files are replaced. If that is cut short, it shows whose folder this is.
+constexpr std::string_view kReplacedVerdict = ".verdict.json.replaced";
+
+/// Keeps two runs from replacing the files of one folder at the same time, where the file system has locks.
+class FolderLock {
+ public:
+  explicit FolderLock(const fs::path& folder) : file_(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)) {
+    while (file_ >= 0 && ::flock(file_, LOCK_EX) != 0 && errno == EINTR) {
+    }
+  }
+  ~FolderLock() {
+    if (file_ >= 0) ::close(file_);
+  }
+  FolderLock(const FolderLock&) = delete;
+  FolderLock& operator=(const FolderLock&) = delete;
+
+ private:
+  const int file_;
+};
+
 }  // namespace
 
-RunFolder::RunFolder(const fs::path& target) : target_(resolve(target)), partial_(sibling("partial")) {
+RunFolder::RunFolder(const fs::path& target)
+    : target_(resolve(target)),
+      partial_(target_.parent_path() / fmt::format(".{}.partial-{}", target_.filename().native(), ::getpid())) {
   if (!target_.has_filename()) throw OutputError(target, fmt::format("is the root folder; {}", kElsewhere));
-  check_target();
+  {
+    const FolderLock lock(target_);
+    check_target();
+  }
   std::error_code error;
   fs::create_directories(target_.parent_path(), error);
   if (error) throw OutputError(target_.parent_path(), "cannot create the folder", error.value());
@@ -63,17 +93,13 @@ RunFolder::~RunFolder() {
 void RunFolder::publish() {
   kept_ = true;
   try {
-    check_target();  // again: the simulation may have taken hours
-    replace_former();
+    // Renaming over nothing, or over an empty folder, is one atomic step.
+    if (!rename_path(partial_, target_)) replace_run_files();
   } catch (const OutputError& failure) {
     throw OutputError(target_, fmt::format("cannot publish the results, which are kept in {} ({})", partial_.native(),
                                            failure.what()));
   }
   published_ = true;
-}
-
-fs::path RunFolder::sibling(std::string_view purpose) const {
-  return target_.parent_path() / fmt::format(".{}.{}-{}", target_.filename().native(), purpose, ::getpid());
 }
 
 void RunFolder::check_target() const {
@@ -90,25 +116,37 @@ void RunFolder::check_target() const {
                       fmt::format("is a mount point and cannot be replaced; {}, such as one inside it", kElsewhere));
   if (::access(target_.c_str(), R_OK | W_OK | X_OK) != 0)
     throw OutputError(target_, fmt::format("cannot be replaced; {}", kElsewhere), errno);
-  if (!fs::is_empty(target_, error) && !fs::exists(target_ / kVerdictFile, error))
-    throw OutputError(
-        target_, fmt::format("holds something else than a run's results (it has no {}); {}", kVerdictFile, kElsewhere));
+  if (!fs::is_empty(target_, error) && !is_run_folder(target_) && !fs::exists(target_ / kReplacedVerdict, error))
+    throw OutputError(target_, fmt::format("holds something else than a run's results (it has no {} of a run); {}",
+                                           kVerdictFile, kElsewhere));
+  for (const std::string_view name : kRunFiles)
+    if (fs::is_directory(fs::symlink_status(target_ / name, error)))
+      throw OutputError(target_ / name,
+                        fmt::format("is a folder, and a run writes a file of that name; {}", kElsewhere));
 }
 
-void RunFolder::replace_former() {
-  // Renaming over nothing, or over an empty folder, is one atomic step. A former run must be moved aside first.
-  if (rename_folder(partial_, target_)) return;
-  if (errno != ENOTEMPTY && errno != EEXIST) throw OutputError(partial_, "cannot rename the folder", errno);
-  const fs::path former = sibling("former");
-  if (!rename_folder(target_, former)) throw OutputError(target_, "cannot rename the folder", errno);
-  if (!rename_folder(partial_, target_)) {
-    const int error = errno;
-    if (!rename_folder(former, target_))
-      throw OutputError(partial_, fmt::format("cannot rename the folder, nor {} back", former.native()), error);
-    throw OutputError(partial_, "cannot rename the folder", error);
+/// The verdict goes first and comes last, so a folder that has one never mixes the files of two runs.
+void RunFolder::replace_run_files() {
+  const FolderLock lock(target_);
+  check_target();  // again: the simulation may have taken hours
+  if (!rename_path(target_ / kVerdictFile, target_ / kReplacedVerdict) && errno != ENOENT)
+    throw OutputError(target_ / kVerdictFile, "cannot replace the file", errno);
+  for (const std::string_view name : kRunFiles) {
+    if (rename_path(partial_ / name, target_ / name)) continue;
+    const bool not_written = errno == ENOENT;
+    if (!not_written || (::unlink((target_ / name).c_str()) != 0 && errno != ENOENT))
+      throw OutputError(target_ / name, "cannot replace the file", errno);
   }
-  std::error_code ignored;  // the new results are in place; a hidden rest of the old ones harms nobody
-  fs::remove_all(former, ignored);
+  ::unlink((target_ / kReplacedVerdict).c_str());
+  ::rmdir(partial_.c_str());
+}
+
+bool is_run_folder(const fs::path& folder) {
+  std::error_code error;
+  if (!fs::is_regular_file(folder / kVerdictFile, error)) return false;
+  std::ifstream stream(folder / kVerdictFile);
+  const auto verdict = parse_json<nlohmann::json>(stream, BadJson::discarded);
+  return verdict.is_object() && verdict.contains("fingerprint") && verdict.contains("checks");
 }
 
 }  // namespace conclave

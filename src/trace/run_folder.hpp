@@ -1,13 +1,22 @@
 // The folder of a run's results: it appears under its name complete, or not at all.
 #pragma once
 
+#include <array>
 #include <filesystem>
 #include <string_view>
 
 namespace conclave {
 
-/// The file by which a folder is known as that of a run: only such a folder is ever replaced.
+/// The file by which a folder is known as that of a run.
 inline constexpr std::string_view kVerdictFile = "verdict.json";
+
+/// The files that a run may write. Nothing else in a run folder is ever replaced or removed.
+inline constexpr std::array<std::string_view, 8> kRunFiles{"scenario.yaml",  "metrics.json", "outcome.json",
+                                                           "over_time.json", "trace.jsonl",  "trace.jsonl.zst",
+                                                           "ladder.json",    kVerdictFile};
+
+/// Whether the folder's verdict.json was written by a run.
+bool is_run_folder(const std::filesystem::path& folder);
 
 /// Results are written to a hidden sibling, `.NAME.partial-PID`, and published by renaming it. At most one RunFolder of
 /// a target in a process. A process that is killed leaves its sibling behind, never a folder under the final name.
@@ -26,14 +35,13 @@ class RunFolder {
   /// Absolute, without symbolic links.
   const std::filesystem::path& target() const { return target_; }
 
-  /// Puts the results under the target's name, in place of a former run there. On failure it throws OutputError, the
-  /// target is as it was, and the results stay where the error says.
+  /// Puts the results under the target's name, in place of the files of a former run there. On failure it throws
+  /// OutputError, and the results stay where the error says.
   void publish();
 
  private:
-  std::filesystem::path sibling(std::string_view purpose) const;
   void check_target() const;
-  void replace_former();
+  void replace_run_files();
 
   std::filesystem::path target_;
   std::filesystem::path partial_;

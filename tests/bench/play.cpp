@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "engine/cores.hpp"
+#include "run/judged_run.hpp"
 #include "scenario/load.hpp"
 #include "trace/trace_writer.hpp"
 
@@ -27,15 +28,8 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
   Run run(scenario);
   played.loading_seconds = loading.seconds();
 
-  const RunFacts facts{scenario.roster, scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at),
-                       scenario.crypto.signatures};
   RunOptions options;
   options.threads = threads;
-  std::vector<std::unique_ptr<Checker>> checkers;
-  for (const CheckerCatalog::Chosen& chosen : scenario.checks) {
-    checkers.push_back(chosen.make(facts));
-    options.observers.push_back(checkers.back().get());
-  }
   const Stopwatch loop;
   std::optional<Output> file;
   std::optional<TraceWriter> writer;
@@ -45,13 +39,12 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
     options.observers.push_back(&*writer);
     options.aside = usable_cores() > threads;  // as `conclave run` does
   }
-  played.result = run.start(options);
+  const Report report = judge_run(scenario, run, std::move(options));
   if (file) file->close();
   played.loop_seconds = loop.seconds();
-  for (const auto& checker : checkers) {
-    const Verdict verdict = checker->conclude(played.result.end);
-    if (!verdict.holds) throw std::runtime_error(verdict.detail);
-  }
+  played.result = report.result;
+  for (const CheckResult& check : report.checks)
+    if (!check.verdict.holds) throw std::runtime_error(check.name + ": " + check.verdict.detail);
   return played;
 }
 

@@ -37,6 +37,6 @@ bug_scenario(chained_hotstuff original repaired)
 
 if(CONCLAVE_PYTHON)
   add_test(NAME "bugs: explore" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/explore_test.py)
-  set_tests_properties("bugs: explore" PROPERTIES COST 80
+  set_tests_properties("bugs: explore" PROPERTIES COST 80 LABELS slow
     ENVIRONMENT "CONCLAVE=$<TARGET_FILE:conclave_bugs>;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/cli")
 endif()

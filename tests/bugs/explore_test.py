@@ -35,6 +35,13 @@ class Explore(CliTest):
         self.expect(CHECK_FAILED, self.conclave("run", "found.yaml"))
         self.expect(OK, self.conclave("test", "found.yaml"))
 
+    def test_a_safety_violation_is_found(self):
+        scenario = DBFT.with_name("fast_hotstuff.yaml")
+        report = self.explore(scenario, "--schedules", 200000, code=CHECK_FAILED)
+        self.assertEqual("agreement", report["found"]["check"])
+        checks = self.run_json("found.yaml", code=CHECK_FAILED)["checks"]
+        self.assertEqual("fail", next(check["verdict"] for check in checks if check["name"] == "agreement"))
+
     def test_the_repaired_protocol_is_quiet(self):
         report = self.explore(DBFT, "--schedules", 10000, "--set", "agents.replica.dbft.rule=repaired", code=OK)
         self.assertEqual(10000, report["schedules"])
@@ -58,7 +65,7 @@ class Explore(CliTest):
     def test_bad_usage_is_told_and_the_own_file_stays(self):
         for name in ("found.yaml", "found_good.yaml"):
             path = self.write(name, BROKEN)
-            self.assertIn("the scenario itself", self.expect(USAGE, self.conclave("explore", path)).stderr)
+            self.assertIn("is an input", self.expect(USAGE, self.conclave("explore", path)).stderr)
             self.assertEqual(BROKEN, path.read_text())
             path.unlink()
         self.expect(USAGE, self.conclave("explore", DBFT, "--liars", "some"))

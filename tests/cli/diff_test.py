@@ -68,7 +68,7 @@ class Parting(Diff):
         found = self.diff("a", "b")
         self.assertIsNotNone(found["b"]["event"])
         text = self.expect(CHECK_FAILED, self.conclave("diff", "b", "a")).stdout
-        self.assertIn(f"the runs part at event {found['number']}", text)
+        self.assertIn(f"the runs diverge at event {found['number']}", text)
 
     def test_shows_what_led_to_it(self):
         # Slower signatures delay the first answer to a message: that message and its sender are the context.

@@ -120,7 +120,7 @@ for line in sys.stdin:
         echo = ["maelstrom", "test", "-w", "echo", "--bin", NODE, "--time-limit", 2]
         result = self.conclave(*echo, "--", "echo", "it's")
         self.assertEqual(result.returncode, OK, result.stdout + result.stderr)
-        again = subprocess.run(result.stdout.split("again: ")[1].replace("conclave", os.environ["CONCLAVE"], 1),
+        again = subprocess.run(result.stdout.split("reproduce: ")[1].replace("conclave", os.environ["CONCLAVE"], 1),
                                shell=True, cwd=self.folder, capture_output=True, text=True, check=True).stdout
         fingerprint = [line for line in result.stdout.splitlines() if "fingerprint" in line]
         self.assertIn(fingerprint[0], again)

@@ -86,7 +86,7 @@ class Expectation(Regression):
         result = self.expect(CHECK_FAILED, self.run_tests())
         self.assertIn("0 passed, 3 failed", result.stdout)
         self.assertIn("scenarios/expected.txt does not mention it", result.stdout)
-        self.assertIn("if this is meant: conclave test --update scenarios/a.yaml", result.stdout)
+        self.assertIn("if this is intended: conclave test --update scenarios/a.yaml", result.stdout)
         self.assertFalse(self.expected_a.exists())
 
     def test_without_a_scenario(self):
@@ -140,7 +140,7 @@ class Expectation(Regression):
     def test_failure_has_the_command_that_repeats_it(self):
         self.write("scenarios/it's a scenario.yaml", TINY)
         result = self.expect(CHECK_FAILED, self.run_tests("scenarios/it's a scenario.yaml"))
-        command = shlex.split(re.search(r"repeat: (.*)", result.stdout)[1])
+        command = shlex.split(re.search(r"reproduce: (.*)", result.stdout)[1])
         self.assertEqual("conclave", command[0])
         again = subprocess.run([PROGRAM, *command[1:]], cwd=self.folder, capture_output=True, text=True)
         self.expect(OK, again)
@@ -228,7 +228,7 @@ expect:
                 output = self.judge(f"expect: {{ {expect} }}\n", CHECK_FAILED)
                 self.assertIn("the scenario expects something else", output)
                 self.assertIn(problem, output)
-                self.assertIn("repeat: conclave run scenarios/a.yaml", output)
+                self.assertIn("reproduce: conclave run scenarios/a.yaml", output)
 
     def test_of_a_scenario_that_must_fail(self):
         expect = 'expect: { verdict: fail, because: a microsecond is short, checks: { progress: { verdict: fail, says: "%s" } } }\n'
@@ -323,7 +323,7 @@ class Child(Regression):
         limit = lambda: resource.setrlimit(resource.RLIMIT_CPU, (1, 1))
         result = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml", preexec_fn=limit))
         self.assertRegex(result.stdout, r"the run with a trace failed: signal \d+ \(.+\)")
-        self.assertIn("repeat: conclave run scenarios/a.yaml", result.stdout)
+        self.assertIn("reproduce: conclave run scenarios/a.yaml", result.stdout)
 
     def test_that_takes_too_long(self):
         result = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml", "--time-limit", "1us"))
@@ -364,7 +364,7 @@ class Junit(Regression):
         failure, = cases["a.yaml"]
         self.assertEqual("failure", failure.tag)
         self.assertIn("the run with a trace failed: scenarios/a.yaml:", failure.get("message"))
-        self.assertIn("repeat: conclave run scenarios/a.yaml", failure.text)
+        self.assertIn("reproduce: conclave run scenarios/a.yaml", failure.text)
 
     def test_is_empty_of_failures_when_all_is_well(self):
         self.update()

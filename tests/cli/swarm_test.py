@@ -34,7 +34,7 @@ class Swarm(CliTest):
         self.assertEqual(CHECK_FAILED, run.returncode, run.stderr)
         passed, failed = map(int, re.search(r"(\d+) passed, (\d+) failed", run.stdout).groups())
         self.assertEqual(12, passed + failed)
-        commands = re.findall(r"repeat: (conclave run .*)", run.stdout)
+        commands = re.findall(r"reproduce: (conclave run .*)", run.stdout)
         self.assertEqual(failed, len(commands))
         self.assertGreater(failed, 1)
         for command in commands:
@@ -59,7 +59,7 @@ class Swarm(CliTest):
         failed = suite.findall("testcase/failure")
         self.assertIn(f"{12 - len(failed)} passed, {len(failed)} failed", run.stdout)
         self.assertEqual(12, len(suite.findall("testcase")))
-        self.assertIn("repeat: conclave run swarm.yaml --swarm --seed", failed[0].text)
+        self.assertIn("reproduce: conclave run swarm.yaml --swarm --seed", failed[0].text)
 
     def test_leaves_a_scenario_that_needs_no_drawing(self):
         self.write("swarm.yaml", SWARM)

@@ -76,7 +76,7 @@ if "CONCLAVE_SANITIZED" not in os.environ:  # a sanitizer reserves more memory t
             self.write("small.yaml", SMALL)
             result = self.conclave("run", "small.yaml", "--set", "agents.replica.count=1000000",
                                    preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (30, 30)))
-            self.assertRegex(self.expect(USAGE, result).stderr, r"will need about \d+(\.\d+)? [GT]B of memory, and .* are free")
+            self.assertRegex(self.expect(USAGE, result).stderr, r"needs about \d+(\.\d+)? [GT]B of memory .* only .* is free")
 
 
 class OtherCommands(CliTest):

@@ -3,6 +3,9 @@ if(NOT CONCLAVE_SANITIZE)
   add_test(NAME installed COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/installed_test.py ${CMAKE_COMMAND}
                                   ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})
   set_tests_properties(installed PROPERTIES COST 80)
+  add_test(NAME "installed: tutorials"
+           COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/tutorial_test.py ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR})
+  set_tests_properties(installed "installed: tutorials" PROPERTIES LABELS slow)
 endif()
 
 # The projects that `conclave new` gives to people, as parts of this one.
@@ -11,3 +14,9 @@ foreach(family auction consensus delivery hierarchy)
   conclave_program(conclave_unison_${family} ${template}/unison.cpp)
   add_test(NAME "template: ${family}" COMMAND conclave_unison_${family} test ${template}/scenarios)
 endforeach()
+
+# The API as a part of this project; installed_test.py builds the same program against the installed files.
+add_executable(conclave_api_test api/api_test.cpp)
+target_link_libraries(conclave_api_test PRIVATE conclave_test_options)
+conclave_link_library(conclave_api_test)
+add_test(NAME api COMMAND conclave_api_test)

@@ -82,7 +82,7 @@ class Prefix(unittest.TestCase):
 class Installed(Prefix):
     def test_runs_what_the_readme_runs_from_any_folder(self):
         shown = call(self.program, "run", "scenarios/consensus/pbft_4.yaml", cwd=self.home)
-        expected = re.search(r"fingerprint +(\w{32})", pathlib.Path(SOURCE, "README.md").read_text(encoding="utf-8"))[1]
+        expected = re.search(r"pbft_4.yaml pass (\w{32})", pathlib.Path(SOURCE, "scenarios/consensus/expected.txt").read_text())[1]
         self.assertRegex(shown, rf"fingerprint +{expected}")
         self.assertTrue((self.home / "results/pbft_4-7/verdict.json").exists())
 
@@ -100,6 +100,22 @@ class Installed(Prefix):
         for path in [self.program, *(self.prefix / "lib/cmake").rglob("*"), *(self.prefix / "share/man").rglob("*")]:
             if path.is_file():
                 self.assertNotIn(SOURCE.encode(), path.read_bytes(), path)
+
+    def test_has_the_manual(self):
+        for page in ("README.md", "CHANGELOG.md", "docs/tutorial.md", "docs/report.svg", "platforms/README.md"):
+            self.assertEqual(pathlib.Path(SOURCE, page).read_bytes(), (self.prefix / "share/doc/conclave" / page).read_bytes())
+
+    def test_keeps_every_released_header(self):
+        released = pathlib.Path(SOURCE, "tests/installed/released_headers.txt").read_text().split()
+        self.assertEqual([], [name for name in released if not (self.prefix / "include/conclave" / name).is_file()])
+
+    def test_offers_the_api_to_a_program_with_its_own_main(self):
+        project = self.home / "api"
+        shutil.copytree(pathlib.Path(SOURCE, "tests/installed/api"), project)
+        build(project, self.prefix)
+        self.assertRegex(call(project / "build/api_test", cwd=self.home), r"test cases: +5 \| +5 passed")
+        symbols = call("nm", "--defined-only", "--demangle", self.prefix / "lib/libconclave.a", cwd=self.home)
+        self.assertNotRegex(symbols, r"(?m) (main|operator new\(unsigned long\))$")
 
     def test_brings_the_module_for_python(self):
         module, = self.prefix.glob("lib/python3*/*-packages/conclave_results.py")
@@ -150,7 +166,7 @@ class Outside(Prefix):
         for name in ("ledger", "pbft", "raft", "vcg", "silent", "agreement", "causal", "reads_aloud", "mumbles", "detour",
                      "letters_read", "letters", "first_comes"):
             self.assertRegex(listed, rf" {name} ")
-        self.assertIn("requests of a slot at most", call(self.own, "explain", "ledger", cwd=self.home))
+        self.assertIn("maximum number of requests per slot", call(self.own, "explain", "ledger", cwd=self.home))
         self.assertIn("nobody understands it", call(self.own, "explain", "mumbles", cwd=self.home))
         schema = call(self.own, "schema", cwd=self.home)
         for name in ("ledger", "reads_aloud", "mumbles", "detour", "letters_read"):

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/units.hpp"
+#include "run/checker_set.hpp"
 
 namespace conclave::lab {
 
@@ -229,11 +230,12 @@ void Lab::check(Arguments& arguments) {
   const RunFacts facts{world_.roster(), World::kSeed, kStartOfRun, world_.now()};
   while (const auto word = arguments.take_any()) {
     const Component component = parse_component(*word);
-    const auto checker = choose<CheckerCatalog>(component, facts).make(facts);
-    if (!checker->interests().contains(EventKind::emitted))
+    const std::array checks{choose<CheckerCatalog>(component, facts)};
+    if (!checks[0].make(facts)->interests().contains(EventKind::emitted))
       throw LabError(fmt::format("the lab records only what is emitted, which `{}` does not want", component.name));
-    for (const Event& event : world_.events()) checker->observe(event);
-    const Verdict verdict = checker->conclude({world_.now(), false});
+    CheckerSet checkers(checks, facts);
+    checkers.replay(world_.events());
+    const Verdict verdict = checkers.conclude({world_.now(), false}).front().verdict;
     world_.write(fmt::format("{} {}: {}", component.name, verdict.holds ? "holds" : "FAILS", verdict.detail));
   }
 }

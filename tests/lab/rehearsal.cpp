@@ -1,10 +1,10 @@
 #include "lab/rehearsal.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "core/raw_bytes.hpp"
-#include "core/stack.hpp"
-#include "lab/world.hpp"
+#include "run/checker_set.hpp"
 
 namespace conclave::lab {
 
@@ -14,19 +14,11 @@ constexpr std::size_t kAgentsMax = 2000;
 
 }  // namespace
 
-struct Rehearsal::Agent {
-  Agent(const KeyRing& keys, std::uint64_t seed, AgentId id)
-      : random(Stream(seed, "agent").child(index(id))), crypto(keys, id, CryptoCost{}) {}
+struct Rehearsal::Agent : AgentHost {
+  using AgentHost::AgentHost;
 
-  std::vector<Component> stack;                                                               ///< outermost first
-  std::vector<std::unique_ptr<Protocol>> selves = std::vector<std::unique_ptr<Protocol>>(1);  ///< two for twins
-  Sides sides;                                                                                ///< of twins
-  Random random;
-  Crypto crypto;
-  std::map<std::pair<std::size_t, TimerKey>, std::pair<Time, std::uint64_t>> timers;  ///< keys of pending_
+  Sides sides;  ///< of twins
   std::uint64_t epoch = 0;
-  std::uint64_t requests = 0;
-  std::uint64_t events = 0;
 };
 
 Rehearsal::Rehearsal(std::uint64_t seed)
@@ -42,8 +34,7 @@ AgentRange Rehearsal::add(const std::string& group, std::uint32_t count, std::st
   for (const std::string& part : split(stack, ',')) components.push_back(parse_component(part));
   const AgentRange added = roster_.add(group, count, components.back().name);
   for (const AgentId id : added) {
-    agents_.push_back(std::make_unique<Agent>(*keys_, seed_, id));
-    agents_.back()->stack = components;
+    agents_.push_back(std::make_unique<Agent>(roster_, *keys_, seed_, id, components));
     if (std::any_of(components.begin(), std::prev(components.end()),
                     [](const Component& part) { return BehaviourCatalog::has(part.name); }))
       roster_.mark_faulty(id);
@@ -70,36 +61,25 @@ void Rehearsal::make_twins(AgentId id, Duration period) {
 
 void Rehearsal::make_twins(AgentId id, Sides sides) {
   Agent& agent = *agents_.at(index(id));
-  agent.selves.resize(2);
   agent.sides = std::move(sides);
   roster_.mark_faulty(id);
 }
 
 void Rehearsal::start() {
-  for (std::uint32_t i = 0; i < agents_.size(); i++) {
-    Agent& agent = *agents_[i];
-    const Deployment deployment{roster_, roster_.group_of(conclave::agent(i)), conclave::agent(i), seed_};
-    StackPlan plan{.protocol = choose<ProtocolCatalog>(agent.stack.back(), deployment).make, .layers = {}};
-    for (auto layer = std::next(agent.stack.rbegin()); layer != agent.stack.rend(); ++layer)
-      plan.layers.push_back(LayerCatalog::has(layer->name) ? choose<LayerCatalog>(*layer, deployment).make
-                                                           : choose<BehaviourCatalog>(*layer, deployment).make);
-    const auto shared = std::make_shared<const StackPlan>(std::move(plan));
-    for (auto& self : agent.selves) self = make_stack(shared, deployment);
-  }
-  for (std::uint32_t i = 0; i < agents_.size(); i++)
-    for (std::size_t self = 0; self < agents_[i]->selves.size(); self++) give(agent(i), self, Start{});
+  for (const auto& agent : agents_) agent->build(agent->sides ? 2 : 1);
+  for (const auto& agent : agents_)
+    for (std::size_t self = 0; self < agent->instances(); self++) agent->step(self, now_, Start{}, *this);
 }
 
 void Rehearsal::request(AgentId id) {
-  give(id, 0, Request{.number = ++agents_.at(index(id))->requests, .payload_bytes = 0});
+  Agent& agent = *agents_.at(index(id));
+  agent.step(0, now_, agent.next_request(0), *this);
 }
 
 void Rehearsal::restart(AgentId id) {
   Agent& agent = *agents_.at(index(id));
   agent.epoch++;
-  for (const auto& [key, place] : agent.timers) pending_.erase(place);
-  agent.timers.clear();
-  for (std::size_t self = 0; self < agent.selves.size(); self++) give(id, self, Restarted{});
+  agent.restart(now_, *this);
 }
 
 void Rehearsal::run_until(Time end) {
@@ -109,8 +89,9 @@ void Rehearsal::run_until(Time end) {
     now_ = place.first;
     Agent& agent = *agents_[index(occurrence.agent)];
     if (!occurrence.body) {
-      agent.timers.erase({occurrence.self, occurrence.timer});
-      give(occurrence.agent, occurrence.self, TimerFired{occurrence.timer});
+      const auto timer = agent.timers().find({occurrence.self, occurrence.timer});
+      if (timer != agent.timers().end() && timer->second.serial == occurrence.serial)
+        agent.fire(occurrence.self, now_, occurrence.timer, *this);
     } else if (occurrence.epoch == agent.epoch) {
       const RecordPtr body = read_message(occurrence.body);
       if (!body) continue;  // bytes that are no message
@@ -131,8 +112,8 @@ void Rehearsal::run_until(Time end) {
                            .message = delivered_,
                            .type = body->type});
       }
-      for (std::size_t self = 0; self < agent.selves.size(); self++)
-        if (!agent.sides || agent.sides(self, letter)) give(occurrence.agent, self, Message{occurrence.from, body});
+      for (std::size_t self = 0; self < agent.instances(); self++)
+        if (!agent.sides || agent.sides(self, letter)) agent.step(self, now_, Message{occurrence.from, body}, *this);
     }
   }
   now_ = end;
@@ -141,52 +122,26 @@ void Rehearsal::run_until(Time end) {
 Verdict Rehearsal::verdict(std::string_view checker, Time heal_at) const {
   const RunFacts facts{
       .roster = roster_, .seed = seed_, .heal_at = heal_at, .stop_at = now_, .signatures = SignatureScheme::modelled};
-  const auto judge = choose<CheckerCatalog>(parse_component(checker), facts).make(facts);
-  for (const Event& event : events_)
-    if (judge->interests().contains(event.kind)) judge->observe(event);
-  return judge->conclude({.at = now_, .interrupted = false});
+  const std::array checks{choose<CheckerCatalog>(parse_component(checker), facts)};
+  CheckerSet checkers(checks, facts);
+  checkers.replay(events_);
+  return checkers.conclude({.at = now_, .interrupted = false}).front().verdict;
 }
 
-void Rehearsal::give(AgentId id, std::size_t self, const Input& input) {
-  Agent& agent = *agents_[index(id)];
-  const View view{id, now_, roster_.group_of(id).agents, roster_, agent.random, agent.crypto};
-  Outbox out;
-  agent.selves[self]->step(view, input, out);
-  for (const Effect& effect : out.effects()) perform(id, self, effect);
+void Rehearsal::send(AgentId from, AgentHost::Instance self, const Send& effect) {
+  const Sides& sides = agents_[index(from)]->sides;
+  effect.to.each(from, [&](AgentId to, auto) {
+    if (!sides || sides(self, {from, to, *effect.body, now_})) post(from, to, effect.body);
+  });
 }
 
-void Rehearsal::perform(AgentId id, std::size_t self, const Effect& effect) {
-  Agent& agent = *agents_[index(id)];
-  const auto cancel = [&](TimerKey key) {
-    const auto timer = agent.timers.find({self, key});
-    if (timer == agent.timers.end()) return;
-    pending_.erase(timer->second);
-    agent.timers.erase(timer);
-  };
-  std::visit(Overload{
-                 [&](const Send& send) {
-                   send.to.each(id, [&](AgentId to, auto) {
-                     if (!agent.sides || agent.sides(self, {id, to, *send.body, now_})) post(id, to, send.body);
-                   });
-                 },
-                 [&](const SetTimer& set) {
-                   cancel(set.key);
-                   const std::pair place(now_ + set.after, asked_++);
-                   pending_.emplace(place, Occurrence{.agent = id, .self = self, .timer = set.key});
-                   agent.timers.emplace(std::pair(self, set.key), place);
-                 },
-                 [&](const CancelTimer& cancelled) { cancel(cancelled.key); },
-                 [&](const Emit& emit) {
-                   events_.push_back(Event{.time = now_,
-                                           .agent = id,
-                                           .number = agent.events++,
-                                           .kind = EventKind::emitted,
-                                           .type = emit.event->type,
-                                           .record = emit.event});
-                 },
-                 [&](const auto&) { throw LabError("a rehearsal has no hosts to compute on or to transfer between"); },
-             },
-             effect);
+void Rehearsal::timer_set(AgentId id, AgentHost::Instance self, TimerKey key, const AgentHost::Timer& timer, bool) {
+  pending_.emplace(std::pair(timer.due, asked_++),
+                   Occurrence{.agent = id, .self = self, .timer = key, .serial = timer.serial});
+}
+
+void Rehearsal::start_work(AgentId, const Effect&) {
+  throw LabError("a rehearsal has no hosts to compute on or to transfer between");
 }
 
 void Rehearsal::post(AgentId from, AgentId to, const RecordPtr& body) {

@@ -15,7 +15,7 @@
 
 #include "core/catalog.hpp"
 #include "core/event.hpp"
-#include "lab/words.hpp"
+#include "lab/agent_host.hpp"
 
 namespace conclave::lab {
 
@@ -30,7 +30,7 @@ struct Letter {
   Time sent;
 };
 
-class Rehearsal {
+class Rehearsal : private AgentHost::Driver {
  public:
   /// The delays of all copies of a letter that arrive: none if it is lost.
   using Network = std::function<std::vector<Duration>(const Letter&, Random&)>;
@@ -98,10 +98,13 @@ class Rehearsal {
     RecordPtr body;  ///< a message, or nullptr for a timer
     Time sent;
     TimerKey timer;
+    std::uint64_t serial = 0;  ///< of the timer; it is stale if the host has another
   };
 
-  void give(AgentId id, std::size_t self, const Input& input);
-  void perform(AgentId id, std::size_t self, const Effect& effect);
+  void send(AgentId from, AgentHost::Instance self, const Send& effect) override;
+  void timer_set(AgentId id, AgentHost::Instance self, TimerKey key, const AgentHost::Timer& timer, bool) override;
+  void start_work(AgentId, const Effect&) override;
+  void record(Event event) override { events_.push_back(std::move(event)); }
   void post(AgentId from, AgentId to, const RecordPtr& body);
 
   Roster roster_;

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "core/raw_bytes.hpp"
-#include "core/stack.hpp"
 
 namespace conclave::lab {
 
@@ -20,20 +19,11 @@ struct World::Work {
   std::optional<Transfer> transfer;  ///< what arrives when it completes
 };
 
-struct World::Agent {
-  Agent(const KeyRing& keys, AgentId id)
-      : random(Stream(kSeed, "agent").child(index(id))), crypto(keys, id, CryptoCost{}) {}
+struct World::Agent : AgentHost {
+  using AgentHost::AgentHost;
 
-  std::vector<Component> stack;       ///< outermost first, the protocol last
-  std::vector<Component> behaviours;  ///< outermost first, around the stack
-  std::unique_ptr<Protocol> protocol;
-  Random random;
-  Crypto crypto;
-  std::map<TimerKey, Time> timers;
   std::map<WorkKey, Work> work;
   std::uint64_t sent = 0;
-  std::uint64_t requests = 0;
-  std::uint64_t events = 0;
 };
 
 World::World() : keys_(std::make_unique<KeyRing>(SignatureScheme::ed25519, kSeed, kAgentsMax)) {}
@@ -52,8 +42,7 @@ void World::add_group(const std::string& name, std::uint32_t count, std::vector<
   if (count == 0 || roster_.size() + count > kAgentsMax)
     throw LabError(fmt::format("a lab has 1 to {} agents", kAgentsMax));
   for (const AgentId id : roster_.add(name, count, stack.back().name)) {
-    agents_.push_back(std::make_unique<Agent>(*keys_, id));
-    agents_.back()->stack = stack;
+    agents_.push_back(std::make_unique<Agent>(roster_, *keys_, kSeed, id, stack));
   }
 }
 
@@ -63,25 +52,9 @@ void World::add_behaviour(AgentId id, Component behaviour) {
   roster_.mark_faulty(id);
 }
 
-std::unique_ptr<Protocol> World::build(AgentId id) {
-  const Agent& agent = at(id);
-  const Deployment deployment{roster_, roster_.group_of(id), id, kSeed};
-  StackPlan honest{.protocol = choose<ProtocolCatalog>(agent.stack.back(), deployment).make, .layers = {}};
-  for (auto layer = std::next(agent.stack.rbegin()); layer != agent.stack.rend(); ++layer)
-    honest.layers.push_back(choose<LayerCatalog>(*layer, deployment).make);
-  std::vector<std::string> names;
-  for (const Component& element : agent.stack) names.push_back(element.name);
-  std::vector<BehaviourCatalog::Chosen> behaviours;
-  for (const Component& behaviour : agent.behaviours)
-    behaviours.push_back(choose<BehaviourCatalog>(behaviour, deployment));
-  std::vector<const BehaviourCatalog::Chosen*> innermost_first;
-  for (auto each = behaviours.rbegin(); each != behaviours.rend(); ++each) innermost_first.push_back(&*each);
-  return make_stack(std::make_shared<const StackPlan>(with_behaviours(honest, names, innermost_first)), deployment);
-}
-
 void World::start() {
   const AgentRange everyone{agent(0), roster_.size()};
-  for (const AgentId id : everyone) at(id).protocol = build(id);
+  for (const AgentId id : everyone) at(id).build();
   started_ = true;
   for (const AgentId id : everyone) give(id, Start{}, fmt::format("{} starts", roster_.name(id)), false);
 }
@@ -89,7 +62,7 @@ void World::start() {
 std::vector<PendingTimer> World::timers() const {
   std::vector<PendingTimer> pending;
   for (std::size_t i = 0; i < agents_.size(); i++)
-    for (const auto& [key, due] : agents_[i]->timers) pending.push_back({due, agent(i), key});
+    for (const auto& [key, timer] : agents_[i]->timers()) pending.push_back({timer.due, agent(i), key.second});
   std::sort(pending.begin(), pending.end());
   return pending;
 }
@@ -103,8 +76,8 @@ std::vector<WorkKey> World::work_of(AgentId id) const {
 // What may happen.
 
 void World::request(AgentId id, std::uint32_t payload_bytes) {
-  const std::uint64_t number = ++at(id).requests;
-  give(id, Request{number, payload_bytes}, fmt::format("{} is asked for request {}", roster_.name(id), number));
+  const Request request = at(id).next_request(payload_bytes);
+  give(id, request, fmt::format("{} is asked for request {}", roster_.name(id), request.number));
 }
 
 void World::deliver(Flight flight) {
@@ -146,61 +119,55 @@ void World::relay(Flight flight, AgentId by) {
 }
 
 void World::fire(AgentId id, TimerKey key) {
-  at(id).timers.erase(key);
-  give(id, TimerFired{key}, fmt::format("{} timer {} fires", roster_.name(id), key_text(key)));
+  note(fmt::format("{} timer {} fires", roster_.name(id), key_text(key)));
+  at(id).fire(0, now_, key, *this);
 }
 
 void World::finish(AgentId id, WorkKey key, bool completed) {
   const Work work = std::move(at(id).work.extract(key).mapped());
   give(id, WorkFinished{key, completed},
        fmt::format("{} work {} {}", roster_.name(id), key_text(key), completed ? "completes" : "fails"));
-  if (completed && work.transfer) send(id, Recipients::one(work.transfer->to), work.transfer->body);
+  if (completed && work.transfer) send(id, 0, {Recipients::one(work.transfer->to), work.transfer->body});
 }
 
 void World::restart(AgentId id) {
-  at(id).timers.clear();
   at(id).work.clear();
   std::erase_if(in_flight_, [id](const auto& flight) { return flight.first.to == id; });
-  give(id, Restarted{}, fmt::format("{} restarts", roster_.name(id)));
+  note(fmt::format("{} restarts", roster_.name(id)));
+  at(id).restart(now_, *this);
 }
 
 // One step and its effects.
 
 void World::give(AgentId id, const Input& input, const std::string& heading, bool always) {
-  Agent& agent = at(id);
-  Outbox out;
-  agent.protocol->step({id, now_, roster_.group_of(id).agents, roster_, agent.random, agent.crypto}, input, out);
-  if (always || !out.empty()) note(heading);
+  if (always) note(heading);
+  heading_if_effects_ = always ? "" : heading;
+  at(id).step(0, now_, input, *this);
+}
+
+void World::stepped(AgentId, const Outbox& out) {
+  if (const std::string heading = std::exchange(heading_if_effects_, {}); !heading.empty() && !out.empty())
+    note(heading);
   if (out.spent() > Duration::zero()) note("  takes " + text(out.spent()));
-  for (const Effect& effect : out.effects()) perform(id, effect);
 }
 
-void World::perform(AgentId id, const Effect& effect) {
-  Agent& agent = at(id);
-  const auto begin_work = [&](WorkKey key, const std::string& what, std::optional<Transfer> transfer) {
-    agent.work[key] = {std::move(transfer)};
-    note(fmt::format("  begins work {}: {}", key_text(key), what));
-  };
-  std::visit(Overload{
-                 [&](const Send& effect_send) { send(id, effect_send.to, effect_send.body); },
-                 [&](const SetTimer& timer) { set_timer(id, timer.key, timer.after); },
-                 [&](const CancelTimer& timer) {
-                   if (agent.timers.erase(timer.key)) note(fmt::format("  cancels timer {}", key_text(timer.key)));
-                 },
-                 [&](const Compute& compute) { begin_work(compute.key, fmt::format("{} flops", compute.flops), {}); },
-                 [&](const Transfer& transfer) {
-                   begin_work(transfer.key, fmt::format("{} bytes to {}", transfer.bytes, roster_.name(transfer.to)),
-                              transfer);
-                 },
-                 [&](const Emit& said) { emit(id, said.event); },
-             },
-             effect);
+void World::start_work(AgentId id, const Effect& work) {
+  if (const auto* transfer = std::get_if<Transfer>(&work)) {
+    at(id).work[transfer->key] = {*transfer};
+    note(fmt::format("  begins work {}: {} bytes to {}", key_text(transfer->key), transfer->bytes,
+                     roster_.name(transfer->to)));
+  } else {
+    const auto& compute = std::get<Compute>(work);
+    at(id).work[compute.key] = {};
+    note(fmt::format("  begins work {}: {} flops", key_text(compute.key), compute.flops));
+  }
 }
 
-void World::send(AgentId from, const Recipients& to, const RecordPtr& body) {
+void World::send(AgentId from, AgentHost::Instance, const Send& effect) {
+  const RecordPtr& body = effect.body;
   const std::uint64_t message = ++at(from).sent;
   std::vector<AgentId> receivers;
-  to.each(from, [&](AgentId receiver, std::uint32_t) {
+  effect.to.each(from, [&](AgentId receiver, std::uint32_t) {
     if (index(receiver) >= roster_.size())
       throw LabError(fmt::format("{} sends to agent {}, who does not exist", roster_.name(from), index(receiver)));
     receivers.push_back(receiver);
@@ -209,19 +176,17 @@ void World::send(AgentId from, const Recipients& to, const RecordPtr& body) {
   note(fmt::format("  -> {}  {}", agent_names(receivers, roster_), body->text()));
 }
 
-void World::set_timer(AgentId id, TimerKey key, Duration after) {
-  const bool again = at(id).timers.insert_or_assign(key, now_ + after).second == false;
-  note(fmt::format("  sets timer {}{} for {}", key_text(key), again ? " again," : "", text(after)));
+void World::timer_set(AgentId, AgentHost::Instance, TimerKey key, const AgentHost::Timer& timer, bool replaced) {
+  note(fmt::format("  sets timer {}{} for {}", key_text(key), replaced ? " again," : "", text(timer.due - now_)));
 }
 
-void World::emit(AgentId id, const RecordPtr& record) {
-  events_.push_back({.time = now_,
-                     .agent = id,
-                     .number = at(id).events++,
-                     .kind = EventKind::emitted,
-                     .type = record->type,
-                     .record = record});
-  quiet_ ? write(describe(events_.back())) : write("  emits " + record->text());
+void World::timer_cancelled(AgentId, TimerKey key) {
+  note(fmt::format("  cancels timer {}", key_text(key)));
+}
+
+void World::record(Event event) {
+  quiet_ ? write(describe(event)) : write("  emits " + event.record->text());
+  events_.push_back(std::move(event));
 }
 
 // The page.

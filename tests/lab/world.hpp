@@ -14,9 +14,8 @@
 #include <vector>
 
 #include "core/catalog.hpp"
-#include "core/derivation.hpp"
 #include "core/event.hpp"
-#include "lab/words.hpp"
+#include "lab/agent_host.hpp"
 
 namespace conclave::lab {
 
@@ -39,7 +38,7 @@ struct PendingTimer {
   auto operator<=>(const PendingTimer&) const = default;
 };
 
-class World {
+class World final : private AgentHost::Driver {
  public:
   /// The lab needs one seed and any will do: what depends on randomness belongs into a scenario.
   static constexpr std::uint64_t kSeed = 1;
@@ -103,13 +102,14 @@ class World {
 
   Agent& at(AgentId id);
   const Agent& at(AgentId id) const;
-  std::unique_ptr<Protocol> build(AgentId id);
   /// One step, under a heading that says what came in.
   void give(AgentId id, const Input& input, const std::string& heading, bool always = true);
-  void perform(AgentId id, const Effect& effect);
-  void send(AgentId from, const Recipients& to, const RecordPtr& body);
-  void set_timer(AgentId id, TimerKey key, Duration after);
-  void emit(AgentId id, const RecordPtr& record);
+  void stepped(AgentId id, const Outbox& out) override;
+  void send(AgentId from, AgentHost::Instance, const Send& effect) override;
+  void timer_set(AgentId id, AgentHost::Instance, TimerKey key, const AgentHost::Timer& timer, bool replaced) override;
+  void timer_cancelled(AgentId id, TimerKey key) override;
+  void start_work(AgentId id, const Effect& work) override;
+  void record(Event event) override;
   void note(const std::string& line);
 
   Roster roster_;
@@ -121,22 +121,7 @@ class World {
   bool started_ = false;
   bool quiet_ = false;
   std::string page_;
+  std::string heading_if_effects_;  ///< of the current step
 };
-
-/// Configures a component of a catalog, or throws what is wrong with it.
-template <class Catalog>
-typename Catalog::Chosen choose(const Component& component, const typename Catalog::Context& context) {
-  if (!Catalog::has(component.name))
-    throw LabError("nothing is called `" + component.name + "`; " + suggestion(component.name, Catalog::names()));
-  Diagnostics diagnostics;
-  auto chosen = Catalog::configure(component.name, component.options, diagnostics);
-  if (diagnostics.empty()) chosen.check(context, diagnostics);
-  if (!diagnostics.empty()) throw LabError(diagnostics.text(component.name, {}));
-  if constexpr (std::same_as<Catalog, ProtocolCatalog> || std::same_as<Catalog, LayerCatalog>) {
-    std::vector<std::string> warnings;  // the network is ideal, so only rules between options apply
-    Derivation(context, component.name, warnings).apply(component.name, chosen);
-  }
-  return chosen;
-}
 
 }  // namespace conclave::lab

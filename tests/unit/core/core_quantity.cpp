@@ -25,7 +25,7 @@ TEST_CASE("a quantity is written as it is read") {
 TEST_CASE("quantities are numbers in the units of results") {
   CHECK(parse_quantity("1ms")->number() == 1e6);
   CHECK(parse_quantity("2.5")->number() == 2.5);
-  CHECK(parse_quantity("5%")->number() == doctest::Approx(0.05).epsilon(1e-9));
+  CHECK(parse_quantity("5%")->number() == doctest::Approx(0.05).scale(0).epsilon(1e-9));
 }
 
 TEST_CASE("a range has two ends of one kind in ascending order") {

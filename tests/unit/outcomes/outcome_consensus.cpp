@@ -62,7 +62,7 @@ TEST_CASE("a round that is decided tells its proposal, its latency and who is le
   CHECK(round["phases"] == Json{{"prepare", 1}});
   CHECK(round["requests"] == 1);
   CHECK(round["latency_ns"] == 7'000'000);  // from the request to the first honest decision
-  CHECK(round["confidence"].get<double>() == doctest::Approx(2.0 / 3));
+  CHECK(round["confidence"].get<double>() == doctest::Approx(2.0 / 3).scale(0));
   CHECK_FALSE(round.contains("decisions"));
 }
 

@@ -140,7 +140,7 @@ TEST_CASE("outcomes: a task that two agents hold counts once, at its best") {
   CHECK(value["value"] == 5.0);
   CHECK(value["done_value"] == 3.0);
   CHECK(value["optimum"] == 5.0);
-  CHECK(value["done_gap"] == doctest::Approx(0.4));
+  CHECK(value["done_gap"] == doctest::Approx(0.4).scale(0));
 }
 
 TEST_CASE("outcomes: what a hierarchy measured stands beside what it predicted") {

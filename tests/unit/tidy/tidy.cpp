@@ -103,6 +103,11 @@ TEST_CASE("tidy: the rules on leftovers can fail") {
   CHECK(found_by(leftover_rule, "src/core/a.cpp", "int TODOS;\n") == 0);
 }
 
+TEST_CASE("tidy: the rule on tolerances can fail") {
+  CHECK(found_by(approx_rule, "tests/unit/a.cpp", "CHECK(x == doctest::Approx(50e-6).epsilon(0.05));\n") == 1);
+  CHECK(found_by(approx_rule, "tests/unit/a.cpp", "CHECK(x == doctest::Approx(50e-6).scale(0).epsilon(0.05));\n") == 0);
+}
+
 TEST_CASE("tidy: the rules on sizes can fail") {
   CHECK(found_by(line_rule, "src/core/a.cpp", std::string(kColumnsMax, 'x')) == 0);
   CHECK(found_by(line_rule, "src/core/a.cpp", std::string(kColumnsMax + 1, 'x')) == 1);

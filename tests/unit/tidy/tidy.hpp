@@ -41,6 +41,7 @@ Findings ban_rule(const Source& file);
 /// Tests that are skipped or excused.
 Findings skip_rule(const Source& file);
 /// Notes of unfinished work.
+Findings approx_rule(const Source& file);
 Findings leftover_rule(const Source& file);
 /// Lines, but for the insides of raw literals, which cannot be broken.
 Findings line_rule(const Source& file);

@@ -35,7 +35,7 @@ const std::map<std::string, std::set<std::string>> kArrows{
     {"run", {"core", "scenario", "trace", "engine", "process"}},
     {"regression", {"core", "scenario", "trace", "process", "run"}},
     {"sweep", {"core", "scenario", "trace", "engine", "process", "run"}},
-    {"explorer", {"core", "words", "scenario", "trace", "engine", "process", "run"}},
+    {"explorer", {"core", "words", "scenario", "trace", "engine", "process", "run", "report"}},
     {"report", {"core", "scenario", "trace", "process", "run", "sweep"}},
     {"cli",
      {"core", "words", "scenario", "trace", "engine", "process", "run", "regression", "sweep", "explorer", "report"}},
@@ -186,6 +186,16 @@ Findings skip_rule(const Source& file) {
   return found;
 }
 
+/// Approx adds its scale, 1 by default, to the magnitude of the value. That makes the tolerance for small values huge.
+Findings approx_rule(const Source& file) {
+  Findings found;
+  for (std::size_t at = file.code.find("Approx("); at != std::string::npos; at = file.code.find("Approx(", at + 1))
+    if (file.code.substr(at, file.code.find(';', at) - at).find(".scale(") == std::string::npos)
+      found.push_back({static_cast<std::size_t>(std::count(file.code.data(), file.code.data() + at, '\n')),
+                       "Approx needs .scale(0)"});
+  return found;
+}
+
 Findings leftover_rule(const Source& file) {
   static const std::string kMarks[] = {std::string("TO") + "DO", std::string("FIX") + "ME", std::string("XX") + "X"};
   Findings found;
@@ -241,7 +251,7 @@ Findings header_rule(const Source& file) {
 const std::vector<Rule> kRules{
     {"arrows", arrow_rule},       {"bans", ban_rule},         {"skipped tests", skip_rule},
     {"leftovers", leftover_rule}, {"line length", line_rule}, {"function length", function_rule},
-    {"headers", header_rule},
+    {"headers", header_rule},     {"tolerances", approx_rule},
 };
 
 // Rules about the tree as a whole.

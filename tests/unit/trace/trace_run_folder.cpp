@@ -12,10 +12,12 @@ namespace fs = std::filesystem;
 
 namespace {
 
-void fill(const RunFolder& folder, std::string_view verdict) {
-  write_file(folder.path() / "verdict.json", verdict);
-  fs::create_directory(folder.path() / "plots");
-  write_file(folder.path() / "plots" / verdict, "");
+std::string verdict_text(std::string_view label) {
+  return R"({"checks":[],"fingerprint":")" + std::string(label) + R"("})";
+}
+
+void fill(const RunFolder& folder, std::string_view label) {
+  write_file(folder.path() / "verdict.json", verdict_text(label));
 }
 
 std::string refusal(const fs::path& target) {
@@ -42,7 +44,7 @@ TEST_CASE("run folder: appears with publish, parents included") {
   CHECK(folder.path().filename() == ".run.partial-" + std::to_string(getpid()));
   folder.publish();
   CHECK(folder.path() == target);
-  CHECK(read_file(target / "verdict.json") == "pass");
+  CHECK(read_file(target / "verdict.json") == verdict_text("pass"));
   CHECK(std::distance(fs::directory_iterator(target.parent_path()), fs::directory_iterator()) == 1);
 }
 
@@ -58,20 +60,22 @@ TEST_CASE("run folder: an unpublished one leaves nothing, and a former run as it
     fill(folder, "new");
   }
   CHECK(scratch.entries() == 1);
-  CHECK(read_file(scratch / "run/verdict.json") == "former");
+  CHECK(read_file(scratch / "run/verdict.json") == verdict_text("former"));
 }
 
-TEST_CASE("run folder: replaces a former run completely") {
+TEST_CASE("run folder: replaces the files of a former run and no others") {
   Scratch scratch;
   for (const std::string_view verdict : {"former", "new"}) {
     RunFolder folder(scratch / "run/");
     fill(folder, verdict);
+    if (verdict == "former") write_file(folder.path() / "trace.jsonl", "");
     folder.publish();
+    if (verdict == "former") write_file(scratch / "run/notes.txt", "mine");
   }
   CHECK(scratch.entries() == 1);
-  CHECK(read_file(scratch / "run/verdict.json") == "new");
-  CHECK(fs::exists(scratch / "run/plots/new"));
-  CHECK_FALSE(fs::exists(scratch / "run/plots/former"));
+  CHECK(read_file(scratch / "run/verdict.json") == verdict_text("new"));
+  CHECK(read_file(scratch / "run/notes.txt") == "mine");
+  CHECK_FALSE(fs::exists(scratch / "run/trace.jsonl"));
 }
 
 TEST_CASE("run folder: replaces an empty folder") {
@@ -80,7 +84,7 @@ TEST_CASE("run folder: replaces an empty folder") {
   RunFolder folder(scratch / "run");
   fill(folder, "pass");
   folder.publish();
-  CHECK(read_file(scratch / "run/verdict.json") == "pass");
+  CHECK(read_file(scratch / "run/verdict.json") == verdict_text("pass"));
 }
 
 TEST_CASE("run folder: refuses what is not a run's, before anything is run") {
@@ -132,7 +136,7 @@ TEST_CASE("run folder: results that cannot be published are kept, and the target
     }
   }
   CHECK(has(message, "kept in " + kept.native()));
-  CHECK(read_file(kept / "verdict.json") == "pass");
+  CHECK(read_file(kept / "verdict.json") == verdict_text("pass"));
   CHECK(read_file(scratch / "run/precious") == "precious");
   CHECK(scratch.entries() == 2);
 }

@@ -1,11 +1,16 @@
-#include "run/performance_bounds.hpp"
+// Warns about bidders whose machines are outside the bounds of an auction's `performance` criterion. The machines are
+// only known once the platform is loaded, so no option check can find this.
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
+#include "core/reporting.hpp"
+#include "words/auction/ability.hpp"
 #include "words/auction/amounts.hpp"
+#include "words/auction/events.hpp"
 
 namespace conclave {
 
@@ -18,7 +23,15 @@ std::string names_of(const std::vector<AgentId>& bidders, const Roster& roster) 
                              : fmt::format("{} and {} others", first, bidders.size() - 1);
 }
 
-}  // namespace
+class PerformanceBounds final : public WarningSource {
+ public:
+  void observe(const Event& event) override;
+  std::vector<std::string> warnings(const RunFacts& facts) const override;
+
+ private:
+  std::map<AgentId, Millionths> performance_;                            ///< by bidder
+  std::map<AgentId, std::shared_ptr<const AuctionOpened>> first_calls_;  ///< by auctioneer
+};
 
 void PerformanceBounds::observe(const Event& event) {
   if (const auto* ability = event.record->as<BidderAbility>()) performance_.emplace(event.agent, ability->performance);
@@ -26,7 +39,8 @@ void PerformanceBounds::observe(const Event& event) {
     first_calls_.try_emplace(event.agent, std::static_pointer_cast<const AuctionOpened>(event.record));
 }
 
-std::vector<std::string> PerformanceBounds::misfits(const Roster& roster) const {
+std::vector<std::string> PerformanceBounds::warnings(const RunFacts& facts) const {
+  const Roster& roster = facts.roster;
   std::set<std::string> found;
   for (const auto& [auctioneer, call] : first_calls_)
     for (const Criterion& criterion : call->terms.criteria) {
@@ -59,5 +73,9 @@ std::vector<std::string> PerformanceBounds::misfits(const Roster& roster) const 
     }
   return {found.begin(), found.end()};
 }
+
+const bool registered = add_warning_source<PerformanceBounds>("performance_bounds", "auction");
+
+}  // namespace
 
 }  // namespace conclave

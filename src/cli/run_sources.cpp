@@ -1,0 +1,37 @@
+#include "cli/run_sources.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/user_error.hpp"
+
+namespace conclave {
+
+void RunSourceOptions::declare(const Command& command) {
+  command.changes("--set", set, "override one value in each scenario, as in agents.replica.count=7");
+  command.changes("--set-b", set_second, "override one value in the second scenario only");
+  command.seed(seed, "use this seed instead of each scenario's");
+  command.time_limit(time_limit);
+}
+
+std::vector<RunSource> RunSourceOptions::sources() const {
+  std::vector<RunSource> all{{first, {.set = set, .seed = seed}}};
+  if (!second.empty()) {
+    all.push_back({second, all.front().overrides});
+    all.back().overrides.set.insert(all.back().overrides.set.end(), set_second.begin(), set_second.end());
+  }
+  const auto refuse = [](std::string_view option, const RunSource& source) {
+    throw UserError(fmt::format("{} cannot change {}, which is a finished run\n      = to run it again, name {}",
+                                option, source.path.string(), (source.path / "scenario.yaml").string()));
+  };
+  if (!set_second.empty() && second.empty()) throw UserError("--set-b needs a second scenario to compare with");
+  if (!set_second.empty() && all.back().is_folder()) refuse("--set-b", all.back());
+  if (std::all_of(all.begin(), all.end(), [](const RunSource& source) { return source.is_folder(); })) {
+    if (!set.empty()) refuse("--set", all.front());
+    if (seed) refuse("--seed", all.front());
+  }
+  return all;
+}
+
+}  // namespace conclave

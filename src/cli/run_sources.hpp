@@ -1,0 +1,28 @@
+// The arguments that `diff` and `report` share: one or two runs, each a folder or a scenario.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/command.hpp"
+#include "run/recorded_runs.hpp"
+
+namespace conclave {
+
+struct RunSourceOptions {
+  std::string first;
+  std::string second;  ///< may be empty
+  std::vector<std::string> set;
+  std::vector<std::string> set_second;
+  std::optional<std::uint64_t> seed;
+  Duration time_limit = std::chrono::minutes(10);
+
+  /// Declares --set, --set-b, --seed and --time-limit.
+  void declare(const Command& command);
+  /// Throws UserError for an option that applies to none of the sources.
+  std::vector<RunSource> sources() const;
+};
+
+}  // namespace conclave

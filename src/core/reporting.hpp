@@ -1,0 +1,73 @@
+// Registers how events appear in reports, time series and warnings. Each family does this beside its events, and so can
+// a user's protocol:
+//
+//   const bool registered = add_phrases({{"order_shipped", "ships order {order} to {@customer}"}}) &&
+//                           add_work_tracker(track_orders);
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <initializer_list>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/checker.hpp"
+
+namespace conclave {
+
+/// How an emitted record reads after the name of its agent: `decides {digest} for slot {sequence}`. A field can be
+/// nested, `{epoch.term}`, an agent, `{@client}`, a duration, `{~elapsed}`, or an amount in millionths, `{#payment}`.
+/// Both strings must be literals.
+struct Phrase {
+  std::string_view record;
+  std::string_view words;
+};
+bool add_phrases(std::initializer_list<Phrase> added);
+const std::vector<Phrase>& phrases();
+
+/// Collects units of work for the `over_time` section of a scenario. `kind` is a literal such as "requests", and
+/// becomes a key in over_time.json. Everything happens at the time of the current event.
+class WorkLog {
+ public:
+  /// Identifies one unit among those of its kind.
+  using Key = std::array<std::uint64_t, 4>;
+
+  /// Has no effect on work that is already open.
+  virtual void begin(std::string_view kind, const Key& key) = 0;
+  /// Has no effect unless the work is open. `done` is false for work that failed.
+  virtual void end(std::string_view kind, const Key& key, bool done = true) = 0;
+  /// For work that is only reported when it completes.
+  virtual void completed(std::string_view kind, Duration elapsed) = 0;
+
+ protected:
+  ~WorkLog() = default;
+};
+
+/// Sees every emitted event, and logs those that begin or end work. Returns whether the event is one of its own.
+using WorkTracker = bool (*)(const Event& event, const Roster& roster, WorkLog& log);
+bool add_work_tracker(WorkTracker tracker);
+const std::vector<WorkTracker>& work_trackers();
+
+/// Watches a run and warns about results that may mislead. Warnings do not change the verdict.
+class WarningSource : public Observer {
+ public:
+  EventKinds interests() const override { return {EventKind::emitted}; }
+  virtual std::vector<std::string> warnings(const RunFacts& facts) const = 0;
+};
+struct WarningSourceInfo {
+  std::string_view name;    ///< orders the warnings, which must not depend on the order of linking
+  std::string_view family;  ///< it watches the runs in which an agent belongs to this family; `any` for all runs
+  std::unique_ptr<WarningSource> (*make)();
+};
+bool add_warning_source(const WarningSourceInfo& info);
+const std::vector<WarningSourceInfo>& warning_sources();
+
+template <class Source>
+bool add_warning_source(std::string_view name, std::string_view family) {
+  return add_warning_source(
+      {name, family, []() -> std::unique_ptr<WarningSource> { return std::make_unique<Source>(); }});
+}
+
+}  // namespace conclave

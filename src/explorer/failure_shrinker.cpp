@@ -1,0 +1,117 @@
+#include "explorer/failure_shrinker.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "core/json.hpp"
+#include "explorer/counterexample_file.hpp"
+#include "explorer/shrink_scenario.hpp"
+#include "process/interrupt.hpp"
+#include "process/jobs.hpp"
+#include "run/judged_run.hpp"
+#include "scenario/yaml.hpp"
+
+namespace conclave {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+/// The check and its subject, without the event numbers, which differ from run to run.
+Json reason_of(const Json& check) {
+  Json subject = check.value("subject", Json::object());
+  subject.erase("events");
+  return {{"check", check["name"]}, {"subject", std::move(subject)}};
+}
+
+std::size_t fault_count(const Value& document) {
+  const Value* faults = document.find("faults");
+  return faults ? faults->items.size() : 0;
+}
+
+class FailureShrinker {
+ public:
+  FailureShrinker(const ShrinkOptions& options, const std::function<void(std::uint64_t)>& progress)
+      : options_(options), progress_(progress) {}
+
+  std::optional<ShrunkScenario> shrink(const Scenario& scenario) {
+    Value document = own_document(options_.file, options_.overrides.set);
+    document.set("seed", Value::scalar(fmt::format("{}", scenario.seed)));
+    if (options_.overrides.swarm) {
+      std::erase_if(document.entries, [](const Value::Entry& entry) { return entry.key == "swarm"; });
+      document.set("faults", *scenario.resolved.find("faults"));
+    }
+    move_document(document, scenario, options_.out);
+    check_ = failing_check(document);
+    if (check_.is_null()) return std::nullopt;
+    reason_ = reason_of(check_);
+    Value small = shrink_document(document, scenario.roster, [this](const auto& all) { return first_that_fails(all); });
+    const std::string name = check_["name"], detail = check_["detail"];
+    const std::size_t faults = fault_count(small);
+    expect_failure(small, name, detail);
+    return ShrunkScenario{std::move(small), name, detail, fault_count(document), faults, runs_};
+  }
+
+ private:
+  Json failing_check(const Value& document) {
+    const auto run = run_job([&] { return judge(document); }, {.time_limit = options_.time_limit});
+    return run ? failing(*run) : Json();
+  }
+
+  /// Runs in the child process.
+  std::string judge(const Value& document) const {
+    const Loaded loaded = load_scenario_text(write_yaml(document), options_.out);
+    if (!loaded.scenario) return "[]";
+    Run run(*loaded.scenario);
+    return json_line(report_value(judge_run(*loaded.scenario, run))["checks"]);
+  }
+
+  /// The wanted failed check, as `run --json` has it. Null if there is none or the run gave no result.
+  Json failing(const JobResult& ended) {
+    runs_++;
+    if (ended.timed_out || !ended.crash.empty()) return nullptr;
+    Json vacuous;  // a vacuous check is chosen only if no other fails
+    for (const Json& check : parse_json<Json>(ended.output)) {
+      if (check["verdict"] != "fail") continue;
+      const bool wanted =
+          reason_.is_null() ? options_.check.empty() || check["name"] == options_.check : reason_of(check) == reason_;
+      if (wanted && (check.value("judged", 1) != 0 || !reason_.is_null())) return check;
+      if (wanted && vacuous.is_null()) vacuous = check;
+    }
+    return vacuous;
+  }
+
+  /// Runs the candidates in parallel batches. The first in their order wins, so the number of jobs changes nothing.
+  std::optional<std::size_t> first_that_fails(const std::vector<Value>& documents) {
+    progress_(runs_);
+    std::optional<std::size_t> first;
+    for (std::size_t next = 0; next < documents.size() && !first && !interrupt_asked; next += options_.jobs) {
+      const auto job = [&](std::size_t number) { return judge(documents[next + number]); };
+      const std::size_t batch = std::min<std::size_t>(options_.jobs, documents.size() - next);
+      run_jobs(batch, {options_.jobs, options_.time_limit}, job, [&](JobResult&& ended) {
+        Json check = failing(ended);
+        if (check.is_null() || (first && *first < next + ended.tag)) return;
+        first = next + ended.tag;
+        check_ = std::move(check);
+      });
+    }
+    return first;
+  }
+
+  const ShrinkOptions& options_;
+  const std::function<void(std::uint64_t)>& progress_;
+  Json reason_;  ///< null until the original scenario has failed
+  Json check_;   ///< of the last accepted candidate
+  std::uint64_t runs_ = 0;
+};
+
+}  // namespace
+
+std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const ShrinkOptions& options,
+                                             const std::function<void(std::uint64_t)>& progress) {
+  return FailureShrinker(options, progress).shrink(scenario);
+}
+
+}  // namespace conclave

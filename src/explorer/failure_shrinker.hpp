@@ -1,0 +1,38 @@
+// Minimises a failing scenario. The result fails the same check about the same subject.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "scenario/load.hpp"
+
+namespace conclave {
+
+struct ShrinkOptions {
+  std::string file;
+  Overrides overrides;
+  std::string check;  ///< the check that must keep failing; empty for the first that fails
+  unsigned jobs = 1;
+  Duration time_limit = std::chrono::minutes(1);  ///< a slower candidate does not count as failing
+  std::string out = "small.yaml";                 ///< paths in the result are relative to this file
+};
+
+struct ShrunkScenario {
+  Value document;  ///< with an `expect` section that names the failure
+  std::string check;
+  std::string detail;
+  std::size_t faults_before = 0;
+  std::size_t faults = 0;
+  std::uint64_t runs = 0;
+};
+
+/// `scenario` is the file, loaded with the overrides. Calls `progress` with the number of runs. After an interrupt it
+/// returns the smallest scenario so far. Returns nothing if the scenario does not fail, or if an interrupt came first.
+std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const ShrinkOptions& options,
+                                             const std::function<void(std::uint64_t)>& progress);
+
+}  // namespace conclave

@@ -1,2 +1,0 @@
-// Runs scenarios from C++.
-#pragma once

@@ -1,0 +1,129 @@
+#include "run/output_guard.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <fstream>
+#include <optional>
+#include <string>
+
+#include "engine/platform/platform.hpp"
+#include "scenario/file_kind.hpp"
+#include "scenario/yaml.hpp"
+#include "trace/output.hpp"
+#include "trace/run_folder.hpp"
+
+namespace conclave {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+struct ProtectedContent {
+  std::string_view description;
+  std::optional<OutputKind> replaced_by;
+};
+
+std::string first_bytes(const fs::path& file, std::size_t count) {
+  std::string text(count, '\0');
+  std::ifstream stream(file, std::ios::binary);
+  stream.read(text.data(), static_cast<std::streamsize>(count));
+  text.resize(static_cast<std::size_t>(stream.gcount()));
+  return text;
+}
+
+/// A YAML file counts even if it is invalid or only a fragment for others to include.
+bool holds_scenario(const fs::path& file) {
+  const std::string text = first_bytes(file, kScenarioBytesMax);
+  if (text.empty() || text.starts_with('<')) return false;
+  if (file.extension() == ".yaml" || file.extension() == ".yml") return true;
+  if (text.find("stop_at") == std::string::npos && text.find("include") == std::string::npos) return false;
+  Diagnostics ignored;
+  const std::optional<Value> document = parse_yaml(text, ignored);
+  return document && document->is_map() && (document->find("agents") || document->find("include"));
+}
+
+std::optional<ProtectedContent> protected_content(const fs::path& file) {
+  if (std::find(kRunFiles.begin(), kRunFiles.end(), file.filename().native()) != kRunFiles.end() &&
+      is_run_folder(file.parent_path()))
+    return ProtectedContent{"a result of a run", std::nullopt};
+  switch (file_kind(file)) {
+    case FileKind::sweep: return ProtectedContent{"a sweep file", std::nullopt};
+    case FileKind::database: return ProtectedContent{"a database", OutputKind::database};
+    case FileKind::journal: return ProtectedContent{"a journal of a sweep", OutputKind::journal};
+    case FileKind::other: break;
+  }
+  constexpr std::string_view kSearchState = R"({"conclave_search":)";
+  if (first_bytes(file, kSearchState.size()) == kSearchState)
+    return ProtectedContent{"the saved state of a search", OutputKind::search_state};
+  if (holds_scenario(file)) return ProtectedContent{"a scenario", OutputKind::scenario};
+  return std::nullopt;
+}
+
+bool is_among(const fs::path& file, const InputPaths& inputs) {
+  std::error_code ignored;
+  return std::any_of(inputs.begin(), inputs.end(),
+                     [&](const fs::path& input) { return fs::equivalent(file, input, ignored); });
+}
+
+}  // namespace
+
+void check_output(const fs::path& target, OutputKind kind, const InputPaths& inputs, std::string_view option) {
+  std::error_code ignored;
+  if (!fs::is_regular_file(target, ignored)) return;
+  const auto refuse = [&](std::string_view what) {
+    throw OutputError(target,
+                      fmt::format("is {} and would be overwritten\n      = name another file with {}", what, option));
+  };
+  if (is_among(target, inputs)) refuse("an input of this command");
+  const std::optional<ProtectedContent> content = protected_content(fs::canonical(target));
+  if (content && content->replaced_by != kind) refuse(content->description);
+}
+
+void check_run_folder(const fs::path& folder, const Scenario& scenario, const InputPaths& inputs) {
+  for (const std::string_view name : kRunFiles) {
+    const fs::path file = folder / name;
+    if (!is_among(file, inputs)) continue;
+    // Running a folder's own scenario.yaml again writes the same text, which loses nothing.
+    const std::string resolved = write_yaml(scenario.resolved) + "\n";
+    if (name == "scenario.yaml" && first_bytes(file, resolved.size() + 1) == resolved) continue;
+    throw OutputError(file, "is an input of this run and would be overwritten\n      = name another folder with --out");
+  }
+}
+
+InputPaths paths_of(const InputRecord& record) {
+  InputPaths paths;
+  for (const InputFile& file : record.files()) paths.push_back(file.path);
+  return paths;
+}
+
+InputPaths scenario_inputs(const Scenario& scenario, const InputRecord& record) {
+  try {
+    record_platform_files(scenario.platform);
+  } catch (const InputError&) {  // the run reports it, with the position
+  }
+  InputPaths paths = paths_of(record);
+  for (const GroupSection& group : scenario.groups)
+    if (const Value* program = group.protocol.options.find("program"))
+      for (const Value& argument : program->items) paths.emplace_back(argument.text);
+  return paths;
+}
+
+InputPaths scenario_inputs(const fs::path& file, const Overrides& overrides) {
+  const InputRecord record;
+  const Loaded loaded = load_scenario(file, overrides);
+  InputPaths paths = loaded.scenario ? scenario_inputs(*loaded.scenario, record) : paths_of(record);
+  paths.push_back(file);
+  return paths;
+}
+
+void check_output_of(const std::vector<fs::path>& scenarios, const Overrides& overrides, const fs::path& target,
+                     std::string_view option) {
+  if (std::error_code ignored; !fs::is_regular_file(target, ignored)) return;
+  InputPaths inputs;
+  for (const fs::path& scenario : scenarios)
+    for (fs::path& input : scenario_inputs(scenario, overrides)) inputs.push_back(std::move(input));
+  check_output(target, OutputKind::other, inputs, option);
+}
+
+}  // namespace conclave

@@ -1,0 +1,37 @@
+// Decides which files a command may write. Every command calls it before it does any work.
+#pragma once
+
+#include <filesystem>
+#include <string_view>
+#include <vector>
+
+#include "scenario/input_files.hpp"
+#include "scenario/load.hpp"
+
+namespace conclave {
+
+/// What a command is about to write. A file of one of the named kinds is only replaced by the same kind.
+enum class OutputKind { other, scenario, database, journal, search_state };
+
+using InputPaths = std::vector<std::filesystem::path>;
+
+/// Throws OutputError if `target` is one of the inputs under any name, is a sweep file or a result in a run folder, or
+/// holds a scenario, database, journal or search state and `kind` is something else. The message recommends `option`.
+void check_output(const std::filesystem::path& target, OutputKind kind, const InputPaths& inputs,
+                  std::string_view option);
+
+/// Throws OutputError if publishing a run of the scenario in `folder` would change or remove one of its inputs.
+void check_run_folder(const std::filesystem::path& folder, const Scenario& scenario, const InputPaths& inputs);
+
+InputPaths paths_of(const InputRecord& record);
+
+/// The files that a scenario needs: those that were recorded while it was loaded, its platform's, and its programs.
+InputPaths scenario_inputs(const Scenario& scenario, const InputRecord& record);
+/// Loads the scenario to find them. For an invalid one, returns the files that were read until then.
+InputPaths scenario_inputs(const std::filesystem::path& file, const Overrides& overrides = {});
+
+/// check_output() of a file of kind `other`, against the inputs of scenarios. Loads them only if `target` exists.
+void check_output_of(const std::vector<std::filesystem::path>& scenarios, const Overrides& overrides,
+                     const std::filesystem::path& target, std::string_view option);
+
+}  // namespace conclave

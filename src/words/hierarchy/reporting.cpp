@@ -1,0 +1,54 @@
+// How hierarchy events appear in reports and time series.
+
+#include "core/reporting.hpp"
+
+#include "words/hierarchy/job_events.hpp"
+
+namespace conclave {
+
+namespace {
+
+bool track_hierarchy_work(const Event& event, const Roster&, WorkLog& log) {
+  const Record& record = *event.record;
+  const std::uint64_t agent = index(event.agent);
+  if (const auto* job = record.as<JobSubmitted>()) {
+    log.begin("jobs", {agent, job->job});
+  } else if (const auto* accepted = record.as<JobAccepted>()) {
+    log.end("jobs", {agent, accepted->job});
+  } else if (const auto* finished = record.as<TaskFinished>()) {
+    log.completed("tasks", finished->elapsed);
+  } else {
+    return false;
+  }
+  return true;
+}
+
+bool register_hierarchy_reporting() {
+  add_work_tracker(track_hierarchy_work);
+  return add_phrases({
+      {"escalated", "escalates its work to its manager"},
+      {"job_accepted", "receives the result of its job: {completed} tasks done, {failed} failed"},
+      {"job_finished", "has settled all tasks of its job"},
+      {"job_started", "begins the job"},
+      {"job_submitted", "submits a job of {tasks} tasks"},
+      {"leader_elected", "leads term {epoch.term}"},
+      {"member_joined", "reports to {@manager}"},
+      {"performance_predicted", "expects the job to take {~makespan}"},
+      {"place_left", "leaves its position: {reason}"},
+      {"reorganised", "changes its organisation: {reason}"},
+      {"structure_designed", "designs a structure of {members} members: {structure}"},
+      {"structure_ready", "has heard from all {members} members"},
+      {"suspected", "suspects {@suspect} after {~silence} of silence"},
+      {"task_analysed", "analyses a job of {tasks} tasks"},
+      {"task_finished", "has done task {task} in {~elapsed}"},
+      {"task_settled", "settles task {task}, done by {@worker}"},
+      {"task_started", "begins task {task}"},
+      {"work_stopped", "stops the work of {@report}"},
+  });
+}
+
+const bool registered = register_hierarchy_reporting();
+
+}  // namespace
+
+}  // namespace conclave

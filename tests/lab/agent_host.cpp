@@ -1,0 +1,74 @@
+#include "lab/agent_host.hpp"
+
+#include "core/stack.hpp"
+
+namespace conclave::lab {
+
+AgentHost::AgentHost(const Roster& roster, const KeyRing& keys, std::uint64_t seed, AgentId id,
+                     std::vector<Component> components)
+    : stack(std::move(components)),
+      roster_(roster),
+      seed_(seed),
+      id_(id),
+      random_(Stream(seed, "agent").child(index(id))),
+      crypto_(keys, id, CryptoCost{}) {}
+
+void AgentHost::build(std::size_t instances) {
+  const Deployment deployment{roster_, roster_.group_of(id_), id_, seed_};
+  StackPlan honest{.protocol = choose<ProtocolCatalog>(stack.back(), deployment).make, .layers = {}};
+  for (auto layer = std::next(stack.rbegin()); layer != stack.rend(); ++layer) {
+    const bool is_behaviour = !LayerCatalog::has(layer->name) && BehaviourCatalog::has(layer->name);
+    honest.layers.push_back(is_behaviour ? choose<BehaviourCatalog>(*layer, deployment).make
+                                         : choose<LayerCatalog>(*layer, deployment).make);
+  }
+  std::vector<std::string> names;
+  for (const Component& element : stack) names.push_back(element.name);
+  std::vector<BehaviourCatalog::Chosen> chosen;
+  for (const Component& behaviour : behaviours) chosen.push_back(choose<BehaviourCatalog>(behaviour, deployment));
+  std::vector<const BehaviourCatalog::Chosen*> innermost_first;
+  for (auto each = chosen.rbegin(); each != chosen.rend(); ++each) innermost_first.push_back(&*each);
+  const auto plan =
+      std::make_shared<const StackPlan>(chosen.empty() ? honest : with_behaviours(honest, names, innermost_first));
+  for (std::size_t i = 0; i < instances; i++) instances_.push_back(make_stack(plan, deployment));
+}
+
+void AgentHost::step(Instance instance, Time now, const Input& input, Driver& driver) {
+  Outbox out;
+  instances_.at(instance)->step({id_, now, roster_.group_of(id_).agents, roster_, random_, crypto_}, input, out);
+  driver.stepped(id_, out);
+  for (const Effect& effect : out.effects()) {
+    std::visit(Overload{
+                   [&](const Send& send) { driver.send(id_, instance, send); },
+                   [&](const SetTimer& set) {
+                     const Timer timer{now + set.after, ++timers_set_};
+                     const bool replaced = !timers_.insert_or_assign({instance, set.key}, timer).second;
+                     driver.timer_set(id_, instance, set.key, timer, replaced);
+                   },
+                   [&](const CancelTimer& cancel) {
+                     if (timers_.erase({instance, cancel.key})) driver.timer_cancelled(id_, cancel.key);
+                   },
+                   [&](const Emit& emit) {
+                     driver.record({.time = now,
+                                    .agent = id_,
+                                    .number = events_++,
+                                    .kind = EventKind::emitted,
+                                    .type = emit.event->type,
+                                    .record = emit.event});
+                   },
+                   [&](const auto&) { driver.start_work(id_, effect); },
+               },
+               effect);
+  }
+}
+
+void AgentHost::fire(Instance instance, Time now, TimerKey key, Driver& driver) {
+  timers_.erase({instance, key});
+  step(instance, now, TimerFired{key}, driver);
+}
+
+void AgentHost::restart(Time now, Driver& driver) {
+  timers_.clear();
+  for (Instance instance = 0; instance < instances_.size(); instance++) step(instance, now, Restarted{}, driver);
+}
+
+}  // namespace conclave::lab
