@@ -8,6 +8,7 @@
 Needs Debian's python3-pandas (and python3-matplotlib to draw), which belong to /usr/bin/python3.
 """
 
+import contextlib
 import json
 import math
 import pathlib
@@ -51,17 +52,40 @@ def short_names(paths, taken=()):
     return {path: name if last.count(name) == 1 and name not in taken else path for path, name in zip(paths, last)}
 
 
+def _texts_by_run(connection, table, column):
+    """The entries of a table that databases of version 0.1 do not have, as a list for each run."""
+    texts = {}
+    if connection.execute("SELECT 1 FROM sqlite_master WHERE name = ?", [table]).fetchone():
+        for run, text in connection.execute(f"SELECT run, {column} FROM {table} ORDER BY rowid"):
+            texts.setdefault(run, []).append(text)
+    return texts
+
+
+def _warnings_of_revision_1(meta, values, seed):
+    """How a run of version 0.1 differs from what its parameters say."""
+    settings = [setting.split("=", 1) for setting in json.loads(meta.get("set", "[]"))]
+    settings += [(path, values[path]) for path in json.loads(meta["paths"]) if path in values]
+    warnings = []
+    if (wanted := dict(settings).get("seed", meta["first_seed"])) != meta["first_seed"]:
+        warnings.append(f"an earlier version ignored `seed={wanted}` and ran seed {seed}")
+    paths = [path for path, _ in settings]
+    if any(early.startswith((late + ".", late + "[")) for i, late in enumerate(paths) for early in paths[:i]):
+        warnings.append("an earlier version let a general parameter overwrite a more specific one")
+    return warnings
+
+
 def load_sweep(database):
     """A row for each run of the sweep's plan: its parameters under short names, seed, status, verdict and metrics.
 
     Where a metric is called like a parameter, that has its whole path; one that is called `seed` is `metrics.seed` here.
+    A parameter `seed` is the column `first_seed`. `failed_checks` has names joined by ", ", `warnings` texts joined by " | ".
 
     `frame.attrs` holds `units` (of metrics), `paths` (of parameters) and `provenance`.
     """
     database = pathlib.Path(database)
     if not database.exists():
         raise FileNotFoundError(f"{database}: there is no such database")
-    with sqlite3.connect(f"file:{database}?mode=ro", uri=True) as connection:
+    with contextlib.closing(sqlite3.connect(f"{database.absolute().as_uri()}?mode=ro", uri=True)) as connection:
         schema = connection.execute("PRAGMA user_version").fetchone()[0]
         if schema != SCHEMA:
             raise ValueError(f"{database}: its schema is {schema}, and this module reads {SCHEMA}")
@@ -76,12 +100,27 @@ def load_sweep(database):
         metrics = pandas.read_sql_query(
             "SELECT m.run, n.name, n.unit, m.value FROM metrics m JOIN metric_names n ON m.name = n.id "
             f"WHERE m.run IN (SELECT r.id {chosen})", connection)
-    first, repetitions = int(meta["first_seed"]), int(meta.get("repetitions", 0))  # 0: an older file
-    wanted = [seed >= first and (not repetitions or seed - first < repetitions) for seed in map(int, runs["seed"])]
+        failed_checks = _texts_by_run(connection, "failed_checks", "name")
+        warnings = _texts_by_run(connection, "warnings", "text")
+    revision, _, campaign = meta.get("revision", "").partition(" ")
+    own_seeds = campaign == meta["campaign"] and revision != "1"  # revision 1 ignored a parameter `seed`
+    points = [json.loads(text) for text in runs["parameters"]]
+    if not own_seeds:
+        warnings = {run: _warnings_of_revision_1(meta, values, seed)
+                    for run, values, seed in zip(runs["run"], points, runs["seed"])}
+    runs["failed_checks"] = [", ".join(failed_checks.get(run, [])) for run in runs["run"]]
+    runs["warnings"] = [" | ".join(warnings.get(run, [])) for run in runs["run"]]
+    repetitions = int(meta.get("repetitions", 0))  # 0: an older file
+    firsts = [int(values["seed"] if own_seeds and "seed" in values else meta["first_seed"]) for values in points]
+    wanted = [(seed - first) % 2**64 < repetitions if repetitions else seed >= first
+              for seed, first in zip(map(int, runs["seed"]), firsts)]
     runs = runs.loc[wanted].reset_index(drop=True)
     paths = json.loads(meta["paths"])
-    metrics["name"] = [f"metrics.{name}" if name in runs.columns else name for name in metrics["name"]]
-    names = short_names(paths, {*metrics["name"], *runs.columns})
+    columns = {*runs.columns, *(["first_seed"] if "seed" in paths else [])}
+    metrics["name"] = [f"metrics.{name}" if name in columns else name for name in metrics["name"]]
+    names = short_names(paths, {*metrics["name"], *columns})
+    if "seed" in paths:
+        names["seed"] = "first_seed"
     parameters = runs.pop("parameters").map(json.loads)
     for path in paths:
         runs[names[path]] = [number(values[path]) if path in values else None for values in parameters]
@@ -113,10 +152,13 @@ def t95(degrees):
 
 
 def mean_ci(frame, by, metric):
-    """For each group: mean, half the 95 % confidence interval (`ci`), and number (`runs`) of the runs with the metric."""
-    groups = frame.dropna(subset=[metric]).groupby(by, sort=True)[metric]
+    """For each group: mean, half the 95 % confidence interval (`ci`), and number (`runs`) of the runs with the metric.
+
+    Points that leave a parameter of `by` unset form groups with NaN there. `ci` is NaN for a single run.
+    """
+    groups = frame.dropna(subset=[metric]).groupby(by, sort=True, dropna=False)[metric]
     out = groups.agg(mean="mean", std="std", runs="count").reset_index()
-    out["ci"] = [t95(runs - 1) * std / math.sqrt(runs) if runs > 1 else 0.0 for std, runs in zip(out["std"], out["runs"])]
+    out["ci"] = [t95(runs - 1) * std / math.sqrt(runs) if runs > 1 else math.nan for std, runs in zip(out["std"], out["runs"])]
     return out.drop(columns="std")
 
 

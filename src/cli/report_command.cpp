@@ -9,13 +9,13 @@
 
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
+#include "cli/sweep/sweep.hpp"
 #include "core/units.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
 #include "report/report_page.hpp"
 #include "run/output_guard.hpp"
 #include "scenario/file_kind.hpp"
-#include "sweep/locations.hpp"
 
 namespace conclave {
 
@@ -68,9 +68,9 @@ std::optional<fs::path> database_named(const ReportCommand& command) {
   if (is_drawing(command))
     throw UserError(fmt::format("only a run can be drawn as SVG, and {} is a sweep; name an HTML file", runs.first));
   if (kind != FileKind::sweep) return runs.first;
-  const fs::path database = database_of(runs.first);
-  shown_plan(runs.first, Store(database, Store::Access::read));  // refuses the results of another version of the file
-  return database;
+  const SweepSource sweep = open_source(runs.first, "");
+  sweep.plan(Store(sweep.database, Store::Access::read));  // refuses the results of another version of the file
+  return sweep.database;
 }
 
 void write_runs(const ReportCommand& command, const std::vector<RunSource>& sources, Output& out) {

@@ -6,10 +6,10 @@
 
 #include "cli/commands.hpp"
 #include "cli/style.hpp"
+#include "cli/sweep/sweep.hpp"
 #include "core/user_error.hpp"
 #include "run/given_scenario.hpp"
 #include "scenario/file_kind.hpp"
-#include "sweep/sweep_campaign.hpp"
 
 namespace conclave {
 
@@ -18,7 +18,7 @@ namespace {
 /// Prints the errors of a scenario or a sweep.
 bool is_valid(const std::string& file) {
   try {
-    if (file_kind(file) == FileKind::sweep) return load_campaign(file).has_value();
+    if (file_kind(file) == FileKind::sweep) return open_campaign(file).has_value();
     require_scenario(file);
     const Loaded loaded = GivenScenario(file).load();
     fmt::print(stderr, "{}", loaded.errors);

@@ -25,6 +25,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <climits>
 #include <cstddef>
 #include <cstring>
 #include <fstream>
@@ -35,6 +36,7 @@
 #include "core/user_error.hpp"
 #include "programs/clock_page.hpp"
 #include "programs/idle.hpp"
+#include "programs/opened_files.hpp"
 
 namespace conclave {
 
@@ -47,10 +49,11 @@ constexpr std::int64_t kShortWait = 5'000'000;
 constexpr std::size_t kRandomBytesMax = 1 << 20;
 constexpr unsigned long long kFilesMax = 1 << 20;  ///< that select is asked about
 
-/// The system calls by which a program meets time and chance.
+/// The system calls by which a program meets time and chance, and those that open files.
 constexpr std::array kWatched{SYS_poll,         SYS_ppoll,        SYS_select,    SYS_pselect6,        SYS_epoll_wait,
                               SYS_epoll_pwait,  SYS_epoll_pwait2, SYS_nanosleep, SYS_clock_nanosleep, SYS_clock_gettime,
-                              SYS_gettimeofday, SYS_time,         SYS_futex,     SYS_getrandom,       SYS_sched_yield};
+                              SYS_gettimeofday, SYS_time,         SYS_futex,     SYS_getrandom,       SYS_sched_yield,
+                              SYS_open,         SYS_openat};
 /// Those that are watched when they are about its input, reading first.
 constexpr std::array kOnInput{SYS_read, SYS_fcntl, SYS_ioctl};
 
@@ -235,6 +238,7 @@ class VirtualProgram final : public Program {
   bool go_on_after(Thread& thread, int status);
   void leave(Thread& thread, int status);
   bool call(Thread& thread);
+  void report_open(const Thread& thread, int folder, std::uint64_t name, std::uint64_t flags) const;
   bool call_clock(Thread& thread, const Registers& all);
   bool call_sleep(Thread& thread, const Registers& all);
   bool call_futex(Thread& thread, const Registers& all);
@@ -436,6 +440,8 @@ bool VirtualProgram::call(Thread& thread) {
     case SYS_nanosleep:
     case SYS_clock_nanosleep: return call_sleep(thread, all);
     case SYS_futex: return call_futex(thread, all);
+    case SYS_open: return report_open(thread, AT_FDCWD, all.rdi, all.rsi), true;
+    case SYS_openat: return report_open(thread, static_cast<int>(all.rdi), all.rsi, all.rdx), true;
     case SYS_sched_yield: return answer(thread, all, 0), ready_.push_back(&thread), false;
     case SYS_getrandom: {
       std::string bytes(std::min<std::size_t>(all.rsi, kRandomBytesMax), '\0');
@@ -456,6 +462,24 @@ bool VirtualProgram::call(Thread& thread) {
       return wait(thread, State::input, input_waits_ ? kForever : now_ + kShortWait), false;
     default: return call_poll(thread, all);
   }
+}
+
+/// `name` is the address of a path, which is relative to the open folder `folder` of the program.
+void VirtualProgram::report_open(const Thread& thread, int folder, std::uint64_t name, std::uint64_t flags) const {
+  if (!on_program_opens_file || (flags & (O_DIRECTORY | O_PATH)) != 0) return;
+  constexpr std::size_t kPageBytes = 4096;
+  std::string text;
+  while (text.find('\0') == std::string::npos && text.size() < PATH_MAX) {  // the next page may not be mapped
+    const std::uint64_t from = name + text.size();
+    text += memory(thread, from, kPageBytes - from % kPageBytes).bytes;
+  }
+  std::filesystem::path file(text.substr(0, text.find('\0')));
+  std::error_code failed;
+  if (file.is_relative()) {
+    const std::string link = folder == AT_FDCWD ? "cwd" : fmt::format("fd/{}", folder);
+    file = std::filesystem::read_symlink(fmt::format("/proc/{}/{}", thread.tid, link), failed) / file;
+  }
+  if (!failed) on_program_opens_file(file, (flags & O_ACCMODE) != O_RDONLY || (flags & O_CREAT) != 0);
 }
 
 bool VirtualProgram::call_clock(Thread& thread, const Registers& all) {
@@ -629,6 +653,8 @@ bool VirtualProgram::read_counter(Thread& thread) {
 /// At the end of an exec, the kernel has left on the stack where to read clocks without a system call, and 16 random
 /// bytes. The clocks there become ours. Where that is not possible, the program is told of none and makes the call.
 void VirtualProgram::rule_start(const Thread& thread) {
+  if (std::error_code failed; on_program_opens_file)
+    on_program_opens_file(std::filesystem::read_symlink(fmt::format("/proc/{}/exe", thread.tid), failed), false);
   std::uint64_t at = registers(thread).rsp, word = 0;
   get(thread, at, &word, sizeof word);
   at += 8 * (word + 2);  // the number of arguments, they, and a zero

@@ -101,7 +101,7 @@ ReportPage report_of_sweep(const std::filesystem::path& database) {
   const SweepPlan plan = store.plan();
   SweepTable table;
   store.each_run([&](RunRecord&& run) {
-    if (plan.has_seed(run.seed)) table.add(run);
+    if (plan.includes(run)) table.add(run);
   });
   const std::string sentence =
       fmt::format("{} runs at {} points: {}.", table.runs(), plan.points.size(),

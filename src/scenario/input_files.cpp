@@ -125,6 +125,12 @@ InputFile hash_input(const std::filesystem::path& file, const std::string& name)
   return InputReader::read(file, InputKind::external, name, false);
 }
 
+std::string hash_of_file(const std::filesystem::path& file) {
+  InputFile input{.kind = InputKind::external};
+  read_from_disk(file, input, false);
+  return input.hash;
+}
+
 InputRecord::InputRecord() : outer_(innermost_record) {
   innermost_record = this;
 }

@@ -56,6 +56,9 @@ InputFile read_input(const std::filesystem::path& file, InputKind kind = InputKi
 /// Hashes an external file of any size in constant memory. Throws InputError.
 InputFile hash_input(const std::filesystem::path& file, const std::string& name = {});
 
+/// The hash that hash_input() gives, without recording the file. Throws InputError.
+std::string hash_of_file(const std::filesystem::path& file);
+
 /// Records the files that this thread reads during its lifetime. While any record exists, a file is read from disk only
 /// once: later reads return the same content, also in forked children. Records can be nested.
 class InputRecord {

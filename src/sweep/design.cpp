@@ -3,15 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
-#include <fstream>
-#include <iterator>
 
+#include "scenario/file_kind.hpp"
+#include "scenario/input_files.hpp"
 #include "scenario/shipped.hpp"
 #include "scenario/yaml.hpp"
 #include "sweep/axis.hpp"
 #include "sweep/blocks.hpp"
+#include "sweep/derived.hpp"
 #include "sweep/units.hpp"
 
 namespace conclave {
@@ -33,6 +32,8 @@ struct SweepSection {
   Written<Part::blocks> parameters;
   Written<Part::points> exclude;
   Written<Part::points> include;
+  Written<Part::settings> derive;
+  std::vector<std::string> inputs;
   std::optional<std::uint64_t> seed;
   std::uint32_t repetitions = 1;
   std::optional<StopRule> until;
@@ -73,12 +74,13 @@ struct ParamType<Written<kPart>> {
 const ParamTable& StopRule::params() {
   static const auto table =
       Params<StopRule>()
-          .require("metric", &StopRule::metric, "whose mean is to be known: the name of one of `metrics`")
-          .require("rel_ci", &StopRule::rel_ci, "half the confidence interval, relative to the mean, that is enough",
-                   {.least = Factor{1}})
-          .require("max", &StopRule::max, "repetitions of a point at most", {.least = 2, .most = kRepetitionsMax})
-          .add("confidence", &StopRule::confidence, "of the interval, by Student's t")
-          .add("every", &StopRule::every, "repetitions between two looks at the interval, which may run side by side",
+          .require("metric", &StopRule::metric, "name of the entry of `metrics` whose mean is estimated")
+          .require("rel_ci", &StopRule::rel_ci,
+                   "stop when half the confidence interval is at most this fraction of the mean", {.least = Factor{1}})
+          .require("max", &StopRule::max, "maximum number of repetitions of a point",
+                   {.least = 2, .most = kRepetitionsMax})
+          .add("confidence", &StopRule::confidence, "confidence level of the interval (Student's t)")
+          .add("every", &StopRule::every, "repetitions between two evaluations of the rule; they can run in parallel",
                {.least = 1, .most = kRepetitionsMax});
   return table;
 }
@@ -86,20 +88,25 @@ const ParamTable& StopRule::params() {
 const ParamTable& sweep_params() {
   static const auto table =
       Params<SweepSection>()
-          .add("title", &SweepSection::title, "what this sweep shows; the file's name by default")
-          .require("scenario", &SweepSection::scenario, "the scenario, relative to the sweep file")
-          .add("set", &SweepSection::set, "what is changed for all points, as by `conclave run --set`")
+          .add("title", &SweepSection::title, "title of the sweep; the default is the file's name")
+          .require("scenario", &SweepSection::scenario, "the scenario file, relative to the sweep file")
+          .add("set", &SweepSection::set, "overrides for all points, as with `conclave run --set`")
           .add("parameters", &SweepSection::parameters,
-               "combined each with each: grid, zip, list, latin_hypercube, sobol")
-          .add("exclude", &SweepSection::exclude, "left out of the blocks; a value may be a list or a range")
-          .add("include", &SweepSection::include, "single points on top")
-          .add("seed", &SweepSection::seed, "of the first repetition, the next one for the second; the scenario's")
-          .add("repetitions", &SweepSection::repetitions, "of each point, with the same seeds at every point",
+               "blocks of points (grid, zip, list, latin_hypercube, sobol); the sweep is their Cartesian product")
+          .add("exclude", &SweepSection::exclude, "points to remove from the blocks; a value can be a list or a range")
+          .add("include", &SweepSection::include, "single points to add")
+          .add("derive", &SweepSection::derive,
+               "parameters computed from others, for example `platform.star.hosts: count + 1`")
+          .add("inputs", &SweepSection::inputs,
+               "further files and folders that the results depend on, relative to the sweep file")
+          .add("seed", &SweepSection::seed,
+               "seed of the first repetition; repetition r uses seed + r; the default is the scenario's seed")
+          .add("repetitions", &SweepSection::repetitions, "runs of each point, with the same seeds at every point",
                {.least = 1, .most = kRepetitionsMax})
-          .add("until", &SweepSection::until, "repeat each point until a mean is known")
-          .add("metrics", &SweepSection::metrics, "what to keep of a run; all numbers of the results by default")
-          .add("time_limit", &SweepSection::time_limit, "of each run, on the clock on the wall", {.least = Duration(1)})
-          .add("memory_limit", &SweepSection::memory_limit, "of each run, which is killed when it holds more");
+          .add("until", &SweepSection::until, "repeat each point until the mean of a metric is precise enough")
+          .add("metrics", &SweepSection::metrics, "results to store for each run; the default is all numbers")
+          .add("time_limit", &SweepSection::time_limit, "wall-clock limit of each run", {.least = Duration(1)})
+          .add("memory_limit", &SweepSection::memory_limit, "a run that uses more memory is killed");
   return table;
 }
 
@@ -141,9 +148,9 @@ void check_until(const Value& document, const Sweep& sweep, Diagnostics& diagnos
   const Value& written = *document.find("until");
   if (sweep.until->max < sweep.repetitions)
     diagnostics.error(written.at,
-                      fmt::format("`max` is below the {} repetitions that every point gets", sweep.repetitions));
+                      fmt::format("`max` is less than the {} repetitions that every point gets", sweep.repetitions));
   if (sweep.until->confidence == Probability::of(1) || sweep.until->confidence == Probability())
-    diagnostics.error(written.at, "`confidence` lies between 0% and 100%, and is neither");
+    diagnostics.error(written.at, "`confidence` must be more than 0% and less than 100%");
   std::vector<std::string> names;
   for (const MetricSpec& metric : sweep.metrics) names.push_back(metric.name);
   if (!names.empty() && std::find(names.begin(), names.end(), sweep.until->metric) == names.end()) {
@@ -160,6 +167,34 @@ bool is_list(const Value& value, std::string_view key, Diagnostics& diagnostics)
   return false;
 }
 
+/// Requires that every value of the parameter `seed` is a seed, and writes it in plain digits.
+void check_seeds(PointSet& set, Diagnostics& diagnostics) {
+  const auto path = std::find(set.paths.begin(), set.paths.end(), kSeedPath);
+  if (path == set.paths.end()) return;
+  for (Point& point : set.points) {
+    for (Point::Parameter& parameter : point.parameters) {
+      if (parameter.path != kSeedPath) continue;
+      const std::optional<std::uint64_t> seed = read_seed(parameter.value);
+      if (!seed)
+        return diagnostics.error(set.places[static_cast<std::size_t>(path - set.paths.begin())],
+                                 fmt::format("`{}` is not a seed", parameter.value), "expected a whole number");
+      parameter.value = fmt::format("{}", *seed);
+    }
+  }
+}
+
+/// A sweep can state its first seed with the key `seed`, in `set`, and as a parameter.
+void choose_seed(const Value& fixed, Sweep& sweep, Diagnostics& diagnostics) {
+  if (const Value* written = fixed.find(kSeedPath)) {
+    const std::optional<std::uint64_t> seed = ParamType<std::uint64_t>::read(*written, diagnostics);
+    if (sweep.seed && sweep.seed != seed) sweep.warnings.emplace_back("`seed` overrides the seed in `set`");
+    if (!sweep.seed) sweep.seed = seed;
+  }
+  const auto has_seed = [](const Point& point) { return point.find(kSeedPath) != nullptr; };
+  if (sweep.seed && std::all_of(sweep.points.begin(), sweep.points.end(), has_seed))
+    sweep.warnings.push_back(fmt::format("the seed {} is not used: every point has a parameter `seed`", *sweep.seed));
+}
+
 void read_points(const SweepSection& section, Sweep& sweep, Diagnostics& diagnostics) {
   bool lists = true;
   for (const auto& [key, written] : {std::pair("parameters", &section.parameters.value),
@@ -171,6 +206,8 @@ void read_points(const SweepSection& section, Sweep& sweep, Diagnostics& diagnos
   PointSet set = read_blocks(section.parameters.value, diagnostics);
   if (diagnostics.count() == errors) exclude_points(set, section.exclude.value, diagnostics);
   include_points(set, section.include.value, diagnostics);
+  if (diagnostics.count() == errors) derive_parameters(set, section.derive.value, section.set.value, diagnostics);
+  if (diagnostics.count() == errors) check_seeds(set, diagnostics);
   if (set.points.empty() && diagnostics.count() == errors)
     diagnostics.error(section.exclude.value.at, "no points are left");
   sweep.paths = std::move(set.paths);
@@ -189,7 +226,8 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
               .repetitions = section.repetitions,
               .until = section.until,
               .time_limit = section.time_limit,
-              .memory_limit = section.memory_limit};
+              .memory_limit = section.memory_limit,
+              .inputs = section.inputs};
   if (section.set.value.is_map()) {
     for (const Value::Entry& entry : section.set.value.entries)
       sweep.fixed.push_back(fmt::format("{}={}", entry.key, flow_text(entry.value)));
@@ -197,6 +235,7 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
     diagnostics.error(section.set.value.at, fmt::format("`set` is a map; found {}", section.set.value.describe()));
   }
   read_points(section, sweep, diagnostics);
+  choose_seed(section.set.value, sweep, diagnostics);
   read_metrics(section.metrics.value, sweep, diagnostics);
   if (diagnostics.empty()) check_until(document, sweep, diagnostics);
   if (!diagnostics.empty()) return std::nullopt;
@@ -234,7 +273,10 @@ LoadedSweep load_sweep_text(std::string_view text, const std::filesystem::path& 
   LoadedSweep loaded{.source = std::string(text)};
   Diagnostics diagnostics;
   if (const std::optional<Value> document = parse_yaml(text, diagnostics)) {
-    if (document->is_map()) {
+    if (document->is_map() && document->find("agents") && !document->find("scenario")) {
+      diagnostics.error(document->at, "this is a scenario, not a sweep",
+                        "a sweep file names it: `scenario: FILE`; see `conclave explain sweep`");
+    } else if (document->is_map()) {
       loaded.sweep = read_sweep(*document, file, diagnostics);
     } else {
       params_detail::wrong_type(*document, "a sweep: `scenario`, `parameters`…", diagnostics);
@@ -244,13 +286,21 @@ LoadedSweep load_sweep_text(std::string_view text, const std::filesystem::path& 
   return loaded;
 }
 
+std::optional<std::uint64_t> read_seed(const std::string& text) {
+  Diagnostics ignored;
+  return ParamType<std::uint64_t>::read(Value::scalar(text), ignored);
+}
+
 LoadedSweep load_sweep(const std::filesystem::path& file) {
-  std::error_code failed;
-  if (!std::filesystem::is_regular_file(file, failed))
-    return {.errors = fmt::format("{}: error: there is no such file\n", file.string())};
-  std::ifstream stream(file, std::ios::binary);
-  if (!stream) return {.errors = fmt::format("{}: error: cannot read: {}\n", file.string(), std::strerror(errno))};
-  return load_sweep_text(std::string{std::istreambuf_iterator<char>(stream), {}}, file);
+  const FileKind kind = file_kind(file);
+  if (kind == FileKind::database || kind == FileKind::journal)
+    return {.errors = fmt::format("{}: error: this is a {}, not a sweep file\n", file.string(),
+                                  kind == FileKind::database ? "database" : "journal")};
+  try {
+    return load_sweep_text(*read_input(file, InputKind::yaml).text, file);
+  } catch (const InputError& error) {
+    return {.errors = fmt::format("{}: error: {}\n", file.string(), error.problem())};
+  }
 }
 
 }  // namespace conclave

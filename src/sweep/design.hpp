@@ -17,6 +17,9 @@ inline constexpr std::size_t kPointsMax = 1'000'000;
 /// Repetitions of a point at most.
 inline constexpr std::uint32_t kRepetitionsMax = 1'000'000;
 
+/// The path of the scenario's seed. As a parameter, it is the seed of the point's first repetition.
+inline constexpr std::string_view kSeedPath = "seed";
+
 /// One combination of values, in the order in which the sweep file names the parameters.
 struct Point {
   struct Parameter {
@@ -67,6 +70,8 @@ struct Sweep {
   std::vector<MetricSpec> metrics;        ///< empty for all numbers of the results
   Duration time_limit{};                  ///< of each run
   std::optional<ByteCount> memory_limit;  ///< of each run
+  std::vector<std::string> inputs{};      ///< further files and folders, relative to the sweep file
+  std::vector<std::string> warnings{};
 
   /// Repetitions of a point at most.
   std::uint32_t repetitions_max() const { return until ? until->max : repetitions; }
@@ -79,6 +84,9 @@ struct LoadedSweep {
   std::string errors;  ///< for people; empty if and only if there is a sweep
   std::string source;  ///< the file's text
 };
+
+/// Reads a seed as a scenario spells it; nothing if the text is not a seed.
+std::optional<std::uint64_t> read_seed(const std::string& text);
 
 LoadedSweep load_sweep(const std::filesystem::path& file);
 /// As if `text` stood in `file`.

@@ -43,14 +43,14 @@ class Exporter {
   template <class Visit>
   void each_run(Visit&& visit) const {
     store_.each_run([&](RunRecord&& run) {
-      if (!plan_.has_seed(run.seed)) return;  // of repetitions that are asked for no longer
+      if (!plan_.includes(run)) return;  // of repetitions that are asked for no longer
       if (options_.where.has(plan_.points[run.point], run)) visit(run);
     });
   }
 
   std::vector<std::string> head() const {
     std::vector<std::string> cells{"sweep", "point"};
-    cells.insert(cells.end(), plan_.paths.begin(), plan_.paths.end());
+    for (const std::string& path : plan_.paths) cells.push_back(path == kSeedPath ? "first_seed" : path);
     cells.insert(cells.end(),
                  {"repetition", "seed", "status", "reason", "verdict", "fingerprint", "decisions_fingerprint"});
     return cells;
@@ -71,6 +71,7 @@ class Exporter {
   std::vector<std::string> tail_head() const {
     std::vector<std::string> cells{"key", "version", "program", "scenario", "content"};
     if (options_.times) cells.insert(cells.end(), {"wall_time_s", "host"});
+    cells.insert(cells.end(), {"failed_checks", "warnings"});
     return cells;
   }
 
@@ -78,10 +79,11 @@ class Exporter {
     const Provenance& from = plan_.provenance;
     std::vector<std::string> cells{run.key, from.version, from.program, from.scenario, from.content};
     if (options_.times) cells.insert(cells.end(), {fmt::format("{:.6f}", run.wall_time_s), run.host});
+    cells.insert(cells.end(), {failed_check_names(run), fmt::format("{}", fmt::join(run.warnings, " | "))});
     return cells;
   }
 
-  std::uint64_t repetition(const RunRecord& run) const { return run.seed - plan_.provenance.first_seed; }
+  std::uint64_t repetition(const RunRecord& run) const { return run.seed - plan_.first_seed(run.point); }
 
   nlohmann::ordered_json to_json(const RunRecord& run) const {
     using Json = nlohmann::ordered_json;
@@ -107,6 +109,10 @@ class Exporter {
                {"program", from.program},
                {"scenario", from.scenario},
                {"content", from.content}}}};
+    row["failed_checks"] = Json::array();
+    for (const FailedCheck& check : run.failed_checks)
+      row["failed_checks"].push_back({{"name", check.name}, {"detail", check.detail}});
+    row["warnings"] = run.warnings;
     if (options_.times) row["wall_time_s"] = run.wall_time_s, row["host"] = run.host;
     return row;
   }

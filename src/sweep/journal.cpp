@@ -6,11 +6,14 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstring>
 #include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "core/hash.hpp"
 #include "core/json.hpp"
+#include "scenario/file_kind.hpp"
+#include "scenario/input_files.hpp"
 #include "sweep/stop_rule.hpp"
 #include "trace/output.hpp"
 
@@ -40,21 +43,23 @@ Json to_json(const SweepPlan& plan) {
     points.push_back(std::move(parameters));
   }
   const Provenance& from = plan.provenance;
-  return {{"conclave_journal", kJournalFormat},
-          {"sweep", plan.sweep},
-          {"title", plan.title},
-          {"version", from.version},
-          {"program", from.program},
-          {"scenario", from.scenario},
-          {"content", from.content},
-          {"metrics", from.metrics},
-          {"first_seed", from.first_seed},
-          {"repetitions", plan.repetitions},
-          {"until", text_of(plan.until)},
-          {"repetitions_least", plan.repetitions_least},
-          {"set", plan.fixed},
-          {"paths", plan.paths},
-          {"points", std::move(points)}};
+  Json head{{"conclave_journal", kJournalFormat},
+            {"sweep", plan.sweep},
+            {"title", plan.title},
+            {"version", from.version},
+            {"program", from.program},
+            {"scenario", from.scenario},
+            {"content", from.content},
+            {"metrics", from.metrics},
+            {"first_seed", from.first_seed},
+            {"repetitions", plan.repetitions},
+            {"until", text_of(plan.until)},
+            {"repetitions_least", plan.repetitions_least},
+            {"set", plan.fixed},
+            {"paths", plan.paths},
+            {"points", std::move(points)}};
+  if (plan.revision > 1) head["revision"] = plan.revision;
+  return head;
 }
 
 SweepPlan plan_of(const Json& line) {
@@ -68,6 +73,7 @@ SweepPlan plan_of(const Json& line) {
   plan.repetitions = line.value("repetitions", std::uint64_t{0});
   plan.until = stop_rule_of(line.value("until", ""));
   plan.repetitions_least = line.value("repetitions_least", std::uint32_t{0});
+  plan.revision = line.value("revision", 1);
   plan.fixed = line.value("set", std::vector<std::string>());
   for (const Json& parameters : line.at("points")) {
     plan.points.emplace_back();
@@ -79,18 +85,23 @@ SweepPlan plan_of(const Json& line) {
 Json to_json(const RunRecord& run) {
   Json metrics = Json::array();
   for (const Metric& metric : run.metrics) metrics.push_back({metric.name, metric.unit, metric.value});
-  return {{"key", run.key},
-          {"point", run.point},
-          {"seed", run.seed},
-          {"status", run.status},
-          {"reason", run.reason},
-          {"verdict", run.verdict},
-          {"fingerprint", run.fingerprint},
-          {"decisions_fingerprint", run.decisions_fingerprint},
-          {"wall_time_s", run.wall_time_s},
-          {"host", run.host},
-          {"resolved", run.resolved},
-          {"metrics", std::move(metrics)}};
+  Json line{{"key", run.key},
+            {"point", run.point},
+            {"seed", run.seed},
+            {"status", run.status},
+            {"reason", run.reason},
+            {"verdict", run.verdict},
+            {"fingerprint", run.fingerprint},
+            {"decisions_fingerprint", run.decisions_fingerprint},
+            {"wall_time_s", run.wall_time_s},
+            {"host", run.host},
+            {"resolved", run.resolved},
+            {"metrics", std::move(metrics)}};
+  for (const FailedCheck& check : run.failed_checks)
+    line["failed_checks"].push_back(Json::array({check.name, check.detail}));
+  if (!run.warnings.empty()) line["warnings"] = run.warnings;
+  for (const RunInput& input : run.inputs) line["inputs"].push_back(Json::array({input.path, input.hash}));
+  return line;
 }
 
 RunRecord run_of(const Json& line) {
@@ -106,6 +117,10 @@ RunRecord run_of(const Json& line) {
                 .host = line.at("host"),
                 .resolved = line.value("resolved", "")};
   for (const Json& metric : line.at("metrics")) run.metrics.push_back({metric.at(0), metric.at(1), metric.at(2)});
+  for (const Json& check : line.value("failed_checks", Json::array()))
+    run.failed_checks.push_back({check.at(0), check.at(1)});
+  run.warnings = line.value("warnings", std::vector<std::string>());
+  for (const Json& input : line.value("inputs", Json::array())) run.inputs.push_back({input.at(0), input.at(1)});
   return run;
 }
 
@@ -140,10 +155,6 @@ std::string shard_text(const fs::path& file, const std::string& sweep) {
 }
 
 }  // namespace
-
-std::string Shard::text() const {
-  return fmt::format("{}-of-{}", index, count);
-}
 
 JournalWriter::JournalWriter(const fs::path& folder, const SweepPlan& plan, Shard shard) {
   std::error_code failed;
@@ -205,6 +216,12 @@ Journal read_journal(const fs::path& file, const JournalHead* known) {
     journal.problems.push_back(fmt::format("{}: cannot read the journal: {}", file.string(), std::strerror(errno)));
     return journal;
   }
+  std::error_code failed;
+  if (fs::file_size(file, failed) > kInputBytesMax &&
+      file_kind(file) != FileKind::journal) {  // it may be one long line
+    journal.problems.push_back(fmt::format("{}:1: this is not a journal of a sweep", file.string()));
+    return journal;
+  }
   const bool killed = file.extension() == ".partial";  // then it may end anywhere, and what is missing is done again
   std::size_t number = 0;
   for (std::string text; std::getline(stream, text);) {
@@ -239,6 +256,14 @@ Journal read_journal(const fs::path& file, const JournalHead* known) {
   return journal;
 }
 
+void sort_by_age(std::vector<fs::path>& journals) {
+  std::vector<std::pair<fs::file_time_type, fs::path>> dated;
+  std::error_code failed;
+  for (const fs::path& file : journals) dated.emplace_back(fs::last_write_time(file, failed), file);
+  std::sort(dated.begin(), dated.end());
+  for (std::size_t i = 0; i < dated.size(); i++) journals[i] = dated[i].second;
+}
+
 std::vector<fs::path> find_journals(const fs::path& folder, const std::string& sweep) {
   std::vector<fs::path> found;
   std::error_code failed;
@@ -250,7 +275,7 @@ std::vector<fs::path> find_journals(const fs::path& folder, const std::string& s
       continue;
     if (name.starts_with(name_start(sweep))) found.push_back(entry.path());
   }
-  std::sort(found.begin(), found.end());
+  sort_by_age(found);
   return found;
 }
 
@@ -263,6 +288,19 @@ std::vector<fs::path> find_journals(const fs::path& folder, const JournalHead& h
     return text != shard.text() && text.ends_with(count) && head.begins(file);
   });
   return found;
+}
+
+void supersede_journals(const fs::path& folder, const std::string& sweep) {
+  const fs::path target = folder / "superseded";
+  for (const fs::path& journal : find_journals(folder, sweep)) {
+    std::error_code failed;
+    fs::create_directories(target, failed);
+    fs::path moved = target / journal.filename();
+    for (int copy = 2; !failed && fs::exists(moved, failed); copy++)
+      moved = target / fmt::format("{}-{}", copy, journal.filename().string());
+    if (!failed) fs::rename(journal, moved, failed);
+    if (failed) throw OutputError(moved, "cannot move the journal there", failed.value());
+  }
 }
 
 }  // namespace conclave

@@ -10,19 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "sweep/store.hpp"
+#include "sweep/plan.hpp"
+#include "sweep/shard.hpp"
 
 namespace conclave {
-
-/// One of `count` equal parts of a sweep: every count-th point, so that expensive corners spread.
-struct Shard {
-  std::uint32_t index = 1;  ///< from 1
-  std::uint32_t count = 1;
-
-  bool has(std::size_t point) const { return point % count == index - 1; }
-  /// `2-of-4`
-  std::string text() const;
-};
 
 class JournalWriter {
  public:
@@ -68,10 +59,17 @@ struct Journal {
 /// `known` is the head that the journal may have.
 Journal read_journal(const std::filesystem::path& file, const JournalHead* known = nullptr);
 
-/// The journals of a sweep, complete ones and what killed processes left, in the order of their names.
+/// Sorts journals by the time of their last change, the latest last: a later run replaces an earlier one.
+void sort_by_age(std::vector<std::filesystem::path>& journals);
+
+/// The journals of a sweep, complete ones and what killed processes left, sorted by age.
 std::vector<std::filesystem::path> find_journals(const std::filesystem::path& folder, const std::string& sweep);
 /// Those of them that can hold runs of a shard: its own, and those of other plans or other numbers of shards.
 std::vector<std::filesystem::path> find_journals(const std::filesystem::path& folder, const JournalHead& head,
                                                  Shard shard);
+
+/// Moves the journals of a sweep into the subfolder `superseded`, where no merge of `folder` finds them. Throws
+/// OutputError.
+void supersede_journals(const std::filesystem::path& folder, const std::string& sweep);
 
 }  // namespace conclave

@@ -21,6 +21,19 @@ struct Metric {
   bool operator==(const Metric&) const = default;
 };
 
+struct FailedCheck {
+  std::string name;
+  std::string detail;
+  bool operator==(const FailedCheck&) const = default;
+};
+
+/// A file that a run used and that is not part of its campaign's identity, such as a module that a program imported.
+struct RunInput {
+  std::string path;  ///< relative to the scenario's folder
+  std::string hash;
+  bool operator==(const RunInput&) const = default;
+};
+
 struct RunRecord {
   std::string key;        ///< names the run: hash of its sweep's scenario, its point and its seed
   std::size_t point = 0;  ///< its number within the sweep, from 0
@@ -36,8 +49,18 @@ struct RunRecord {
   /// Hash of all that the results hang on, as the run had it: equal for runs of equal results, however their sweeps say
   /// it. Empty without results.
   std::string resolved;
+  std::vector<FailedCheck> failed_checks{};  ///< empty, even if the verdict is "fail", in runs of plan revision 1
+  std::vector<std::string> warnings{};
+  std::vector<RunInput> inputs{};  ///< the run is valid only while these files have these hashes
 
   bool ok() const { return status == kRunOk; }
 };
+
+/// For example `agreement, progress`.
+inline std::string failed_check_names(const RunRecord& run) {
+  std::string names;
+  for (const FailedCheck& check : run.failed_checks) names += (names.empty() ? "" : ", ") + check.name;
+  return names;
+}
 
 }  // namespace conclave

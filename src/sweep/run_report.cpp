@@ -11,16 +11,18 @@ namespace {
 
 /// A report in what core/codec.hpp writes: it knows neither fractions nor maps.
 struct Parts {
-  std::vector<std::string> texts, names, units, missing, hints;
+  std::vector<std::string> texts, names, units, missing, hints, checks, details, warnings, inputs, hashes;
   std::vector<std::uint64_t> values;
 
   static void each(auto& parts, const auto& visit) {
-    for (auto* list : {&parts.texts, &parts.names, &parts.units, &parts.missing, &parts.hints}) visit(*list);
+    for (auto* list : {&parts.texts, &parts.names, &parts.units, &parts.missing, &parts.hints, &parts.checks,
+                       &parts.details, &parts.warnings, &parts.inputs, &parts.hashes})
+      visit(*list);
     visit(parts.values);
   }
   bool match() const {
     return texts.size() == 6 && units.size() == names.size() && values.size() == names.size() &&
-           hints.size() == missing.size();
+           hints.size() == missing.size() && details.size() == checks.size() && hashes.size() == inputs.size();
   }
 };
 
@@ -36,6 +38,15 @@ std::string RunReport::bytes() const {
   for (const auto& [name, hint] : missing) {
     parts.missing.push_back(name);
     parts.hints.push_back(hint);
+  }
+  for (const FailedCheck& check : run.failed_checks) {
+    parts.checks.push_back(check.name);
+    parts.details.push_back(check.detail);
+  }
+  parts.warnings = run.warnings;
+  for (const RunInput& input : run.inputs) {
+    parts.inputs.push_back(input.path);
+    parts.hashes.push_back(input.hash);
   }
   Encoding out;
   codec::Encoder encoder(out, false);
@@ -58,6 +69,10 @@ std::optional<RunReport> RunReport::read(std::string_view bytes) {
   for (std::size_t i = 0; i < parts.names.size(); i++)
     report.run.metrics.push_back({parts.names[i], parts.units[i], std::bit_cast<double>(parts.values[i])});
   for (std::size_t i = 0; i < parts.missing.size(); i++) report.missing[parts.missing[i]] = parts.hints[i];
+  for (std::size_t i = 0; i < parts.checks.size(); i++)
+    report.run.failed_checks.push_back({parts.checks[i], parts.details[i]});
+  report.run.warnings = parts.warnings;
+  for (std::size_t i = 0; i < parts.inputs.size(); i++) report.run.inputs.push_back({parts.inputs[i], parts.hashes[i]});
   return report;
 }
 

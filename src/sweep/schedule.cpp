@@ -6,18 +6,24 @@
 
 namespace conclave {
 
-Schedule::Schedule(const Sweep& sweep, const std::vector<std::size_t>& points)
+Schedule::Schedule(const Sweep& sweep, const std::vector<std::size_t>& points, Shard shard)
     : sweep_(sweep), progress_(sweep.points.size()) {
   for (const std::size_t point : points) {
+    const Shard::Share share = progress_[point].share = shard.share(sweep, point);
+    if (share.count == 0) continue;
     progress_[point].settled = false;
-    left_ += sweep.repetitions_max();
-    allow(point, sweep.repetitions);
+    left_ += share.count;
+    allow(point, std::min(sweep.repetitions, share.count));
   }
+}
+
+bool Schedule::needs(SweepTask task) const {
+  return !progress_[task.point].settled && progress_[task.point].share.has(task.repetition);
 }
 
 void Schedule::done(SweepTask task, std::optional<double> value) {
   Progress& progress = progress_[task.point];
-  if (progress.settled || !progress.results.emplace(task.repetition, value).second) return;
+  if (!needs(task) || !progress.results.emplace(task.repetition / progress.share.step, value).second) return;
   left_--;
   while (!progress.settled && progress.results.contains(progress.known)) {
     progress.known++;
@@ -33,7 +39,8 @@ std::optional<SweepTask> Schedule::next() {
     progress.issued++;
     progress.queued = false;
     allow(point, progress.allowed);
-    if (!progress.results.contains(repetition)) return SweepTask{point, repetition};
+    if (!progress.results.contains(repetition))
+      return SweepTask{point, progress.share.first + repetition * progress.share.step};
   }
   return std::nullopt;
 }
@@ -54,7 +61,7 @@ void Schedule::judge(std::size_t point) {
   if (!progress.settled) return allow(point, std::min(sweep_.until->max, progress.allowed + sweep_.until->every));
   // What was done beyond what was needed has been counted already.
   const auto counted = static_cast<std::uint32_t>(progress.results.size());
-  left_ -= sweep_.repetitions_max() - std::min(counted, sweep_.repetitions_max());
+  left_ -= progress.share.count - std::min(counted, progress.share.count);
 }
 
 }  // namespace conclave

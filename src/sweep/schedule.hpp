@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sweep/design.hpp"
+#include "sweep/shard.hpp"
 
 namespace conclave {
 
@@ -21,8 +22,8 @@ struct SweepTask {
 
 class Schedule {
  public:
-  /// `points` are those to run: numbers of points of the sweep. Borrows the sweep.
-  Schedule(const Sweep& sweep, const std::vector<std::size_t>& points);
+  /// `points` are those to run: numbers of points of the sweep. Borrows the sweep. Only the shard's runs are scheduled.
+  Schedule(const Sweep& sweep, const std::vector<std::size_t>& points, Shard shard = {});
 
   /// Notes that a run has this result: the value of the stop rule's metric, or none. In any order.
   void done(SweepTask task, std::optional<double> value);
@@ -30,6 +31,8 @@ class Schedule {
   std::optional<SweepTask> next();
   /// Runs that are still needed at most, those under way included.
   std::uint64_t left() const { return left_; }
+  /// Whether the run belongs to the shard, and its point needs more runs.
+  bool needs(SweepTask task) const;
   /// Whether a point needs no more runs.
   bool has_enough(std::size_t point) const { return progress_[point].settled; }
 
@@ -41,6 +44,7 @@ class Schedule {
     std::uint32_t known = 0;                                 ///< repetitions 0..known-1 are done
     bool queued = false;                                     ///< it is in ready_
     bool settled = true;
+    Shard::Share share;  ///< repetitions above are counted within it
   };
 
   void allow(std::size_t point, std::uint32_t repetitions);

@@ -14,6 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/json.hpp"
+#include "scenario/file_kind.hpp"
 #include "sweep/stop_rule.hpp"
 
 namespace conclave {
@@ -70,9 +71,30 @@ CREATE TABLE IF NOT EXISTS notes (
 CREATE INDEX IF NOT EXISTS notes_by_resolved ON notes (resolved);
 )";
 
+/// Added to older files when they are opened for writing. Earlier versions ignore these tables.
+constexpr const char* kDetails = R"(
+CREATE TABLE IF NOT EXISTS failed_checks (
+  run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, name TEXT NOT NULL, detail TEXT NOT NULL
+) STRICT;
+CREATE INDEX IF NOT EXISTS failed_checks_of_run ON failed_checks (run);
+CREATE TABLE IF NOT EXISTS warnings (
+  run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, text TEXT NOT NULL
+) STRICT;
+CREATE INDEX IF NOT EXISTS warnings_of_run ON warnings (run);
+CREATE TABLE IF NOT EXISTS run_inputs (
+  run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, path TEXT NOT NULL, hash TEXT NOT NULL
+) STRICT;
+CREATE INDEX IF NOT EXISTS run_inputs_of_run ON run_inputs (run);
+)";
+
+/// Takes runs out of the current campaign and frees their keys. A further condition follows.
+constexpr std::string_view kSupersede =
+    "UPDATE runs SET campaign = 'superseded', key = key || ':' || id "
+    "WHERE campaign = (SELECT value FROM meta WHERE name = 'campaign') AND ";
+
 constexpr std::string_view kRunColumns =
-    "SELECT r.id, key, ordinal, seed, status, reason, verdict, fingerprint, decisions_fingerprint, wall_time_s, host "
-    "FROM runs r JOIN points p ON r.point = p.id ";
+    "SELECT r.id, key, ordinal, seed, status, reason, verdict, fingerprint, decisions_fingerprint, wall_time_s, host, "
+    "parameters FROM runs r JOIN points p ON r.point = p.id ";
 
 std::string parameters_json(const Point& point) {
   Json object = Json::object();  // its keys are sorted: the order in the sweep file does not matter
@@ -132,7 +154,7 @@ std::string explained(const fs::path& file, const SQLite::Exception& error) {
                                 exact == SQLITE_IOERR_SHMLOCK || exact == SQLITE_IOERR_SHMSIZE;
   const std::string_view advice =
       no_shared_memory ? ": this file system does not share memory between processes; choose another one with --db"
-      : code == SQLITE_FULL || code == SQLITE_IOERR ? ": is the disk full? What was stored before is safe; run it again"
+      : code == SQLITE_FULL || code == SQLITE_IOERR ? ": is the disk full? Stored runs are safe; run the command again"
       : code == SQLITE_READONLY                     ? ": the database cannot be written"
       : code == SQLITE_NOTADB                       ? ": choose another file with --db"
       : code == SQLITE_CORRUPT ? ": the database is damaged: `sqlite3 FILE .recover` saves what can be read"
@@ -160,6 +182,7 @@ struct Store::Parts {
   std::map<std::string_view, SQLite::Statement> statements;  ///< see prepared()
   std::map<std::pair<std::string, std::string>, std::int64_t> metric_ids;
   bool has_notes = false;  ///< not in a file that an earlier version has written
+  bool has_details = false;
 
   /// Runs `work`, and tells its errors in terms of the file.
   template <class Work>
@@ -187,22 +210,35 @@ struct Store::Parts {
       throw StoreError(fmt::format("{}: there is no such database", file.string()));
     if (writing && fs::exists(file, failed) && ::access(file.c_str(), W_OK) != 0)
       throw StoreError(fmt::format("{}: cannot write to the database: {}", file.string(), std::strerror(errno)));
+    if (writing && fs::file_size(file, failed) > 0 && !failed && file_kind(file) != FileKind::database)
+      throw StoreError(fmt::format("{}: this file is not a database; choose another file with --db", file.string()));
     if (writing) lock.emplace(file);
     const int flags = writing ? SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE : SQLite::OPEN_READONLY;
     database.emplace(file.string(), flags, kBusyMs);
+    if (writing && !is_empty()) check_schema(false);  // before anything is written to a file of another program
     if (writing) {
       database->exec(is_network_file_system(file.parent_path()) ? "PRAGMA journal_mode=DELETE"
                                                                 : "PRAGMA journal_mode=WAL");
       database->exec("PRAGMA synchronous=NORMAL; PRAGMA foreign_keys=ON");
     }
     check_schema(writing);
-    if (writing) database->exec(kNotes);
+    has_details = database->tableExists("run_inputs");
+    if (writing && !has_details) migrate();
     has_notes = database->tableExists("notes");
   }
 
+  void migrate() {
+    SQLite::Transaction transaction(*database);
+    database->exec(kNotes);
+    database->exec(kDetails);
+    transaction.commit();
+    has_details = true;
+  }
+
+  bool is_empty() const { return database->execAndGet("SELECT count(*) FROM sqlite_master").getInt() == 0; }
+
   void check_schema(bool writing) {
-    const bool empty = database->execAndGet("SELECT count(*) FROM sqlite_master").getInt() == 0;
-    if (empty && writing) {
+    if (is_empty() && writing) {
       SQLite::Transaction transaction(*database);
       database->exec(kTables);
       database->exec(fmt::format("PRAGMA application_id={}; PRAGMA user_version={}", kApplicationId, kStoreSchema));
@@ -231,6 +267,11 @@ struct Store::Parts {
     return query.executeStep() ? query.getColumn(0).getString() : std::string();
   }
 
+  int revision() const {
+    const std::string written = meta("revision");
+    return written.ends_with(" " + meta("campaign")) ? std::stoi(written) : 1;
+  }
+
   void set_meta(const char* name, const std::string& value) {
     SQLite::Statement change(*database,
                              "INSERT INTO meta VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value");
@@ -253,9 +294,44 @@ struct Store::Parts {
     return entry->second = query.getColumn(0).getInt64();
   }
 
+  void read_details(std::int64_t id, RunRecord& run) {
+    const auto each_row = [&](const char* sql, const auto& visit) {
+      SQLite::Statement& query = prepared(sql);
+      query.bind(1, id);
+      while (query.executeStep()) visit(query.getColumn(0).getString(), query.getColumn(1).getString());
+      query.reset();
+    };
+    each_row("SELECT name, detail FROM failed_checks WHERE run = ? ORDER BY rowid",
+             [&](const std::string& name, const std::string& detail) {
+               run.failed_checks.push_back({name, detail});
+             });
+    each_row("SELECT text, '' FROM warnings WHERE run = ? ORDER BY rowid",
+             [&](const std::string& text, const std::string&) { run.warnings.push_back(text); });
+    each_row("SELECT path, hash FROM run_inputs WHERE run = ? ORDER BY rowid",
+             [&](const std::string& path, const std::string& hash) {
+               run.inputs.push_back({path, hash});
+             });
+  }
+
+  void insert_details(std::int64_t id, const RunRecord& run) {
+    const auto insert_row = [&](const char* sql, const auto&... texts) {
+      SQLite::Statement& statement = prepared(sql);
+      int column = 1;
+      statement.bind(column++, id);
+      (statement.bind(column++, texts), ...);
+      statement.exec();
+    };
+    for (const FailedCheck& check : run.failed_checks)
+      insert_row("INSERT INTO failed_checks VALUES (?, ?, ?)", check.name, check.detail);
+    for (const std::string& warning : run.warnings) insert_row("INSERT INTO warnings VALUES (?, ?)", warning);
+    for (const RunInput& input : run.inputs)
+      insert_row("INSERT INTO run_inputs VALUES (?, ?, ?)", input.path, input.hash);
+  }
+
+  /// `visit` also gets the point's parameters as they are stored.
   /// `condition` goes on after kRunColumns, and has one place for `bound` unless that is empty.
   void visit_runs(const std::string& condition, const std::string& bound,
-                  const std::function<void(RunRecord&&)>& visit) {
+                  const std::function<void(RunRecord&&, const std::string&)>& visit) {
     SQLite::Statement query(*database, std::string(kRunColumns) + condition);
     if (!bound.empty()) query.bind(1, bound);
     SQLite::Statement metrics(*database,
@@ -277,7 +353,8 @@ struct Store::Parts {
         run.metrics.push_back(
             {metrics.getColumn(0).getString(), metrics.getColumn(1).getString(), metrics.getColumn(2).getDouble()});
       metrics.reset();
-      visit(std::move(run));
+      if (has_details) read_details(query.getColumn(0).getInt64(), run);
+      visit(std::move(run), query.getColumn(11).getString());
     }
   }
 
@@ -309,10 +386,11 @@ struct Store::Parts {
     while (query.executeStep()) {
       if (query.getColumn(1).getInt64() != point) judge();
       point = query.getColumn(1).getInt64();
-      const std::uint64_t seed = std::stoull(query.getColumn(2).getString());
-      if (!plan.has_seed(seed)) continue;
+      const std::optional<std::uint64_t> repetition =
+          plan.repetition_of(static_cast<std::size_t>(point), std::stoull(query.getColumn(2).getString()));
+      if (!repetition) continue;
       const bool has_value = !query.getColumn(3).isNull();
-      of_point.push_back({query.getColumn(0).getInt64(), seed - plan.provenance.first_seed,
+      of_point.push_back({query.getColumn(0).getInt64(), *repetition,
                           has_value ? std::optional(query.getColumn(3).getDouble()) : std::nullopt});
     }
     judge();
@@ -354,6 +432,7 @@ struct Store::Parts {
     note.bind(1, id);
     note.bind(2, run.resolved);
     note.exec();
+    insert_details(id, run);
     SQLite::Statement& metric_row = prepared("INSERT INTO metrics VALUES (?, ?, ?)");
     for (const Metric& metric : run.metrics) {
       metric_row.bind(1, id);
@@ -390,6 +469,8 @@ void Store::plan(const SweepPlan& plan) {
                                       {"content", from.content},
                                       {"metrics", from.metrics},
                                       {"campaign", from.campaign()},
+                                      // An earlier version replaces the campaign and leaves this entry as it is.
+                                      {"revision", fmt::format("{} {}", plan.revision, from.campaign())},
                                       {"first_seed", fmt::format("{}", from.first_seed)},
                                       {"repetitions", fmt::format("{}", plan.repetitions)},
                                       {"until", text_of(plan.until)},
@@ -426,6 +507,7 @@ SweepPlan Store::plan() const {
                        .content = parts_->meta("content"),
                        .metrics = parts_->meta("metrics"),
                        .first_seed = std::stoull(parts_->meta("first_seed"))};
+    plan.revision = parts_->revision();
     if (const std::string repetitions = parts_->meta("repetitions"); !repetitions.empty())
       plan.repetitions = std::stoull(repetitions);
     plan.until = stop_rule_of(parts_->meta("until"));
@@ -451,12 +533,39 @@ void Store::add(const std::vector<RunRecord>& runs) {
   });
 }
 
-std::size_t Store::forget_failed() {
-  return parts_->guarded([&] {
+std::vector<RunInput> Store::run_inputs() const {
+  std::vector<RunInput> inputs;
+  if (!parts_->has_details) return inputs;
+  parts_->guarded([&] {
+    SQLite::Statement query(*parts_->database,
+                            "SELECT DISTINCT path, hash FROM run_inputs i JOIN runs r ON i.run = r.id WHERE campaign = "
+                            "(SELECT value FROM meta WHERE name = 'campaign') ORDER BY path, hash");
+    while (query.executeStep()) inputs.push_back({query.getColumn(0).getString(), query.getColumn(1).getString()});
+  });
+  return inputs;
+}
+
+void Store::supersede_runs_using(const RunInput& input) {
+  parts_->guarded([&] {
+    SQLite::Statement change(
+        *parts_->database, fmt::format("{}id IN (SELECT run FROM run_inputs WHERE path = ? AND hash = ?)", kSupersede));
+    change.bind(1, input.path);
+    change.bind(2, input.hash);
+    change.exec();
+  });
+}
+
+void Store::supersede_points(const std::vector<std::size_t>& points) {
+  parts_->guarded([&] {
+    SQLite::Transaction transaction(*parts_->database);
     SQLite::Statement change(
         *parts_->database,
-        "DELETE FROM runs WHERE status <> 'ok' AND campaign = (SELECT value FROM meta WHERE name = 'campaign')");
-    return static_cast<std::size_t>(change.exec());
+        fmt::format("{}point IN (SELECT id FROM points WHERE ordinal IN (SELECT value FROM json_each(?)))",
+                    kSupersede));
+    change.bind(1, json_line(Json(points)));
+    change.exec();
+    parts_->database->exec("UPDATE notes SET resolved = ''");
+    transaction.commit();
   });
 }
 
@@ -472,22 +581,42 @@ void Store::hide_surplus() {
 
 void Store::each_run(const std::function<void(RunRecord&&)>& visit, bool hidden) const {
   parts_->guarded([&] {
+    const std::optional<SweepPlan> old = has_plan() && parts_->revision() == 1 ? std::optional(plan()) : std::nullopt;
     // Seeds are texts of digits: the shorter is the smaller.
     parts_->visit_runs(
         fmt::format("WHERE ordinal IS NOT NULL AND campaign = (SELECT value FROM meta WHERE name = 'campaign'){} "
                     "ORDER BY ordinal, length(seed), seed",
                     parts_->has_notes && !hidden ? " AND r.id NOT IN (SELECT run FROM notes WHERE surplus = 1)" : ""),
-        {}, visit);
+        {}, [&](RunRecord&& run, const std::string&) {
+          if (old) run.warnings = warnings_of_revision_1(*old, run);
+          visit(std::move(run));
+        });
   });
 }
 
-std::optional<RunRecord> Store::with_results_of(const std::string& resolved) const {
-  std::optional<RunRecord> found;
+void Store::each_run_of(const SweepPlan& plan, const std::function<void(RunRecord&&)>& visit) const {
+  std::map<std::string, std::size_t> numbers;
+  for (std::size_t i = 0; i < plan.points.size(); i++) numbers.emplace(parameters_json(plan.points[i]), i);
   parts_->guarded([&] {
-    parts_->visit_runs("WHERE r.id = (SELECT run FROM notes WHERE resolved = ? LIMIT 1)", resolved,
-                       [&](RunRecord&& run) { found = std::move(run); });
+    parts_->visit_runs("WHERE campaign = ?", plan.provenance.campaign(),
+                       [&](RunRecord&& run, const std::string& parameters) {
+                         const auto number = numbers.find(parameters);
+                         if (number == numbers.end()) return;
+                         run.point = number->second;
+                         visit(std::move(run));
+                       });
   });
-  if (found) found->resolved = resolved;
+}
+
+std::vector<RunRecord> Store::with_results_of(const std::string& resolved) const {
+  std::vector<RunRecord> found;
+  parts_->guarded([&] {
+    parts_->visit_runs("WHERE r.id IN (SELECT run FROM notes WHERE resolved = ?) ORDER BY r.id DESC", resolved,
+                       [&](RunRecord&& run, const std::string&) {
+                         run.resolved = resolved;
+                         found.push_back(std::move(run));
+                       });
+  });
   return found;
 }
 

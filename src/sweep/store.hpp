@@ -11,8 +11,7 @@
 #include <vector>
 
 #include "core/user_error.hpp"
-#include "sweep/design.hpp"
-#include "sweep/identity.hpp"
+#include "sweep/plan.hpp"
 #include "sweep/run_record.hpp"
 
 namespace conclave {
@@ -23,24 +22,6 @@ inline constexpr int kStoreSchema = 1;
 /// A database that cannot be used; the text names it and says what to do.
 struct StoreError : UserError {
   using UserError::UserError;
-};
-
-/// What the plan in a database is about.
-struct SweepPlan {
-  std::string sweep;
-  std::string title;
-  Provenance provenance;
-  std::vector<std::string> fixed;  ///< what is set at all points; nothing in files of old, which did not say
-  std::vector<std::string> paths;
-  std::vector<Point> points;
-  std::uint64_t repetitions = 0;  ///< of a point at most; 0 in files of old, which did not say
-  std::optional<StopRule> until;
-  std::uint32_t repetitions_least = 0;  ///< that the stop rule does not judge
-
-  /// Whether a run with that seed belongs to the repetitions that are asked for now.
-  bool has_seed(std::uint64_t seed) const {
-    return seed >= provenance.first_seed && (repetitions == 0 || seed - provenance.first_seed < repetitions);
-  }
 };
 
 class Store {
@@ -65,13 +46,20 @@ class Store {
   /// Hides what the plan's stop rule would not have asked for: runs of an earlier version of it. To be called when runs
   /// have been added.
   void hide_surplus();
-  /// Forgets the runs of the current campaign that have no results; how many they were.
-  std::size_t forget_failed();
+  /// The files that runs of the current campaign depend on, see RunRecord::inputs.
+  std::vector<RunInput> run_inputs() const;
+  /// Removes the runs that used this version of a file from the current campaign. They stay in the database, where
+  /// other_runs() counts them.
+  void supersede_runs_using(const RunInput& input);
+  /// The same for all runs of these points. Afterwards with_results_of() finds none of the runs stored so far.
+  void supersede_points(const std::vector<std::size_t>& points);
   /// Calls visit for each run of the current campaign whose point is in the plan, by point and seed. What is hidden is
   /// left out unless it is wanted too.
   void each_run(const std::function<void(RunRecord&&)>& visit, bool hidden = false) const;
-  /// A run of any sweep that was made of this, see RunRecord::resolved. Its place in the plan is that of its own sweep.
-  std::optional<RunRecord> with_results_of(const std::string& resolved) const;
+  /// Calls visit for each run that belongs to the campaign and to a point of `plan`, which need not be the current one.
+  void each_run_of(const SweepPlan& plan, const std::function<void(RunRecord&&)>& visit) const;
+  /// The runs of any sweep that were made of this, see RunRecord::resolved. Their places are those in their own sweeps.
+  std::vector<RunRecord> with_results_of(const std::string& resolved) const;
   std::size_t points_without_runs() const;
   /// Runs of other programs, scenarios or metrics, which are kept but not shown.
   std::size_t other_runs() const;

@@ -7,12 +7,13 @@
 
 #include "core/diagnostics.hpp"
 #include "core/quantity.hpp"
+#include "sweep/paths.hpp"
 
 namespace conclave {
 
 namespace {
 
-constexpr std::array<std::string_view, 3> kOfRuns{"seed", "status", "verdict"};
+constexpr std::array<std::string_view, 4> kOfRuns{"seed", "status", "verdict", "failed_check"};
 
 std::string_view trimmed(std::string_view text) {
   while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
@@ -26,16 +27,6 @@ std::vector<std::string_view> split_at_and(std::string_view text) {
     parts.push_back(text.substr(0, end));
   parts.push_back(text);
   return parts;
-}
-
-/// The parameter that is meant by its path or by the end of it.
-std::optional<std::string> resolve(std::string_view name, const std::vector<std::string>& paths) {
-  std::vector<std::string> ending;
-  for (const std::string& path : paths) {
-    if (path == name) return path;
-    if (path.ends_with("." + std::string(name))) ending.push_back(path);
-  }
-  return ending.size() == 1 ? std::optional(ending.front()) : std::nullopt;
 }
 
 }  // namespace
@@ -60,13 +51,16 @@ std::optional<Where> Where::parse(std::string_view text, const std::vector<std::
     const std::string name(trimmed(part.substr(0, at)));
     Condition condition{name, found->second, std::string(trimmed(part.substr(at + found->first.size())))};
     condition.of_run = std::find(kOfRuns.begin(), kOfRuns.end(), name) != kOfRuns.end();
+    if (name == "failed_check" && condition.op != Operator::equal && condition.op != Operator::unequal) {
+      problem = "`failed_check` can only be compared with `=` or `!=`";
+      return std::nullopt;
+    }
     if (!condition.of_run && name != "point") {
-      const auto path = resolve(name, paths);
+      const auto path = resolve_parameter(name, paths);
       if (!path) {
         std::vector<std::string> names = paths;
-        names.insert(names.end(), {"point", "seed", "status", "verdict"});
-        problem = fmt::format("`{}` names no parameter of this sweep, or more than one", name);
-        if (const std::string hint = suggestion(name, names); !hint.empty()) problem += "; " + hint;
+        names.insert(names.end(), {"point", "seed", "status", "verdict", "failed_check"});
+        problem = unknown_parameter(name, names);
         return std::nullopt;
       }
       condition.name = *path;
@@ -74,6 +68,15 @@ std::optional<Where> Where::parse(std::string_view text, const std::vector<std::
     where.all_.push_back(std::move(condition));
   }
   return where;
+}
+
+std::vector<std::string> Where::apply_to_points(const std::vector<std::string>& paths) {
+  std::vector<std::string> of_runs;
+  for (Condition& condition : all_) {
+    if (std::find(paths.begin(), paths.end(), condition.name) != paths.end()) condition.of_run = false;
+    if (condition.of_run) of_runs.push_back(condition.name);
+  }
+  return of_runs;
 }
 
 bool Where::holds(const Condition& condition, const std::string& found) {
@@ -104,6 +107,10 @@ bool Where::has(const Point& point, const RunRecord& run) const {
   return has(point, run.point) && std::all_of(all_.begin(), all_.end(), [&](const Condition& condition) {
            if (condition.name == "seed" && condition.of_run) return holds(condition, fmt::format("{}", run.seed));
            if (condition.name == "status" && condition.of_run) return holds(condition, run.status);
+           if (condition.name == "failed_check" && condition.of_run)
+             return (condition.op == Operator::unequal) !=
+                    std::any_of(run.failed_checks.begin(), run.failed_checks.end(),
+                                [&](const FailedCheck& check) { return check.name == condition.value; });
            return !condition.of_run || holds(condition, run.verdict);
          });
 }

@@ -41,6 +41,20 @@ class Sweep(Sweeps):
         self.assertAlmostEqual(mean, means["mean"][0])
         self.assertAlmostEqual(4.303 * deviation / math.sqrt(3), means["ci"][0])  # Student's t of two degrees of freedom
 
+    def test_keeps_points_without_a_grouped_parameter_and_has_no_interval_for_one_run(self):
+        self.write("sweep.yaml", "scenario: tiny.yaml\nparameters: [grid: { stop_at: [9s] }]\ninclude: [{ heal_at: 1s }]\n")
+        self.run_sweep()
+        means = conclave.mean_ci(conclave.load_sweep(self.folder / "results/sweep.sqlite"), "stop_at", "metrics.messages_sent")
+        self.assertEqual([False, True], list(means["stop_at"].isna()))
+        self.assertEqual([True, True], list(means["ci"].isna()))
+
+    def test_names_failed_checks_in_a_folder_with_special_characters(self):
+        self.write("tiny.yaml", SMALL.replace("within: 1s", "within: 1us"))
+        self.run_sweep("--db", "run#2?%41/loss.sqlite")
+        frame = conclave.load_sweep(self.folder / "run#2?%41/loss.sqlite")
+        self.assertEqual({("progress", "")}, set(zip(frame["failed_checks"], frame["warnings"])))
+        self.assertFalse((self.folder / "run").exists())
+
     def test_can_be_drawn(self):
         means = conclave.mean_ci(self.frame, ["count", "latency"], "metrics.latency_ns.p50")
         for name in ("one.svg", "two.svg"):

@@ -1,6 +1,7 @@
 """conclave sweep submit: a sweep on a real Slurm, and what becomes of it when a node dies."""
 
 import json
+import re
 import subprocess
 import sys
 import unittest
@@ -116,6 +117,32 @@ class OnSlurm(Sweeps):
         self.assertEqual(4, len(list((self.folder / "parts").glob("*.journal"))), logs)
         self.sweep_command("merge", "results/sweep.sqlite", "parts")
         self.expect_every_point_once()
+
+    def test_an_edited_sweep_is_submitted_again_with_its_options(self):
+        self.write("sweep.yaml", "scenario: busy.yaml\nrepetitions: 2\nmetrics: [ metrics.latency_ns.max ]\n")
+        for latency, options in ((500, ("--jobs", 2, "--", "--time=7", "--mem=100")), (2000, ())):
+            self.write("busy.yaml", TINY.replace("500us", f"{latency}us"))
+            job = re.search(r"2 of 2 parts as job (\d+)", self.sweep_command("submit", "sweep.yaml", *options))[1]
+            shown = self.cluster.ask("scontrol", "--oneliner", "show", "job", job)
+            self.assertRegex(shown, "TimeLimit=00:07:00.*MinMemoryNode=100M")
+            self.wait_for_the_end()
+            self.assertEqual([2 * latency // 1000] * 2, [int(row["value"]) // 1_000_000 for row in self.rows()])
+        self.assertEqual(2, self.status()["other_runs"])
+
+    def test_more_parts_than_max_array_size_with_a_throttle(self):
+        self.write("busy.yaml", TINY)
+        said = self.sweep_command("submit", "sweep.yaml", "--jobs", 14, "--", "--array=%6")
+        first = re.search(r"14 of 14 parts as jobs (\d+), \d+; job \d+ merges", said)[1]
+        self.assertIn("ArrayTaskThrottle=6", self.cluster.ask("scontrol", "show", "job", first))
+        self.wait_for_the_end()
+        self.expect_every_point_once()
+
+    def test_no_variable_hides_its_jobs(self):
+        self.sweep_command("submit", "sweep.yaml", "--jobs", 3, "--", "--partition=hidden")
+        hiding = self.cluster.environment | {"SQUEUE_STATES": "RUNNING", "SQUEUE_PARTITION": "all", "SCANCEL_STATE": "RUNNING"}
+        self.assertIn("3 waiting, 0 lost", self.conclave("sweep", "status", "sweep.yaml", environment=hiding).stdout)
+        self.assertIn("took back 3 parts", self.conclave("sweep", "cancel", "sweep.yaml", environment=hiding).stdout)
+        wait_until(lambda: not self.cluster.ask("squeue", "--noheader", "--all"), "the jobs to be cancelled")
 
     def test_tells_what_slurm_says(self):
         result = self.conclave("sweep", "submit", "sweep.yaml", "--jobs", 3, "--", "--partition=none",

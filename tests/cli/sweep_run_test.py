@@ -253,7 +253,7 @@ class Failures(Sweeps):
         result = self.run_sweep(code=CHECK_FAILED)
         self.assertIn("12 runs done", result.stdout)
         self.assertIn("6 without results", result.stdout)
-        self.assertIn("repeat: conclave run tiny.yaml --seed 10 --set agents.replica.count=7 --set "
+        self.assertIn("reproduce: conclave run tiny.yaml --seed 10 --set agents.replica.count=7 --set "
                       "agents.replica.pbft.f=3", result.stdout)
         failed = [row for row in self.rows("--wide") if row["status"] != "ok"]
         self.assertEqual(6, len(failed))
@@ -267,7 +267,7 @@ class Failures(Sweeps):
         result = self.run_sweep(code=CHECK_FAILED)
         self.assertIn("timed out: stop_at=2000h", result.stdout)
         self.assertEqual({"ok": 1, "timed out": 1}, self.status()["by_status"])
-        self.assertIn("0 runs done", self.run_sweep().stdout)
+        self.assertIn("0 runs done", self.run_sweep(code=CHECK_FAILED).stdout)
         self.assertIn("1 runs done", self.run_sweep("--retry", code=CHECK_FAILED).stdout)
 
     def test_of_the_memory_limit_is_a_row(self):

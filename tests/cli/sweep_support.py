@@ -35,3 +35,31 @@ class Sweeps(CliTest):
 
     def rows(self, *arguments):
         return list(csv.DictReader(io.StringIO(self.export("results/sweep.sqlite", *arguments))))
+
+
+RAFT = """\
+title: raft under loss
+seed: 1
+platform: { star: { hosts: 8, latency: 5ms, bandwidth: 100Mbps } }
+agents:
+  - { group: replica, count: 5, stack: [raft] }
+  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 3, every: 100ms } }
+faults:
+  - { link: loss, probability: 5% }
+stop_at: 5s
+checks: [agreement, validity, { progress: { within: 2s } }]
+"""
+
+
+class RaftSweeps(Sweeps):
+    """Sweeps that store the longest latency of a message, which is the platform's to the millisecond."""
+
+    def setUp(self):
+        super().setUp()
+        self.write("raft.yaml", RAFT)
+
+    def design(self, text="", scenario="raft.yaml"):
+        self.write("sweep.yaml", f"scenario: {scenario}\nmetrics: {{ worst: metrics.latency_ns.max }}\n{text}\n")
+
+    def latencies_ms(self, database="results/sweep.sqlite"):
+        return [int(row["value"]) // 1_000_000 for row in csv.DictReader(io.StringIO(self.export(database)))]

@@ -2,14 +2,32 @@
 
 #include "cli/sweep/sweep.hpp"
 
+#include <fmt/format.h>
+
+#include <algorithm>
+
 #include "cli/commands.hpp"
 #include "core/user_error.hpp"
+#include "sweep/status.hpp"
 
 namespace conclave {
 
+namespace {
+
+/// A sweep of more runs must be confirmed.
+constexpr std::uint64_t kRunsUnconfirmed = 10'000;
+constexpr std::size_t kSweepWarningsShown = 5;
+
+}  // namespace
+
 void add_sweep(const Command& app) {
-  const Command sweep = app.add("sweep", "many runs of a scenario over a design of its parameters");
+  const Command sweep = app.add("sweep", "run a scenario at many parameter values and store the results");
   sweep.asks_for_command();
+  sweep.examples(
+      "conclave sweep plan loss.yaml                         list the points\n"
+      "conclave sweep run loss.yaml                          do the missing runs\n"
+      "conclave sweep export loss.yaml --wide -o loss.csv    write one row per run\n"
+      "conclave explain sweep                                describe the keys of a sweep file");
   add_sweep_plan(sweep);
   add_sweep_run(sweep);
   add_sweep_status(sweep);
@@ -19,12 +37,80 @@ void add_sweep(const Command& app) {
   add_sweep_cancel(sweep);
 }
 
+std::optional<Campaign> open_campaign(const std::string& file) {
+  LoadedCampaign loaded = load_campaign(file);
+  fmt::print(stderr, "{}", loaded.messages);
+  return std::move(loaded.campaign);
+}
+
+SweepPlan SweepSource::plan(const Store& store) const {
+  return campaign ? matching_plan(*campaign, store, database) : store.plan();
+}
+
+std::filesystem::path source_database(const std::string& given, const std::string& database) {
+  if (database.empty()) return database_of(given);
+  if (!is_sweep_file(given)) throw UserError(fmt::format("--db goes with a sweep file, and {} is not one", given));
+  return database;
+}
+
+SweepSource open_source(const std::string& given, const std::string& database) {
+  SweepSource source{.database = source_database(given, database)};
+  if (!is_sweep_file(given)) return source;
+  source.campaign = open_campaign(given);
+  if (!source.campaign)
+    throw UserError(
+        fmt::format("{} is not a valid sweep; to see stored results, name {}", given, source.database.string()));
+  return source;
+}
+
 Where chosen_by(const std::string& written, const std::vector<std::string>& paths) {
   if (written.empty()) return {};
   std::string problem;
   std::optional<Where> where = Where::parse(written, paths, problem);
   if (!where) throw UserError("--where: " + problem);
   return *std::move(where);
+}
+
+Where points_chosen_by(const std::string& written, const std::vector<std::string>& paths) {
+  Where where = chosen_by(written, paths);
+  for (const std::string& name : where.apply_to_points(paths))
+    print_sweep_warning(
+        fmt::format("--where: the condition on `{}` is ignored: this command selects points, not runs", name));
+  return where;
+}
+
+bool is_confirmed(const Sweep& sweep, std::uint64_t confirmed) {
+  const std::uint64_t runs = sweep.runs_max();
+  if (runs <= kRunsUnconfirmed && confirmed != 0 && confirmed != runs)
+    print_sweep_warning(
+        fmt::format("--confirm {}: this sweep has {} runs, which need no confirmation", confirmed, runs));
+  if (runs <= kRunsUnconfirmed || confirmed == runs) return true;
+  fmt::print(stderr,
+             "{}: error: this sweep has {} runs ({} points, {} {} repetitions each); more than {} must be confirmed\n"
+             "      = add `--confirm {}` if that is intended\n",
+             sweep.file.string(), runs, sweep.points.size(), sweep.until ? "at most" : "of", sweep.repetitions_max(),
+             kRunsUnconfirmed, runs);
+  return false;
+}
+
+void print_sweep_warning(const std::string& text) {
+  fmt::print(stderr, "conclave: warning: {}\n", text);
+}
+
+void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
+  if (tally.with_failed_checks > 0)
+    fmt::print("  {:>8}  with failed checks{}\n", tally.with_failed_checks,
+               tally.by_check.empty() ? " (an earlier version did not store their names)" : "");
+  for (const auto& [name, check] : tally.by_check)
+    fmt::print("  {:>8}    {}, for example: {}\n  {:>8}    reproduce: {}\n", check.runs, name, check.detail, "",
+               reproduce_command(plan, check.first));
+  if (tally.with_warnings > 0) fmt::print("  {:>8}  with warnings\n", tally.with_warnings);
+  std::vector<std::pair<std::string, std::uint64_t>> warnings(tally.by_warning.begin(), tally.by_warning.end());
+  std::stable_sort(warnings.begin(), warnings.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+  for (std::size_t i = 0; i < std::min(warnings.size(), kSweepWarningsShown); i++)
+    fmt::print("  {:>8}    {}\n", warnings[i].second, warnings[i].first);
+  if (warnings.size() > kSweepWarningsShown)
+    fmt::print("  {:>8}    `sweep export` has {} other warnings\n", "", warnings.size() - kSweepWarningsShown);
 }
 
 }  // namespace conclave

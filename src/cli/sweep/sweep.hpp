@@ -2,12 +2,15 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/command.hpp"
+#include "sweep/campaign.hpp"
 #include "sweep/locations.hpp"
 #include "sweep/store.hpp"
+#include "sweep/tally.hpp"
 #include "sweep/where.hpp"
 
 namespace conclave {
@@ -20,7 +23,33 @@ void add_sweep_merge(const Command& sweep);
 void add_sweep_submit(const Command& sweep);
 void add_sweep_cancel(const Command& sweep);
 
-/// The `--where` of a command, which may not have been given. Throws UserError.
+/// Prints the errors or warnings of a sweep file. Returns nothing if it has errors.
+std::optional<Campaign> open_campaign(const std::string& file);
+
+/// The argument of a command that takes either a database or a sweep file.
+struct SweepSource {
+  std::filesystem::path database;
+  std::optional<Campaign> campaign;  ///< if a sweep file was given
+
+  /// The plan to show. Throws UserError if the database does not match the sweep file.
+  SweepPlan plan(const Store& store) const;
+};
+/// `database` is the option `--db`. Throws UserError.
+std::filesystem::path source_database(const std::string& given, const std::string& database);
+SweepSource open_source(const std::string& given, const std::string& database);
+
+/// The `--where` of a command, which may be empty. Throws UserError.
 Where chosen_by(const std::string& written, const std::vector<std::string>& paths);
+/// The same for commands that select points. Warns of conditions on runs.
+Where points_chosen_by(const std::string& written, const std::vector<std::string>& paths);
+
+/// A very large sweep must be confirmed by its number of runs, because a grid grows quickly. Returns false after
+/// printing that.
+bool is_confirmed(const Sweep& sweep, std::uint64_t confirmed);
+
+void print_sweep_warning(const std::string& text);
+
+/// Prints the failed checks, each with an example and the command that reproduces it, and the most frequent warnings.
+void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan);
 
 }  // namespace conclave

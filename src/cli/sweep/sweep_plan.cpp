@@ -7,7 +7,6 @@
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "core/json.hpp"
-#include "sweep/sweep_campaign.hpp"
 #include "sweep/where.hpp"
 
 namespace conclave {
@@ -31,27 +30,39 @@ void print_json(const Campaign& campaign, const Where& where) {
     for (const Point::Parameter& parameter : point.parameters) parameters[parameter.path] = parameter.value;
     points.push_back({{"point", i}, {"parameters", std::move(parameters)}});
   }
+  Json inputs = Json::array();
+  for (const InputFile& file : campaign.inputs->files())
+    inputs.push_back({{"path", file.path.string()}, {"hash", file.hash}});
   const Json plan{{"sweep", campaign.sweep.name},
                   {"scenario", campaign.sweep.scenario.string()},
-                  {"first_seed", campaign.seed(0)},
+                  {"campaign", campaign.plan.provenance.campaign()},
+                  {"first_seed", campaign.plan.provenance.first_seed},
                   {"repetitions", campaign.sweep.repetitions},
                   {"repetitions_max", campaign.sweep.repetitions_max()},
                   {"runs_max", campaign.sweep.runs_max()},
+                  {"inputs", std::move(inputs)},
                   {"points", std::move(points)}};
   fmt::print("{}\n", json_line(plan));
 }
 
 int execute(const SweepPlanCommand& command) {
-  const auto campaign = load_campaign(command.file);
+  const auto campaign = open_campaign(command.file);
   if (!campaign) return kExitUsage;
-  const Where where = chosen_by(command.where, campaign->sweep.paths);
+  const Where where = points_chosen_by(command.where, campaign->sweep.paths);
   if (command.json) return print_json(*campaign, where), kExitOk;
-  for (std::size_t i = 0; i < campaign->sweep.points.size(); i++)
-    if (where.has(campaign->sweep.points[i], i)) fmt::print("{:>6}  {}\n", i, campaign->sweep.points[i].text());
   const Sweep& sweep = campaign->sweep;
-  fmt::print("{} points, {} {} repetitions each from seed {}: {} runs{}\n", sweep.points.size(),
-             sweep.until ? "at most" : "of", sweep.repetitions_max(), campaign->seed(0), sweep.runs_max(),
-             sweep.until ? " at most" : "");
+  std::size_t points = 0;
+  bool own_seeds = false;
+  for (std::size_t i = 0; i < sweep.points.size(); i++) {
+    if (!where.has(sweep.points[i], i)) continue;
+    fmt::print("{:>6}  {}\n", i, sweep.points[i].text());
+    points++;
+    own_seeds = own_seeds || sweep.points[i].find(kSeedPath);
+  }
+  fmt::print("{} points, {} {} repetitions each from {}: {} runs{}\n", points, sweep.until ? "at most" : "of",
+             sweep.repetitions_max(),
+             own_seeds ? "the point's seed" : fmt::format("seed {}", campaign->plan.provenance.first_seed),
+             points * sweep.repetitions_max(), sweep.until ? " at most" : "");
   return kExitOk;
 }
 
@@ -59,10 +70,13 @@ int execute(const SweepPlanCommand& command) {
 
 void add_sweep_plan(const Command& sweep) {
   auto command = std::make_shared<SweepPlanCommand>();
-  const Command plan = sweep.add("plan", "list the points of a sweep");
-  plan.option("FILE", command->file, "sweep in YAML").shipped().required();
-  plan.option("--where", command->where, "only points such as 'count >= 7 and latency = 1ms'");
-  plan.flag("--json", command->json, "print one JSON object");
+  const Command plan = sweep.add("plan", "validate a sweep and list its points, without running them");
+  plan.option("FILE", command->file, "the sweep file").shipped().required();
+  plan.option("--where", command->where, "select points, for example 'count >= 7 and latency = 1ms'");
+  plan.flag("--json", command->json, "print one JSON object, with the input files and the campaign's hash");
+  plan.examples(
+      "conclave sweep plan loss.yaml                        list all points\n"
+      "conclave sweep plan loss.yaml --where 'count >= 5'   list some of them");
   plan.runs([command] { return execute(*command); });
 }
 

@@ -1,181 +1,61 @@
-// conclave sweep submit FILE --jobs N: gives a sweep to Slurm, as an array of N parts and a job that merges them when
-// they have ended. Returns at once. `cancel` takes it back.
+// conclave sweep submit FILE --jobs N: submits a sweep to Slurm and returns. conclave sweep cancel: cancels its jobs.
 
 #include <fmt/format.h>
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
-#include "core/utf8.hpp"
-#include "process/shell_word.hpp"
-#include "sweep/cluster/slurm.hpp"
-#include "sweep/cluster/sweep_submission.hpp"
-#include "sweep/sweep_campaign.hpp"
-#include "sweep/sweep_known.hpp"
+#include "run/output_guard.hpp"
+#include "sweep/cluster/submission.hpp"
+#include "sweep/cluster/submit.hpp"
 
 namespace conclave {
-
-namespace fs = std::filesystem;
 
 namespace {
 
 struct SweepSubmitCommand {
   std::string file;
   std::string database;
-  std::string journals;
-  unsigned parts = 0;
-  std::uint64_t confirm = 0;
-  bool retry = false;
-  bool dry_run = false;
-  std::vector<std::string> options;  ///< of sbatch
+  SubmitOptions options;
 };
 
-/// `1-3,7,9-16`
-std::string ranges_of(const std::set<std::uint32_t>& numbers) {
-  std::string text;
-  for (auto first = numbers.begin(); first != numbers.end();) {
-    auto last = first;
-    while (std::next(last) != numbers.end() && *std::next(last) == *last + 1) ++last;
-    text += fmt::format("{}{}", text.empty() ? "" : ",", *first);
-    if (last != first) text += fmt::format("-{}", *last);
-    first = std::next(last);
-  }
-  return text;
-}
-
-/// Words for a shell, which keeps the variables in them.
-std::string with_variables(const std::string& word) {
-  return "\"" + word + "\"";
-}
-
-class SweepSubmit {
- public:
-  SweepSubmit(const SweepSubmitCommand& command, const Campaign& campaign)
-      : command_(command),
-        campaign_(campaign),
-        database_(command.database.empty() ? default_database(campaign.sweep.name) : fs::path(command.database)),
-        former_(read_submission(database_)) {
-    if (former_) next_ = *former_;
-    if (command.parts > 0) next_.parts = command.parts;
-    if (!command.journals.empty()) next_.journals = command.journals;
-    if (next_.journals.empty()) next_.journals = default_journals(campaign.sweep.name).string();
-    if (!command.dry_run &&
-        find_bad_byte(next_.journals) != std::string_view::npos)  // what was submitted is kept as JSON
-      throw UserError(
-          fmt::format("{}: the name of this folder is no UTF-8: give another with `--journals`", next_.journals));
-    if (next_.parts == 0) throw UserError("`--jobs N` is missing: in how many parts shall it be done?");
-  }
-
-  /// Throws UserError.
-  int run() {
-    const QueuedParts queued = former_ ? queued_parts(*former_) : QueuedParts();
-    if (!queued.empty() && (former_->parts != next_.parts || former_->journals != next_.journals))
-      throw UserError(
-          fmt::format("jobs of this sweep in {} parts have not ended\n      = wait for them, or take them "
-                      "back with `{} sweep cancel {}`",
-                      former_->parts, program_name(), shell_word(command_.file)));
-    std::set<std::uint32_t> parts = parts_to_do();
-    std::erase_if(parts, [&](std::uint32_t part) { return queued.has(part); });
-    if (parts.empty()) {
-      fmt::print("nothing is missing{}\n", queued.empty() ? "" : " that is not being done");
-      return kExitOk;
-    }
-    if (command_.dry_run) {
-      print_commands(parts, queued);
-      return kExitOk;
-    }
-    fs::create_directories(next_.journals);
-    if (queued.empty()) next_.arrays.clear();
-    next_.arrays.push_back(submit_job(array_options(parts)));
-    write_submission(database_, next_);  // now: what follows may fail, and the array must be known
-    next_.merge = submit_job(merge_options(next_.arrays.back(), queued));
-    write_submission(database_, next_);
-    fmt::print("submitted {} of {} parts as job {}; job {} merges them into {}\n", parts.size(), next_.parts,
-               next_.arrays.back(), next_.merge, database_.string());
-    return kExitOk;
-  }
-
- private:
-  std::set<std::uint32_t> parts_to_do() const {
-    KnownRuns known(campaign_);
-    known.read_database(database_);
-    known.read_journals(find_journals(next_.journals, campaign_.sweep.name));
-    return open_parts(campaign_, known, next_.parts, command_.retry);
-  }
-
-  /// What every job begins with; later options of sbatch prevail over earlier ones.
-  std::vector<std::string> options(const std::string& name, const std::string& log) const {
-    std::vector<std::string> all{"--job-name=" + name, "--output=" + (fs::path(next_.journals) / log).string(),
-                                 "--open-mode=append", "--requeue"};
-    all.insert(all.end(), command_.options.begin(), command_.options.end());
-    return all;
-  }
-
-  std::vector<std::string> array_options(const std::set<std::uint32_t>& parts) const {
-    std::string job =
-        fmt::format("exec {} sweep run {} --shard {} --journals {} --jobs {}", program(), shell_word(command_.file),
-                    with_variables(fmt::format("$SLURM_ARRAY_TASK_ID/{}", next_.parts)), shell_word(next_.journals),
-                    with_variables("${SLURM_CPUS_PER_TASK:-1}"));
-    if (fs::exists(database_)) job += " --db " + shell_word(database_.string());
-    if (command_.confirm > 0) job += fmt::format(" --confirm {}", command_.confirm);
-    if (command_.retry) job += " --retry";
-    std::vector<std::string> all = options(campaign_.sweep.name, "slurm-%A_%a.log");
-    all.insert(all.end(), {"--array=" + ranges_of(parts), "--wrap=" + job});
-    return all;
-  }
-
-  /// One merge at a time: the next waits for the one before.
-  std::vector<std::string> merge_options(const std::string& array, const QueuedParts& queued) const {
-    std::vector<std::string> all = options(campaign_.sweep.name + "-merge", "slurm-%j.log");
-    all.push_back("--dependency=afterany:" + array + (queued.merging ? ":" + former_->merge : ""));
-    all.push_back(fmt::format("--wrap=exec {} sweep merge {} {}", program(), shell_word(database_.string()),
-                              shell_word(next_.journals)));
-    return all;
-  }
-
-  /// On other machines the PATH may be another.
-  static std::string program() { return shell_word(fs::read_symlink("/proc/self/exe").string()); }
-
-  void print_commands(const std::set<std::uint32_t>& parts, const QueuedParts& queued) const {
-    const auto line = [](const std::vector<std::string>& words) {
-      std::string text = "sbatch --parsable";
-      for (const std::string& word : words) text += " " + shell_word(word);
-      return text;
-    };
-    const std::string mark = "ARRAY";
-    std::string merge = line(merge_options(mark, queued));
-    merge.replace(merge.find("afterany:" + mark), 9 + mark.size(), "afterany:${array%%;*}");
-    fmt::print("mkdir -p {}\narray=$({})\n{}\n", shell_word(next_.journals), line(array_options(parts)), merge);
-  }
-
-  const SweepSubmitCommand& command_;
-  const Campaign& campaign_;
-  const fs::path database_;
-  const std::optional<Submission> former_;
-  Submission next_;
+struct SweepCancelCommand {
+  std::string source;
+  std::string database;
 };
 
 int execute(const SweepSubmitCommand& command) {
-  const auto campaign = load_campaign(command.file);
-  if (!campaign || !is_confirmed(campaign->sweep, command.confirm)) return kExitUsage;
-  return SweepSubmit(command, *campaign).run();
+  const auto campaign = open_campaign(command.file);
+  if (!campaign || !is_confirmed(campaign->sweep, command.options.confirm)) return kExitUsage;
+  SubmitOptions options = command.options;
+  options.database =
+      command.database.empty() ? default_database(campaign->sweep.name) : std::filesystem::path(command.database);
+  const InputPaths inputs = paths_of(*campaign->inputs);
+  check_output(options.database, OutputKind::database, inputs, "--db");
+  check_output(submission_file(options.database), OutputKind::other, inputs, "--db");
+  const SubmitResult result = submit_sweep(
+      *campaign, options, [](const std::string& note) { fmt::print(stderr, "conclave: note: {}\n", note); });
+  if (result.parts_submitted == 0) {
+    fmt::print("nothing is missing{}\n", result.jobs_queued ? " that is not being done" : "");
+    if (result.merged_now) fmt::print("merged the finished runs into {}\n", options.database.string());
+    if (!result.merge.empty()) fmt::print("job {} merges the runs into {}\n", result.merge, options.database.string());
+  } else if (options.dry_run) {
+    fmt::print("{}", result.script);
+  } else {
+    fmt::print("submitted {} of {} parts as job{} {}; job {} merges them into {}\n", result.parts_submitted,
+               result.parts, result.arrays.size() > 1 ? "s" : "", fmt::join(result.arrays, ", "), result.merge,
+               options.database.string());
+  }
+  return kExitOk;
 }
 
-int cancel(const std::string& given) {
-  const fs::path database = database_of(given);
-  std::optional<Submission> submission = read_submission(database);
-  const QueuedParts queued = submission ? queued_parts(*submission) : QueuedParts();
-  if (queued.empty()) {
+int execute(const SweepCancelCommand& command) {
+  const QueuedParts cancelled = cancel_submission(source_database(command.source, command.database));
+  if (cancelled.jobs.empty()) {
     fmt::print("no job of this sweep is running or waiting\n");
-    return kExitOk;
+  } else {
+    fmt::print("took back {} parts, of which {} were running; their finished runs are kept\n",
+               cancelled.running.size() + cancelled.waiting.size(), cancelled.running.size());
   }
-  std::vector<std::string> jobs = submission->arrays;
-  if (!submission->merge.empty()) jobs.push_back(submission->merge);
-  cancel_jobs(jobs);
-  submission->arrays.clear();
-  submission->merge.clear();
-  write_submission(database, *submission);
-  fmt::print("took back {} parts, of which {} were running; what they have done is kept\n",
-             queued.running.size() + queued.waiting.size(), queued.running.size());
   return kExitOk;
 }
 
@@ -183,24 +63,35 @@ int cancel(const std::string& given) {
 
 void add_sweep_submit(const Command& sweep) {
   auto command = std::make_shared<SweepSubmitCommand>();
-  const Command submit = sweep.add("submit", "give the runs that are not done yet to Slurm, and return");
-  submit.option("FILE", command->file, "sweep in YAML").shipped().required();
-  submit.option("--jobs", command->parts, "parts to do it in, each a job of an array (default: as many as before)")
+  SubmitOptions& options = command->options;
+  const Command submit = sweep.add("submit", "submit the missing runs of a sweep to Slurm");
+  submit.option("FILE", command->file, "the sweep file").shipped().required();
+  submit.option("--jobs", options.parts, "number of array tasks that share the runs (default: as last time)")
+      .between(1, 1'000'000);
+  submit.option("--max-running", options.max_running, "number of tasks that may run at once (default: as last time)")
       .between(1, 1'000'000);
   submit.option("--db", command->database, "database for the results (default: results/NAME.sqlite)");
-  submit.option("--journals", command->journals, "folder for what the parts find (default: results/NAME.parts)");
-  submit.option("--confirm", command->confirm, "the number of runs of a sweep that has very many");
-  submit.flag("--retry", command->retry, "do again what ended without results");
-  submit.flag("--dry-run", command->dry_run, "print the commands instead");
-  submit.option("OPTION", command->options, "after `--`: options of sbatch, such as --time=2:00:00 --mem=4G");
+  submit.option("--journals", options.journals, "folder for journals and logs (default: results/NAME.parts)");
+  submit.option("--confirm", options.confirm, "the number of runs; required for more than 10,000");
+  submit.flag("--retry", options.retry, "also repeat the runs that ended without results");
+  submit.flag("--force", options.force, "repeat all runs; the stored ones are kept but not shown");
+  submit.flag("--reset-options", options.reset_options, "forget the previous sbatch options and --max-running");
+  submit.flag("--dry-run", options.dry_run, "print the sbatch commands instead of running them");
+  submit.option("OPTION", options.sbatch, "after `--`: options of sbatch; they are kept for later submissions");
+  submit.examples(
+      "conclave sweep submit loss.yaml --jobs 16 -- --time=2:00:00 --mem=4G    submit an array of 16 tasks\n"
+      "conclave sweep submit loss.yaml --retry -- --time=4:00:00               again, with more time and the same "
+      "memory");
   submit.runs([command] { return execute(*command); });
 }
 
 void add_sweep_cancel(const Command& sweep) {
-  auto database = std::make_shared<std::string>();
-  const Command cancelled = sweep.add("cancel", "take back what was submitted");
-  cancelled.option("DB", *database, "database, or the sweep's file").required();
-  cancelled.runs([database] { return cancel(*database); });
+  auto command = std::make_shared<SweepCancelCommand>();
+  const Command cancel = sweep.add("cancel", "cancel the Slurm jobs of a sweep");
+  cancel.option("DB", command->source, "a database, or a sweep file").shipped().required();
+  cancel.option("--db", command->database, "the sweep file's database (default: results/NAME.sqlite)");
+  cancel.examples("conclave sweep cancel loss.yaml    finished runs are kept; `sweep submit` does the others");
+  cancel.runs([command] { return execute(*command); });
 }
 
 }  // namespace conclave

@@ -1,25 +1,44 @@
-// Slurm by its own commands. None of them needs accounting, which many clusters do not have.
+// Slurm, through its commands. None of them needs accounting, which many clusters do not have.
 #pragma once
 
 #include <cstdint>
 #include <string>
 #include <vector>
 
+#include "core/user_error.hpp"
+
 namespace conclave {
 
-/// Submits a batch job with these options of sbatch; gives its number. Throws UserError with what Slurm says.
-std::string submit_job(const std::vector<std::string>& options);
-
-/// A job of an array that has not ended yet.
-struct QueuedJob {
-  std::string array;        ///< number of the array, or of a job that belongs to none
-  std::uint32_t index = 0;  ///< within the array
-  bool running = false;     ///< or waiting
+/// A Slurm command is missing or has failed; what() has its output.
+struct SlurmError : UserError {
+  using UserError::UserError;
 };
-/// The user's own. Throws UserError.
-std::vector<QueuedJob> queued_jobs();
 
-/// Takes jobs and arrays back, those that run too. Throws UserError.
-void cancel_jobs(const std::vector<std::string>& numbers);
+struct SlurmJob {
+  std::string id;
+  std::string cluster;  ///< empty for the local cluster
+};
+
+/// Runs `sbatch` with these options. Throws SlurmError.
+SlurmJob submit_job(const std::vector<std::string>& options);
+
+/// A job, or a task of an array, that has not ended.
+struct QueuedJob {
+  std::string id;           ///< of the array, or of a job outside any array
+  std::uint32_t index = 0;  ///< within the array
+  bool running = false;     ///< otherwise it is pending
+};
+/// All of the user's jobs on a cluster, whatever SQUEUE_* variables select. Throws SlurmError.
+std::vector<QueuedJob> queued_jobs(const std::string& cluster);
+
+/// Cancels jobs and arrays, whatever SCANCEL_* variables select. Throws SlurmError.
+void cancel_jobs(const std::string& cluster, const std::vector<std::string>& ids);
+
+/// The largest array 1-N that Slurm accepts with its default MaxArraySize.
+inline constexpr std::uint32_t kDefaultArrayTasksMax = 1000;
+
+/// The largest array 1-N that a cluster accepts, by MaxArraySize and max_array_tasks; the default if `scontrol` does
+/// not answer.
+std::uint32_t array_tasks_max(const std::string& cluster);
 
 }  // namespace conclave

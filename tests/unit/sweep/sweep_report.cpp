@@ -16,7 +16,10 @@ RunReport sample_report() {
                   .fingerprint = "0123",
                   .decisions_fingerprint = std::string("a\0b\n", 4),
                   .metrics = {{"latency", "ms", 0.1}, {"", "", std::numeric_limits<double>::infinity()}},
-                  .resolved = std::string(300, 'x')},
+                  .resolved = std::string(300, 'x'),
+                  .failed_checks = {{"agreement", "two values"}, {"progress", ""}},
+                  .warnings = {"a fault never struck"},
+                  .inputs = {{"logic.py", "4567"}}},
           .missing = {{"latncy", "did you mean `latency`?"}, {"none", ""}}};
 }
 
@@ -33,6 +36,9 @@ TEST_CASE("a run's report arrives as it was sent") {
   CHECK(got->run.decisions_fingerprint == sent.run.decisions_fingerprint);
   CHECK(got->run.resolved == sent.run.resolved);
   CHECK(got->run.metrics == sent.run.metrics);
+  CHECK(got->run.failed_checks == sent.run.failed_checks);
+  CHECK(got->run.warnings == sent.run.warnings);
+  CHECK(got->run.inputs == sent.run.inputs);
   CHECK(got->missing == sent.missing);
 }
 

@@ -124,7 +124,7 @@ TEST_CASE("the confidence interval is Student's") {
   // R: t.test(c(9, 10, 11, 12, 13), conf.level = 0.95) gives [9.036757, 12.963243].
   const MeanEstimate estimate = estimate_mean({9, 10, 11, 12, 13}, 0.95);
   CHECK(estimate.mean == 11);
-  CHECK(estimate.half_width == doctest::Approx(1.963243).epsilon(1e-6));
+  CHECK(estimate.half_width == doctest::Approx(1.963243).epsilon(1e-6).scale(0));
   CHECK(estimate_mean({9, 10, 11, 12, 13}, 0.99).half_width > estimate.half_width);
 }
 

@@ -1,23 +1,24 @@
-#include "sweep/sweep_known.hpp"
+#include "sweep/known_runs.hpp"
 
 #include <numeric>
 
+#include "sweep/store.hpp"
+
 namespace conclave {
 
-KnownRuns::KnownRuns(const Campaign& campaign) : campaign_(campaign), head_(campaign.plan) {}
+KnownRuns::KnownRuns(const Campaign& campaign) : campaign_(campaign), head_(campaign.plan), inputs_(campaign.plan) {}
 
 void KnownRuns::read_database(const std::filesystem::path& file) {
   std::error_code failed;
   if (!std::filesystem::exists(file, failed)) return;
   const Store store(file, Store::Access::read);
   if (!store.has_plan()) return;
-  const SweepPlan plan = store.plan();
-  if (plan.provenance.campaign() != campaign_.plan.provenance.campaign()) return;
-  store.each_run(
-      [&](RunRecord&& run) {
-        if (const auto point = number_of(plan, run)) add(*point, std::move(run));
-      },
-      true);
+  const SweepPlan stored = store.plan();
+  plan_is_current_ = stored.provenance.campaign() == campaign_.plan.provenance.campaign() &&
+                     stored.repetitions == campaign_.plan.repetitions && plan_difference(campaign_, stored).empty();
+  store.each_run_of(campaign_.plan, [&](RunRecord&& run) {
+    if (!inputs_.changed(run.inputs)) add(std::move(run));
+  });
 }
 
 void KnownRuns::read_journals(const std::vector<std::filesystem::path>& files) {
@@ -28,20 +29,24 @@ void KnownRuns::read_journals(const std::vector<std::filesystem::path>& files) {
     const Provenance& from = journal.plan->provenance;
     if (from.program != own.program || from.metrics != own.metrics) continue;
     for (RunRecord& run : journal.runs) {
+      if (inputs_.changed(run.inputs)) continue;
       const auto point = from.content == own.content ? number_of(*journal.plan, run) : std::nullopt;
       if (point) {
-        add(*point, std::move(run));
+        run.point = *point;
+        journals_have_more_ = add(std::move(run)) || journals_have_more_;
       } else if (!run.resolved.empty()) {
-        of_other_designs_.try_emplace(run.resolved, std::move(run));
+        const std::string resolved = run.resolved;
+        of_other_designs_.insert_or_assign(resolved, std::move(run));
       }
     }
   }
 }
 
-void KnownRuns::add(std::size_t point, RunRecord&& run) {
-  run.point = point;
-  RunRecord& known = runs_[{point, run.seed}];
-  if (!known.ok()) known = std::move(run);
+bool KnownRuns::add(RunRecord&& run) {
+  const auto [known, added] = runs_.try_emplace({run.point, run.seed});
+  const bool better = added || (run.ok() && !known->second.ok());
+  if (run.ok() || !known->second.ok()) known->second = std::move(run);
+  return better;
 }
 
 std::optional<std::size_t> KnownRuns::number_of(const SweepPlan& plan, const RunRecord& run) {
@@ -59,11 +64,12 @@ const RunRecord* KnownRuns::with_results_of(const std::string& resolved) const {
   return found == of_other_designs_.end() ? nullptr : &found->second;
 }
 
-bool tell(Schedule& schedule, const Campaign& campaign, const RunRecord& run, bool retry) {
-  const std::uint64_t first = campaign.plan.provenance.first_seed;
-  if (run.seed < first || run.seed - first >= campaign.sweep.repetitions_max()) return false;
-  if ((retry && !run.ok()) || schedule.has_enough(run.point)) return false;
-  schedule.done({run.point, static_cast<std::uint32_t>(run.seed - first)}, campaign.stop_value(run));
+bool mark_done(Schedule& schedule, const Campaign& campaign, const RunRecord& run, bool retry) {
+  const std::optional<std::uint64_t> repetition = campaign.plan.repetition_of(run.point, run.seed);
+  if (!repetition || (retry && !run.ok())) return false;
+  const SweepTask task{run.point, static_cast<std::uint32_t>(*repetition)};
+  if (!schedule.needs(task)) return false;
+  schedule.done(task, campaign.stop_value(run));
   return true;
 }
 
@@ -71,10 +77,13 @@ std::set<std::uint32_t> open_parts(const Campaign& campaign, const KnownRuns& kn
   std::vector<std::size_t> all(campaign.sweep.points.size());
   std::iota(all.begin(), all.end(), std::size_t{0});
   Schedule schedule(campaign.sweep, all);
-  for (const auto& [place, run] : known.runs()) tell(schedule, campaign, run, retry);
+  for (const auto& [place, run] : known.runs()) mark_done(schedule, campaign, run, retry);
   std::set<std::uint32_t> open;
-  for (const std::size_t point : all)
-    if (!schedule.has_enough(point)) open.insert(static_cast<std::uint32_t>(point % count) + 1);
+  while (open.size() < count) {
+    const std::optional<SweepTask> task = schedule.next();
+    if (!task) break;
+    open.insert(shard_of(campaign.sweep, count, task->point, task->repetition));
+  }
   return open;
 }
 

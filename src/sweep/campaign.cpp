@@ -1,0 +1,192 @@
+#include "sweep/campaign.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/quantity.hpp"
+#include "engine/platform/platform.hpp"
+#include "scenario/include.hpp"
+#include "sweep/named_inputs.hpp"
+#include "sweep/stop_rule.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Points that are loaded only to find their input files. The files of further points become inputs of their runs.
+constexpr std::size_t kSurveyedPointsMax = 1000;
+
+Location place_of_parameter(const Sweep& sweep, const std::string& path) {
+  const auto found = std::find(sweep.paths.begin(), sweep.paths.end(), path);
+  return sweep.path_places[static_cast<std::size_t>(found - sweep.paths.begin())];
+}
+
+/// Errors that a parameter has caused are reported at its place in the sweep file, others where they are.
+std::string errors_at_point(const Campaign& campaign, const Point& point, const Loaded& loaded) {
+  const Sweep& sweep = campaign.sweep;
+  const std::vector<std::string> applied = campaign.plan.settings(point), own = point.settings();
+  std::string text;
+  bool all_placed = !loaded.found.empty();
+  for (const Diagnostic& problem : loaded.found) {
+    const bool of_setting = problem.at.line == 0 && problem.at.column >= 1 && problem.at.column <= applied.size();
+    const auto setting = of_setting ? std::find(own.begin(), own.end(), applied[problem.at.column - 1]) : own.end();
+    all_placed = all_placed && setting != own.end();
+    if (setting == own.end()) continue;
+    const Location at =
+        place_of_parameter(sweep, point.parameters[static_cast<std::size_t>(setting - own.begin())].path);
+    text +=
+        fmt::format("{}:{}:{}: error: `{}`: {}\n", sweep.file.string(), at.line, at.column, *setting, problem.message);
+    if (!problem.hint.empty()) text += fmt::format("      = {}\n", problem.hint);
+  }
+  if (all_placed) return text;
+  return text + fmt::format("{}: error: the scenario is refused{}{}:\n{}", sweep.file.string(),
+                            point.parameters.empty() ? "" : " at the point ", point.text(), loaded.errors);
+}
+
+/// Two parameters can name one key: `agents[0].count` and `agents.replica.count`. One column would then be wrong.
+std::string duplicate_parameter_error(const Sweep& sweep, const Point& point, const Scenario& scenario) {
+  for (const Point::Parameter& parameter : point.parameters) {
+    for (std::size_t i = 0; i < scenario.groups.size(); i++) {
+      const std::string by_position = fmt::format("agents[{}]", i);
+      if (!parameter.path.starts_with(by_position)) continue;
+      const std::string by_name = "agents." + scenario.groups[i].name + parameter.path.substr(by_position.size());
+      if (!point.find(by_name)) continue;
+      const Location at = place_of_parameter(sweep, parameter.path);
+      return fmt::format("{}:{}:{}: error: `{}` and `{}` are the same parameter\n", sweep.file.string(), at.line,
+                         at.column, parameter.path, by_name);
+    }
+  }
+  return {};
+}
+
+/// Loads the first point of each set of paths, which must be valid, and the first point with each value that may name a
+/// file. An invalid point of the second kind becomes a run that is refused.
+class PointSurvey {
+ public:
+  explicit PointSurvey(Campaign& campaign) : campaign_(campaign) {}
+
+  /// Returns the errors, if any. Throws InputError.
+  std::string run() {
+    const std::vector<Point>& points = campaign_.sweep.points;
+    std::size_t surveyed = 0;
+    for (std::size_t i = 0; i < points.size(); i++) {
+      const bool new_paths = has_new_paths(points[i]);
+      const bool new_value = surveyed < kSurveyedPointsMax && has_new_value(points[i]);
+      if (!new_paths && !new_value) continue;
+      surveyed++;
+      const Loaded loaded = campaign_.load(i, 0);
+      if (!loaded.scenario && new_paths) return errors_at_point(campaign_, points[i], loaded);
+      if (!loaded.scenario) continue;
+      if (std::string error = duplicate_parameter_error(campaign_.sweep, points[i], *loaded.scenario); !error.empty())
+        return error;
+      record_files(*loaded.scenario);
+    }
+    return {};
+  }
+
+ private:
+  bool has_new_paths(const Point& point) {
+    std::set<std::string> paths;
+    for (const Point::Parameter& parameter : point.parameters) paths.insert(parameter.path);
+    return path_sets_.insert(std::move(paths)).second;
+  }
+
+  bool has_new_value(const Point& point) {
+    bool found = false;
+    for (const Point::Parameter& parameter : point.parameters)
+      if (!parse_quantity(parameter.value)) found = values_.emplace(parameter.path, parameter.value).second || found;
+    return found;
+  }
+
+  void record_files(const Scenario& scenario) {
+    record_platform_files(scenario.platform);
+    for (const std::string& text : option_texts(scenario)) {
+      if (!texts_.insert(text).second) continue;
+      const std::filesystem::path file = file_named(text, campaign_.sweep.scenario.parent_path());
+      if (!file.empty()) campaign_.option_files[text] = hash_input(file, file.filename().string()).hash;
+    }
+  }
+
+  Campaign& campaign_;
+  std::set<std::set<std::string>> path_sets_;
+  std::set<std::pair<std::string, std::string>> values_;
+  std::set<std::string> texts_;
+};
+
+/// Returns the errors, if any. Throws InputError.
+std::string load_scenario_of(Campaign& campaign) {
+  const Sweep& sweep = campaign.sweep;
+  std::error_code failed;
+  if (!std::filesystem::is_regular_file(sweep.scenario, failed))
+    return fmt::format("{}: error: the scenario {} is no file\n", sweep.file.string(), sweep.scenario.string());
+  const std::string text = *read_input(sweep.scenario, InputKind::yaml).text;
+  campaign.scenario = ScenarioText(text, sweep.scenario);
+  Diagnostics diagnostics;
+  std::optional<Value> document = read_document(text, sweep.scenario, diagnostics);
+  if (!document || !document->is_map()) return campaign.scenario.load().errors;
+  campaign.document = *std::move(document);
+  campaign.plan = {.sweep = sweep.name,
+                   .title = sweep.title,
+                   .provenance = {.first_seed = first_seed_of(sweep, campaign.document)},
+                   .fixed = sweep.fixed,
+                   .paths = sweep.paths,
+                   .points = sweep.points,
+                   .repetitions = sweep.repetitions_max(),
+                   .until = sweep.until,
+                   .repetitions_least = sweep.repetitions};
+  if (std::string errors = PointSurvey(campaign).run(); !errors.empty()) return errors;
+  campaign.declared_inputs = hash_declared_inputs(sweep);
+  for (const InputFile& file : campaign.inputs->files()) campaign.identity_files.insert(file.path);
+  campaign.plan.provenance = provenance_of(sweep, campaign.document, campaign.inputs->files(), CONCLAVE_VERSION);
+  return {};
+}
+
+bool same_points(const std::vector<Point>& a, const std::vector<Point>& b) {
+  return std::equal(a.begin(), a.end(), b.begin(), b.end(),
+                    [](const Point& x, const Point& y) { return x.key() == y.key(); });
+}
+
+}  // namespace
+
+Loaded Campaign::load(std::size_t point, std::uint32_t repetition) const {
+  return scenario.load({.set = plan.settings(sweep.points[point]), .seed = seed(point, repetition)});
+}
+
+std::optional<double> Campaign::stop_value(const RunRecord& run) const {
+  if (!sweep.until) return std::nullopt;
+  for (const Metric& metric : run.metrics)
+    if (metric.name == sweep.until->metric) return metric.value;
+  return std::nullopt;
+}
+
+LoadedCampaign load_campaign(const std::filesystem::path& file) {
+  Campaign campaign;
+  LoadedSweep loaded = load_sweep(file);
+  if (!loaded.sweep) return {.messages = loaded.errors};
+  campaign.sweep = std::move(*loaded.sweep);
+  try {
+    if (std::string errors = load_scenario_of(campaign); !errors.empty()) return {.messages = std::move(errors)};
+  } catch (const InputError& error) {
+    return {.messages = fmt::format("{}: error: {}\n", file.string(), error.what())};
+  }
+  std::string warnings;
+  for (const std::string& warning : campaign.sweep.warnings)
+    warnings += fmt::format("{}: warning: {}\n", file.string(), warning);
+  return {std::move(campaign), std::move(warnings)};
+}
+
+std::string plan_difference(const Campaign& campaign, const SweepPlan& stored) {
+  const SweepPlan& wanted = campaign.plan;
+  const std::string content =
+      stored.revision == 1 ? content_of_revision_1(campaign.sweep, campaign.document) : wanted.provenance.content;
+  if (content != stored.provenance.content) return "another scenario";
+  if (wanted.provenance.metrics != stored.provenance.metrics) return "other metrics";
+  if (!same_points(wanted.points, stored.points)) return "other points";
+  if (wanted.provenance.first_seed != stored.provenance.first_seed) return "another seed";
+  // The oldest plans do not have their stop rule.
+  if (stored.repetitions_least > 0 && text_of(wanted.until) != text_of(stored.until)) return "another stop rule";
+  return {};
+}
+
+}  // namespace conclave

@@ -1,0 +1,48 @@
+// A sweep file together with its scenario and their input files, all read once and validated.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "scenario/input_files.hpp"
+#include "scenario/scenario_text.hpp"
+#include "sweep/design.hpp"
+#include "sweep/plan.hpp"
+
+namespace conclave {
+
+struct Campaign {
+  /// Keeps the content of every input, so that later loads do not see edits.
+  std::unique_ptr<InputRecord> inputs = std::make_unique<InputRecord>();
+  Sweep sweep;
+  ScenarioText scenario;
+  Value document;  ///< the scenario with its includes
+  SweepPlan plan;
+  std::set<std::filesystem::path> identity_files;   ///< the inputs that `plan.provenance.content` covers
+  std::map<std::string, std::string> option_files;  ///< hashes by the option text that names the file
+  std::string declared_inputs;                      ///< names and hashes of the sweep's `inputs`
+
+  std::uint64_t seed(std::size_t point, std::uint32_t repetition) const { return plan.first_seed(point) + repetition; }
+  /// The scenario of one run.
+  Loaded load(std::size_t point, std::uint32_t repetition) const;
+  /// The value of the stop rule's metric; nothing if there is no rule, or the run does not have the metric.
+  std::optional<double> stop_value(const RunRecord& run) const;
+};
+
+struct LoadedCampaign {
+  std::optional<Campaign> campaign;
+  std::string messages;  ///< lines for the user: warnings, or errors if there is no campaign
+};
+
+/// Loads the sweep, and its scenario at enough points to find every invalid path and every input file.
+LoadedCampaign load_campaign(const std::filesystem::path& file);
+
+/// How a stored plan differs from the campaign's, for example "other points"; empty if it does not. The program and the
+/// number of repetitions are not compared.
+std::string plan_difference(const Campaign& campaign, const SweepPlan& stored);
+
+}  // namespace conclave

@@ -1,0 +1,54 @@
+// The record of what `conclave sweep submit` has given to Slurm. It lies beside the sweep's database, where `status`,
+// `cancel` and the next `submit` find it.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace conclave {
+
+struct SubmittedJob {
+  std::string id;
+  std::string cluster;       ///< empty for the local cluster
+  std::string campaign;      ///< Provenance::campaign(); empty in records of earlier versions
+  bool merge = false;        ///< otherwise it is an array of parts
+  std::uint32_t offset = 0;  ///< the task with index i does part offset + i
+
+  bool belongs_to(const std::string& hash) const { return campaign.empty() || campaign == hash; }
+};
+
+struct Submission {
+  std::uint32_t parts = 0;
+  std::string journals;              ///< the folder in which the parts write theirs
+  std::vector<SubmittedJob> jobs;    ///< in the order of submission; empty after `cancel`
+  std::vector<std::string> options;  ///< of sbatch, for the next submission
+  std::uint32_t max_running = 0;     ///< parts at a time; 0 is no limit
+};
+
+std::filesystem::path submission_file(const std::filesystem::path& database);
+/// Nothing if nothing was submitted. Throws UserError if the file is not such a record.
+std::optional<Submission> read_submission(const std::filesystem::path& database);
+/// Throws OutputError.
+void write_submission(const std::filesystem::path& database, const Submission& submission);
+
+/// The jobs of a submission that have not ended.
+struct QueuedParts {
+  std::vector<SubmittedJob> jobs;  ///< of any campaign
+  std::set<std::uint32_t> running;
+  std::set<std::uint32_t> waiting;
+  bool merging = false;  ///< a merge job is queued
+
+  bool has(std::uint32_t part) const { return running.contains(part) || waiting.contains(part); }
+};
+/// Asks Slurm, unless the submission has no jobs. Parts and merges count only if they belong to `campaign`, or if that
+/// is empty. Throws SlurmError.
+QueuedParts queued_parts(const Submission& submission, const std::string& campaign);
+
+/// Cancels the queued jobs of a database's submission and returns them. Throws UserError.
+QueuedParts cancel_submission(const std::filesystem::path& database);
+
+}  // namespace conclave

@@ -1,0 +1,31 @@
+// Inputs that Conclave does not read itself, but that a sweep or a scenario names: the sweep's `inputs`, the executable
+// of a program, and files in the options of a user's own component.
+#pragma once
+
+#include <filesystem>
+#include <set>
+#include <string>
+
+#include "core/value.hpp"
+#include "scenario/scenario.hpp"
+#include "sweep/design.hpp"
+
+namespace conclave {
+
+/// Files that the `inputs` of a sweep may contain.
+inline constexpr std::size_t kDeclaredInputsMax = 10'000;
+
+/// Hashes the sweep's `inputs` with hash_input(), and returns a line for each file. Hidden entries, `__pycache__` and
+/// `results` within folders are skipped. Throws InputError.
+std::string hash_declared_inputs(const Sweep& sweep);
+
+/// The texts in the options of a scenario's protocols and layers, without the arguments of programs.
+std::set<std::string> option_texts(const Scenario& scenario);
+
+/// Adds all scalars within a value.
+void collect_texts(const Value& value, std::set<std::string>& texts);
+
+/// The regular file that a text names, seen from `folder` or from the current folder; empty if there is none.
+std::filesystem::path file_named(const std::string& text, const std::filesystem::path& folder);
+
+}  // namespace conclave

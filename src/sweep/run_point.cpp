@@ -1,0 +1,163 @@
+#include "sweep/run_point.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <nlohmann/json.hpp>
+
+#include "core/diagnostics.hpp"
+#include "engine/platform/platform.hpp"
+#include "run/judged_run.hpp"
+#include "sweep/named_inputs.hpp"
+#include "sweep/program_files.hpp"
+#include "sweep/run_inputs.hpp"
+#include "sweep/run_report.hpp"
+#include "sweep/units.hpp"
+#include "trace/result_path.hpp"
+
+namespace conclave {
+
+namespace {
+
+using SortedJson = nlohmann::json;
+
+/// A reason is shown in a table.
+std::string one_line(std::string text) {
+  while (!text.empty() && text.back() == '\n') text.pop_back();
+  for (char& c : text)
+    if (c == '\n') c = ' ';
+  return text;
+}
+
+RunReport refusal(const std::string& why) {
+  return {.run = {.status = std::string(kRunRefused), .reason = one_line(why)}};
+}
+
+/// The metrics that are kept, and hints for those that are not there.
+void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& results, RunReport& report) {
+  std::vector<Metric>& metrics = report.run.metrics;
+  const std::vector<std::string> all = number_paths(results);
+  if (specs.empty()) {
+    for (const std::string& path : all) metrics.push_back({path, unit_of_path(path), *find_number(results, path)});
+  }
+  for (const MetricSpec& spec : specs) {
+    if (const auto value = find_number(results, spec.path)) {
+      metrics.push_back({spec.name, spec.unit, *value});
+    } else if (const auto series = find_series(results, spec.path); !series.empty()) {
+      for (std::size_t i = 0; i < series.size(); i++)
+        if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i]});
+    } else {
+      report.missing[spec.name] = suggestion(spec.path, all);
+    }
+  }
+}
+
+std::string given_keys(const Value& options) {
+  std::set<std::string> keys;
+  for (const Value::Entry& entry : options.entries) keys.insert(entry.key + '{' + given_keys(entry.value) + '}');
+  return fmt::format("{}", fmt::join(keys, ","));
+}
+
+/// An option that is not set may be derived from the platform, so setting it to its default makes a different run.
+std::string given_options(const Scenario& scenario) {
+  std::string text;
+  const auto add = [&](const auto& chosen) { text += (chosen.derive ? given_keys(*chosen.written) : "") + ';'; };
+  for (const GroupSection& group : scenario.groups) {
+    add(group.protocol);
+    for (const auto& layer : group.layers) add(layer);
+  }
+  return text;
+}
+
+/// Requires that `files` has recorded the loading of the scenario. Throws InputError.
+std::string key_of_scenario(const Campaign& campaign, const Scenario& scenario, const InputRecord& files) {
+  record_platform_files(scenario.platform);
+  std::string hashes = campaign.declared_inputs;
+  for (const InputFile& file : files.files())
+    if (file.kind != InputKind::yaml) hashes += file.hash;
+  if (!campaign.option_files.empty())
+    for (const std::string& text : option_texts(scenario))
+      if (const auto file = campaign.option_files.find(text); file != campaign.option_files.end())
+        hashes += file->second;
+  return resolved_key(campaign.plan.provenance, scenario.resolved, hashes + given_options(scenario));
+}
+
+void keep_verdict(const SortedJson& results, RunRecord& run) {
+  run.status = kRunOk;
+  run.verdict = results.at("verdict").get<std::string>();
+  run.fingerprint = results.at("fingerprint").get<std::string>();
+  run.decisions_fingerprint = results.at("decisions_fingerprint").get<std::string>();
+  for (const SortedJson& check : results.at("checks"))
+    if (check.at("verdict") != "pass") run.failed_checks.push_back({check.at("name"), one_line(check.at("detail"))});
+  for (const SortedJson& warning : results.at("warnings")) run.warnings.push_back(one_line(warning));
+}
+
+/// `used` gets the files that programs have read.
+RunReport simulate_point(const Campaign& campaign, const Scenario& scenario, const InputRecord& files,
+                         std::map<std::filesystem::path, std::string>& used) {
+  try {
+    RunReport report{.run = {.resolved = key_of_scenario(campaign, scenario, files)}};
+    const ProgramFiles program_files(scenario);
+    const SortedJson results = [&] {  // the programs and their working folders end with the run
+      Run run(scenario);
+      return report_value(judge_run(scenario, run));
+    }();
+    keep_verdict(results, report.run);
+    keep_metrics(campaign.sweep.metrics, results, report);
+    used = program_files.hashes();
+    return report;
+  } catch (const PlatformError& error) {
+    return refusal(fmt::format("platform: {}", error.what()));
+  } catch (const InputError& error) {
+    return refusal(error.what());
+  }
+}
+
+}  // namespace
+
+std::string resolved_key(const Campaign& campaign, SweepTask task) {
+  const InputRecord files;
+  const Loaded loaded = campaign.load(task.point, task.repetition);
+  try {
+    return loaded.scenario ? key_of_scenario(campaign, *loaded.scenario, files) : std::string();
+  } catch (const InputError&) {
+    return {};  // the run reports it
+  }
+}
+
+std::string run_point(const Campaign& campaign, SweepTask task) {
+  const InputRecord files;
+  const Loaded loaded = campaign.load(task.point, task.repetition);
+  std::map<std::filesystem::path, std::string> used;
+  RunReport report = loaded.scenario ? simulate_point(campaign, *loaded.scenario, files, used) : refusal(loaded.errors);
+  for (const InputFile& file : files.files()) used.try_emplace(file.path, file.hash);
+  for (const auto& [path, hash] : used)
+    if (!campaign.identity_files.contains(path))
+      report.run.inputs.push_back({RunInputs(campaign.plan).relative_path(path), hash});
+  return report.bytes();
+}
+
+RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::string>& missing) {
+  RunRecord run{.status = std::string(kRunCrashed)};
+  if (ended.timed_out) {
+    run.status = kRunTimedOut;
+    run.reason = "killed at the time limit";
+  } else if (ended.out_of_memory) {
+    run.status = kRunOutOfMemory;
+    run.reason = "killed at the memory limit";
+  } else if (!ended.crash.empty()) {
+    run.reason = one_line(ended.crash);
+  } else if (std::optional<RunReport> report = RunReport::read(ended.output)) {
+    run = std::move(report->run);
+    missing.merge(report->missing);
+  } else {
+    run.reason = "ended without a result";
+  }
+  char host[256] = {};
+  static_cast<void>(::gethostname(host, sizeof host - 1));
+  run.wall_time_s = ended.wall_time_s;
+  run.host = host;
+  return run;
+}
+
+}  // namespace conclave

@@ -1,0 +1,23 @@
+// One run of a sweep, in a child process.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "process/workers.hpp"
+#include "sweep/campaign.hpp"
+#include "sweep/run_record.hpp"
+#include "sweep/schedule.hpp"
+
+namespace conclave {
+
+/// In the child: does the run and returns what record_of() reads. Throws what a run throws.
+std::string run_point(const Campaign& campaign, SweepTask task);
+
+/// RunRecord::resolved of a run, without running it. Empty if its scenario is refused.
+std::string resolved_key(const Campaign& campaign, SweepTask task);
+
+/// In the parent: the result. `missing` gets a hint for each metric that the results do not have.
+RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::string>& missing);
+
+}  // namespace conclave

@@ -1,0 +1,74 @@
+"""Databases and journals of version 0.1 (commit 860f04e), in `released_sweeps/`. They are never made anew:
+
+    conclave sweep run NAME.yaml                                results/NAME.sqlite
+    conclave sweep run NAME.yaml --shard I/N --journals .       NAME.shard-I-of-N.journal
+    conclave sweep submit queued.yaml --jobs 2                  results/queued.submitted.json (sweep_submit_test.py)
+"""
+
+import csv
+import io
+import pathlib
+import shutil
+import sqlite3
+import sys
+import unittest
+
+from support import OK, PROJECT, USAGE
+from sweep_support import Sweeps
+
+sys.path.insert(0, str(PROJECT / "analysis"))
+import conclave_results as conclave  # noqa: E402
+
+
+class Released(Sweeps):
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(pathlib.Path(__file__).parent / "released_sweeps", self.folder, dirs_exist_ok=True)
+
+    def columns(self, source, *names):
+        return [tuple(row[name] for name in names) for row in csv.DictReader(io.StringIO(self.export(source)))]
+
+    def test_are_read_without_being_changed(self):
+        before = (self.folder / "results/loss.sqlite").read_bytes()
+        self.assertEqual([("pass", "1617", ""), ("pass", "1629", ""), ("fail", "853", ""), ("fail", "879", "")],
+                         self.columns("loss.yaml", "verdict", "value", "warnings"))
+        self.assertIn("2  with failed checks (an earlier version did not store their names)",
+                      self.expect(OK, self.conclave("sweep", "status", "loss.yaml")).stdout)
+        self.assertEqual([1617, 1629, 853, 879], list(conclave.load_sweep(self.folder / "results/loss.sqlite")["sent"]))
+        self.assertEqual(before, (self.folder / "results/loss.sqlite").read_bytes())
+
+    def test_answer_for_their_sweep_file_until_a_table_changes(self):
+        self.assertEqual(self.export("results/table.sqlite"), self.export("table.yaml"))
+        self.write("common/rtt.csv", ",a,b\na,1,80\nb,80,1\n")
+        self.assertIn("another scenario", self.expect(USAGE, self.conclave("sweep", "export", "table.yaml")).stderr)
+
+    def test_migrate_when_written_to(self):
+        before = self.export("results/loss.sqlite")
+        self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", "loss.shard-2-of-2.journal"))
+        self.assertEqual(before, self.export("results/loss.sqlite"))
+        self.assertIn("4 runs done", self.expect(OK, self.conclave("sweep", "run", "loss.yaml")).stdout)  # another program
+        self.assertEqual(4, self.status("loss.yaml")["other_runs"])
+        with sqlite3.connect(self.folder / "results/loss.sqlite") as connection:
+            self.assertEqual([(2,)], connection.execute("SELECT count(*) FROM failed_checks WHERE name = 'progress'").fetchall())
+            self.assertEqual((1,), connection.execute("PRAGMA user_version").fetchone())  # version 0.1 can still open it
+
+    def test_rows_with_the_wrong_seed_say_so_and_are_not_reused(self):
+        self.expect(OK, self.conclave("sweep", "merge", "merged.sqlite", "seeds.shard-1-of-1.journal"))
+        wrong = [(seed, "1", "1775", f"an earlier version ignored `seed={seed}` and ran seed 1") for seed in ("3", "9")]
+        for database in ("results/seeds.sqlite", "merged.sqlite"):
+            self.assertEqual(wrong, self.columns(database, "first_seed", "seed", "value", "warnings"))
+            frame = conclave.load_sweep(self.folder / database)
+            self.assertEqual([(row[1], row[3]) for row in wrong], list(zip(frame["seed"], frame["warnings"])))
+        self.assertIn("2 runs done", self.expect(OK, self.conclave("sweep", "run", "seeds.yaml")).stdout)
+        self.assertEqual([("3", ""), ("9", "")], self.columns("seeds.yaml", "seed", "warnings"))
+        frame = conclave.load_sweep(self.folder / "results/seeds.sqlite")
+        self.assertEqual([(3, "3", ""), (9, "9", "")], list(zip(frame["first_seed"], frame["seed"], frame["warnings"])))
+
+    def test_rows_with_an_overwritten_parameter_say_so(self):
+        warning = "an earlier version let a general parameter overwrite a more specific one"
+        self.assertEqual([(warning,)] * 2, self.columns("order.yaml", "warnings"))
+        self.assertEqual([warning] * 2, list(conclave.load_sweep(self.folder / "results/order.sqlite")["warnings"]))
+
+
+if __name__ == "__main__":
+    unittest.main()
