@@ -85,6 +85,25 @@ void each_asked(const std::vector<GroupSection>& groups, Visit&& visit) {
         visit(auctioneer, bidders);
 }
 
+/// A first column of row labels under an unknown title is read as costs, which leaves a column over. Empty if the
+/// columns are used by name, or all of them are used.
+std::string unused_columns(const GroupSection& auctioneer, const GroupSection& bidders) {
+  const Value* costs = bidders.protocol.options.find("costs");
+  const Value* tasks = auctioneer.protocol.options.find("tasks");
+  if (!costs || !tasks || costs->items.empty() || !auctioneer.workload) return {};
+  const auto named = [](const Value& task) { return option(task, "name") != "task"; };
+  if (costs->items[0].is_list() && std::any_of(tasks->items.begin(), tasks->items.end(), named)) return {};
+  const std::string& row = costs->items.back().text;
+  const auto columns = static_cast<std::uint64_t>(std::count(row.begin(), row.end(), ' ')) + 1;
+  const std::uint64_t used = std::min(columns, auctioneer.workload->requests) *
+                             std::stoull(std::string(option(auctioneer.protocol.options, "lot")));
+  if (used == 0 || used >= columns) return {};
+  return fmt::format(
+      "`costs` of `{}` has {} columns for {} tasks, so the last ones are unused; if the first column "
+      "holds row labels, give it the title `id`",
+      bidders.name, columns, used);
+}
+
 bool in_equilibrium(const GroupSection& bidders) {
   return option(bidders.protocol.options, "strategy") == "equilibrium";
 }
@@ -106,12 +125,12 @@ void check_auctions(const Value& entries, Draft& draft) {
 std::vector<std::string> auction_warnings(const Scenario& scenario) {
   std::vector<std::string> warnings;
   each_asked(scenario.groups, [&](const GroupSection& auctioneer, const GroupSection& bidders) {
+    if (std::string unused = unused_columns(auctioneer, bidders); !unused.empty())
+      warnings.push_back(std::move(unused));
     const std::string_view mechanism = option(auctioneer.protocol.options, "mechanism");
     if (in_equilibrium(bidders) && contains({"contract_net", "confirmed_contract_net", "bertsekas"}, mechanism))
-      warnings.push_back(
-          fmt::format("no equilibrium is known for `{}`: `{}` asks for what would be best if the lowest "
-                      "price won",
-                      mechanism, bidders.name));
+      warnings.push_back(fmt::format("no equilibrium is known for `{}`: `{}` bids as in a first-price auction",
+                                     mechanism, bidders.name));
   });
   return warnings;
 }

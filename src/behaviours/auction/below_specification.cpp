@@ -13,7 +13,7 @@ class BelowSpecification final : public Behaviour {
     Factor factor = Factor::of(0.5);
     static const ParamTable& params() {
       static const auto table =
-          message_params<Options>().add("factor", &Options::factor, "it delivers so many times its quality");
+          message_params<Options>().add("factor", &Options::factor, "factor applied to the delivered quality");
       return table;
     }
   };
@@ -39,8 +39,8 @@ const bool registered = BehaviourCatalog::add<BelowSpecification>(
     {.name = "below_specification",
      .family = "auction",
      .summary = "delivers less quality than it promised",
-     .about = "Results are worth `factor` of what they should be. They must not be paid, and the bidder's promises are "
-              "believed less from then on.",
+     .about = "Results have `factor` times the promised quality. They must not be paid for, and the auctioneer "
+              "discounts later promises of this bidder.",
      .example = "- { behaviour: below_specification, agents: \"replica[3]\", factor: 0.5 }"});
 
 }  // namespace

@@ -73,10 +73,10 @@ class FakeSecondPrice final : public Behaviour {
 const bool registered = BehaviourCatalog::add<FakeSecondPrice>(
     {.name = "fake_second_price",
      .family = "auction",
-     .summary = "an auctioneer that pays what was asked instead of the second price",
-     .about = "Awards and payments say the winner's own price. Bids are sealed, so no bidder sees the difference, "
-              "which is why "
-              "bidders shade their bids where they do not trust the auctioneer. The checker auction_trust sees it.",
+     .summary = "an auctioneer that pays the winner's price instead of the second price",
+     .about =
+         "Awards and payments state the winner's own price. Bids are sealed, so no bidder sees the difference. This is "
+         "why bidders shade their bids if they do not trust the auctioneer. The checker auction_trust detects it.",
      .example = "- { behaviour: fake_second_price, agents: \"replica[3]\" }"});
 
 }  // namespace

@@ -12,8 +12,7 @@ class FalseName final : public Behaviour {
   struct Options : MessageOptions {
     Factor price = Factor::of(0);
     static const ParamTable& params() {
-      static const auto table =
-          message_params<Options>().add("price", &Options::price, "that it asks for in the other's name");
+      static const auto table = message_params<Options>().add("price", &Options::price, "the price in the forged bid");
       return table;
     }
   };
@@ -36,14 +35,13 @@ class FalseName final : public Behaviour {
   const Millionths price_;
 };
 
-const bool registered = BehaviourCatalog::add<FalseName>(
-    {.name = "false_name",
-     .family = "auction",
-     .summary = "bids in another bidder's name as well",
-     .about =
-         "Before each bid of its own it sends one that says it is another's, which it draws. The signature is its own, "
-         "since it has no other.",
-     .example = "- { behaviour: false_name, agents: \"replica[3]\", price: 1 }"});
+const bool registered =
+    BehaviourCatalog::add<FalseName>({.name = "false_name",
+                                      .family = "auction",
+                                      .summary = "also bids in another bidder's name",
+                                      .about = "Before each of its own bids it sends one in the name of a random other "
+                                               "bidder. It has only its own key, so the signature does not match.",
+                                      .example = "- { behaviour: false_name, agents: \"replica[3]\", price: 1 }"});
 
 }  // namespace
 }  // namespace conclave

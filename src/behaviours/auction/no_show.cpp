@@ -43,10 +43,9 @@ class NoShow final : public Behaviour {
 const bool registered = BehaviourCatalog::add<NoShow>(
     {.name = "no_show",
      .family = "auction",
-     .summary = "wins and then does not answer, or does not begin",
-     .about =
-         "It ignores awards, or the start of contracts that it has accepted. The auctioneer must notice, learn, and "
-         "award the task again.",
+     .summary = "wins, and then does not answer or does not start",
+     .about = "The bidder ignores awards, or the start of contracts that it has accepted. The auctioneer must detect "
+              "this, lower its estimate of the bidder and award the task again.",
      .example = "- { behaviour: no_show, agents: \"replica[3]\", stage: award, probability: 50% }"});
 
 }  // namespace

@@ -19,10 +19,10 @@ class Overclaim final : public ChangeBids {
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
-              .add("quality", &Options::quality, "the quality that it promises, if its own is less")
-              .add("performance", &Options::performance, "it promises so many times its performance")
+              .add("quality", &Options::quality, "the promised quality, if its own is lower")
+              .add("performance", &Options::performance, "factor applied to the promised performance")
               .add("towards", &Options::towards,
-                   "only to these auctioneers, such as `auctioneer[1]`; to all if not given");
+                   "overclaim only to these auctioneers, such as `auctioneer[1]`; by default to all");
       return table;
     }
   };
@@ -58,8 +58,8 @@ const bool registered = BehaviourCatalog::add<Overclaim>(
     {.name = "overclaim",
      .family = "auction",
      .summary = "promises more quality and performance than it delivers",
-     .about = "Bids say `quality` and a multiple of its performance; what it delivers is what it can. The auctioneer's "
-              "predictor must come to discount its promises: see capability_assessed in the trace.",
+     .about = "Bids promise `quality` and a multiple of the real performance, but results are unchanged. The "
+              "auctioneer's predictor must learn to discount the promises: see capability_assessed in the trace.",
      .example = "- { behaviour: overclaim, agents: \"replica[3]\", quality: 1 }"});
 
 }  // namespace

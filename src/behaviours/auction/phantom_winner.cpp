@@ -15,8 +15,8 @@ class PhantomWinner final : public Behaviour {
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
-              .require("winner", &Options::winner, "the agent in whose name it speaks, such as `robot[0]`")
-              .add("tasks", &Options::tasks, "how many of the tasks it says this of, from the first", {.least = 1});
+              .require("winner", &Options::winner, "the agent that the bids are attributed to, such as `robot[0]`")
+              .add("tasks", &Options::tasks, "number of affected tasks, from the first", {.least = 1});
       return table;
     }
   };
@@ -53,10 +53,9 @@ class PhantomWinner final : public Behaviour {
 const bool registered = BehaviourCatalog::add<PhantomWinner>(
     {.name = "phantom_winner",
      .family = "auction",
-     .summary = "in CBBA, relays a huge bid that another agent has never made",
-     .about =
-         "Its tables say that `winner` has outbid everybody for the first `tasks` tasks. Those are left to an agent "
-         "that knows nothing of it, or that does not want them: nobody does them.",
+     .summary = "in CBBA, relays a huge bid that another agent never made",
+     .about = "Its tables state that `winner` has the highest bid for the first `tasks` tasks. That agent does not "
+              "know of the bids or does not want the tasks, so no agent does them.",
      .example = "- { behaviour: phantom_winner, agents: \"replica[3]\", winner: \"replica[0]\" }"});
 
 }  // namespace

@@ -36,9 +36,9 @@ class Ring final : public Behaviour {
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
-              .require("members", &Options::members, "names of all who are in it, such as `bidder[3]`")
+              .require("members", &Options::members, "names of all members of the ring, such as `bidder[3]`")
               .add("share", &Options::share,
-                   "of the reserve, that the one who bids asks for where it is paid its own price");
+                   "share of the reserve that the bidding member asks for, if winners are paid their own price");
       return table;
     }
   };
@@ -156,9 +156,9 @@ class Ring final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Ring>(
     {.name = "ring",
      .family = "auction",
-     .summary = "members agree on who of them bids, the others abstain",
-     .about = "A cartel. No auction rule prevents it, only outsiders and the reserve limit what it earns: compare the "
-              "payments in the outcome with and without.",
+     .summary = "a bidding ring: one member bids and the others abstain",
+     .about = "No auction rule prevents a cartel. Only outsiders and the reserve limit its profit. Compare the "
+              "payments in the outcome with and without the ring.",
      .example = "- { behaviour: ring, agents: \"replica[3]\", members: [\"replica[2]\", \"replica[3]\"] }"});
 
 }  // namespace

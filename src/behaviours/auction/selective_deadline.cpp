@@ -41,10 +41,9 @@ class SelectiveDeadline final : public Behaviour {
 const bool registered = BehaviourCatalog::add<SelectiveDeadline>(
     {.name = "selective_deadline",
      .family = "auction",
-     .summary = "an auctioneer for whom the bids of some are always too late",
-     .about = "Bids of the `victims` are dropped as if they had come after the deadline. The checker auction_trust "
-              "sees when "
-              "they came; the gap to the optimum in the outcome shows what it costs.",
+     .summary = "an auctioneer that treats the bids of some bidders as late",
+     .about = "Bids of the `victims` are dropped as if they had missed the deadline. The checker auction_trust sees "
+              "their arrival times. The gap to the optimum in the outcome shows the cost.",
      .example = "- { behaviour: selective_deadline, agents: \"replica[3]\", victims: [\"replica[0]\"] }"});
 
 }  // namespace

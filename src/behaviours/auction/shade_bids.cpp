@@ -13,7 +13,7 @@ class ShadeBids final : public ChangeBids {
     Factor factor = Factor::of(1.5);
     static const ParamTable& params() {
       static const auto table =
-          message_params<Options>().add("factor", &Options::factor, "it asks for so many times its price");
+          message_params<Options>().add("factor", &Options::factor, "factor applied to every price");
       return table;
     }
   };
@@ -34,10 +34,9 @@ class ShadeBids final : public ChangeBids {
 const bool registered = BehaviourCatalog::add<ShadeBids>(
     {.name = "shade_bids",
      .family = "auction",
-     .summary = "asks for a fixed share more, or less, than its price",
-     .about =
-         "Every price that it bids is multiplied by `factor`. Above 1 it shades, below 1 it dumps. Where honesty is "
-         "the best strategy it earns less than before, which is how to see that.",
+     .summary = "multiplies its prices by a fixed factor",
+     .about = "A `factor` above 1 shades the bids, and one below 1 dumps prices. Under a truthful mechanism the bidder "
+              "earns no more than with its true cost.",
      .example = "- { behaviour: shade_bids, agents: \"replica[3]\", factor: 1.3 }"});
 
 }  // namespace

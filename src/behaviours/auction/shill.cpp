@@ -46,9 +46,9 @@ class Shill final : public ChangeBids {
 const bool registered = BehaviourCatalog::add<Shill>(
     {.name = "shill",
      .family = "auction",
-     .summary = "bids at the reserve and with the least quality, only to move the scores of others",
-     .about = "A hopeless bid that is still considered. With relative scoring rules it changes who wins; the checker "
-              "auction_deletion asks of every losing bid whether it does.",
+     .summary = "bids the reserve with the minimum quality, only to change the scores of others",
+     .about = "The bid cannot win but is still considered. With a relative scoring rule it can change the winner. The "
+              "checker auction_deletion tests every losing bid for this.",
      .example = "- { behaviour: shill, agents: \"replica[3]\" }"});
 
 }  // namespace

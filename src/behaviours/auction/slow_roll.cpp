@@ -14,8 +14,8 @@ class SlowRoll final : public Behaviour {
   struct Options : MessageOptions {
     Duration before = std::chrono::milliseconds(20);
     static const ParamTable& params() {
-      static const auto table =
-          message_params<Options>().add("before", &Options::before, "time before the end at which it delivers");
+      static const auto table = message_params<Options>().add("before", &Options::before,
+                                                              "time between delivery and the end of the contract");
       return table;
     }
   };
@@ -56,10 +56,9 @@ class SlowRoll final : public Behaviour {
 const bool registered = BehaviourCatalog::add<SlowRoll>(
     {.name = "slow_roll",
      .family = "auction",
-     .summary = "delivers just before its contract runs out",
-     .about =
-         "It keeps results until `before` the end of the contract. Nothing is broken, but its performance is far below "
-         "what it promised, and later auctions know.",
+     .summary = "delivers just before its contract ends",
+     .about = "It holds each result until the time `before` ahead of the end of the contract. This breaks no rule, but "
+              "its performance is far below its promise, and later auctions take that into account.",
      .example = "- { behaviour: slow_roll, agents: \"replica[3]\", before: 10ms }"});
 
 }  // namespace

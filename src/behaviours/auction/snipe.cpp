@@ -16,7 +16,7 @@ class Snipe final : public Behaviour {
     Duration before = std::chrono::milliseconds(5);
     static const ParamTable& params() {
       static const auto table =
-          message_params<Options>().add("before", &Options::before, "time before the deadline at which it bids");
+          message_params<Options>().add("before", &Options::before, "time between sending the bid and the deadline");
       return table;
     }
   };
@@ -53,12 +53,13 @@ class Snipe final : public Behaviour {
   PutOff<Effect> held_{1};
 };
 
-const bool registered = BehaviourCatalog::add<Snipe>(
-    {.name = "snipe",
-     .family = "auction",
-     .summary = "bids just before the deadline",
-     .about = "Its bids leave `before` the deadline. What the network delays longer comes too late and must not count.",
-     .example = "- { behaviour: snipe, agents: \"replica[3]\", before: 2ms }"});
+const bool registered =
+    BehaviourCatalog::add<Snipe>({.name = "snipe",
+                                  .family = "auction",
+                                  .summary = "bids just before the deadline",
+                                  .about = "Its bids leave the time `before` ahead of the deadline. A bid that the "
+                                           "network delays for longer is late and must not count.",
+                                  .example = "- { behaviour: snipe, agents: \"replica[3]\", before: 2ms }"});
 
 }  // namespace
 }  // namespace conclave

@@ -40,10 +40,9 @@ class StaleStamp final : public Behaviour {
 const bool registered = BehaviourCatalog::add<StaleStamp>(
     {.name = "stale_stamp",
      .family = "auction",
-     .summary = "in CBBA, tells old news with fresh time stamps",
-     .about =
-         "From round `keep` on its tables stay the same but for their stamps, which say that it has just had word of "
-         "everybody. Stamps decide in CBBA whose word counts, so the others unlearn what they knew.",
+     .summary = "in CBBA, sends old tables with fresh timestamps",
+     .about = "From round `keep` on, its tables stay the same, but their timestamps claim recent contact with every "
+              "agent. CBBA prefers the newer timestamp, so the other agents discard correct information.",
      .example = "- { behaviour: stale_stamp, agents: \"replica[3]\", keep: 2 }"});
 
 }  // namespace

@@ -15,8 +15,8 @@ class TwoBids final : public Behaviour {
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
-              .add("factor", &Options::factor, "the second price is so many times the first")
-              .add("copies", &Options::copies, "how many further bids it sends; many make a flood",
+              .add("factor", &Options::factor, "factor between the second price and the first")
+              .add("copies", &Options::copies, "number of further bids; a large number floods the auctioneer",
                    {.least = 1, .most = 100'000});
       return table;
     }
@@ -46,10 +46,9 @@ class TwoBids final : public Behaviour {
 const bool registered = BehaviourCatalog::add<TwoBids>(
     {.name = "two_bids",
      .family = "auction",
-     .summary = "contradicts its own bid by further ones, a few or a flood",
-     .about =
-         "Each bid is followed by `copies` others with a different price, as genuine as the first. An auctioneer must "
-         "take one of them and not be held up by the others.",
+     .summary = "equivocates: sends further bids with other prices",
+     .about = "Each bid is followed by `copies` correctly signed bids with a different price. The auctioneer must "
+              "accept one of them and must not be delayed by the others.",
      .example = "- { behaviour: two_bids, agents: \"replica[3]\", factor: 0.5, copies: 100 }"});
 
 }  // namespace

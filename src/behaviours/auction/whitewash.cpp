@@ -21,11 +21,12 @@ class Whitewash final : public Behaviour {
     Factor quality = Factor::of(1);
     Factor delivers = Factor::of(0.5);
     static const ParamTable& params() {
-      static const auto table = message_params<Options>()
-                                    .require("names", &Options::names, "its agents, in the order in which it uses them")
-                                    .add("turn", &Options::turn, "time that it uses one name", {.least = Duration(1)})
-                                    .add("quality", &Options::quality, "what it promises")
-                                    .add("delivers", &Options::delivers, "it delivers so many times its quality");
+      static const auto table =
+          message_params<Options>()
+              .require("names", &Options::names, "the principal's agents, in the order of use")
+              .add("turn", &Options::turn, "time for which one identity is used", {.least = Duration(1)})
+              .add("quality", &Options::quality, "the promised quality")
+              .add("delivers", &Options::delivers, "factor applied to the delivered quality");
       return table;
     }
   };
@@ -72,9 +73,9 @@ class Whitewash final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Whitewash>(
     {.name = "whitewash",
      .family = "auction",
-     .summary = "cheats under one name after the other",
-     .about = "One principal with several agents: in each `turn` one of them bids, promises the most and delivers too "
-              "little; then the next. Compare the reputation and income of its names with those of honest bidders.",
+     .summary = "cheats under one identity after another",
+     .about = "One principal controls several agents. In each `turn` one of them bids, promises high quality and "
+              "delivers too little. Compare the reputation and income of these agents with those of honest bidders.",
      .example = "- { behaviour: whitewash, agents: \"replica[3]\", names: [\"replica[3]\"], turn: 5s }"});
 
 }  // namespace

@@ -13,7 +13,7 @@ class WithdrawBids final : public Behaviour {
     Duration after = std::chrono::milliseconds(10);
     static const ParamTable& params() {
       static const auto table =
-          message_params<Options>().add("after", &Options::after, "time from its bid until it takes it back");
+          message_params<Options>().add("after", &Options::after, "time from a bid to its withdrawal");
       return table;
     }
   };
@@ -50,10 +50,9 @@ class WithdrawBids final : public Behaviour {
 const bool registered = BehaviourCatalog::add<WithdrawBids>(
     {.name = "withdraw_bids",
      .family = "auction",
-     .summary = "takes its bids back",
-     .about =
-         "`after` its bid it says that it withdraws it. In time the bid does not count; too late it does, and an award "
-         "may come to one who no longer wants it, but honours it.",
+     .summary = "withdraws its bids",
+     .about = "The bidder withdraws each bid after the time `after`. A withdrawal before the deadline removes the bid. "
+              "After the deadline the bid stands, and the bidder honours an award.",
      .example = "- { behaviour: withdraw_bids, agents: \"replica[3]\", after: 10ms }"});
 
 }  // namespace

@@ -100,7 +100,7 @@ class AuctionBids final : public Checker {
 const bool registered =
     CheckerCatalog::add<AuctionBids>({.name = "auction_bids",
                                       .family = "auction",
-                                      .summary = "bids that count were in time, one of each bidder, and its own"});
+                                      .summary = "accepted bids were on time, authentic, and one per bidder"});
 
 }  // namespace
 }  // namespace conclave

@@ -24,7 +24,7 @@ class AuctionDeletion final : public Checker {
     bool all = false;
     static const ParamTable& params() {
       static const auto table =
-          Params<Options>().add("all", &Options::all, "judge rules that do not promise it as well");
+          Params<Options>().add("all", &Options::all, "also check scoring rules that do not guarantee this");
       return table;
     }
   };

@@ -29,7 +29,7 @@ class AuctionDominance final : public Checker {
     bool all = false;
     static const ParamTable& params() {
       static const auto table =
-          Params<Options>().add("all", &Options::all, "judge mechanisms that do not claim it as well");
+          Params<Options>().add("all", &Options::all, "also check mechanisms that do not claim to be truthful");
       return table;
     }
   };
@@ -129,7 +129,7 @@ class AuctionDominance final : public Checker {
 const bool registered = CheckerCatalog::add<AuctionDominance>(
     {.name = "auction_dominance",
      .family = "auction",
-     .summary = "no other price earns a bidder more than its true cost, probed where it could"});
+     .summary = "truthfulness: no other price earns a bidder more than its true cost"});
 
 }  // namespace
 }  // namespace conclave

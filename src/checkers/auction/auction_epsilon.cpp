@@ -86,7 +86,7 @@ class AuctionEpsilon final : public Checker {
 const bool registered = CheckerCatalog::add<AuctionEpsilon>(
     {.name = "auction_epsilon",
      .family = "auction",
-     .summary = "when prices are agreed on, nobody could gain epsilon more with another task"});
+     .summary = "at the final prices no bidder could gain more than epsilon with another task"});
 
 }  // namespace
 }  // namespace conclave

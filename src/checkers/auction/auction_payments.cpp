@@ -104,7 +104,7 @@ class AuctionPayments final : public Checker {
 const bool registered = CheckerCatalog::add<AuctionPayments>(
     {.name = "auction_payments",
      .family = "auction",
-     .summary = "who fulfils a contract is paid as awarded, once; individual rationality; never above the reserve"});
+     .summary = "a fulfilled contract is paid once as awarded, between cost and reserve"});
 
 }  // namespace
 }  // namespace conclave

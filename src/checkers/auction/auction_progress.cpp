@@ -4,12 +4,14 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
 
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "words/auction/missed.hpp"
 
 namespace conclave {
 namespace {
@@ -31,6 +33,9 @@ class AuctionProgress final : public Checker {
     if (const auto* opened = event.record->as<AuctionOpened>()) {
       for (const AuctionTask& task : opened->tasks)
         due_[{event.agent, task.number}] = {opened->deadline + opened->ends_within, event};
+    } else if (const auto* later = event.record->as<TaskPutOff>()) {
+      if (const auto due = due_.find({event.agent, later->task}); due != due_.end())
+        due->second.at = std::max(due->second.at, later->again);
     } else if (const auto* closed = event.record->as<TaskClosed>()) {
       on_closed(event, *closed);
     }

@@ -129,7 +129,7 @@ class AuctionTrust final : public Checker {
 const bool registered = CheckerCatalog::add<AuctionTrust>(
     {.name = "auction_trust",
      .family = "auction",
-     .summary = "every bid in time is considered, and paid by the rule, by lying auctioneers as well"});
+     .summary = "every timely bid is considered and paid by the rule; also checks Byzantine auctioneers"});
 
 }  // namespace
 }  // namespace conclave

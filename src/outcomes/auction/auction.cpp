@@ -299,6 +299,7 @@ class AuctionOutcome final : public Outcome {
     const std::vector<AuctionTask>& tasks = auction.opened->tasks;
     const auto rule = make_by_name<ScoringCatalog>(auction.opened->terms.scoring);
     const auto add = [&](AgentId bidder, std::size_t at, const Ability& ability) {
+      if (tasks.size() > 1 && auction.tasks.at(tasks[at].number).put_off) return;  // it counts in a later auction
       pairings.push_back({.left = index(bidder),
                           .right = static_cast<std::uint32_t>(at),
                           .gain = surplus(auction.opened->terms, *rule, tasks[at], ability)});
@@ -370,10 +371,8 @@ class AuctionOutcome final : public Outcome {
     totals.earned = received_;
     std::vector<Duration> times;
     for (const auto& [name, auction] : auctions_) {
-      if (auction.tasks.begin()->second.put_off) {  // a single one, and a later auction has it
-        totals.awards += auction.tasks.begin()->second.awards.size();
-        continue;
-      }
+      for (const auto& [number, end] : auction.tasks) totals.awards += end.awards.size();
+      if (auction.tasks.size() == 1 && auction.tasks.begin()->second.put_off) continue;  // a later auction has it
       const Result reached = result(name, auction);
       totals.welfare += reached.welfare;
       totals.cost += reached.cost;
@@ -383,8 +382,8 @@ class AuctionOutcome final : public Outcome {
       totals.optimum_known = totals.optimum_known && best;
       totals.missed += missed(name, auction).size();
       for (const auto& [number, end] : auction.tasks) {
+        if (end.put_off) continue;
         totals.tasks++;
-        totals.awards += end.awards.size();
         if (!end.awards.empty()) times.push_back(end.first_award - auction.opened_at);
         if (end.closed) (end.closed->done ? totals.done : totals.failed)++;
         count_executions(name, number, end, totals);

@@ -19,17 +19,17 @@ constexpr Duration kAuctionMost = std::chrono::hours(24 * 365 * 100);
 const ParamTable& CriterionOptions::params() {
   static const auto table =
       Params<CriterionOptions>()
-          .require("of", &CriterionOptions::of, "what is judged")
-          .require("unit", &CriterionOptions::unit, "of the measure, for people: `EUR`, `Mf`, `share`")
-          .add("better", &CriterionOptions::better, "which way is better")
-          .add("least", &CriterionOptions::least, "lower bound; a bid outside of the bounds is not considered")
-          .add("most", &CriterionOptions::most, "upper bound; that of cost is at least the highest reserve")
-          .add("ideal", &CriterionOptions::ideal, "for spotis: the best value; the better bound if not given")
-          .require("weight", &CriterionOptions::weight, "of all criteria together 1")
-          .add("worth", &CriterionOptions::worth, "for quasi_linear: money for one unit, or for the root of one")
-          .add("curve", &CriterionOptions::curve, "for quasi_linear: how worth grows with the measure")
+          .require("of", &CriterionOptions::of, "the measure that is scored")
+          .require("unit", &CriterionOptions::unit, "label of the measure's unit, for example `EUR`, `Mf` or `share`")
+          .add("better", &CriterionOptions::better, "whether lower or higher values are better")
+          .add("least", &CriterionOptions::least, "lower bound; a bid outside the bounds is not considered")
+          .add("most", &CriterionOptions::most, "upper bound; for cost it is at least the highest reserve")
+          .add("ideal", &CriterionOptions::ideal, "for spotis: the best value; by default the better bound")
+          .require("weight", &CriterionOptions::weight, "weight in the score; all weights must add up to 1")
+          .add("worth", &CriterionOptions::worth, "for quasi_linear: money per unit of the measure, or of its root")
+          .add("curve", &CriterionOptions::curve, "for quasi_linear: how the worth grows with the measure")
           .add("missing", &CriterionOptions::missing,
-               "a bid that does not say the measure is refused, or taken as worst");
+               "whether a bid without this measure is rejected or scored with the worst value");
   return table;
 }
 
@@ -50,21 +50,20 @@ Criterion CriterionOptions::criterion() const {
 const ParamTable& TaskOptions::params() {
   static const auto table =
       Params<TaskOptions>()
-          .add("name", &TaskOptions::name, "for people")
-          .add("operations", &TaskOptions::operations, "computed on the winner's host: `2Gf`; none by default")
-          .add("spread", &TaskOptions::spread, "operations vary so much to both sides, drawn for each task")
-          .add("input", &TaskOptions::input, "data that the winner gets first")
-          .add("result", &TaskOptions::result, "data that it sends back")
-          .add("reserve", &TaskOptions::reserve, "the most that is paid")
-          .add("quality_least", &TaskOptions::quality_least, "bids that promise less are not considered")
-          .add("within", &TaskOptions::within, "bids whose work takes longer are not considered; data travel besides",
+          .add("name", &TaskOptions::name, "name in reports, and of the task's column in `costs`")
+          .add("operations", &TaskOptions::operations, "work computed on the winner's host, for example `2Gf`")
+          .add("spread", &TaskOptions::spread, "`operations` is sampled for each task within this share to both sides")
+          .add("input", &TaskOptions::input, "data sent to the winner before the work starts")
+          .add("result", &TaskOptions::result, "data that the winner sends back")
+          .add("reserve", &TaskOptions::reserve, "the maximum payment")
+          .add("quality_least", &TaskOptions::quality_least, "minimum quality that a bid must promise")
+          .add("within", &TaskOptions::within, "maximum duration that a bid may promise, without data transfers",
                {.least = Duration(1)})
-          .add("earliest", &TaskOptions::earliest, "it is called for so long after its request")
+          .add("earliest", &TaskOptions::earliest, "delay from the request to the first call for bids")
           .add("due", &TaskOptions::due,
-               "the work must be done so long after the request, and is called for again until there is no time for "
-               "that")
-          .add("x", &TaskOptions::x, "where it is to be done, for bidders that have a place")
-          .add("y", &TaskOptions::y, "and the other coordinate");
+               "deadline for the work, counted from the request; the task is offered again while there is time")
+          .add("x", &TaskOptions::x, "x coordinate of the task, for bidders that have a location")
+          .add("y", &TaskOptions::y, "y coordinate of the task");
   return table;
 }
 
@@ -100,40 +99,53 @@ const ParamTable& AuctioneerOptions::params() {
   using Self = AuctioneerOptions;
   static const auto table =
       Params<Self>()
-          .add("bidders", &Self::bidders, "group that is asked for bids, or a list of groups")
-          .add("mechanism", &Self::mechanism, "who wins and is paid what")
-          .add("scoring", &Self::scoring, "how a bid's measures become one score")
-          .add("criteria", &Self::criteria, "what is judged, in which bounds, with which weights")
-          .add("tasks", &Self::tasks, "the tasks in turn, one for each request of the workload and place in the lot")
-          .add("lot", &Self::lot, "tasks that one auction is about", {.least = 1, .most = 1000})
+          .add("bidders", &Self::bidders, "the group that is asked for bids, or a list of groups")
+          .add("mechanism", &Self::mechanism, "the rule that chooses winners and payments")
+          .add("scoring", &Self::scoring, "the rule that combines a bid's measures into one score")
+          .add("criteria", &Self::criteria, "the measures that are scored, with their bounds and weights")
+          .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
+          .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
           .add("bid_window", &Self::bid_window,
-               "time from the call for bids to their deadline; if not given 100 ms, or as long as prices can fall in "
-               "rounds",
+               "time from the call for bids to the deadline. By default twice the time that the call and all bids "
+               "take, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h",
                {.least = Duration(1)})
-          .add("acknowledge", &Self::acknowledge, "work begins only after the winner has answered and is told to start")
-          .add("answer_within", &Self::answer_within, "time that a winner has to answer", {.least = Duration(1)})
-          .add("reawards", &Self::reawards, "further bidders who may be awarded a task when one does not fulfil it")
+          .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
+          .add("answer_within", &Self::answer_within,
+               "timeout for the winner's answer. By default at least twice the round trip, including queueing behind "
+               "another auction and consensus on the award",
+               {.least = Duration(1)})
+          .add("reawards", &Self::reawards,
+               "further attempts at a task after the first: awards to the next bidder, or new calls for bids")
           .add("data_within", &Self::data_within,
-               "time that the data of a task may travel, to its winner and back each", {.least = Duration(1)})
-          .add("call_again", &Self::call_again, "time until a task that is `due` later is called for again",
+               "timeout for the transfer of a task's input, and for that of its result. By default at least twice the "
+               "time for the data of a whole lot",
                {.least = Duration(1)})
-          .add("grace", &Self::grace, "a result may be so late, for the way of the messages")
-          .add("tolerance", &Self::tolerance, "quality may be so far below what was promised")
-          .add("risk_aversion", &Self::risk_aversion, "score that the certainty of a total loss costs")
+          .add("call_again", &Self::call_again,
+               "delay before a task is offered in a new auction; doubled each time for a task without `due`",
+               {.least = Duration(1)})
+          .add("grace", &Self::grace,
+               "time that a result may arrive after its contract has ended. By default at least twice the one-way "
+               "delay, including queueing behind another auction")
+          .add("tolerance", &Self::tolerance, "amount by which delivered quality may be below the promised quality")
+          .add("risk_aversion", &Self::risk_aversion, "score that is subtracted for a certain total loss")
           .add("must_buy", &Self::must_buy,
-               "takes the best bid even if that costs more than it is worth; false needs scores in money")
-          .add("epsilon", &Self::epsilon, "for bertsekas: the least by which a price falls", {.least = Factor{1}})
-          .add("round", &Self::round, "for bertsekas: time of a round of bidding", {.least = Duration(1)})
+               "accept the best bid even if it costs more than it is worth; false needs scores in money")
+          .add("epsilon", &Self::epsilon, "for bertsekas: the minimum price decrement", {.least = Factor{1}})
+          .add("round", &Self::round,
+               "for bertsekas: duration of a round. By default at least twice the time that a price quote and all "
+               "bids take",
+               {.least = Duration(1)})
+          .add("pace", &Self::pace,
+               "for bertsekas: a round starts when its price quote has left the link; false lets quotes pile up")
           .add("compare", &Self::compare,
-               "shows the bids that win to the other auctioneers of its group, and finds out who tells them different "
-               "speeds")
-          .add("newcomer_trust", &Self::newcomer_trust, "share of a newcomer's promises that is believed",
+               "show winning bids to the other auctioneers of the group, to detect bidders that claim different speeds")
+          .add("newcomer_trust", &Self::newcomer_trust, "share of a new bidder's promises that is believed",
                {.most = Factor::of(1)})
-          .add("prior_strength", &Self::prior_strength, "outcomes that newcomer_trust counts for")
-          .add("memory", &Self::memory, "share of its weight that an outcome keeps with each later one",
+          .add("prior_strength", &Self::prior_strength, "weight of `newcomer_trust`, as a number of contracts")
+          .add("memory", &Self::memory, "factor by which the weight of a past contract decays with each later one",
                {.most = Factor::of(1)})
-          .add("caution", &Self::caution, "standard deviations below its mean at which reliability is taken")
-          .add("risk_tail", &Self::risk_tail, "alpha: risk is the mean loss of the worst 1 - alpha",
+          .add("caution", &Self::caution, "reliability is estimated this many standard deviations below its mean")
+          .add("risk_tail", &Self::risk_tail, "alpha of the CVaR: risk is the mean loss of the worst 1 - alpha",
                {.most = Factor::of(0.999)});
   return table;
 }

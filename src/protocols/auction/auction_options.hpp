@@ -102,6 +102,7 @@ struct AuctioneerOptions {
   Factor memory = Factor::of(0.95);
   Factor caution = Factor::of(1);
   Factor risk_tail = Factor::of(0.8);
+  bool pace = true;
 
   static const ParamTable& params();
   /// What one option alone cannot tell.

@@ -34,6 +34,7 @@
 #include <numeric>
 
 #include "protocols/auction/announcements.hpp"
+#include "protocols/auction/timers.hpp"
 
 namespace conclave {
 
@@ -55,6 +56,10 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
 void Auctioneer::check(const Options& options, const Deployment& deployment, const Value& written,
                        Diagnostics& diagnostics) {
   AuctioneerOptions::check(options, deployment, written, diagnostics);
+}
+
+void Auctioneer::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  derive_timers(options, deployment, derivation);
 }
 
 void Auctioneer::step(const View& view, const Input& input, Outbox& out) {
@@ -131,8 +136,16 @@ std::uint32_t Auctioneer::asked() const {
   return bidders;
 }
 
-void Auctioneer::tell_bidders(const RecordPtr& body, Outbox& out) const {
-  for (const AgentRange group : bidders_) out.broadcast(group, body);
+void Auctioneer::tell_bidders(const Session& session, const RecordPtr& body, Outbox& out) const {
+  if (session.excluded.empty()) {
+    for (const AgentRange group : bidders_) out.broadcast(group, body);
+    return;
+  }
+  std::vector<AgentId> others;
+  for (const AgentRange group : bidders_)
+    for (const AgentId bidder : group)
+      if (!session.excluded.contains(bidder)) others.push_back(bidder);
+  out.multicast(std::move(others), body);
 }
 
 // Calling for bids.
@@ -171,14 +184,16 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, std::opt
   session.number = opened_;
   session.tasks = std::move(tasks);
   session.due = due;
-  auctions_[session.tasks.front().number] = opened_;
+  for (const AuctionTask& task : session.tasks) auctions_[task.number] = opened_;
+  if (const auto errand = errands_.find(session.tasks.front().number); errand != errands_.end())
+    session.excluded = errand->second.excluded;
   session.states.resize(session.tasks.size());
   session.deadline = view.now + options_.bidding_most();
   AuctionOpened event;
   event.auction = session.number;
   event.terms = terms_;
   event.tasks = session.tasks;
-  event.asked = asked();
+  event.asked = asked() - static_cast<std::uint32_t>(session.excluded.size());
   for (const AgentRange group : bidders_) event.bidders.push_back({group.first, group.count});
   event.deadline = session.deadline;
   event.ends_within = options_.ends_within();
@@ -199,7 +214,7 @@ void Auctioneer::call(const Session& session, Outbox& out) const {
   call.deadline = session.deadline;
   call.answer_by = session.deadline + options_.answer_within;
   call.valid_until = session.deadline + options_.ends_within();
-  tell_bidders(share(std::move(call)), out);
+  tell_bidders(session, share(std::move(call)), out);
 }
 
 // Bidding in rounds, where the mechanism does so: everybody hears the prices, who holds nothing may undercut.
@@ -210,8 +225,9 @@ void Auctioneer::quote(const Session& session, Outbox& out) const {
   prices.round = session.rounds.round();
   prices.prices = session.rounds.prices();
   prices.holders = session.rounds.holders();
-  tell_bidders(share(std::move(prices)), out);
-  out.set_timer({.name = kRound, .id = session.number}, options_.round);
+  tell_bidders(session, share(std::move(prices)), out);
+  const TimerKey round{.name = kRound, .id = session.number};
+  options_.pace ? out.set_timer_after_send(round, options_.round) : out.set_timer(round, options_.round);
 }
 
 void Auctioneer::close_round(const View& view, Session& session, Outbox& out) {
@@ -276,7 +292,13 @@ void Auctioneer::on_shown(const View& view, AgentId from, const BidShown& shown,
 
 void Auctioneer::close_bidding(const View& view, Session& session, Outbox& out) {
   session.settled = true;
-  if (mechanism_->in_rounds()) announce(session.number, session.rounds, out);
+  if (mechanism_->in_rounds()) {
+    announce(session.number, session.rounds, out);
+    // A bidder keeps room from the call on, even if it never undercuts.
+    for (const AgentRange group : bidders_)
+      for (const AgentId bidder : group)
+        if (!session.declined.contains(bidder) && !session.excluded.contains(bidder)) session.waiting.insert(bidder);
+  }
   const std::map<AgentId, Assessment> assessments = assess_bidders(session, out);
   const std::vector<TaskOffers> offers = mechanism_->in_rounds() ? session.rounds.held() : session.offers();
   for (std::size_t at = 0; at < session.tasks.size(); at++)

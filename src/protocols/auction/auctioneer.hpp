@@ -1,14 +1,16 @@
 // An auctioneer. auctioneer.cpp tells how an auction goes and takes it up to the award, auctioneer_contracts.cpp what
-// follows.
+// follows, auctioneer_retries.cpp how a task is offered again.
 #pragma once
 
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/derivation.hpp"
 #include "protocols/auction/auction_options.hpp"
 #include "protocols/auction/session.hpp"
 #include "protocols/auction/testimony.hpp"
@@ -22,6 +24,7 @@ class Auctioneer final : public Protocol {
   Auctioneer(const Options& options, const Deployment& deployment);
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
@@ -33,7 +36,7 @@ class Auctioneer final : public Protocol {
 
   bool asks(AgentId bidder) const;
   std::uint32_t asked() const;
-  void tell_bidders(const RecordPtr& body, Outbox& out) const;
+  void tell_bidders(const Session& session, const RecordPtr& body, Outbox& out) const;
 
   // Up to the award.
   /// `operations` are given when it is asked for some, otherwise by the options.
@@ -66,18 +69,26 @@ class Auctioneer final : public Protocol {
   void learn(const View& view, const Session& session, std::size_t at, const AuctionContract& contract, ContractEnd end,
              Millionths quality, Outbox& out);
   void fail(const View& view, Session& session, std::size_t at, Outbox& out);
-  bool put_off(const View& view, Session& session, std::size_t at, const std::string& reason, Outbox& out);
   std::string why_failed(Time now, const Session& session, std::size_t at) const;
   void close(Session& session, std::size_t at, AgentId bidder, std::string reason, Outbox& out);
   Session* session_of(std::uint64_t task);
   void forget(const Session& session);
 
-  /// A task with a time of its own, until it is closed.
+  // Offering a task again.
+  bool put_off(const View& view, Session& session, std::size_t at, const std::string& reason, Outbox& out);
+  std::optional<Time> next_call_until_due(Time now, std::uint64_t task) const;
+  std::optional<Time> next_call_after_failure(Time now, const Session& session, std::size_t at);
+  bool another_call_may_help(const Session& session, std::size_t at) const;
+  std::uint32_t earlier_attempts(std::uint64_t task) const;
+
+  /// A task with a time of its own, or one that is offered again, until it is closed.
   struct Errand {
     AuctionTask task;
     std::optional<Time> due;
     Time call_at;
     std::uint32_t calls = 0;
+    std::uint32_t attempts = 0;    ///< awards in its earlier auctions; an auction without an award counts as one
+    std::set<AgentId> excluded{};  ///< bidders that are left out of its next auction
   };
 
   const Options options_;
@@ -92,8 +103,9 @@ class Auctioneer final : public Protocol {
   std::uint64_t requests_ = 0;
   std::uint64_t opened_ = 0;
   std::map<std::uint64_t, Session> sessions_;        ///< those that are not over
-  std::map<std::uint64_t, std::uint64_t> auctions_;  ///< of these, by the number of their first task
+  std::map<std::uint64_t, std::uint64_t> auctions_;  ///< of these, by the number of each of their tasks
   std::map<std::uint64_t, Errand> errands_;          ///< by task
+  Time retries_free_at_;                             ///< when the last scheduled retry has released its bidders
 };
 
 }  // namespace conclave

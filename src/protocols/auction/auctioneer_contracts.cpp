@@ -4,11 +4,9 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <iterator>
 
 #include "protocols/auction/announcements.hpp"
 #include "protocols/auction/auctioneer.hpp"
-#include "words/auction/missed.hpp"
 
 namespace conclave {
 
@@ -81,7 +79,8 @@ void Auctioneer::award(const View& view, Session& session, const std::vector<std
   std::set<std::size_t> awarded;
   std::vector<std::size_t> may_be;
   for (const std::size_t at : open)
-    if (session.states[at].attempts <= options_.reawards && in_time(session, at, view.now, options_.answer_within))
+    if (session.states[at].attempts + earlier_attempts(session.tasks[at].number) <= options_.reawards &&
+        in_time(session, at, view.now, options_.answer_within))
       may_be.push_back(at);
   for (auto& [at, contract] : session.settle(terms_, *mechanism_, may_be)) {
     awarded.insert(at);
@@ -112,7 +111,7 @@ void Auctioneer::offer_contract(const View& view, Session& session, std::size_t 
 
 void Auctioneer::on_answer(const View& view, AgentId from, const AwardAnswer& answer, Outbox& out) {
   Session* session = session_of(answer.task);
-  if (!session) return;
+  if (!session || session->number != answer.auction) return;
   const std::size_t at = session->position(answer.task);
   TaskState& state = session->states[at];
   if (!state.contract || state.contract->bidder != from || answer.attempt != state.attempts) return;
@@ -180,7 +179,7 @@ void Auctioneer::await_result(const View& view, const Session& session, std::siz
 /// The work is over, and how long its result takes to come is nobody's promise.
 void Auctioneer::on_ready(const View& view, AgentId from, const ResultReady& ready, Outbox& out) {
   Session* session = session_of(ready.task);
-  if (!session) return;
+  if (!session || session->number != ready.auction) return;
   TaskState& state = session->states[session->position(ready.task)];
   if (!state.contract || state.contract->bidder != from || !state.contract->started || state.contract->ready) return;
   if (ready.attempt != state.attempts || view.now > state.contract->until + options_.grace) return;
@@ -191,7 +190,7 @@ void Auctioneer::on_ready(const View& view, AgentId from, const ResultReady& rea
 
 void Auctioneer::on_result(const View& view, AgentId from, const ContractResult& result, Outbox& out) {
   Session* session = session_of(result.task);
-  if (!session) return;
+  if (!session || session->number != result.auction) return;
   const TaskState& state = session->states[session->position(result.task)];
   if (!state.contract || state.contract->bidder != from || !state.contract->started) return;
   if (result.attempt != state.attempts) return;
@@ -220,6 +219,7 @@ void Auctioneer::end_contract(const View& view, Session& session, std::uint64_t 
   state.contract.reset();
   if (end == ContractEnd::late && contract.cut_short) end = ContractEnd::called_off;
   out.cancel_timer({.name = contract.ready ? kData : kResult, .id = task});
+  state.maybe_lost |= end == ContractEnd::unanswered || end == ContractEnd::late || end == ContractEnd::declined;
   learn(view, session, at, contract, end, quality, out);
   if (end == ContractEnd::fulfilled) {
     pay(session.number, task, contract, out);
@@ -259,26 +259,9 @@ void Auctioneer::fail(const View& view, Session& session, std::size_t at, Outbox
   std::string reason = why_failed(view.now, session, at);
   if (put_off(view, session, at, reason, out)) return;
   if (const auto errand = errands_.extract(session.tasks[at].number); errand && errand.mapped().calls > 1)
-    reason = fmt::format("called for {} times until it was due; at last {}", errand.mapped().calls, reason);
+    reason = fmt::format("called for {} times{}; at last {}", errand.mapped().calls,
+                         errand.mapped().due ? " until it was due" : "", reason);
   finish(session, at, kNobody, std::move(reason), out);
-}
-
-/// Puts a task off that can still be done when it is due. False if it cannot.
-bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, const std::string& reason, Outbox& out) {
-  const auto errand = errands_.find(session.tasks[at].number);
-  if (errand == errands_.end() || !errand->second.due) return false;
-  const Time again = view.now + options_.call_again;
-  if (again + options_.bidding_most() + options_.answer_within >= *errand->second.due) return false;
-  errand->second.call_at = again;
-  out.set_timer({.name = kCall, .id = errand->first}, options_.call_again);
-  session.states[at].closed = true;
-  TaskPutOff event;
-  event.auction = session.number;
-  event.task = errand->first;
-  event.reason = reason;
-  event.again = again;
-  out.emit(std::move(event));
-  return true;
 }
 
 std::string Auctioneer::why_failed(Time now, const Session& session, std::size_t at) const {
@@ -287,7 +270,8 @@ std::string Auctioneer::why_failed(Time now, const Session& session, std::size_t
   if (attempts > 0 && !in_time(session, at, now, options_.answer_within))
     return fmt::format("no time is left until it is due, after {} awards", attempts);
   if (attempts > 0) return fmt::format("no bidder is left after {} awards", attempts);
-  if (session.evaluated.empty() && session.infeasible.empty()) return session.why_no_bids(asked());
+  if (session.evaluated.empty() && session.infeasible.empty())
+    return session.why_no_bids(asked() - session.excluded.size());
   if (session.evaluated.empty()) return fmt::format("no bid can be considered: {}", session.infeasible);
   return terms_.must_buy ? "no bidder is left for it" : "no bid is worth what it costs";
 }
@@ -301,15 +285,16 @@ void Auctioneer::close(Session& session, std::size_t at, AgentId bidder, std::st
 
 /// The session that a task belongs to, if it is not over.
 Session* Auctioneer::session_of(std::uint64_t task) {
-  const auto after = auctions_.upper_bound(task);
-  if (after == auctions_.begin()) return nullptr;
-  Session& session = sessions_.at(std::prev(after)->second);
-  return session.settled && task <= session.tasks.back().number ? &session : nullptr;
+  const auto auction = auctions_.find(task);
+  if (auction == auctions_.end()) return nullptr;
+  Session& session = sessions_.at(auction->second);
+  return session.settled ? &session : nullptr;
 }
 
 void Auctioneer::forget(const Session& session) {
   const std::uint64_t number = session.number;
-  auctions_.erase(session.tasks.front().number);
+  for (const AuctionTask& task : session.tasks)
+    if (session_of(task.number) == &session) auctions_.erase(task.number);
   sessions_.erase(number);
 }
 

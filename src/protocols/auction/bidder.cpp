@@ -26,6 +26,7 @@
 #include "core/distribution.hpp"
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/auction/commitments.hpp"
+#include "protocols/auction/timers.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
 
@@ -56,6 +57,10 @@ class Bidder final : public Protocol {
     BidderOptions::check(options, deployment, written, diagnostics);
   }
 
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_timers(options, deployment, derivation);
+  }
+
   void step(const View& view, const Input& input, Outbox& out) override {
     match(
         input, [&](const Start&) { out.emit(ability_); },
@@ -77,6 +82,8 @@ class Bidder final : public Protocol {
     std::vector<TaskOffer> offers;                  ///< as bid
     std::vector<Millionths> costs;                  ///< of the same tasks
     std::vector<std::optional<Duration>> promised;  ///< for each task of the call; nothing if it is too busy for it
+    std::optional<Time> quoted_at;                  ///< when the last price quote arrived
+    Duration round_time{};                          ///< the longest time between two price quotes
   };
   /// A task that it was awarded. It holds it once it may begin.
   struct Job {
@@ -126,6 +133,7 @@ class Bidder final : public Protocol {
     if (parts_.contains(name) || call->deadline <= view.now || !MechanismCatalog::has(call->terms.mechanism)) return;
     if (signed_.contains(name)) return;
     if (!numbered_in_turn(call->tasks)) return;
+    if (used() >= options_.capacity) release_finished_rounds(view.now);
     const bool promises = !make_by_name<MechanismCatalog>(call->terms.mechanism)->confirms();
     Part part;
     for (const AuctionTask& task : call->tasks) part.promised.push_back(promise(view, task));
@@ -140,6 +148,19 @@ class Bidder final : public Protocol {
       commitments_.promise(part.number, work, *spare);
     }
     take_part(view, parts_.emplace(name, std::move(part)).first, out);
+  }
+
+  /// The deadline of an auction in rounds is far beyond its usual end. If the rejection is lost, the bidder learns of
+  /// the end only from the absence of price quotes.
+  void release_finished_rounds(Time now) {
+    constexpr std::int64_t kSilentRounds = 4;
+    std::vector<AuctionName> finished;
+    for (const AuctionName& name : reserved_) {
+      const Part& part = parts_.at(name);
+      if (part.quoted_at && now - *part.quoted_at > part.round_time * kSilentRounds + options_.patience)
+        finished.push_back(name);
+    }
+    for (const AuctionName& name : finished) release(name);
   }
 
   void take_part(const View& view, std::map<AuctionName, Part>::iterator at, Outbox& out) {
@@ -235,6 +256,8 @@ class Bidder final : public Protocol {
   void undercut(const View& view, AgentId auctioneer, const PriceQuote& quote, Outbox& out) {
     const auto part = parts_.find({auctioneer, quote.auction});
     if (part == parts_.end() || quote.prices.size() != part->second.call->tasks.size()) return;
+    part->second.round_time = std::max(part->second.round_time, view.now - part->second.quoted_at.value_or(view.now));
+    part->second.quoted_at = view.now;
     if (quote.round <= part->second.round) return;
     if (std::find(quote.holders.begin(), quote.holders.end(), view.self) != quote.holders.end()) return;
     const CallForBids& call = *part->second.call;

@@ -8,13 +8,13 @@ const ParamTable& BidderMember::params() {
   static const auto table =
       Params<BidderMember>()
           .add("capacity", &BidderMember::capacity, "auctions and contracts that it serves at once", {.least = 1})
-          .add("cost", &BidderMember::cost, "of every task")
-          .add("cost_least", &BidderMember::cost_least, "or drawn for each task, from here")
-          .add("cost_most", &BidderMember::cost_most, "to here")
-          .add("quality", &BidderMember::quality, "that it delivers")
-          .add("speed", &BidderMember::speed, "what it believes of its host", {.least = ComputeSpeed{1}})
-          .add("x", &BidderMember::x, "where it is: the way to a task that has a place costs `way_cost`")
-          .add("y", &BidderMember::y, "and the other coordinate");
+          .add("cost", &BidderMember::cost, "its cost for every task")
+          .add("cost_least", &BidderMember::cost_least, "minimum of its cost, if that is sampled for each task")
+          .add("cost_most", &BidderMember::cost_most, "maximum of its cost, if that is sampled for each task")
+          .add("quality", &BidderMember::quality, "the quality that it delivers")
+          .add("speed", &BidderMember::speed, "the speed that it assumes for its host", {.least = ComputeSpeed{1}})
+          .add("x", &BidderMember::x, "its x coordinate; the distance to a task costs `way_cost` per unit")
+          .add("y", &BidderMember::y, "its y coordinate");
   return table;
 }
 
@@ -22,27 +22,30 @@ const ParamTable& BidderOptions::params() {
   static const auto table =
       Params<BidderOptions>()
           .add("capacity", &BidderOptions::capacity, "auctions and contracts that it serves at once", {.least = 1})
-          .add("cost_least", &BidderOptions::cost_least, "its cost is drawn for each task, from here")
-          .add("cost_most", &BidderOptions::cost_most, "to here")
-          .add("quality_least", &BidderOptions::quality_least, "its quality is drawn once, from here")
-          .add("quality_most", &BidderOptions::quality_most, "to here")
-          .add("members", &BidderOptions::members,
-               "what each of them has of its own: a row for each agent of the group")
+          .add("cost_least", &BidderOptions::cost_least, "minimum of its cost, which is sampled for each task")
+          .add("cost_most", &BidderOptions::cost_most, "maximum of its cost")
+          .add("quality_least", &BidderOptions::quality_least, "minimum of its quality, which is sampled once")
+          .add("quality_most", &BidderOptions::quality_most, "maximum of its quality")
+          .add("members", &BidderOptions::members, "individual properties: one row for each agent of the group")
           .add("costs", &BidderOptions::costs, std::string(kCostsMeaning))
           .add("way_cost", &BidderOptions::way_cost,
-               "what a unit of the way to a task costs besides, where both have a place")
-          .add(
-              "speed", &BidderOptions::speed,
-              "what it believes that its host gives to one computation, for what it promises; if not given, what it is "
-              "sure to give, and the same for `cores`",
-              {.least = ComputeSpeed{1}})
-          .add("cores", &BidderOptions::cores, "tasks that it works on at once; others that it has wait their turn",
+               "additional cost per unit of distance, if both bidder and task have a location")
+          .add("speed", &BidderOptions::speed,
+               "the speed per computation that its promises assume; by default the speed that its host guarantees",
+               {.least = ComputeSpeed{1}})
+          .add("cores", &BidderOptions::cores,
+               "tasks that it computes at once, while others wait; by default the cores that its host guarantees",
                {.least = 1})
-          .add("slack", &BidderOptions::slack, "it promises this many times the time that it expects to compute")
-          .add("margin", &BidderOptions::margin, "and so much more, for the way of the data")
-          .add("thinking", &BidderOptions::thinking, "longest time before it bids, drawn each time")
-          .add("patience", &BidderOptions::patience, "how long it keeps room for an award that it has accepted")
-          .add("strategy", &BidderOptions::strategy, "truthful asks for its cost, equilibrium for what pays best");
+          .add("slack", &BidderOptions::slack, "it promises the expected computing time multiplied by this factor")
+          .add("margin", &BidderOptions::margin,
+               "time added to each promise for messages. By default at least twice the one-way delay, including "
+               "queueing behind another auction and consensus on the award")
+          .add("thinking", &BidderOptions::thinking, "maximum of the random delay before each bid")
+          .add("patience", &BidderOptions::patience,
+               "time for which it keeps room after accepting an award. By default at least twice the round trip, "
+               "including the same delays as `margin`")
+          .add("strategy", &BidderOptions::strategy,
+               "truthful bids its cost; equilibrium bids the best response to rivals like itself");
   return table;
 }
 

@@ -27,6 +27,7 @@
 #include <set>
 
 #include "core/catalog.hpp"
+#include "core/derivation.hpp"
 #include "core/distribution.hpp"
 #include "protocols/auction/bundle_consensus.hpp"
 #include "protocols/auction/own_data.hpp"
@@ -58,11 +59,11 @@ struct BundleTask {
   std::optional<Coordinate> x, y;
   static const ParamTable& params() {
     static const auto table = Params<BundleTask>()
-                                  .add("name", &BundleTask::name, "for people, and to find its column among `costs`")
-                                  .add("value", &BundleTask::value, "of the task")
-                                  .add("operations", &BundleTask::operations, "computed on its agent's host")
-                                  .add("x", &BundleTask::x, "where it is; drawn if neither coordinate is given")
-                                  .add("y", &BundleTask::y, "and the other coordinate");
+                                  .add("name", &BundleTask::name, "name in reports, and of its column in `costs`")
+                                  .add("value", &BundleTask::value, "the value of the task")
+                                  .add("operations", &BundleTask::operations, "work computed on its agent's host")
+                                  .add("x", &BundleTask::x, "its x coordinate; random if neither coordinate is given")
+                                  .add("y", &BundleTask::y, "its y coordinate");
     return table;
   }
 };
@@ -106,9 +107,9 @@ struct BundleMember {
   std::optional<Coordinate> x, y;
   static const ParamTable& params() {
     static const auto table = Params<BundleMember>()
-                                  .add("capacity", &BundleMember::capacity, "tasks that it takes", {.least = 1})
-                                  .add("x", &BundleMember::x, "its home; drawn if neither coordinate is given")
-                                  .add("y", &BundleMember::y, "and the other coordinate");
+                                  .add("capacity", &BundleMember::capacity, "maximum number of its tasks", {.least = 1})
+                                  .add("x", &BundleMember::x, "x coordinate of its home; random if neither is given")
+                                  .add("y", &BundleMember::y, "y coordinate of its home");
     return table;
   }
 };
@@ -129,6 +130,7 @@ class Cbba final : public Protocol {
     Duration half_life = std::chrono::seconds(10);
     Neighbours neighbours = Neighbours::all;
     Duration round = std::chrono::milliseconds(10);
+    bool pace = true;
     std::optional<std::uint32_t> quiet;
   };
   struct Options : Rules {
@@ -138,26 +140,31 @@ class Cbba final : public Protocol {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("tasks", &Options::tasks, "tasks that everybody knows of: how many, or what they are")
-              .add("capacity", &Options::capacity, "tasks that one agent takes", {.least = 1})
-              .add("value", &Options::value, "of a task")
-              .add("cost_least", &Options::cost_least, "its cost is drawn for each agent, from here")
-              .add("cost_most", &Options::cost_most, "to here")
-              .add("members", &Options::members, "what each of them has of its own: a row for each agent of the group")
+              .add("tasks", &Options::tasks, "the tasks that all agents know: their number, or a list")
+              .add("capacity", &Options::capacity, "maximum number of tasks for one agent", {.least = 1})
+              .add("value", &Options::value, "the value of a task")
+              .add("cost_least", &Options::cost_least, "minimum of a task's cost, which is sampled for each agent")
+              .add("cost_most", &Options::cost_most, "maximum of a task's cost")
+              .add("members", &Options::members, "individual properties: one row for each agent of the group")
               .add("costs", &Options::costs, std::string(kCostsMeaning))
-              .add("operations", &Options::operations, "of a task, computed on its agent's host: `2Gf`")
+              .add("operations", &Options::operations, "work of a task on its agent's host, for example `2Gf`")
               .add("travel", &Options::travel,
-                   "none: all tasks are at hand; shuttle: home after each; tour: from one to the next")
+                   "none: no travel; shuttle: return home after each task; tour: travel from task to task")
               .add("crossing", &Options::crossing,
-                   "time for a unit of the way; homes and tasks are drawn on a square with sides as long")
-              .add("half_life", &Options::half_life, "a task that is reached so much later is worth half",
+                   "travel time per unit of distance; random homes and tasks lie in the unit square")
+              .add("half_life", &Options::half_life, "a task that is reached this much later is worth half",
                    {.least = Duration(1)})
               .add("neighbours", &Options::neighbours,
-                   "who talks to whom: all to all, or each to the next two in a ring")
-              .add("round", &Options::round, "time between two tables", {.least = Duration(1)})
+                   "communication graph: all to all, or each agent with its two neighbours in a ring")
+              .add("round", &Options::round,
+                   "time between two tables. By default at least twice the time to send a table to all neighbours or "
+                   "to process theirs, and at least a quarter of the one-way delay",
+                   {.least = Duration(1)})
+              .add("pace", &Options::pace,
+                   "delay a table until the previous one has left the link; false lets tables pile up")
               .add("quiet", &Options::quiet,
-                   "rounds without news after which an agent takes its bundle as agreed; if not given, twice the "
-                   "diameter and two more, each as long as tables travel");
+                   "rounds without a change after which an agent takes its bundle as agreed. By default twice the "
+                   "diameter plus two, each as long as the slowest table took to arrive");
       return table;
     }
   };
@@ -195,13 +202,29 @@ class Cbba final : public Protocol {
                         "expected `travel: shuttle` or `travel: tour`");
   }
 
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    const AgentRange group = deployment.group.agents;
+    const std::uint32_t neighbours =
+        std::min(group.count - 1, options.neighbours == Neighbours::ring ? 2 : group.count);
+    BundleTable table;
+    table.bids.resize(options.tasks.count), table.winners.resize(options.tasks.count), table.heard.resize(group.count);
+    const MessageEstimate size{.bytes = table.encode().wire_bytes()};
+    const PathEstimate path = deployment.estimate.between(group, group);
+    const Duration busy = std::max(path.broadcast(size, neighbours), path.fan_in(size, neighbours)) - path.worst;
+    const Duration needed = std::max(busy, path.worst / kSilentRoundsMost);
+    if (neighbours > 0)
+      derivation.at_least("round", options.round, std::max(2 * busy, path.worst / 4), needed,
+                          needed == busy ? "sending and processing the tables of one round takes that long"
+                                         : "an agent waits at most 100 rounds for a table");
+  }
+
   void step(const View& view, const Input& input, Outbox& out) override {
     match(
         input, [&](const Start&) { begin(view, out); },
         [&](const Message& message) {
           if (const auto* table = message.body->as<BundleTable>()) on_table(view, message.from, *table);
         },
-        [&](const TimerFired& timer) { timer.key.name == kRound ? next_round(view, out) : work(out); },
+        [&](const TimerFired& timer) { timer.key.name == kArrival ? work(out) : end_round(view, timer.key.name, out); },
         [&](const WorkFinished& work) {
           if (work.key.id == done_) leave(work.completed, out);
         },
@@ -209,7 +232,7 @@ class Cbba final : public Protocol {
   }
 
  private:
-  enum Timer : std::uint32_t { kRound, kArrival };
+  enum Timer : std::uint32_t { kRound, kArrival, kLinkFree };
   /// So long an agent waits for the first word of each neighbour, and tables may travel.
   static constexpr std::int64_t kSilentRoundsMost = 100;
 
@@ -261,6 +284,15 @@ class Cbba final : public Protocol {
     next_round(view, out);
   }
 
+  /// With `pace`, a round lasts at least until its table has left.
+  void end_round(const View& view, std::uint32_t timer, Outbox& out) {
+    if (timer == kRound) {
+      overrun_ = options_.pace ? view.backlog() : Duration();
+      if (overrun_ > Duration()) return out.set_timer({.name = kLinkFree}, overrun_);
+    }
+    next_round(view, out);
+  }
+
   void next_round(const View& view, Outbox& out) {
     if (agreed_) return;
     build(view.self);
@@ -286,10 +318,11 @@ class Cbba final : public Protocol {
   }
   /// Rounds that pass until a table is there.
   std::uint64_t rounds_of_a_table() const {
-    return options_.quiet || slowest_ <= options_.round
+    return options_.quiet || slowest_ <= round_time()
                ? 1
-               : static_cast<std::uint64_t>((slowest_ + options_.round - Duration(1)) / options_.round);
+               : static_cast<std::uint64_t>((slowest_ + round_time() - Duration(1)) / round_time());
   }
+  Duration round_time() const { return options_.round + overrun_; }
 
   void tell(const View& view, Outbox& out) const {
     BundleTable table;
@@ -338,7 +371,7 @@ class Cbba final : public Protocol {
       return;
     heard_from_.insert(from);
     slowest_ =
-        std::max(slowest_, std::min(view.now - table.heard[group_.rank(from)], options_.round * kSilentRoundsMost));
+        std::max(slowest_, std::min(view.now - table.heard[group_.rank(from)], round_time() * kSilentRoundsMost));
     take_in(beliefs_, view.self, group_, from, table, view.now);
     give_up_lost(view.self);
   }
@@ -408,6 +441,7 @@ class Cbba final : public Protocol {
   std::vector<AgentId> last_winners_;
   std::set<AgentId> heard_from_;
   Duration slowest_{};  ///< that a table has travelled
+  Duration overrun_{};  ///< by which the last round was extended until its table had left
   std::uint64_t round_ = 1;
   std::uint64_t changed_in_ = 0;
   bool agreed_ = false;

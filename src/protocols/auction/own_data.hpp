@@ -43,8 +43,8 @@ struct ParamType<CostRow> {
 };
 
 inline constexpr std::string_view kCostsMeaning =
-    "what each task costs each of them instead of a draw: a row for each agent of the group, a column for each task, "
-    "in turn or under its name; `-` for what it cannot do";
+    "fixed costs instead of sampled ones: one row per agent and one column per task, by position or by name; `-` for "
+    "a task that the agent cannot do";
 
 /// A row for each agent of the group, a column for each task, perhaps with the tasks' names above.
 using CostTable = TableOf<CostRow>;

@@ -33,6 +33,7 @@ struct TaskState {
   std::set<AgentId> tried;  ///< bidders who have had their chance
   std::optional<AuctionContract> contract;
   bool closed = false;
+  bool maybe_lost = false;  ///< a contract has ended in a way that a lost message or a restart can explain
 };
 
 struct Session {
@@ -49,6 +50,7 @@ struct Session {
   std::map<AgentId, std::string> declined;                   ///< why they did not bid, as they say
   std::set<AgentId> waiting;                                 ///< bidders who have not been told that they have lost
   bool settled = false;
+  std::set<AgentId> excluded;  ///< bidders that are not asked, because they failed at this task before
 
   std::size_t position(std::uint64_t task) const { return task - tasks.front().number; }
   /// By task, what was offered in sealed bids.

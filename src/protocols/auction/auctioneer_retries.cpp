@@ -1,0 +1,74 @@
+// Offering a task again, in an auction of its own, after an auction has ended without the task being done.
+//
+// A task with `due` is offered every `call_again` while there is time. Any other task is offered again only if a lost
+// message or a failed bidder can explain the failure, with exponential backoff, and within the same budget as the
+// awards of one auction: `reawards` further attempts. These retries run one after the other, because a bidder keeps
+// room for each auction in which it bids.
+
+#include <algorithm>
+
+#include "protocols/auction/auctioneer.hpp"
+#include "words/auction/missed.hpp"
+
+namespace conclave {
+
+/// Schedules another auction for the task. False if there is to be none.
+bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, const std::string& reason, Outbox& out) {
+  const std::uint64_t task = session.tasks[at].number;
+  const std::optional<Time> again =
+      session.due ? next_call_until_due(view.now, task) : next_call_after_failure(view.now, session, at);
+  if (!again) return false;
+  errands_.at(task).call_at = *again;
+  out.set_timer({.name = kCall, .id = task}, *again - view.now);
+  session.states[at].closed = true;
+  auctions_.erase(task);
+  TaskPutOff event;
+  event.auction = session.number;
+  event.task = task;
+  event.reason = reason;
+  event.again = *again;
+  out.emit(std::move(event));
+  return true;
+}
+
+std::optional<Time> Auctioneer::next_call_until_due(Time now, std::uint64_t task) const {
+  const Time again = now + options_.call_again;
+  const bool in_time = again + options_.bidding_most() + options_.answer_within < errands_.at(task).due;
+  return in_time ? std::optional(again) : std::nullopt;
+}
+
+/// If there is to be another auction, also records the failed attempts and the bidders to leave out.
+std::optional<Time> Auctioneer::next_call_after_failure(Time now, const Session& session, std::size_t at) {
+  constexpr std::uint32_t kDoublingsMax = 5;
+  // The first round settles the price of a single task. Two more allow for lost bids.
+  constexpr std::int64_t kRoundsOfOneTask = PriceRounds::kQuietRounds + 3;
+  const AuctionTask& task = session.tasks[at];
+  const TaskState& state = session.states[at];
+  const std::uint32_t attempts = earlier_attempts(task.number) + std::max(1U, state.attempts);
+  if (attempts > options_.reawards || !another_call_may_help(session, at)) return std::nullopt;
+  Errand& errand =
+      errands_.try_emplace(task.number, Errand{.task = task, .due = {}, .call_at = {}, .calls = 1}).first->second;
+  errand.attempts = attempts;
+  // Rounds leave no ranking, and a failed bidder would win again. It is asked again only if no other bidder bids.
+  if (mechanism_->in_rounds()) errand.excluded.insert(state.tried.begin(), state.tried.end());
+  if (state.attempts == 0 || errand.excluded.size() == asked()) errand.excluded.clear();
+  const Duration backoff = repeated(options_.call_again, std::uint64_t{1} << std::min(errand.calls - 1, kDoublingsMax));
+  const Time again = std::max(now + backoff, retries_free_at_);
+  const Duration bidding = mechanism_->in_rounds() ? options_.round * kRoundsOfOneTask : options_.bidding_most();
+  retries_free_at_ = again + bidding + options_.answer_within * 2;
+  return again;
+}
+
+bool Auctioneer::another_call_may_help(const Session& session, std::size_t at) const {
+  const TaskState& state = session.states[at];
+  if (state.attempts > 0) return state.maybe_lost || mechanism_->in_rounds();
+  const bool is_retry = earlier_attempts(session.tasks[at].number) > 0;
+  return session.bids.empty() && (is_retry || session.declined.size() < asked());
+}
+
+std::uint32_t Auctioneer::earlier_attempts(std::uint64_t task) const {
+  const auto errand = errands_.find(task);
+  return errand == errands_.end() ? 0 : errand->second.attempts;
+}
+
+}  // namespace conclave

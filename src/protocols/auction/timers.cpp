@@ -1,0 +1,154 @@
+#include "protocols/auction/timers.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <vector>
+
+#include "core/roster.hpp"
+#include "words/auction/messages.hpp"
+#include "words/consensus/commit_estimate.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// An award, an answer, a start or a result.
+constexpr MessageEstimate kContractMessage{.bytes = 60};
+/// A call for one task with the default criteria.
+constexpr MessageEstimate kTypicalCall{.bytes = 600};
+
+MessageEstimate call_size(const AuctioneerOptions& options) {
+  CallForBids call;
+  call.terms = options.terms();
+  for (std::uint32_t i = 1; i <= options.lot; i++) call.tasks.push_back(options.task(i, Stream()));
+  return {.bytes = call.encode().wire_bytes()};
+}
+
+MessageEstimate bid_size(std::uint32_t offers) {
+  Bid bid;
+  bid.offers.assign(offers, {.quality = 0, .performance = 0});
+  return {.bytes = bid.encode().wire_bytes(), .signatures = 1};
+}
+
+MessageEstimate quote_size(std::uint32_t tasks) {
+  PriceQuote quote;
+  quote.prices.resize(tasks);
+  quote.holders.resize(tasks);
+  return {.bytes = quote.encode().wire_bytes()};
+}
+
+PathEstimate path_to_bidders(const AuctioneerOptions& options, const Deployment& deployment) {
+  const std::vector<AgentRange> groups = options.asked(deployment.roster);
+  const std::uint32_t spanned = index(groups.back().first) + groups.back().count - index(groups.front().first);
+  PathEstimate path = deployment.estimate.between(deployment.group.agents, {groups.front().first, spanned});
+  path.receivers.count = 0;
+  for (const AgentRange group : groups) path.receivers.count += group.count;
+  return path;
+}
+
+/// The time until every bidder's reply to a broadcast is processed. Replies arrive while the broadcast still leaves.
+Duration polling_time(const PathEstimate& path, MessageEstimate request, MessageEstimate reply) {
+  const PathEstimate back = path.reversed();
+  return std::max(path.broadcast(request) + back.message(reply), path.message(request) + back.fan_in(reply));
+}
+
+/// The time that a message of a contract may queue behind the messages of another auction.
+Duration queueing_time(const PathEstimate& path, MessageEstimate call, MessageEstimate bid) {
+  return path.senders.requests == 1 ? Duration() : polling_time(path, call, bid) - path.round_trip(call, bid);
+}
+
+/// The longest delay that a `committed` layer adds between an award and the start of its work.
+Duration contract_commit_delay(const Deployment& deployment) {
+  return commit_delay(deployment, Award::kName) + commit_delay(deployment, AwardAnswer::kName) +
+         commit_delay(deployment, ContractStart::kName);
+}
+
+void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Derivation& derivation) {
+  const std::string reason = fmt::format("the bids of {} bidders take that long to arrive", path.receivers.count);
+  const bool in_rounds = make_by_name<MechanismCatalog>(options.mechanism.name)->in_rounds();
+  const Duration first = polling_time(path, call_size(options), bid_size(in_rounds ? 1 : options.lot));
+  if (in_rounds) {
+    const Duration round = polling_time(path, quote_size(options.lot), bid_size(1));
+    derivation.at_least("round", options.round, 2 * round, round, reason);
+  }
+  const Duration plain = options.bidding_most();
+  Duration window = plain;
+  derivation.at_least("bid_window", window, 2 * first, first, reason);
+  if (window != plain) options.bid_window = window;
+}
+
+void derive_contracts(AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
+                      Derivation& derivation) {
+  const Duration queueing = queueing_time(path, call_size(options), bid_size(options.lot));
+  const Duration round_trip = path.round_trip(kContractMessage, kContractMessage);
+  const Duration all_awards = path.broadcast(kContractMessage, options.lot) + path.reversed().message(kContractMessage);
+  derivation.at_least("answer_within", options.answer_within,
+                      2 * (all_awards + queueing + contract_commit_delay(deployment)),
+                      options.acknowledge ? round_trip : Duration(), "an award and its answer take that long");
+  const Duration results = path.reversed().fan_in(kContractMessage, options.lot);
+  derivation.at_least("grace", options.grace,
+                      2 * (results + queueing + commit_delay(deployment, ContractResult::kName)));
+  std::uint64_t bytes = 0;
+  for (const TaskOptions& task : options.tasks) bytes = std::max({bytes, task.input.bytes, task.result.bytes});
+  if (bytes == 0) return;
+  derivation.at_least("data_within", options.data_within, 2 * path.broadcast({.bytes = bytes}, options.lot),
+                      path.message({.bytes = bytes}), "the data of the largest task take that long");
+}
+
+/// A bid reserves capacity until the auction is awarded, so a long window can make all bidders decline the next call.
+void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
+                     Derivation& derivation) {
+  const auto mechanism = make_by_name<MechanismCatalog>(options.mechanism.name);
+  const AgentsEstimate& own = path.senders;
+  const auto has_due = [](const TaskOptions& task) { return task.due.has_value(); };
+  if (mechanism->confirms() || mechanism->in_rounds() || own.every == Duration() ||
+      std::any_of(options.tasks.begin(), options.tasks.end(), has_due))
+    return;
+  const Duration reserved = options.bidding_most() + (options.acknowledge ? path.round_trip() : Duration());
+  const std::uint64_t open = std::min(own.requests / own.count, static_cast<std::uint64_t>(reserved / own.every) + 1);
+  for (const std::string& group : options.bidders.names) {
+    const Value* bidder = deployment.estimate.options(group, "bidder");
+    if (!bidder || !bidder->find("members")->items.empty() || std::stoull(bidder->find("capacity")->text) >= open)
+      return;
+  }
+  derivation.warn("bid_window", fmt::format("is {} and a request comes every {}, so a bidder needs `capacity: {}` to "
+                                            "bid in every auction; a task that all bidders decline fails",
+                                            text(options.bidding_most()), text(own.every), open));
+}
+
+}  // namespace
+
+void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation) {
+  const AuctioneerOptions plain = options;
+  const PathEstimate path = path_to_bidders(options, deployment);
+  derive_bidding(options, path, derivation);
+  derive_contracts(options, deployment, path, derivation);
+  warn_of_overlap(options, deployment, path, derivation);
+  // A task's `due` is the user's value, so it takes precedence over derived timers.
+  const Duration needed = options.bidding_most() + options.answer_within;
+  const auto urgent = std::find_if(options.tasks.begin(), options.tasks.end(), [&](const TaskOptions& task) {
+    return task.due && *task.due <= task.earliest + needed;
+  });
+  if (urgent == options.tasks.end()) return;
+  derivation.warn("tasks", fmt::format("has the task `{}` with `due: {}`; it needs more than {}, because bidding and "
+                                       "the award take that long on this network",
+                                       urgent->name, text(*urgent->due), text(urgent->earliest + needed)));
+  options.bid_window = plain.bid_window;
+  options.round = plain.round;
+  options.answer_within = plain.answer_within;
+}
+
+void derive_timers(BidderOptions& options, const Deployment& deployment, Derivation& derivation) {
+  const PathEstimate path = deployment.estimate.between(everyone(deployment), deployment.group.agents);
+  const Duration delays = queueing_time(path, kTypicalCall, bid_size(1)) + contract_commit_delay(deployment);
+  const Duration start = path.message(kContractMessage);
+  const Duration round_trip = path.round_trip(kContractMessage, kContractMessage);
+  derivation.at_least("margin", options.margin, 2 * (start + delays), start,
+                      "the start of a contract takes that long to arrive, which a short task cannot make up");
+  derivation.at_least("patience", options.patience, 2 * (round_trip + delays), round_trip,
+                      "an answer and the start of its contract take that long");
+}
+
+}  // namespace conclave

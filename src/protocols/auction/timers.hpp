@@ -1,0 +1,14 @@
+// The default timers of auctioneers and bidders, derived from the deployment. A timer is twice the time that its
+// exchange takes on the fault-free network, or its plain default if that is longer.
+#pragma once
+
+#include "core/derivation.hpp"
+#include "protocols/auction/auction_options.hpp"
+#include "protocols/auction/bidder_options.hpp"
+
+namespace conclave {
+
+void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation);
+void derive_timers(BidderOptions& options, const Deployment& deployment, Derivation& derivation);
+
+}  // namespace conclave
