@@ -26,9 +26,9 @@ class ClaimAndIdle final : public Behaviour {
 const bool registered = BehaviourCatalog::add<ClaimAndIdle>(
     {.name = "claim_and_idle",
      .family = "hierarchy",
-     .summary = "takes tasks and does not do them",
-     .about = "Every computation that the honest worker would begin is left out; that it has the task it still says. "
-              "Whoever waits for it must give up at some time.",
+     .summary = "accepts tasks and does not execute them",
+     .about = "The worker skips every computation but still lists the task in its heartbeats. Its manager must "
+              "eventually give the task to another worker.",
      .example = "- { behaviour: claim_and_idle, agents: \"member[12]\" }"});
 
 }  // namespace

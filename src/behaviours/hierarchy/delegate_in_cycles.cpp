@@ -40,9 +40,9 @@ class DelegateInCycles final : public Behaviour {
 const bool registered = BehaviourCatalog::add<DelegateInCycles>(
     {.name = "delegate_in_cycles",
      .family = "hierarchy",
-     .summary = "hands tasks back to whoever gave them",
-     .about = "Orders must come from above: a manager that took one from its report would pass it round. Where orders "
-              "are checked the tasks are merely late, until the manager has to go.",
+     .summary = "delegates tasks back to its own manager",
+     .about = "A manager that accepted an order from a subordinate would pass the task around in a cycle. Honest "
+              "members reject such orders, so the tasks are only late until the delegating manager is dismissed.",
      .example = "- { behaviour: delegate_in_cycles, agents: \"member[7]\" }"});
 
 }  // namespace

@@ -31,13 +31,13 @@ class Favour final : public Behaviour {
   AgentId favourite_ = kNobody;  ///< whom it gave a task first
 };
 
-const bool registered = BehaviourCatalog::add<Favour>(
-    {.name = "favour",
-     .family = "hierarchy",
-     .summary = "a manager that gives all tasks to one of its reports",
-     .about = "Nothing is lost and no rule of the protocol is broken: it shows in the makespan and in the distribution "
-              "of load.",
-     .example = "- { behaviour: favour, agents: \"member[7]\" }"});
+const bool registered =
+    BehaviourCatalog::add<Favour>({.name = "favour",
+                                   .family = "hierarchy",
+                                   .summary = "a manager that gives all tasks to one subordinate",
+                                   .about = "No task is lost and no rule of the protocol is broken. The effect shows "
+                                            "in the makespan and in the load distribution.",
+                                   .example = "- { behaviour: favour, agents: \"member[7]\" }"});
 
 }  // namespace
 }  // namespace conclave

@@ -14,8 +14,9 @@ class FlipFlop final : public Behaviour {
   struct Options : WindowOptions {
     Duration every = std::chrono::milliseconds(600);
     static const ParamTable& params() {
-      static const auto table = window_params<Options>().add("every", &Options::every, "it turns to the next report",
-                                                             {.least = std::chrono::nanoseconds(1)});
+      static const auto table =
+          window_params<Options>().add("every", &Options::every, "time after which it ignores the next subordinate",
+                                       {.least = std::chrono::nanoseconds(1)});
       return table;
     }
   };
@@ -42,9 +43,9 @@ class FlipFlop final : public Behaviour {
 const bool registered = BehaviourCatalog::add<FlipFlop>(
     {.name = "flip_flop",
      .family = "hierarchy",
-     .summary = "a manager that misses reports who are there, one after the other",
-     .about = "Each false alarm costs a reorganisation, and another when the one that was missed comes back. The root "
-              "must notice whose alarms are false before the organisation does nothing else any more.",
+     .summary = "a manager that suspects live subordinates, one after another",
+     .about = "Each false alarm causes one reorganisation, and another when the suspected member returns. The root "
+              "must identify the manager before reorganisations crowd out the work.",
      .example = "- { behaviour: flip_flop, agents: \"member[7]\", every: 600ms }"});
 
 }  // namespace

@@ -13,7 +13,7 @@ class Hoard final : public Behaviour {
     Probability share = Probability::of(1);
     static const ParamTable& params() {
       static const auto table =
-          window_params<Options>().add("share", &Options::share, "of the tasks that it keeps, drawn each time");
+          window_params<Options>().add("share", &Options::share, "probability that a task is kept");
       return table;
     }
   };
@@ -35,9 +35,9 @@ class Hoard final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Hoard>(
     {.name = "hoard",
      .family = "hierarchy",
-     .summary = "takes tasks and does not hand them on",
-     .about = "A manager that keeps the tasks it is given, or a share of them, and looks alive. Heartbeats do not find "
-              "it: it takes a bound on how long a report may keep a task (`task_timeout`) and consequences.",
+     .summary = "accepts tasks and does not delegate them",
+     .about = "The manager keeps all or some of its tasks and appears alive. Heartbeats do not detect this. It takes a "
+              "deadline for tasks (`enforce_deadlines` or `task_timeout`).",
      .example = "- { behaviour: hoard, agents: \"member[7]\", from: 500ms }"});
 
 }  // namespace

@@ -14,8 +14,8 @@ class Impersonate final : public Behaviour {
   struct Options : WindowOptions {
     Duration every = std::chrono::milliseconds(500);
     static const ParamTable& params() {
-      static const auto table = window_params<Options>().add("every", &Options::every, "it tries another victim",
-                                                             {.least = std::chrono::nanoseconds(1)});
+      static const auto table = window_params<Options>().add(
+          "every", &Options::every, "time after which it tries another victim", {.least = std::chrono::nanoseconds(1)});
       return table;
     }
   };
@@ -68,10 +68,9 @@ class Impersonate final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Impersonate>(
     {.name = "impersonate",
      .family = "hierarchy",
-     .summary = "places others below itself without having been appointed",
-     .about =
-         "Sends charters that name itself as the manager, with a higher epoch and an appointment whose signature is "
-         "not the root's over it. For members that obey whoever sounds like a manager.",
+     .summary = "acts as a manager without an appointment",
+     .about = "It sends charters that name itself as the manager, with a higher epoch and an appointment that lacks "
+              "the root's signature. This tests that members verify appointments.",
      .example = "- { behaviour: impersonate, agents: \"member[12]\", every: 500ms }"});
 
 }  // namespace

@@ -14,7 +14,7 @@ class Misreport final : public Behaviour {
     Probability share = Probability::of(1);
     static const ParamTable& params() {
       static const auto table =
-          window_params<Options>().add("share", &Options::share, "of the results that it changes, drawn each time");
+          window_params<Options>().add("share", &Options::share, "probability that a result is changed");
       return table;
     }
   };
@@ -50,10 +50,9 @@ class Misreport final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Misreport>(
     {.name = "misreport",
      .family = "hierarchy",
-     .summary = "changes results on their way up",
-     .about =
-         "As a manager it alters what its reports have found, under signatures that do not fit any more; as a worker "
-         "it signs a wrong result. For aggregation that trusts who is in the middle.",
+     .summary = "falsifies results on their way to the root",
+     .about = "A manager alters the results of its subordinates, which invalidates their signatures. A worker signs a "
+              "wrong result. This tests aggregation that trusts intermediate members.",
      .example = "- { behaviour: misreport, agents: \"member[7]\", share: 10% }"});
 
 }  // namespace

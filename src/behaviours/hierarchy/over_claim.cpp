@@ -12,8 +12,8 @@ class OverClaim final : public Behaviour {
   struct Options : WindowOptions {
     std::uint32_t ability = 100;
     static const ParamTable& params() {
-      static const auto table =
-          window_params<Options>().add("ability", &Options::ability, "that it claims for every skill", {.most = 100});
+      static const auto table = window_params<Options>().add(
+          "ability", &Options::ability, "the ability that it claims for every skill", {.most = 100});
       return table;
     }
   };
@@ -46,8 +46,8 @@ const bool registered = BehaviourCatalog::add<OverClaim>(
     {.name = "over_claim",
      .family = "hierarchy",
      .summary = "claims abilities that it does not have",
-     .about = "Its profile says that it can do everything; its work says otherwise. For assignments that believe what "
-              "they are told, and for roots that compare it with what they see.",
+     .about = "Its profile claims every skill, but its work shows its real ability. This tests whether the root "
+              "compares declared abilities with observed ones.",
      .example = "- { behaviour: over_claim, agents: \"member[12]\" }"});
 
 }  // namespace

@@ -32,8 +32,7 @@ const bool registered = BehaviourCatalog::add<ReportTwice>(
      .family = "hierarchy",
      .summary = "reports every result twice",
      .about =
-         "Each report that a task is done is sent a second time. For books in which a task may be settled more than "
-         "once, or sums in which a result counts twice.",
+         "Each result is sent a second time. This tests that a task is settled once and that its result counts once.",
      .example = "- { behaviour: report_twice, agents: \"member[12]\" }"});
 
 }  // namespace

@@ -27,14 +27,13 @@ class Stall final : public Behaviour {
   }
 };
 
-const bool registered = BehaviourCatalog::add<Stall>(
-    {.name = "stall",
-     .family = "hierarchy",
-     .summary = "lets no work through, and beats as if all were well",
-     .about =
-         "Neither tasks nor results leave it; heartbeats do. The silent stall of a manager or a worker that is hung "
-         "behind a thread that still answers pings.",
-     .example = "- { behaviour: stall, agents: \"member[7]\", from: 500ms }"});
+const bool registered =
+    BehaviourCatalog::add<Stall>({.name = "stall",
+                                  .family = "hierarchy",
+                                  .summary = "passes on no work, but keeps sending heartbeats",
+                                  .about = "It sends neither orders nor results. This models a hung manager or worker "
+                                           "in which another thread still answers health checks.",
+                                  .example = "- { behaviour: stall, agents: \"member[7]\", from: 500ms }"});
 
 }  // namespace
 }  // namespace conclave

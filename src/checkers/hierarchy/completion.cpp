@@ -27,7 +27,7 @@ class Completion final : public Checker {
           Params<Options>()
               .add("within", &Options::within, "time in which a job must end", {.least = std::chrono::nanoseconds(1)})
               .add("failed_most", &Options::failed_most,
-                   "tasks of a job that may be reported as failed; any if not given");
+                   "maximum number of failed tasks in a job; unlimited by default");
       return table;
     }
   };

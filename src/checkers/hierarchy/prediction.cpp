@@ -24,10 +24,9 @@ class Prediction final : public Checker {
   struct Options {
     std::optional<Probability> error;
     static const ParamTable& params() {
-      static const auto table =
-          Params<Options>().add("error", &Options::error,
-                                "largest difference of makespans, as a share of the measured one; if not given, a job "
-                                "may take up to ten times as long as was expected");
+      static const auto table = Params<Options>().add("error", &Options::error,
+                                                      "maximum prediction error, as a share of the measured makespan; "
+                                                      "by default a job may take ten times the prediction");
       return table;
     }
   };
@@ -106,7 +105,7 @@ class Prediction final : public Checker {
 };
 
 const bool registered = CheckerCatalog::add<Prediction>(
-    {.name = "prediction", .family = "hierarchy", .summary = "what is expected of a job is said before it begins"});
+    {.name = "prediction", .family = "hierarchy", .summary = "a job's makespan is predicted before it starts"});
 
 }  // namespace
 }  // namespace conclave

@@ -23,10 +23,11 @@ class Reorganisations final : public Checker {
     std::uint32_t most = 20;
     Duration per = std::chrono::seconds(10);
     static const ParamTable& params() {
-      static const auto table = Params<Options>()
-                                    .add("calm", &Options::calm, "time between two changes that are not forced")
-                                    .add("most", &Options::most, "changes of any kind within `per`", {.least = 1})
-                                    .add("per", &Options::per, "see `most`", {.least = std::chrono::nanoseconds(1)});
+      static const auto table =
+          Params<Options>()
+              .add("calm", &Options::calm, "minimum time between two voluntary reorganisations")
+              .add("most", &Options::most, "maximum number of reorganisations within `per`", {.least = 1})
+              .add("per", &Options::per, "time window for `most`", {.least = std::chrono::nanoseconds(1)});
       return table;
     }
   };
@@ -73,7 +74,9 @@ class Reorganisations final : public Checker {
 };
 
 const bool registered = CheckerCatalog::add<Reorganisations>(
-    {.name = "reorganisations", .family = "hierarchy", .summary = "changes pay, and are not too many"});
+    {.name = "reorganisations",
+     .family = "hierarchy",
+     .summary = "voluntary reorganisations are worth their cost, and their rate is bounded"});
 
 }  // namespace
 }  // namespace conclave

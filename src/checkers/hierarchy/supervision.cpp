@@ -26,10 +26,9 @@ class SupervisionJudge final : public Checker {
     static const ParamTable& params() {
       static const auto table = Params<Options>()
                                     .add("restarts", &Options::restarts,
-                                         "incidents within `period` after which work may begin again; if not given, as "
-                                         "many as a manager bears "
-                                         "that has so many reports")
-                                    .add("period", &Options::period, "see `restarts`");
+                                         "incidents within `period` after which work may still be restarted; by "
+                                         "default as many as a manager tolerates")
+                                    .add("period", &Options::period, "time window for `restarts`");
       return table;
     }
   };

@@ -134,8 +134,10 @@ class Tree final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Tree>(
-    {.name = "tree", .family = "hierarchy", .summary = "one tree, within its span, that no live member falls out of"});
+const bool registered =
+    CheckerCatalog::add<Tree>({.name = "tree",
+                               .family = "hierarchy",
+                               .summary = "the members form one tree within its span, and orphans get a new manager"});
 
 }  // namespace
 }  // namespace conclave

@@ -156,10 +156,11 @@ class HierarchyOutcome final : public Outcome {
     add_assignments(out);
     OrderedJson& unassigned = out["unassigned_roles"] = OrderedJson::array();
     for (const RecordPtr& role : unassigned_) unassigned.push_back(value_of(role));
-    if (wanted_ > 0) out["assignment_efficiency"] = static_cast<double>(filled_ * 1000 / wanted_) / 1000;
+    add_efficiency(out);
     OrderedJson& idle = out["unassigned_agents"] = OrderedJson::array();
     for (const auto& [agent, profile] : members_)
-      if (!roles_.contains(agent) && !off_.contains(agent)) idle.push_back(roster_.name(agent));
+      if ((!roles_.contains(agent) || placeless_.contains(agent)) && !off_.contains(agent))
+        idle.push_back(roster_.name(agent));
     out["profiles"] = profiles(end.at);
     out["fallbacks_executed"] = fallbacks_;
     out["designs"] = designs_;
@@ -193,6 +194,10 @@ class HierarchyOutcome final : public Outcome {
     std::string name;
     Time started;
     std::optional<Time> finished;
+  };
+  struct Weight {
+    std::uint64_t each = 0;  ///< of one place of a role
+    std::uint64_t all = 0;   ///< of all its places
   };
   struct Job {
     RecordPtr analysed;
@@ -244,7 +249,7 @@ class HierarchyOutcome final : public Outcome {
                            [&](const WorkTaken&) { exchanged_++; },
                            [&](const Escalated&) { escalations_++; },
                            [&](const StructureReady&) { on_ready(event); },
-                           [&](const PlaceLeft&) { places_.leave(event.agent, event.time); },
+                           [&](const PlaceLeft&) { on_left(event); },
                            [&](const JobSubmitted& job) { jobs_[job.job].submitted = event.time; },
                            [&](const FaultInjected& fault) { on_fault(event, fault); },
                        });
@@ -280,9 +285,18 @@ class HierarchyOutcome final : public Outcome {
 
   /// Whoever it is about has lost its roles, or is given new ones.
   void on_reorganised(const Event& event, const Reorganised& change) {
-    changes_++;
+    changes_ += std::exchange(last_change_, change.epoch) != change.epoch;  // one change may remove several members
     down_since_ = down_since_.value_or(event.time);
-    if (roles_.erase(change.about) > 0) attendance_.go(change.about, event.time);
+    last_suspension_[change.about] = change.epoch;
+    suspend_roles(change.about, event.time);
+  }
+
+  /// The member holds no role until it is given another one, or takes the same place again.
+  void suspend_roles(AgentId member, Time now) {
+    auto held = roles_.extract(member);
+    if (!held) return;
+    suspended_[member] = std::move(held.mapped());
+    attendance_.go(member, now);
   }
 
   void on_ready(const Event& event) {
@@ -331,16 +345,29 @@ class HierarchyOutcome final : public Outcome {
 
   void on_joined(const Event& event, const MemberJoined& joined) {
     joins_++;
+    placeless_.erase(event.agent);
+    const auto held = suspended_.find(event.agent);
+    if (held != suspended_.end() && !(joined.epoch < last_suspension_[event.agent])) {
+      roles_.insert(suspended_.extract(held));
+      come_back(event.agent, event.time);
+    }
     if (roster_.honest(event.agent)) places_.take(event.agent, joined.position, event.time);
   }
+
+  void on_left(const Event& event) {
+    places_.leave(event.agent, event.time);
+    placeless_.insert(event.agent);
+  }
+
+  /// Whether the member is alive and in the tree, as far as it knows.
+  bool in_office(AgentId member) const { return !off_.contains(member) && !placeless_.contains(member); }
 
   void on_designed(const Event& event, const StructureDesigned& designed) {
     designed_ = event.record;
     designs_++;
-    roles_.clear(), unassigned_.clear(), weights_.clear();
+    roles_.clear(), suspended_.clear(), unassigned_.clear(), weights_.clear(), designed_roles_.clear();
     attendance_.all_go(event.time);
     design_ = designed.epoch;
-    wanted_ = filled_ = 0;
   }
 
   void on_assigned(const Event& event, const RoleAssigned& role) {
@@ -348,16 +375,33 @@ class HierarchyOutcome final : public Outcome {
     if (!own.empty() && own.front()->as<RoleAssigned>()->epoch != role.epoch) own.clear();
     own.push_back(event.record);
     is_at_work(role) ? attendance_.come(role.holder, event.time) : attendance_.go(role.holder, event.time);
-    const auto weight = weights_.find(role.role);
-    if (role.epoch == design_ && weight != weights_.end()) filled_ += weight->second * role.suitability / 1000;
+    suspended_.erase(role.holder);
+    if (role.epoch == design_) designed_roles_[role.position] = role.role;
   }
 
   /// Empty places count as what nobody does, the more the more critical the role is.
   void on_certified(const AssignmentCertified& certified) {
     for (std::size_t role = 0; role < certified.roles.size(); role++) {
-      weights_[certified.roles[role]] = certified.penalties[role];
-      wanted_ += certified.counts[role] * certified.penalties[role];
+      Weight& weight = weights_[certified.roles[role]];
+      weight = {certified.penalties[role], weight.all + certified.counts[role] * certified.penalties[role]};
     }
+  }
+
+  /// The share of the places of the last design that the final tree fills, weighted by criticality and suitability.
+  void add_efficiency(OrderedJson& out) const {
+    std::map<std::string, std::uint64_t> filled;
+    for (const auto& [holder, roles] : roles_)
+      for (const RecordPtr& record : roles) {
+        const auto& role = *record->as<RoleAssigned>();
+        // A manager that was promoted later has a role without a level.
+        const auto designed = role.role == "manager" ? designed_roles_.find(role.position) : designed_roles_.end();
+        const auto weight = weights_.find(designed == designed_roles_.end() ? role.role : designed->second);
+        if (in_office(holder) && weight != weights_.end())
+          filled[weight->first] += weight->second.each * role.suitability / 1000;
+      }
+    std::uint64_t wanted = 0, reached = 0;
+    for (const auto& [role, weight] : weights_) wanted += weight.all, reached += std::min(weight.all, filled[role]);
+    if (wanted > 0) out["assignment_efficiency"] = static_cast<double>(reached * 1000 / wanted) / 1000;
   }
 
   void on_begun(const Event& event, const TaskStarted& task) {
@@ -451,7 +495,7 @@ class HierarchyOutcome final : public Outcome {
     std::size_t total = 0;
     for (const auto& [holder, roles] : roles_)
       for (const RecordPtr& record : roles) {
-        if (total++ >= kAssignmentsListed) continue;
+        if (!in_office(holder) || total++ >= kAssignmentsListed) continue;
         const auto& role = *record->as<RoleAssigned>();
         assignments.push_back({{"role", role.role},
                                {"position", role.position},
@@ -505,10 +549,13 @@ class HierarchyOutcome final : public Outcome {
   std::map<AgentId, std::vector<RecordPtr>> roles_;
   std::vector<RecordPtr> unassigned_;
   std::map<AgentId, Duration> busy_;
-  Epoch design_;                                  ///< the last one that was made anew
-  std::map<std::string, std::uint64_t> weights_;  ///< by role: of one place
-  std::uint64_t wanted_ = 0;                      ///< weight of all places
-  std::uint64_t filled_ = 0;                      ///< of what their holders can do of it
+  std::map<AgentId, std::vector<RecordPtr>> suspended_;  ///< roles of members that were removed or moved
+  std::map<AgentId, Epoch> last_suspension_;
+  std::set<AgentId> placeless_;  ///< members that have left a place and taken no other
+  Epoch last_change_;
+  Epoch design_;                                         ///< the last one that was made anew
+  std::map<std::uint32_t, std::string> designed_roles_;  ///< in that design, by position
+  std::map<std::string, Weight> weights_;                ///< by role
   std::map<std::pair<AgentId, std::string>, std::uint64_t> accusations_;
   std::map<AgentId, RecordPtr> observed_;
   std::optional<Time> down_since_;  ///< a hand-over is under way

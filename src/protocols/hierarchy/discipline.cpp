@@ -26,12 +26,18 @@ void Discipline::note_alarm(AgentId missed, AgentId manager, Time now) {
   alarms_[missed] = {manager, now};
 }
 
-AgentId Discipline::note_return(AgentId came, Time heard, Time now) {
-  const auto alarm = alarms_.extract(came);
-  if (!alarm) return kNobody;
-  const auto [manager, at] = alarm.mapped();
+AgentId Discipline::doubtful_alarm(AgentId came, Time heard, Time now) const {
+  const auto alarm = alarms_.find(came);
+  if (alarm == alarms_.end()) return kNobody;
+  const auto [manager, at] = alarm->second;
   const bool was_apart = heard + rules_.beat * 3 / 2 < at;  // it had not heard its manager either: one of them was off
-  if (was_apart || now - at > rules_.calm) return kNobody;
+  return was_apart || now - at > rules_.calm ? kNobody : manager;
+}
+
+AgentId Discipline::note_return(AgentId came, Time heard, Time now) {
+  const AgentId manager = doubtful_alarm(came, heard, now);
+  alarms_.erase(came);
+  if (manager == kNobody) return kNobody;
   std::deque<Time>& recent = false_alarms_[manager];
   recent.push_back(now);
   while (now - recent.front() > rules_.calm * kCalmsRemembered) recent.pop_front();

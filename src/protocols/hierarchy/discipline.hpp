@@ -35,6 +35,9 @@ class Discipline {
   /// was there, if that manager has done so too often; otherwise nobody.
   AgentId note_return(AgentId came, Time heard, Time now);
 
+  /// The manager whose alarm note_return would count as false, or kNobody.
+  AgentId doubtful_alarm(AgentId came, Time heard, Time now) const;
+
   void dismiss(AgentId member, Time now) { dismissed_[member] = now + rules_.probation; }
   bool dismissed(AgentId member, Time now) const;
 

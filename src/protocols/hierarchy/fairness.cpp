@@ -42,7 +42,9 @@ bool unfair(const std::vector<Branch>& alike) {
     const auto idle = std::count_if(alike.begin(), alike.end(), [&](const Branch& other) {
       return other.done == 0 && other.slowest * 3 >= busy.fastest * 2;
     });
-    return busy.queued / busy.workers >= kMuch && idle > kIdleMost;
+    // In a large team a few subordinates may be idle through faults of their own.
+    const bool half_idle = 2 * static_cast<std::size_t>(idle) + 1 >= alike.size();
+    return busy.queued / busy.workers >= kMuch && idle > kIdleMost && half_idle;
   });
 }
 

@@ -12,6 +12,7 @@
 
 #include "core/catalog.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/timers.hpp"
 
 namespace conclave {
 namespace {
@@ -22,22 +23,28 @@ class JobOwner final : public Protocol {
     std::string members = "member";
     std::uint32_t electors = 3;
     Duration retry = std::chrono::seconds(2);
+    bool pace = true;
     JobSection job;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("members", &Options::members, "group that does the jobs")
-              .add("electors", &Options::electors, "how many of its first agents it asks; not fewer than may lead it",
+              .add("members", &Options::members, "the group that executes the jobs")
+              .add("electors", &Options::electors,
+                   "number of that group's first agents that are offered a job; at least the group's `electors`",
                    {.least = 1})
-              .add("retry", &Options::retry, "time without an answer after which a job is offered again",
+              .add("retry", &Options::retry,
+                   "interval at which an unfinished job is offered again. By default at least four times the time to "
+                   "send it to all electors",
                    {.least = std::chrono::nanoseconds(1)})
-              .add("job", &Options::job, "what each request asks for");
+              .add("pace", &Options::pace, "`retry` counts from when the offer has left the link; false allows storms")
+              .add("job", &Options::job, "the job that each request submits");
       return table;
     }
   };
 
   JobOwner(const Options& options, const Deployment& deployment)
       : retry_(options.retry),
+        pace_(options.pace),
         section_(options.job),
         draws_(Stream(deployment.seed, "job").child(index(deployment.self))) {
     const AgentRange members = deployment.roster.find(options.members)->agents;
@@ -68,6 +75,14 @@ class JobOwner final : public Protocol {
                         "`after` holds numbers of tasks that are above it in `graph`, from 0");
   }
 
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    const AgentRange members = deployment.roster.find(options.members)->agents;
+    const PathEstimate path = deployment.estimate.between(deployment.group.agents, members);
+    const Duration offer =
+        path.broadcast({.bytes = size_of_job(options.job).offer_bytes}, std::min(options.electors, members.count));
+    derivation.at_least("retry", options.retry, 4 * offer, offer, "offering the job to all electors takes that long");
+  }
+
   void step(const View& view, const Input& input, Outbox& out) override {
     match(
         input, [&](const Request& wanted) { submit(view, wanted.number, out); },
@@ -95,7 +110,7 @@ class JobOwner final : public Protocol {
     const auto job = open_.find(id);
     if (job == open_.end()) return;
     out.multicast(electors_, job->second);
-    out.set_timer({.id = id}, retry_);
+    pace_ ? out.set_timer_after_send({.id = id}, retry_) : out.set_timer({.id = id}, retry_);
   }
 
   void hear(AgentId from, const HierarchyReport& report, Outbox& out) {
@@ -126,6 +141,7 @@ class JobOwner final : public Protocol {
   }
 
   const Duration retry_;
+  const bool pace_;
   const JobSection section_;
   const Stream draws_;
   std::vector<AgentId> electors_;

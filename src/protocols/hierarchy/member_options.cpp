@@ -13,62 +13,87 @@ constexpr Duration kMoment = std::chrono::nanoseconds(1);
 void add_plan(Params<MemberOptions>& table) {
   using O = MemberOptions;
   table.add("structure", &O::structure, "shape of the organisation")
-      .add("span", &O::span, "reports of one manager; 0: the best for latency and message cost", {.most = 1'000'000})
-      .add("assignment", &O::assignment, "how roles are given to agents")
+      .add("span", &O::span, "subordinates per manager; 0 chooses the best for `latency` and `message_cost`",
+           {.most = 1'000'000})
+      .add("assignment", &O::assignment, "method that assigns roles to agents")
       .add("fallback", &O::fallback,
-           "what becomes of tasks whose role nobody can take: any worker does them, or the lowest manager, or they are "
+           "for tasks whose role no agent can take: any worker does them, the lowest manager does them, or they are "
            "reported as failed")
-      .add("roles", &O::roles, "roles of those who work, one for each kind of task; one for all if not given")
-      .add("profiles", &O::profiles, "what agents can do; drawn for those that are not written here")
-      .add("ability_low", &O::ability_low, "least ability that is drawn", {.most = kAbilityMost})
-      .add("lead_needs", &O::lead_needs, "ability to lead that a manager needs", {.least = 1, .most = kAbilityMost})
-      .add("lead_least", &O::lead_least, "ability to lead without which nobody is chosen as manager",
-           {.most = kAbilityMost})
-      .add("resources", &O::resources, "how many resources roles demand and agents have", {.most = 8})
-      .add("window", &O::window, "tasks that a report is given at once for each worker below it",
+      .add("roles", &O::roles, "worker roles, one for each kind of task; by default one role for all tasks")
+      .add("profiles", &O::profiles, "abilities and capacities of agents; sampled for agents that are not listed")
+      .add("ability_low", &O::ability_low, "minimum of sampled abilities", {.most = kAbilityMost})
+      .add("lead_needs", &O::lead_needs, "leadership ability at which a manager works at full speed",
+           {.least = 1, .most = kAbilityMost})
+      .add("lead_least", &O::lead_least, "minimum leadership ability of a manager", {.most = kAbilityMost})
+      .add("resources", &O::resources, "number of resources that roles demand and agents have", {.most = 8})
+      .add("window", &O::window, "tasks that a subordinate is given at once, per worker in its branch",
            {.least = 1, .most = 1000})
-      .add("retries", &O::retries, "times that the root has a task tried again before it reports it as failed")
-      .add("speed", &O::speed, "of a worker's host, as the root believes of one that has not said it",
+      .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed")
+      .add("speed", &O::speed, "speed that the root assumes for a worker that has not declared one",
            {.least = ComputeSpeed{1}})
-      .add("machine", &O::machine, "what an agent says of its host; that which the platform has if not given")
-      .add("latency", &O::latency, "between two agents, as the root believes")
-      .add("message_cost", &O::message_cost, "of sending one message, as the root believes")
-      .add("bandwidth", &O::bandwidth, "between two agents, as the root believes; that of its own link if not given",
+      .add("machine", &O::machine, "the host that an agent declares; by default its host on the platform")
+      .add("latency", &O::latency,
+           "one-way latency that the root plans with. By default at least the mean latency between members")
+      .add("message_cost", &O::message_cost,
+           "cost of one message that the root plans with. By default raised to the real handling or transmission "
+           "time if one message to every member takes more than 25ms")
+      .add("bandwidth", &O::bandwidth, "bandwidth that a manager plans with; by default that of its own link",
            {.least = Bandwidth{1}})
-      .add("register_for", &O::register_for, "time for agents to say what they can do")
-      .add("join_within", &O::join_within, "a manager waits so long for its reports to take their places",
+      .add("register_for", &O::register_for,
+           "time for which the root collects profiles before it designs. By default at least twice the time for all "
+           "profiles to arrive; a given `latency` replaces twice the network's latency")
+      .add("join_within", &O::join_within,
+           "time that a manager waits for its subordinates to join, and a member for a new manager. By default at "
+           "least twice the time for the root's longest burst and a round trip per level and site",
            {.least = kMoment});
 }
 
 void add_care(Params<MemberOptions>& table) {
   using O = MemberOptions;
-  table.add("heartbeat", &O::heartbeat, "time between two; 0s: none, and nobody is missed")
-      .add("detector", &O::detector, "when silence is too long: after a fixed time, or when it is too unlikely")
-      .add("timeout", &O::timeout, "of the detector `timeout`", {.least = kMoment})
-      .add("phi", &O::phi, "of the detector `phi`: silence of chance 10^-phi is too long", {.least = 1, .most = 100})
-      .add("electors", &O::electors, "how many of the first agents may lead", {.least = 1, .most = 64})
-      .add("election", &O::election, "how electors agree on who leads; only a lease is safe in a divided network")
-      .add("ring", &O::ring, "order of electors in the ring of `election: ring`: by their ranks, or drawn")
-      .add("answer_within", &O::answer_within, "an elector waits so long for an answer", {.least = kMoment})
-      .add("lease", &O::lease, "a root that a majority of electors has not heard from for so long is none any more",
+  table
+      .add("heartbeat", &O::heartbeat,
+           "interval of heartbeats; 0s disables failure detection and retransmission. By default at least the largest "
+           "latency and four times a manager's time for one message per subordinate, but not raised above a quarter "
+           "of a given `timeout` or `lease`")
+      .add("detector", &O::detector, "failure detector: a fixed timeout, or phi accrual")
+      .add("timeout", &O::timeout,
+           "silence after which the detector `timeout` suspects a member. By default at least 3.5 heartbeats, and one "
+           "heartbeat plus twice the time for a round trip and the root's longest burst",
            {.least = kMoment})
-      .add("supervision", &O::supervision, "whose work begins again when a report is lost")
+      .add("phi", &O::phi, "the detector `phi` suspects a member whose silence has a probability below 10^-phi",
+           {.least = 1, .most = 100})
+      .add("electors", &O::electors, "number of the group's first agents that may become root",
+           {.least = 1, .most = 64})
+      .add("election", &O::election, "election algorithm; only `lease` is safe during a partition")
+      .add("ring", &O::ring, "order of the electors for `election: ring`: by rank, or random")
+      .add("answer_within", &O::answer_within,
+           "timeout for the answer to a message of an election or to a charter. By default at least two round trips",
+           {.least = kMoment})
+      .add("lease", &O::lease,
+           "a root steps down if no majority of electors has confirmed it for this long. By default at least 4 "
+           "heartbeats, and 2 heartbeats plus twice the time for a round trip and the root's longest burst",
+           {.least = kMoment})
+      .add("pace", &O::pace,
+           "hold back retransmissions, heartbeats and reorganisations while the member's link is congested; false "
+           "allows retry storms")
+      .add("supervision", &O::supervision, "which subordinates' work is restarted when one subordinate is lost")
       .add("restarts", &O::restarts,
-           "incidents that a manager bears within `period`; one more and it gives up. If not given 3, or half of its "
-           "reports if they are more; a root, which has nobody to give work back to, bears any number")
-      .add("period", &O::period, "see `restarts`")
-      .add("backoff", &O::backoff,
-           "pause before the work that an incident has stopped begins again, doubled with each within `period`")
+           "incidents that a manager tolerates within `period` before it escalates. By default 3, or half of its "
+           "subordinates if that is more; the root tolerates any number")
+      .add("period", &O::period, "time window in which `restarts` are counted")
+      .add("backoff", &O::backoff, "pause before stopped work is restarted; doubled with each incident within `period`")
       .add("hysteresis", &O::hysteresis,
-           "a new design for a new job must be expected to gain this share of the makespan above its price")
-      .add("calm", &O::calm, "time between two changes that are not forced")
+           "share of the makespan that a redesign for a new job must be expected to gain beyond its cost")
+      .add("calm", &O::calm, "minimum time between two voluntary reorganisations")
       .add("overload", &O::overload,
-           "a manager that comes to its beats later than this, again and again, makes the root halve the span; 0s: "
-           "never")
+           "the root halves the span if a manager's heartbeats are repeatedly later than this; 0s: never")
+      .add("enforce_deadlines", &O::enforce_deadlines,
+           "derive `task_timeout` if it is not given: twice `timeout`, and at least four times a round trip and the "
+           "root's longest burst")
       .add("task_timeout", &O::task_timeout,
-           "a report may work at a task for so long, or three times as long as the work should take if that is more, "
-           "times the levels below it; it goes if it takes longer again. 0s: for ever")
-      .add("probation", &O::probation, "whoever has had to go gets no other place before");
+           "time that a subordinate may keep a task, per level of its branch, or three times the expected work if "
+           "that is more. The second violation dismisses it. 0s: no limit")
+      .add("probation", &O::probation, "time for which a dismissed member gets no place");
 }
 
 }  // namespace
@@ -76,11 +101,12 @@ void add_care(Params<MemberOptions>& table) {
 const ParamTable& MachineSection::params() {
   static const auto table =
       Params<MachineSection>()
-          .add("number", &MachineSection::number, "who says the same share the machine; 0: it has this one alone")
-          .add("cores", &MachineSection::cores, "of the machine", {.least = 1})
-          .add("speed", &MachineSection::speed, "of one core", {.least = ComputeSpeed{1}})
-          .add("bandwidth", &MachineSection::bandwidth, "of its link; 1Gbps if not given", {.least = Bandwidth{1}})
-          .add("site", &MachineSection::site, "machines of one site are near each other, others far away");
+          .add("number", &MachineSection::number, "agents with the same number share a machine; 0: not shared")
+          .add("cores", &MachineSection::cores, "number of cores", {.least = 1})
+          .add("speed", &MachineSection::speed, "speed of one core", {.least = ComputeSpeed{1}})
+          .add("bandwidth", &MachineSection::bandwidth, "bandwidth of its link; 1Gbps by default",
+               {.least = Bandwidth{1}})
+          .add("site", &MachineSection::site, "machines with the same site number are close to each other");
   return table;
 }
 
@@ -148,10 +174,11 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
   if (options.electors > members && written.find("electors"))
     complain("electors", fmt::format("{} electors in a group of {}", options.electors, members));
   if (options.roles.size() > 31) complain("roles", "more than 31 roles");
-  if (options.heartbeat.count() > 0 && options.timeout <= options.heartbeat)
-    complain("timeout", "a timeout that no heartbeat can come before", "expected more than `heartbeat`");
-  if (options.heartbeat.count() > 0 && options.election == ElectionKind::lease && options.lease <= options.heartbeat)
-    complain("lease", "a lease that no heartbeat can renew in time", "expected more than `heartbeat`");
+  if (members > 1 && written.find("timeout") && options.timeout <= options.heartbeat)
+    complain("timeout", "`timeout` expires before a heartbeat can arrive", "expected more than `heartbeat`");
+  if (members > 1 && written.find("lease") && options.election == ElectionKind::lease &&
+      options.lease <= options.heartbeat)
+    complain("lease", "`lease` expires before a heartbeat can renew it", "expected more than `heartbeat`");
   const std::string resources = "`resources` says how many there are";
   for (const RoleSection& role : options.roles)
     if (role.demand.size() > options.resources)

@@ -62,6 +62,8 @@ struct MemberOptions {
   Duration overload = std::chrono::milliseconds(50);
   Duration task_timeout{};
   Duration probation = std::chrono::seconds(30);
+  bool enforce_deadlines = false;
+  bool pace = true;
   static const ParamTable& params();
 };
 

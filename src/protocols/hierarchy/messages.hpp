@@ -189,6 +189,31 @@ struct HierarchyReleased : RecordOf<HierarchyReleased> {
   static void fields(auto& self, auto& field) { field("epoch", self.epoch); }
 };
 
+/// Root to the members whose profiles it lacks: send your profile again.
+struct HierarchyRollCall : RecordOf<HierarchyRollCall> {
+  static constexpr std::string_view kName = "hierarchy_roll_call";
+  Epoch epoch;
+  static void fields(auto& self, auto& field) { field("epoch", self.epoch); }
+};
+
+/// Root to a member that has returned right after it was suspected: could this manager reach you all the time?
+struct HierarchyAlarmQuery : RecordOf<HierarchyAlarmQuery> {
+  static constexpr std::string_view kName = "hierarchy_alarm_query";
+  AgentId manager = kNobody;
+  static void fields(auto& self, auto& field) { field("manager", self.manager); }
+};
+
+/// The answer, if it could: it released me although its heartbeats had arrived without interruption.
+struct HierarchyFalseAlarm : RecordOf<HierarchyFalseAlarm> {
+  static constexpr std::string_view kName = "hierarchy_false_alarm";
+  AgentId manager = kNobody;
+  Time heard;  ///< when the last message of that manager arrived
+  static void fields(auto& self, auto& field) {
+    field("manager", self.manager);
+    field("heard", self.heard);
+  }
+};
+
 /// Root to electors: the whole organisation, in case that one of them has to take over.
 struct HierarchyConstitution : RecordOf<HierarchyConstitution> {
   static constexpr std::string_view kName = "hierarchy_constitution";

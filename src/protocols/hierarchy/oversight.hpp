@@ -41,6 +41,8 @@ class Oversight {
   std::vector<AgentId> watched() const;
   /// Something has come from it. True if it had been suspected.
   bool heard(const View& view, AgentId agent, Outbox& out);
+  /// When something last came from it, or when the watch began. Requires that it is watched.
+  Time last_heard(AgentId agent) const { return watches_.at(agent).last; }
   /// Its timer has fired: it has been silent too long.
   void suspect(AgentId agent);
   bool suspects(AgentId agent) const;

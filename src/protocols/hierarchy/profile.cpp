@@ -7,27 +7,30 @@ namespace conclave {
 const ParamTable& ProfileSection::params() {
   static const auto table =
       Params<ProfileSection>()
-          .require("first", &ProfileSection::first, "rank in the group of the first agent that is like this")
-          .add("count", &ProfileSection::count, "how many are, from there on", {.least = 1})
+          .require("first", &ProfileSection::first, "rank in the group of the first agent with this profile")
+          .add("count", &ProfileSection::count, "number of consecutive agents with this profile", {.least = 1})
           .require("abilities", &ProfileSection::abilities,
-                   "from 0 to 100: to lead, then at each skill of `roles` in their order")
-          .add("capacity", &ProfileSection::capacity, "of each resource; 100 if not given")
-          .add("roles", &ProfileSection::roles, "roles that it may hold at once", {.least = 1, .most = 31});
+                   "abilities from 0 to 100: leadership, then each skill of `roles` in order")
+          .add("capacity", &ProfileSection::capacity, "capacity of each resource; 100 by default")
+          .add("roles", &ProfileSection::roles, "maximum number of roles that it holds at once",
+               {.least = 1, .most = 31});
   return table;
 }
 
 const ParamTable& RoleSection::params() {
   static const auto table =
       Params<RoleSection>()
-          .require("skill", &RoleSection::skill, "name of the skill: tasks of kind 0 take the first one")
-          .add("needs", &RoleSection::needs, "ability that the role takes; who has less takes longer",
+          .require("skill", &RoleSection::skill, "name of the skill; tasks of kind 0 require the first role")
+          .add("needs", &RoleSection::needs, "ability for full speed; a holder with less takes proportionally longer",
                {.least = 1, .most = kAbilityMost})
-          .add("least", &RoleSection::least, "ability without which the role is not given", {.most = kAbilityMost})
-          .add("criticality", &RoleSection::criticality, "weight of a good choice", {.least = 1, .most = 1000})
-          .add("demand", &RoleSection::demand, "of each resource of its holder")
-          .add("fewest", &RoleSection::fewest, "holders that it must have, before other roles get more than theirs")
-          .add("most", &RoleSection::most, "holders at most; 0: as many as there are agents for")
-          .add("excludes", &RoleSection::excludes, "skills of roles that nobody may hold together with this one");
+          .add("least", &RoleSection::least, "minimum ability of a holder", {.most = kAbilityMost})
+          .add("criticality", &RoleSection::criticality, "weight of this role in the assignment",
+               {.least = 1, .most = 1000})
+          .add("demand", &RoleSection::demand, "amount of each of its holder's resources that the role uses")
+          .add("fewest", &RoleSection::fewest,
+               "minimum number of holders, filled before other roles exceed their minimum")
+          .add("most", &RoleSection::most, "maximum number of holders; 0: unlimited")
+          .add("excludes", &RoleSection::excludes, "skills of the roles that no agent may hold together with this one");
   return table;
 }
 

@@ -30,6 +30,12 @@ void RootOffice::note_profile(AgentId agent, Profile profile) {
   profiles_[agent] = std::move(profile);
 }
 
+void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
+  Profiles kept;
+  for (const OrgNode& node : nodes) kept.insert(profiles_.extract(node.holder));
+  profiles_ = std::move(kept);
+}
+
 bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
   if (!well_formed(job->tasks) || closed_.contains(job->job) || jobs_.size() >= kJobsMax) return false;
   return jobs_.try_emplace(job->job, Offer{owner, job}).second;

@@ -29,6 +29,9 @@ class RootOffice {
   void note_profile(AgentId agent, Profile profile);
   /// The agent is gone: no plan counts on it until it says again what it can do.
   void forget(AgentId agent) { profiles_.erase(agent); }
+  bool has_profile(AgentId agent) const { return profiles_.contains(agent); }
+  /// Forgets the profiles of all agents that have no place in these nodes.
+  void forget_all_but(const std::vector<OrgNode>& nodes);
   /// Takes in a job that an owner offers. False if it is no job, or known.
   bool note_job(AgentId owner, const HierarchyJobPtr& job);
   /// The job is over: its owner has been told this.

@@ -14,18 +14,21 @@ constexpr ByteCount kResultMost{std::uint64_t{1} << 40};
 const ParamTable& TaskSection::params() {
   static const auto table =
       Params<TaskSection>()
-          .add("work", &TaskSection::work, "floating-point operations that it is estimated to take",
+          .add("work", &TaskSection::work, "estimated floating-point operations",
                {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})
-          .add("kind", &TaskSection::kind, "the skill that it takes: 0 is the first after leading")
+          .add("kind", &TaskSection::kind, "index of the required skill in `roles`, from 0")
           .add("bytes", &TaskSection::bytes, "size of its result", {.most = kResultMost})
-          .add("failure_cost", &TaskSection::failure_cost, "what it costs when it is not done")
-          .add("uncertainty", &TaskSection::uncertainty, "the work turns out to be up to this much more or less")
-          .add("after", &TaskSection::after, "numbers of tasks, from 0, whose results it needs; all come before it")
+          .add("failure_cost", &TaskSection::failure_cost, "cost of leaving the task undone")
+          .add("uncertainty", &TaskSection::uncertainty,
+               "the actual work differs from the estimate by up to this share")
+          .add("after", &TaskSection::after,
+               "indices of the tasks whose results it needs, from 0; all must be listed before it")
           .add("takes", &TaskSection::takes,
-               "size of what it needs of the result of each of `after`; the whole results if not given")
-          .add("name", &TaskSection::name, "what people call it, in the trace and in the outcome")
+               "size of the data that it needs from each task in `after`; by default the whole results")
+          .add("name", &TaskSection::name, "name in the trace and in the outcome")
           .add("skill", &TaskSection::skill,
-               "the skill that it takes, by its name in `roles`, instead of `kind`; one that no role has takes none");
+               "name of the required skill in `roles`, instead of `kind`; if no role has it, any worker may do the "
+               "task");
   return table;
 }
 
@@ -33,24 +36,26 @@ const ParamTable& JobSection::params() {
   static const auto table =
       Params<JobSection>()
           .add("file", &JobSection::file,
-               "a workflow whose tasks these are: WfCommons (JSON), DAX (XML) or DOT; relative to the scenario. Beside "
-               "it "
-               "count `speed`, `uncertainty`, `failure_cost`, and `work` of tasks whose run time it does not tell")
+               "workflow file with the tasks: WfCommons (JSON), DAX (XML) or DOT, relative to the scenario. `speed`, "
+               "`uncertainty` and `failure_cost` still apply, and `work` for tasks without a run time")
           .add("speed", &JobSection::speed,
-               "of the machine that took the run times of `file`; if not given 4.2Gf for DAX, as SimGrid has it, and "
-               "1Gf "
-               "for WfCommons")
-          .add("tasks", &JobSection::tasks, "tasks of a job", {.least = 1, .most = kTasksMax})
-          .add("layers", &JobSection::layers, "tasks of a layer need results of the layer before", {.least = 1})
-          .add("fan_in", &JobSection::fan_in, "results that a task needs, if the layer before has so many")
-          .add("kinds", &JobSection::kinds, "different skills that tasks take in turn", {.least = 1, .most = 31})
+               "speed of the machine that measured the run times in `file`; by default 4.2Gf for DAX, as in SimGrid, "
+               "and 1Gf for WfCommons")
+          .add("tasks", &JobSection::tasks, "number of tasks in a job", {.least = 1, .most = kTasksMax})
+          .add("layers", &JobSection::layers,
+               "number of layers; the tasks of a layer need results of the previous layer", {.least = 1})
+          .add("fan_in", &JobSection::fan_in,
+               "number of results that a task needs, if the previous layer has that many")
+          .add("kinds", &JobSection::kinds, "number of different skills, which tasks require in turn",
+               {.least = 1, .most = 31})
           .add("work", &JobSection::work, "floating-point operations of a task",
                {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})
           .add("spread", &JobSection::spread, "tasks differ by up to this share of their work")
-          .add("uncertainty", &JobSection::uncertainty, "the work turns out to be up to this much more or less")
+          .add("uncertainty", &JobSection::uncertainty, "the actual work differs from the estimate by up to this share")
           .add("bytes", &JobSection::bytes, "size of a result", {.most = kResultMost})
-          .add("failure_cost", &JobSection::failure_cost, "what a task costs that is not done")
-          .add("graph", &JobSection::graph, "the tasks themselves; then `tasks` to `failure_cost` mean nothing");
+          .add("failure_cost", &JobSection::failure_cost, "cost of leaving a task undone")
+          .add("graph", &JobSection::graph,
+               "explicit list of tasks; the options from `tasks` to `failure_cost` are then ignored");
   return table;
 }
 

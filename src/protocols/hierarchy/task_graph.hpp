@@ -45,7 +45,7 @@ inline constexpr std::uint32_t kNoSkill = UINT32_MAX;
 
 /// Work that a task may be, so that sums over a job do not overflow.
 inline constexpr std::uint64_t kTaskFlopsMax = 1'000'000'000'000'000;
-inline constexpr std::uint32_t kTasksMax = 10'000;
+inline constexpr std::uint32_t kTasksMax = 100'000;
 
 /// A task as a scenario writes it.
 struct TaskSection {

@@ -160,7 +160,7 @@ bool Team::has_room(const Report& report, const HierarchyDelegate& order) const 
   if (order.kind != OrderKind::by_role || order.task.kind == kNoSkill)
     return report.given.size() < std::uint64_t{rules_.window} * report.workers;
   const std::uint32_t kind = order.task.kind;
-  return count_at(report.given_by_kind, kind) < rules_.window * count_at(report.by_kind, kind);
+  return count_at(report.given_by_kind, kind) < std::uint64_t{rules_.window} * count_at(report.by_kind, kind);
 }
 
 bool Team::anybody_has_room(const HierarchyDelegate& order) const {

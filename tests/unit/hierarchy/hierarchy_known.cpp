@@ -134,10 +134,10 @@ TEST_CASE("hierarchy known: a dominated agent changes nothing, and other names o
 }
 
 TEST_CASE("hierarchy known: the best span solves s (ln s - 1) = latency / message cost") {
-  CHECK(ideal_span(0) == doctest::Approx(2.718).epsilon(0.001));
-  CHECK(ideal_span(1) == doctest::Approx(3.591).epsilon(0.001));
-  CHECK(ideal_span(10) == doctest::Approx(8.64).epsilon(0.001));
-  CHECK(ideal_span(100) == doctest::Approx(37.9).epsilon(0.002));
+  CHECK(ideal_span(0) == doctest::Approx(2.718).scale(0).epsilon(0.001));
+  CHECK(ideal_span(1) == doctest::Approx(3.591).scale(0).epsilon(0.001));
+  CHECK(ideal_span(10) == doctest::Approx(8.64).scale(0).epsilon(0.001));
+  CHECK(ideal_span(100) == doctest::Approx(37.9).scale(0).epsilon(0.002));
   // Among whole spans and whole levels the best one is never worse than those beside the ideal.
   for (const std::int64_t ratio : {0, 1, 10, 100}) {
     const ManagerCosts costs{Duration(1000 * ratio), Duration(1000), {}};
@@ -251,7 +251,7 @@ TEST_CASE("hierarchy known: a crash is noticed between d + t - h and d + t after
     silence.values.push_back(seconds(noticed));
   }
   CHECK(std::abs(silence.mean() - 0.301) < kErrorsBorne * silence.error());
-  CHECK(silence.error() == doctest::Approx(0.1 / std::sqrt(12) / std::sqrt(100)).epsilon(0.25));
+  CHECK(silence.error() == doctest::Approx(0.1 / std::sqrt(12) / std::sqrt(100)).scale(0).epsilon(0.25));
 }
 
 }  // namespace conclave

@@ -17,8 +17,6 @@ namespace {
 
 /// Who says more often that it reports to one whom it does not report to is told so: its new manager has had time.
 constexpr int kStraysBorne = 1;
-/// Whoever has lost its place asks for another every so many beats, and what was lent is lent again after so many.
-constexpr std::int64_t kBeatsPatient = 10;
 
 }  // namespace
 
@@ -42,6 +40,20 @@ void HierarchyMember::set_beat(const View& view, Outbox& out) {
 void HierarchyMember::beat(const View& view, Outbox& out) {
   const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team_.has(report); });
   ease(view, lag, out);
+  const std::vector<AgentId> reports = team_.reports();
+  if (!options_.pace || view.now >= beat_leaves_) {  // otherwise the previous heartbeat is still queued
+    beat_leaves_ = view.now + view.backlog();
+    send_beats(view, lag, out);
+    for (const AgentId report : reports)
+      if (oversight_.suspects(report)) tell_loss(view, report, LossReason::silent, out);  // nobody may have heard it
+  }
+  press(view, out);
+  give_out(view, out);
+  retransmit(view, out);
+  set_beat(view, out);
+}
+
+void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
   HierarchyBeat beat;
   beat.lag = lag;
   beat.epoch = leads_ ? known_ : place_epoch_;
@@ -54,18 +66,9 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
   if (elector(view.self) && root_ != kNobody) to.insert(root_);
   to.erase(view.self), to.erase(manager_);
   if (!to.empty()) out.multicast({to.begin(), to.end()}, share(HierarchyBeat(beat)));
-  if (manager_ != kNobody) {
-    beat.held = held();
-    out.send(manager_, share(std::move(beat)));
-  }
-  for (const AgentId report : reports)
-    if (oversight_.suspects(report)) tell_loss(view, report, LossReason::silent, out);  // nobody may have heard it
-  press(view, out);
-  give_out(view, out);
-  if (!teams_ || leads_team(nodes_)) team_.dispatch_again(view, place_epoch_, out);
-  exchange_.repeat(view, oversight_.beat() * kBeatsPatient, place_epoch_, out);
-  if (++beats_ % kBeatsPatient == 0 && homeless_) declare(out);
-  set_beat(view, out);
+  if (manager_ == kNobody) return;
+  beat.held = held();
+  out.send(manager_, share(std::move(beat)));
 }
 
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
@@ -74,14 +77,11 @@ void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBea
 }
 
 void HierarchyMember::on_report_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
-  if (!team_.joined(from))
-    for (const std::vector<OrgNode>& branch : branches_)
-      if (branch[0].holder == from) send_charter(branch, out);
-  if (beat.under != view.self) return;
-  pulse_.note(from, beat.lag);
-  team_.note_held(from, beat.held);
-  // What was given to it more than a beat before it said this, and what it does not have, is lost on the way.
-  team_.replace_lost(view, from, beat.held, beat.sent - oversight_.beat(), place_epoch_, out);
+  if (beat.under == view.self) {
+    pulse_.note(from, beat.lag);
+    team_.note_held(from, beat.held);
+  }
+  retransmit_to(view, from, beat, out);
 }
 
 /// It believes to report to this member, and does not.
@@ -176,13 +176,27 @@ void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, Lo
   }
   if (reason != LossReason::silent) discipline_.dismiss(gone, view.now);
   if (reason == LossReason::silent && by_another) discipline_.note_alarm(gone, manager, view.now);
+  // Each reorganisation sends the whole tree. While the link is congested, removals are collected for a single one.
+  const bool scheduled = !removals_.empty();
+  removals_.emplace(gone, reason);
+  if (scheduled) return;
+  send_queue_.congested(view) ? out.set_timer({.name = kRemoval}, view.backlog()) : apply_removals(view, out);
+}
+
+void HierarchyMember::apply_removals(const View& view, Outbox& out) {
   constexpr std::string_view kReasons[] = {"somebody is silent", "somebody is too slow", "somebody has lied"};
-  const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), std::size(kReasons) - 1);
-  newcomers_.erase(gone), waiting_.erase(gone);
-  office_.forget(gone);
-  std::vector<OrgNode> nodes = without(nodes_, gone);
+  if (removals_.empty() || !rooted()) return;
+  known_.revision++;
+  std::vector<OrgNode> nodes = nodes_;
+  for (const auto& [gone, reason] : std::exchange(removals_, {})) {
+    const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), std::size(kReasons) - 1);
+    newcomers_.erase(gone), waiting_.erase(gone);
+    office_.forget(gone);
+    nodes = without(std::move(nodes), gone);
+    out.emit(Reorganised{.epoch = known_, .reason = std::string(kReasons[why]), .about = gone, .forced = true});
+  }
   for (const AgentId each : std::set<AgentId>(waiting_)) nodes = with_newcomer(std::move(nodes), each);
-  reorganise(view, std::move(nodes), std::string(kReasons[why]), gone, out);
+  enact(view, std::move(nodes), out);
 }
 
 }  // namespace conclave

@@ -42,8 +42,9 @@ void HierarchyMember::on_profile(const View& view, AgentId from, const Hierarchy
   const bool bounded = std::all_of(profile.abilities.begin(), profile.abilities.end(),
                                    [](std::uint32_t ability) { return ability <= kAbilityMost; });
   if (!view.peers.contains(from) || !whole || !bounded) return;
-  if (rooted()) mind_return(view, from, profile.heard, out);
+  if (rooted()) query_alarm(view, from, profile.heard, out);
   if (discipline_.dismissed(from, view.now)) return;
+  removals_.erase(from);
   office_.note_profile(from, {profile.abilities, profile.capacity, profile.roles_max, profile.machine});
   if (!rooted()) return;
   if (newcomers_.empty()) out.set_timer({.name = kRegister}, options_.register_for);  // others may come with it

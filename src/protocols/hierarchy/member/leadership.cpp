@@ -31,7 +31,10 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
   } else {
     const std::uint32_t ability = profile_.abilities[kLead];
     office_.reopen(view, constitution_, ability);
-    reorganise(view, with_root(constitution_, view.self, ability), "somebody else leads", view.self, out);
+    once_placed_.insert(constitution_[0].holder);
+    std::vector<OrgNode> nodes = with_root(constitution_, view.self, ability);
+    office_.forget_all_but(nodes);  // the others may have crashed; those that live register again
+    reorganise(view, std::move(nodes), "somebody else leads", view.self, out);
     // The books are opened before the others say what is done.
     office_.begin_jobs(view, known_, nodes_, team_, out);
     close_jobs(view, out);
@@ -68,7 +71,7 @@ void HierarchyMember::step_down(const View& view, std::string reason, Outbox& ou
 /// It does not lead any more, and keeps no books.
 void HierarchyMember::resign(Outbox& out) {
   leads_ = false;
-  newcomers_.clear(), waiting_.clear();
+  newcomers_.clear(), waiting_.clear(), removals_.clear();
   out.cancel_timer({.name = kLease});
   office_.forget_progress();
 }

@@ -18,6 +18,7 @@
 //   places.cpp       everybody takes a place and hands on those of the others
 //   work.cpp         orders go down, results come up
 //   care.cpp         who is missed, and what becomes of the work of the lost
+//   retransmission.cpp   what is sent again after a loss
 //   trust.cpp        who keeps, favours or blames, and has to go
 //   leadership.cpp   who stands at the root
 //
@@ -38,16 +39,31 @@
 
 #include <algorithm>
 
+#include "protocols/hierarchy/timers.hpp"
+
 namespace conclave {
+
+namespace {
+
+/// A worker cuts a long task into pieces by its machine's speed. A task that is sold is sold whole, so a member inside
+/// the `auctioned` layer works with no known speed.
+Profile labour_profile(Profile profile, const Deployment& deployment) {
+  if (deployment.estimate.options(deployment.group.name, "auctioned")) profile.machine.speed = 0;
+  return profile;
+}
+
+}  // namespace
 
 HierarchyMember::HierarchyMember(const Options& options, const Deployment& deployment)
     : options_(options),
       profile_(own_profile(options, deployment)),
+      transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
       team_(new_team()),
-      labour_(profile_, needs_of(options)),
+      labour_(labour_profile(profile_, deployment), needs_of(options)),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi}, kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
       discipline_({options.heartbeat, options.calm, options.probation}),
+      send_queue_(options.pace && options.heartbeat > Duration() ? options.heartbeat / 4 : kLongestDuration),
       succession_({.kind = options.election,
                    .patience = options.answer_within,
                    .lease = options.lease,
@@ -63,7 +79,12 @@ void HierarchyMember::check(const Options& options, const Deployment& deployment
   check_member(options, deployment, written, diagnostics);
 }
 
+void HierarchyMember::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  derive_timers(options, deployment, derivation);
+}
+
 void HierarchyMember::step(const View& view, const Input& input, Outbox& out) {
+  send_queue_.observe(view, 2 * (options_.heartbeat + transit_));
   match(
       input, [&](const Start&) { start(view, out); }, [&](const Restarted&) { restart(view, out); },
       [&](const TimerFired& timer) { on_timer(view, timer.key, out); },
@@ -79,6 +100,7 @@ void HierarchyMember::start(const View& view, Outbox& out) {
     out.set_timer({.name = kRegister}, options_.register_for);
   }
   declare(out);
+  homeless_ = view.now > kStartOfRun;  // after a restart without state, the root may believe that it has had a place
   if (view.self == root_) {
     leads_ = true;
     known_ = root_epoch_ = {succession_.electors().size(), 1};  // round 1 of the elector of rank 0
@@ -98,11 +120,15 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (elector(view.self)) out.set_timer({.name = kRegister}, options_.register_for);
   if (leads_) keep_lease(view, out);
   if (!placed()) declare(out);
+  if (!removals_.empty()) out.set_timer({.name = kRemoval}, Duration());
   if (placed() && !ready_) out.set_timer({.name = kJoin}, options_.join_within);
   results_sent_.clear();
   team_.restart(view);
   labour_.restart(view, out);
   give_out(view, out);
+  if (!succession_.under_way()) return;
+  succession_.settled(out);
+  call_election(view, out);
 }
 
 void HierarchyMember::declare(Outbox& out) const {
@@ -124,6 +150,7 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
     case kOrphan: return leave_place(view, "its manager is gone", out);
     case kLease: return step_down(view, "its lease has run out", out);
     case kBackoff: return resume(view, key.id, out);
+    case kRemoval: return apply_removals(view, out);
     default:
       if (const auto won = succession_.on_timer(view, key, known_, out)) lead(view, *won, out);
   }
@@ -143,38 +170,38 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
   const AgentId from = message.from;
   if (!team_.empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
   if (oversight_.heard(view, from, out) && from == manager_) out.cancel_timer({.name = kOrphan});
-  if (from == manager_ && !message.body->as<HierarchyReleased>()) heard_manager_ = view.now;
-  const bool known =
-      dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined, HierarchyLoss,
-               HierarchyReleased, HierarchyRecall, HierarchySteal, HierarchyNothing, HierarchyFinished>(
-          *message.body,
-          Overload{
-              [&](const HierarchyDelegate&) {
-                on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
-              },
-              [&](const HierarchyResult&) {
-                on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
-              },
-              [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
-              [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
-              [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
-              [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
-              [&](const HierarchyReleased& released) {
-                if (from == manager_ && !(released.epoch < place_epoch_)) leave_place(view, "released", out);
-              },
-              [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
-              [&](const HierarchyNothing&) {
-                if (exchange_.has(from)) exchange_.refused(place_epoch_, team_.skills(), out);
-              },
-              [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
-              [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
-          });
+  if (from == manager_ && !message.body->as<HierarchyReleased>()) note_manager_contact(view.now);
+  const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
+                              HierarchyLoss, HierarchyReleased, HierarchyRecall, HierarchySteal, HierarchyNothing,
+                              HierarchyFinished, HierarchyRollCall, HierarchyAlarmQuery>(
+      *message.body, Overload{
+                         [&](const HierarchyDelegate&) {
+                           on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
+                         },
+                         [&](const HierarchyResult&) {
+                           on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
+                         },
+                         [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
+                         [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
+                         [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
+                         [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
+                         [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
+                         [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
+                         [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
+                         [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
+                         [&](const HierarchyNothing&) {
+                           if (exchange_.has(from)) exchange_.refused(place_epoch_, team_.skills(), out);
+                         },
+                         [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
+                         [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
+                     });
   if (!known && elector(view.self)) hear_elector(view, message, out);
 }
 
 void HierarchyMember::hear_elector(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (const auto* profile = message.body->as<HierarchyProfile>()) return on_profile(view, from, *profile, out);
+  if (const auto* alarm = message.body->as<HierarchyFalseAlarm>()) return on_false_alarm(view, from, *alarm, out);
   if (message.body->as<HierarchyJob>())
     return on_job(view, from, std::static_pointer_cast<const HierarchyJob>(message.body), out);
   if (!elector(from)) return;

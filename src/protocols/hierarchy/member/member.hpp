@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/derivation.hpp"
 #include "protocols/hierarchy/discipline.hpp"
 #include "protocols/hierarchy/exchange.hpp"
 #include "protocols/hierarchy/labour.hpp"
@@ -14,6 +15,7 @@
 #include "protocols/hierarchy/organisation.hpp"
 #include "protocols/hierarchy/pulse.hpp"
 #include "protocols/hierarchy/root_office.hpp"
+#include "protocols/hierarchy/send_queue.hpp"
 #include "protocols/hierarchy/team.hpp"
 
 namespace conclave {
@@ -24,10 +26,12 @@ class HierarchyMember final : public Protocol {
   HierarchyMember(const Options& options, const Deployment& deployment);
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
   enum Timer : std::uint32_t { kRegister, kJoin, kBeat, kSilence, kOrphan, kLease, kBackoff, kElection };
+  static constexpr std::uint32_t kRemoval = kElection + 2;  // after the two timers of Succession
 
   // member.cpp
   void start(const View& view, Outbox& out);
@@ -56,8 +60,9 @@ class HierarchyMember final : public Protocol {
   bool entitled(const View& view, AgentId from, const HierarchyCharter& charter) const;
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
+  void keep_one_window();
   std::set<AgentId> unchanged_since(const std::vector<std::vector<OrgNode>>& before) const;
-  void send_charter(const std::vector<OrgNode>& branch, Outbox& out) const;
+  void send_charter(const View& view, const std::vector<OrgNode>& branch, Outbox& out);
   void on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out);
   void in_place(const View& view, Outbox& out);
   void leave_place(const View& view, std::string reason, Outbox& out);
@@ -92,6 +97,7 @@ class HierarchyMember final : public Protocol {
   void beat(const View& view, Outbox& out);
   void on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
   void on_report_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
+  void send_beats(const View& view, Duration lag, Outbox& out);
   void on_stray(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
   void suspect(const View& view, AgentId agent, Outbox& out);
   void lose_report(const View& view, AgentId report, LossReason reason, Outbox& out);
@@ -100,12 +106,24 @@ class HierarchyMember final : public Protocol {
   void tell_loss(const View& view, AgentId report, LossReason reason, Outbox& out);
   void on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
   void remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out);
+  void apply_removals(const View& view, Outbox& out);
+
+  // retransmission.cpp
+  void retransmit(const View& view, Outbox& out);
+  void retransmit_charters(const View& view, Outbox& out);
+  void retransmit_to(const View& view, AgentId report, const HierarchyBeat& beat, Outbox& out);
+  void call_roll(const View& view, Outbox& out);
+  void on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const;
 
   // trust.cpp
   void press(const View& view, Outbox& out);
   void accuse(const View& view, AgentId accused, std::string offence, TaskName name, Outbox& out);
   void look_for_favours(const View& view, TaskName last, Outbox& out);
-  void mind_return(const View& view, AgentId came, Time heard, Outbox& out);
+  void note_manager_contact(Time now);
+  void on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out);
+  void query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const;
+  void on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const;
+  void on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out);
 
   // leadership.cpp
   void call_election(const View& view, Outbox& out);
@@ -120,6 +138,7 @@ class HierarchyMember final : public Protocol {
   // Fixed.
   const MemberOptions options_;
   const Profile profile_;
+  const Duration transit_;  ///< the largest one-way latency between members
 
   // Its place.
   Epoch known_;  ///< the highest epoch that it has obeyed or heard of from a root
@@ -132,6 +151,10 @@ class HierarchyMember final : public Protocol {
   bool new_term_ = false;                       ///< they have not said yet what they have of the time before
   bool homeless_ = false;                       ///< it has had a place and has none
   Time heard_manager_;                          ///< when it last heard from one
+  Time contact_;                                ///< the same, or when it got its manager if that was later
+  std::optional<Time> interrupted_;             ///< when a long silence of its manager last ended
+  HierarchyFalseAlarm false_alarm_;             ///< its claim against the manager that last released it, if it has one
+  std::map<AgentId, Time> chartered_;           ///< by subordinate: when its latest charter was sent
 
   // Its work.
   Team team_;
@@ -147,6 +170,8 @@ class HierarchyMember final : public Protocol {
   Discipline discipline_;
   std::map<AgentId, int> strays_;  ///< how often each has said that it reports to this one, and it does not
   std::int64_t beats_ = 0;
+  SendQueue send_queue_;
+  Time beat_leaves_;  ///< when its latest heartbeat starts to leave the link
 
   // An elector's.
   Succession succession_;
@@ -163,6 +188,10 @@ class HierarchyMember final : public Protocol {
   std::set<AgentId> newcomers_;     ///< they have come since, and get a place soon
   std::set<AgentId> waiting_;       ///< for whom there is no room
   std::optional<Time> changed_at_;  ///< the last change that was not forced
+  /// Members that are known to have had a place. They ask for a new one without a roll call.
+  std::set<AgentId> once_placed_;
+  /// Members to remove as soon as the link is free, in one reorganisation.
+  std::map<AgentId, LossReason> removals_;
 };
 
 }  // namespace conclave

@@ -64,6 +64,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
                                  std::vector<AgentId> peers, Outbox& out) {
   new_term_ = epoch.term != place_epoch_.term;
   known_ = place_epoch_ = epoch;
+  if (manager != manager_) contact_ = view.now;
   manager_ = manager;
   nodes_ = std::move(nodes);
   ready_ = homeless_ = false;
@@ -75,13 +76,14 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   team_.set_window(teams_ && !leads_team(nodes_) ? kNoWindow : options_.window);
   std::sort(peers.begin(), peers.end());
   for (const OrderPtr& order : exchange_.reset(std::move(peers))) team_.enqueue(order);
+  if (team_.empty() && manager != kNobody) keep_one_window();
   labour_.renew(manager, epoch);
   out.emit(MemberJoined{.epoch = epoch,
                         .position = nodes_[0].position,
                         .manager = manager,
                         .reports = static_cast<std::uint32_t>(branches_.size())});
   for (const auto& branch : branches_)
-    if (!kept.contains(branch[0].holder)) send_charter(branch, out);
+    if (!kept.contains(branch[0].holder)) send_charter(view, branch, out);
   neighbours_changed(view, out);
   // A new root knows nothing of what is done: it is told again.
   if (new_term_ && manager != kNobody)
@@ -89,6 +91,14 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   if (!team_.empty()) give_back(view, team_.take_hopeless(), out);
   if (team_.all_joined()) return in_place(view, out);
   out.set_timer({.name = kJoin}, options_.join_within);
+}
+
+/// A manager that becomes a worker cannot do the tasks of its whole team. It drops the excess, which its own manager
+/// notices from its answer and gives to others.
+void HierarchyMember::keep_one_window() {
+  std::vector<OrderPtr> orders = team_.give_away_all();
+  orders.resize(std::min<std::size_t>(orders.size(), options_.window));
+  for (const OrderPtr& order : orders) team_.enqueue(order);
 }
 
 /// The reports that need not be told: all is as it was below them, and team leaders have the same peers.
@@ -106,7 +116,8 @@ std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector
   return kept;
 }
 
-void HierarchyMember::send_charter(const std::vector<OrgNode>& branch, Outbox& out) const {
+void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>& branch, Outbox& out) {
+  chartered_[branch[0].holder] = view.now;
   HierarchyCharter charter;
   charter.epoch = charter_epoch();
   charter.manager = nodes_[0].appointment;
@@ -135,6 +146,8 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
   new_term_ = false;
   out.cancel_timer({.name = kJoin});
   if (rooted()) {
+    if (team_.members() == nodes_.size())
+      for (const OrgNode& node : nodes_) once_placed_.insert(node.holder);
     out.emit(StructureReady{.epoch = known_, .members = team_.members()});
     office_.begin_jobs(view, known_, nodes_, team_, out);
     close_jobs(view, out);

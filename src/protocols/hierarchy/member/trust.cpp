@@ -45,9 +45,36 @@ void HierarchyMember::look_for_favours(const View& view, TaskName last, Outbox& 
   if (manager != kNobody) accuse(view, manager, "work for one report only", last, out);
 }
 
-/// Whoever comes back at once after having been missed may never have been gone.
-void HierarchyMember::mind_return(const View& view, AgentId came, Time heard, Outbox& out) {
-  const AgentId manager = discipline_.note_return(came, heard, view.now);
+void HierarchyMember::note_manager_contact(Time now) {
+  if (now - contact_ > options_.heartbeat * 5 / 2) interrupted_ = now;
+  contact_ = heard_manager_ = now;
+}
+
+/// A manager that releases a member which it could reach all the time may have suspected it without reason. After an
+/// interruption the member makes no such claim: a partition or an outage explains the suspicion.
+void HierarchyMember::on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out) {
+  if (from != manager_ || released.epoch < place_epoch_) return;
+  const bool interrupted = interrupted_ && view.now - *interrupted_ <= options_.timeout + options_.join_within;
+  false_alarm_.manager = interrupted ? kNobody : from;
+  false_alarm_.heard = heard_manager_;
+  leave_place(view, "released", out);
+}
+
+/// A member that returns at once after it was suspected may never have been gone. But its profile does not say which
+/// manager it heard from: a member that was moved across a partition still hears from its old one. So the root asks.
+void HierarchyMember::query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const {
+  HierarchyAlarmQuery query;
+  query.manager = discipline_.doubtful_alarm(came, heard, view.now);
+  if (query.manager != kNobody) out.send(came, share(std::move(query)));
+}
+
+void HierarchyMember::on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const {
+  if (elector(from) && query.manager == false_alarm_.manager) out.send(from, share(HierarchyFalseAlarm(false_alarm_)));
+}
+
+void HierarchyMember::on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out) {
+  if (!rooted() || discipline_.doubtful_alarm(from, alarm.heard, view.now) != alarm.manager) return;
+  const AgentId manager = discipline_.note_return(from, alarm.heard, view.now);
   if (manager == kNobody || place_of(nodes_, manager) == nodes_.size()) return;
   accuse(view, manager, "false alarms", {}, out);
 }

@@ -1,0 +1,82 @@
+// Retransmission. Heartbeats drive all of it, and each kind of message has one rule:
+//
+//   order     a subordinate's heartbeat does not list the task, although the order has had time to arrive
+//   charter   the subordinate has not joined, and is silent or its answer was lost
+//   loan      the peer has not returned a result
+//   profile   the member has lost its place, or the root lacks the profile and asks for it in a roll call
+//
+// The time that messages wait at the member's own link is added to every deadline, and a congested member sends
+// nothing periodic, so retransmission cannot fill the link.
+
+#include <algorithm>
+
+#include "protocols/hierarchy/member/member.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Profiles, roll calls and loans are sent again after this many heartbeats.
+constexpr std::int64_t kBeatsPerRetry = 10;
+
+}  // namespace
+
+/// Called at each heartbeat.
+void HierarchyMember::retransmit(const View& view, Outbox& out) {
+  beats_++;
+  if (send_queue_.congested(view)) return;
+  if (!teams_ || leads_team(nodes_)) team_.dispatch_again(view, place_epoch_, out);
+  exchange_.repeat(view, oversight_.beat() * kBeatsPerRetry + send_queue_.recent_delay(), place_epoch_, out);
+  retransmit_charters(view, out);
+  if (beats_ < kBeatsPerRetry) return;
+  beats_ = 0;
+  if (homeless_) declare(out);
+  if (leads_ && registered_) call_roll(view, out);
+}
+
+/// To subordinates that have been silent since their charter. The others send heartbeats, which retransmit_to answers.
+void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
+  std::erase_if(chartered_, [&](const auto& each) { return !team_.has(each.first); });
+  for (const std::vector<OrgNode>& branch : branches_) {
+    const AgentId report = branch[0].holder;
+    if (team_.joined(report) || oversight_.suspects(report)) continue;
+    const Time sent = chartered_[report];
+    const bool overdue = view.now - sent >= options_.answer_within + send_queue_.recent_delay();
+    if (overdue && oversight_.last_heard(report) <= sent) send_charter(view, branch, out);
+  }
+}
+
+void HierarchyMember::retransmit_to(const View& view, AgentId report, const HierarchyBeat& beat, Outbox& out) {
+  const Duration queued = send_queue_.recent_delay();
+  if (!team_.joined(report) && !send_queue_.congested(view)) {
+    // On a slow network, many heartbeats cross the charter on its way.
+    const bool crossed = beat.sent + oversight_.beat() / 4 < chartered_[report] + queued + transit_;
+    for (const std::vector<OrgNode>& branch : branches_)
+      if (!crossed && branch[0].holder == report) send_charter(view, branch, out);
+  }
+  if (beat.under != view.self) return;
+  const Time arrived_if_before = beat.sent - std::max(oversight_.beat(), transit_ * 3 / 2) - queued;
+  team_.replace_lost(view, report, beat.held, arrived_if_before, place_epoch_, out);
+}
+
+/// A member that has never had a place cannot tell whether its profile was lost or the root has no job for it. The root
+/// can, so it asks. The same call reaches a member that was removed before it received its charter.
+void HierarchyMember::call_roll(const View& view, Outbox& out) {
+  std::vector<AgentId> missing;
+  for (const AgentId member : view.peers)
+    if (!office_.has_profile(member) && !once_placed_.contains(member) && !discipline_.dismissed(member, view.now))
+      missing.push_back(member);
+  if (!missing.empty()) {
+    HierarchyRollCall call;
+    call.epoch = known_;
+    out.multicast(std::move(missing), share(std::move(call)));
+  }
+  if (rooted() && !waiting_.empty() && may_change(view)) found(view, out);
+}
+
+void HierarchyMember::on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const {
+  // A member that has lost its place sends its profile periodically anyway.
+  if (from == succession_.owner(call.epoch) && !(call.epoch < known_) && !leads_ && !homeless_) declare(out);
+}
+
+}  // namespace conclave

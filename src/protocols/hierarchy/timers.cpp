@@ -1,0 +1,139 @@
+#include "protocols/hierarchy/timers.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/roster.hpp"
+#include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/structure.hpp"
+#include "words/consensus/commit_estimate.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A heartbeat, a profile or a message of an election.
+constexpr MessageEstimate kSmallMessage{.bytes = 70};
+/// An order or a result, without data.
+constexpr std::uint64_t kOrderBytes = 140;
+/// One member's entry in a charter.
+constexpr std::uint64_t kNodeBytes = 50;
+/// Heartbeats may use the inverse of this share of a manager's link and processor.
+constexpr std::uint64_t kHeartbeatHeadroom = 4;
+
+/// The largest of the jobs that owners offer to this group.
+JobSize largest_job(const Deployment& deployment) {
+  JobSize largest;
+  for (const Group& group : deployment.roster.groups()) {
+    const Value* owner = deployment.estimate.options(group.name, "job_owner");
+    if (!owner || owner->find("members")->text != deployment.group.name) continue;
+    Diagnostics none;  // the owner has read it already
+    const std::optional<JobSection> section = ParamType<JobSection>::read(*owner->find("job"), none);
+    const JobSize size = section ? size_of_job(*section) : JobSize();
+    largest = {std::max(largest.tasks, size.tasks), std::max(largest.offer_bytes, size.offer_bytes),
+               std::max(largest.data_bytes, size.data_bytes)};
+  }
+  return largest;
+}
+
+/// The time for which one more small message occupies a manager's link or processor.
+Duration cost_per_message(const PathEstimate& path) {
+  return std::max(path.broadcast(kSmallMessage, 2), path.fan_in(kSmallMessage, 2)) - path.message(kSmallMessage);
+}
+
+Shape expected_shape(const MemberOptions& options, std::uint32_t members) {
+  const StructureKind kind = options.structure == StructureKind::best ? StructureKind::flat : options.structure;
+  Shape shape = design(kind, members, options.span, {options.latency, options.message_cost, options.heartbeat});
+  // Each distant site is designed separately, and is flat while its messages take less than the latency.
+  if (kind == StructureKind::tree && options.span == 0 && options.message_cost > Duration()) {
+    const std::int64_t flat = std::min<std::int64_t>(members - 1, options.latency / options.message_cost);
+    shape.span = std::max(shape.span, static_cast<std::uint32_t>(flat));
+  }
+  return shape;
+}
+
+/// The longest time that a message waits at the root's link: behind a job, a new organisation and the first orders.
+Duration burst_time(const MemberOptions& options, const PathEstimate& path, const JobSize& job) {
+  const std::uint64_t members = path.receivers.count;
+  const std::uint64_t copies = std::min<std::uint64_t>(options.electors, members);
+  const bool all_at_once = options.structure == StructureKind::teams || options.structure == StructureKind::hybrid ||
+                           options.structure == StructureKind::best;
+  const std::uint64_t orders = all_at_once ? job.tasks : std::min(job.tasks, members * options.window);
+  const MessageEstimate order{.bytes = kOrderBytes + job.data_bytes};
+  const Duration outgoing = path.broadcast({.bytes = members * kNodeBytes}, copies) + path.broadcast(order, orders);
+  const Duration incoming = path.message({.bytes = job.offer_bytes}) + path.fan_in(order, std::min(orders, members));
+  return std::max(outgoing, incoming) - 2 * path.worst;
+}
+
+void derive_planning(MemberOptions& options, const PathEstimate& path, Derivation& derivation) {
+  derivation.at_least("latency", options.latency, path.typical);
+  const Duration cost = cost_per_message(path);
+  if (repeated(cost, kHeartbeatHeadroom * (path.senders.count - 1)) > MemberOptions().heartbeat)
+    derivation.at_least("message_cost", options.message_cost, cost);
+  // Late members are admitted afterwards, so a short time is no error, and the root may rely on a given latency.
+  const Duration queueing = path.fan_in(kSmallMessage) - path.worst;
+  const Duration delay = derivation.given("latency") ? options.latency : 2 * path.worst;
+  derivation.at_least("register_for", options.register_for, delay + 2 * queueing);
+}
+
+void derive_heartbeat(MemberOptions& options, const PathEstimate& path, std::uint32_t span, Derivation& derivation) {
+  const Duration cost = cost_per_message(path);
+  const Duration assumed = derivation.given("message_cost") ? std::min(cost, options.message_cost) : cost;
+  Duration wanted = std::max(path.worst, repeated(assumed, kHeartbeatHeadroom * span));
+  if (derivation.given("timeout")) wanted = std::min(wanted, options.timeout / 4);
+  if (derivation.given("lease")) wanted = std::min(wanted, options.lease / 4);
+  derivation.at_least("heartbeat", options.heartbeat, wanted, repeated(cost, span),
+                      fmt::format("a manager needs that long for the heartbeats of {} subordinates", span));
+}
+
+void derive_failure_detection(MemberOptions& options, Duration round_trip, Duration burst, Derivation& derivation) {
+  const Duration beat = options.heartbeat;
+  const Duration delays = 2 * (round_trip + burst);
+  const bool by_timeout = options.detector == DetectorKind::timeout;
+  const bool by_lease = options.election == ElectionKind::lease && options.electors > 1;
+  derivation.at_least("timeout", options.timeout, std::max(beat * 7 / 2, beat + delays),
+                      by_timeout ? beat + round_trip : Duration(),
+                      "the first heartbeat of a new subordinate may take that long");
+  derivation.at_least("lease", options.lease, std::max(beat * 4, beat * 2 + delays),
+                      by_lease ? beat * 2 + round_trip : Duration(),
+                      "a distant elector confirms a heartbeat of the root after that time");
+}
+
+}  // namespace
+
+JobSize size_of_job(const JobSection& section) {
+  HierarchyJob job;
+  job.tasks = make_job(section, Stream(0, "job"));
+  JobSize size{.tasks = job.tasks.size(), .offer_bytes = job.encode().wire_bytes()};
+  for (const JobTask& task : job.tasks)
+    if (task.bytes <= kBulkBytes)
+      size.data_bytes =
+          std::max(size.data_bytes, std::min(kBulkBytes, task.bytes * std::max<std::uint64_t>(1, task.after.size())));
+  return size;
+}
+
+void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation) {
+  const AgentRange group = deployment.group.agents;
+  if (group.count < 2) return;
+  const PathEstimate path = deployment.estimate.between(group, group);
+  derive_planning(options, path, derivation);
+  const Shape shape = expected_shape(options, group.count);
+  const Duration round_trip = path.round_trip(kSmallMessage, kSmallMessage);
+  const Duration burst = burst_time(options, path, largest_job(deployment));
+  const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);
+  if (options.heartbeat > Duration()) {
+    derive_heartbeat(options, path, shape.span, derivation);
+    derive_failure_detection(options, placing, burst, derivation);
+  }
+  derivation.at_least("answer_within", options.answer_within, 2 * round_trip,
+                      options.electors > 1 ? round_trip : Duration(), "an elector's answer may take that long");
+  // Distant sites add one level.
+  derivation.at_least("join_within", options.join_within, 2 * (repeated(placing, shape.levels + 1) + burst), round_trip,
+                      "a charter and its answer take that long");
+  if (options.enforce_deadlines || options.task_timeout > Duration())
+    derivation.at_least("task_timeout", options.task_timeout, 2 * std::max(options.timeout, 2 * (round_trip + burst)),
+                        round_trip, "an order and its result take that long");
+}
+
+}  // namespace conclave

@@ -1,0 +1,21 @@
+// The default timers of a hierarchy, and the costs that its root plans with, derived from the deployment.
+#pragma once
+
+#include <cstdint>
+
+#include "core/derivation.hpp"
+#include "protocols/hierarchy/member_options.hpp"
+#include "protocols/hierarchy/task_graph.hpp"
+
+namespace conclave {
+
+struct JobSize {
+  std::uint64_t tasks = 0;
+  std::uint64_t offer_bytes = 0;  ///< of the message that offers the job
+  std::uint64_t data_bytes = 0;   ///< the most data of one task that travel in a message, not in a transfer
+};
+JobSize size_of_job(const JobSection& section);
+
+void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation);
+
+}  // namespace conclave

@@ -1,0 +1,139 @@
+"""Auctions and hierarchies recover from lost messages and partitions."""
+
+import unittest
+
+from support import CHECK_FAILED, OK, CliTest
+
+
+def hierarchy(members, job, faults, workload="requests: 1", options="", seed=1, stop_at="30s"):
+    return f"""
+seed: {seed}
+platform: {{ star: {{ hosts: {members + 1} }} }}
+crypto: {{ signatures: modelled }}
+agents:
+  - {{ group: member, count: {members}, stack: [hierarchy_member], hierarchy_member: {{ {options} }} }}
+  - {{ group: owner, count: 1, stack: [job_owner], job_owner: {{ job: {{ {job} }} }}, workload: {{ {workload} }} }}
+faults: [{faults}]
+stop_at: {stop_at}
+checks: [tree, {{ completion: {{ failed_most: 0 }} }}, capacity, role_holder]
+"""
+
+
+def auction(bidders, options, faults, workload="requests: 1"):
+    return f"""
+seed: 1
+platform: {{ star: {{ hosts: {bidders + 1} }} }}
+crypto: {{ signatures: modelled }}
+agents:
+  - group: auctioneer
+    count: 1
+    stack: [auctioneer]
+    auctioneer: {{ {options}, tasks: [{{ operations: 200Mf }}] }}
+    workload: {{ {workload} }}
+  - {{ group: bidder, count: {bidders}, stack: [bidder] }}
+faults: [{faults}]
+stop_at: 300s
+checks: [auction_holders, {{ auction_progress: {{ done: 100% }} }}, auction_bids, auction_payments]
+"""
+
+
+class Hierarchies(CliTest):
+    def simulate(self, scenario):
+        return self.run_json(self.write("recovery.yaml", scenario), "--no-trace")["outcome"]["hierarchy"]
+
+    def test_members_join_after_a_partition_at_start_up(self):
+        outcome = self.simulate(hierarchy(21, "tasks: 100, work: 1Gf",
+                                          '{ link: partition, between: ["member[0..4]", "member[5..20]"], until: 200ms }'))
+        self.assertEqual((21, []), (outcome["assigned"], outcome["unassigned_agents"]))
+        self.assertLess(outcome["jobs"][0]["measured"]["makespan_ns"], 10e9)
+
+    def test_a_lost_charter_is_retransmitted(self):
+        outcome = self.simulate(hierarchy(9, "tasks: 8, work: 2Gf", '{ link: loss, receivers: "member[8]", until: 100ms }',
+                                          "requests: 3, every: 10s"))
+        self.assertEqual(0, outcome["suspicions"])
+        self.assertEqual([2.0] * 3, [round(job["measured"]["makespan_ns"] / 1e9, 1) for job in outcome["jobs"]])
+
+    def test_a_member_that_was_removed_before_it_got_its_charter_joins_later(self):
+        outcome = self.simulate(hierarchy(9, "tasks: 8, work: 2Gf", '{ link: loss, receivers: "member[8]", until: 3s }',
+                                          "requests: 2, every: 10s"))
+        self.assertEqual(2.0, round(outcome["jobs"][1]["measured"]["makespan_ns"] / 1e9, 1))
+
+    def test_a_partition_accuses_no_honest_member(self):
+        job = "tasks: 105, work: 50Mf, spread: 50%, uncertainty: 0%, bytes: 1kB, kinds: 2"
+        for seed, end in ((148, 2759), (1, 1160), (2, 1250), (3, 1500), (4, 4000)):
+            with self.subTest(seed=seed):
+                partition = f'{{ link: partition, between: ["member[0..9]", "member[10..20]"], from: 801ms, until: {end}ms }}'
+                outcome = self.simulate(hierarchy(21, job, partition, "requests: 2, every: 1s",
+                                                  "structure: deep, roles: [{ skill: a }, { skill: b }]", seed))
+                self.assertEqual([], outcome["accusations"])
+
+    def test_the_outcome_describes_the_final_tree(self):
+        for victim in (0, 8):
+            with self.subTest(victim=victim):
+                outcome = self.simulate(hierarchy(9, "tasks: 40, work: 500Mf",
+                                                  f'{{ behaviour: crash, agents: "member[{victim}]", at: 1s }}'))
+                self.assertEqual(8, outcome["assigned"])
+                self.assertNotIn(f"member[{victim}]", [each["agent"] for each in outcome["assignments"]])
+                self.assertEqual(0.875, outcome["assignment_efficiency"])  # 7 of 8 workers
+
+
+class Auctions(CliTest):
+    def simulate(self, scenario, code=OK):
+        return self.run_json(self.write("recovery.yaml", scenario), "--no-trace", code=code)["outcome"]["auction"]
+
+    def test_a_task_is_offered_again_whichever_message_is_lost(self):
+        for mechanism in ("contract_net", "vcg", "bertsekas"):
+            for kind in ("call_for_bids", "bid", "award", "award_answer", "contract_start", "contract_result"):
+                with self.subTest(mechanism=mechanism, kind=kind):
+                    outcome = self.simulate(auction(1, f"mechanism: {mechanism}", f"{{ link: loss, kinds: [{kind}], until: 900ms }}"))
+                    self.assertEqual((1, 1), (outcome["tasks"], outcome["done"]))
+                    self.assertEqual("put off", outcome["auctions"][0]["tasks"][0]["status"])
+
+    def test_all_awards_of_a_lot_are_lost(self):
+        outcome = self.simulate(auction(8, "mechanism: bertsekas, lot: 5, epsilon: 2", "{ link: loss, kinds: [award], until: 900ms }"))
+        self.assertEqual((5, 5, 10), (outcome["tasks"], outcome["done"], outcome["awards"]))
+        self.assertGreaterEqual(outcome["shortfall"], 0)
+
+    def test_a_winner_that_never_works_is_left_out_of_the_next_rounds(self):
+        scenario = auction(2, "mechanism: bertsekas", '{ behaviour: no_show, agents: "bidder[0]" }')
+        outcome = self.simulate(scenario.replace("stack: [bidder]", "stack: [bidder], bidder: { members: [{ cost: 1 }, { cost: 50 }] }"))
+        self.assertEqual((1, 2), (outcome["done"], outcome["awards"]))
+
+    def test_a_bidder_whose_rejection_was_lost_bids_in_the_next_auction(self):
+        outcome = self.simulate(auction(4, "mechanism: bertsekas", "{ link: loss, kinds: [bid_rejected] }", "requests: 2, every: 3s"))
+        self.assertEqual(4, outcome["auctions"][1]["bids_taken"])
+
+    def test_retries_end_after_reawards(self):
+        for reawards in (0, 2):
+            with self.subTest(reawards=reawards):
+                outcome = self.simulate(auction(1, f"reawards: {reawards}", "{ link: loss, kinds: [award] }"), code=CHECK_FAILED)
+                self.assertEqual((1, reawards + 1), (outcome["failed"], outcome["awards"]))
+
+    def test_unused_columns_of_costs_get_a_warning(self):
+        scenario = auction(1, "mechanism: vcg", "").replace("stack: [bidder]", "stack: [bidder], bidder: { costs: [[1, 20]] }")
+        report = self.run_json(self.write("costs.yaml", scenario), "--no-trace")
+        self.assertIn("has 2 columns for 1 tasks", "\n".join(report["warnings"]))
+
+
+class Pipeline(CliTest):
+    def simulate(self, job, contractors, capacity, faults=""):
+        return self.run_json(self.write("pipeline.yaml", f"""
+seed: 1
+platform: {{ star: {{ hosts: {contractors + 8} }} }}
+crypto: {{ signatures: modelled }}
+agents:
+  - {{ group: owner, count: 1, stack: [job_owner], job_owner: {{ job: {{ {job} }} }}, workload: {{ requests: 1 }} }}
+  - {{ group: member, count: 7, stack: [auctioned, hierarchy_member], auctioned: {{ auctioneer: {{ bidders: contractor }} }} }}
+  - {{ group: contractor, count: {contractors}, stack: [bidder], bidder: {{ capacity: {capacity} }} }}
+faults: [{faults}]
+stop_at: 60s
+checks: [{{ completion: {{ failed_most: 0 }} }}, auction_holders, auction_progress, auction_payments]
+"""), "--no-trace")["outcome"]
+
+    def test_backoff_outlasts_an_interruption_of_all_awards(self):
+        outcome = self.simulate("tasks: 12, work: 100Mf", 8, 8, "{ link: loss, kinds: [award], until: 6s }")
+        self.assertEqual(12, outcome["hierarchy"]["jobs"][0]["completed"])
+
+
+if __name__ == "__main__":
+    unittest.main()
