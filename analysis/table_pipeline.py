@@ -11,7 +11,7 @@ import sys
 import conclave_results as conclave
 
 TASKS = 48
-COLUMNS = ["turnaround", "tasks done", "messages", "bytes", "zombie contracts", "places held twice"]
+COLUMNS = ["turnaround", "tasks done", "messages", "bytes", "phantom contracts", "places held twice"]
 
 
 def contract(stack):
@@ -24,11 +24,11 @@ def main(database):
     sweep = conclave.load_sweep(database)
     sweep["contract"] = sweep["agents.owner.stack"].map(contract)
     sweep["liars"] = sweep["faults"].map(lambda faults: "one in each role" if "behaviour" in faults else "none")
-    print("| delivery | liars | " + " | ".join(COLUMNS) + " |")
+    print("| delivery | Byzantine agents | " + " | ".join(COLUMNS) + " |")
     print("|---|---|" + "---:|" * len(COLUMNS))
     for (liars, name), runs in sweep.groupby(["liars", "contract"], sort=False):
         mean = runs[["latency", "completed", "messages", "bytes", "zombies", "shared"]].mean()
-        print(f"| {name} | {liars} | {mean.latency / 1e9:.2f} s | {100 * mean.completed / TASKS:.0f} % | {mean.messages:.0f} | "
+        print(f"| {name} | {liars} | {mean.latency / 1e9:.2f} s | {100 * mean.completed / TASKS:.0f}% | {mean.messages:.0f} | "
               f"{mean.bytes / 1e6:.1f} MB | {mean.zombies:.2f} | {mean.shared / 1e6:.0f} ms |")
 
 
