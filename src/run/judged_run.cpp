@@ -53,6 +53,7 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   if (series) report.over_time = series->value(end);
   report.warnings = strikes.missed(report.result);
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
+  report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
   for (std::string& warning : auction_warnings(scenario)) report.warnings.push_back(std::move(warning));
   for (const auto& source : sources)
     for (std::string& warning : source->warnings(facts)) report.warnings.push_back(std::move(warning));

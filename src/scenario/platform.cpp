@@ -37,6 +37,7 @@ void read_table(Draft& draft, RegionsPlatform& regions, const Value& written) {
   if (path.empty()) return;
   try {
     RoundTripTable table = read_round_trips(text_of_file(path));
+    add_file_warnings(*regions.file, table.warnings, draft.scenario.warnings);
     regions.names = std::move(table.names);
     regions.round_trips = std::move(table.round_trips);
   } catch (const TableError& error) {

@@ -68,6 +68,48 @@ class Workflow(CliTest):
         fast = self.run_json(self.scenario, "--set", "agents.owner.job_owner.job.speed=2Gf")
         self.assertEqual(2 * slow, fast["outcome"]["hierarchy"]["jobs"][0]["complexity"]["work_flops"])
 
+    def job(self, workflow, *arguments):
+        """The outcome of the job and the warnings of the run."""
+        self.press(workflow)
+        self.run_json(self.scenario, "--no-trace", "--out", "run", *arguments)
+        outcome, verdict = (json.loads((self.folder / "run" / name).read_text()) for name in ("outcome.json", "verdict.json"))
+        return outcome["hierarchy"]["jobs"][0], verdict["warnings"]
+
+    def test_data_between_tasks_follows_the_format(self):
+        uses = '<job id="{0}" name="bind" runtime="0.1"><uses file="f" link="{1}" size="1000000"/></job>'
+        dax = f'<adag>{uses.format("a", "output")}{uses.format("b", "inout")}<child ref="b"><parent ref="a"/></child></adag>'
+        for workflow, tasks, cut_bytes in (
+                ('digraph { node [size="1e9"]; edge [size="1e8"]; a -> b; a -> c }', 3, 200_000_000),
+                ("digraph { a -> b [size=1000]; a -> b [size=500] }", 2, 1500),
+                ('digraph { Node [size="1e9"]; a -> b }', 2, 0),
+                (dax, 2, 1_000_000)):
+            with self.subTest(workflow):
+                job, _ = self.job(workflow)
+                self.assertEqual((tasks, cut_bytes), (job["completed"], job["complexity"]["cut_bytes"]))
+
+    def test_channels_of_a_nextflow_graph_take_no_time(self):
+        job, _ = self.job('digraph { v0, v5 [shape=point]; v1, v3 [shape=circle, label=""]; v2 [label="MAIN:print"];'
+                          'v4 [label="MAIN:bind"]; v0 -> v1 -> v2 -> v3 -> v4 -> v5 }', "--set", "agents.owner.job_owner.job.work=1Gf")
+        self.assertEqual(2, job["completed"])
+        self.assertAlmostEqual(2, job["measured"]["makespan_ns"] / 1e9, places=1)
+        self.assertEqual(2, len({task["worker"] for task in job["tasks"]}))
+
+    def test_nextflow_processes_go_to_their_roles(self):
+        names = ["MAIN.print"] * 4 + ["MAIN.bind"] * 4
+        job, warnings = self.job({"workflow": {
+            "specification": {"tasks": [{"name": name, "id": f"{name}_{i}"} for i, name in enumerate(names)]},
+            "execution": {"tasks": [{"id": f"{name}_{i}", "runtimeInSeconds": 1, "command": {"program": f"mkdir out\nrun {i}"}}
+                                    for i, name in enumerate(names)]}}})
+        workers = [{task["worker"] for task in job["tasks"] if task["name"].startswith(name)} for name in set(names)]
+        self.assertEqual([1, 1], [len(each) for each in workers])
+        self.assertNotEqual(*workers)
+        self.assertEqual([], warnings)
+
+    def test_warns_if_no_task_matches_a_role(self):
+        _, warnings = self.job("digraph { a [label=fold] }")
+        self.assertEqual(["jobs/press.json: no task has the skill of a role (`bind`, `print`), so any worker executes any task; "
+                          "the tasks' skills include `fold`"], warnings)
+
     def refusal(self, *arguments):
         result = self.expect(USAGE, self.conclave("run", self.scenario, *arguments))
         return result.stderr
@@ -77,11 +119,11 @@ class Workflow(CliTest):
         self.press(text[:len(text) // 2])
         self.assertRegex(self.refusal(), r"press\.yaml:11:31:.*jobs/press\.json: line \d+, column \d+:")
         self.press(text.replace('"page-2"\n', '"page-3"\n', 1))
-        self.assertIn("`book` comes after `page-3`, which is no task", self.refusal())
+        self.assertIn("`book` depends on `page-3`, which is not a task", self.refusal())
         cyclic = json.loads(text)
         cyclic["workflow"]["specification"]["tasks"][0]["parents"] = ["book"]
         self.press(cyclic)
-        self.assertIn("tasks in a cycle", self.refusal())
+        self.assertIn("the tasks form a cycle", self.refusal())
         (self.folder / "scenarios/jobs/press.json").unlink()
         self.assertIn("cannot find `jobs/press.json`", self.refusal())
 

@@ -11,5 +11,10 @@ foreach(target messages scenarios)
   target_link_libraries(conclave_fuzz_${target} PRIVATE ${CONCLAVE_MODEL} conclave_scenario)
 endforeach()
 
+add_executable(conclave_fuzz_imports imports.cpp import_properties.cpp)
+target_include_directories(conclave_fuzz_imports PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_link_options(conclave_fuzz_imports PRIVATE -fsanitize=fuzzer)
+target_link_libraries(conclave_fuzz_imports PRIVATE conclave_core conclave_plain_components conclave_components conclave_scenario)
+
 add_executable(conclave_fuzz_seeds seeds.cpp)
 target_link_libraries(conclave_fuzz_seeds PRIVATE ${CONCLAVE_MODEL})

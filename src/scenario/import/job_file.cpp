@@ -1,12 +1,14 @@
 #include "scenario/import/job_file.hpp"
 
 #include <fmt/core.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
 #include <cmath>
-#include <map>
+#include <set>
 
+#include "core/utf8.hpp"
 #include "scenario/import/workflow.hpp"
 #include "scenario/named_file.hpp"
 #include "scenario/shipped.hpp"
@@ -16,7 +18,7 @@ namespace conclave {
 namespace {
 
 constexpr std::string_view kOwner = "job_owner";
-/// What an owner may say of the tasks of a file: the work of those of which the file does not, and what no file says.
+/// The keys of `job` that may accompany `file`.
 constexpr std::string_view kBesideFile[] = {"file", "speed", "work", "uncertainty", "failure_cost"};
 
 const Value* job_of(const Value& entry) {
@@ -25,40 +27,73 @@ const Value* job_of(const Value& entry) {
   return job && job->is_map() && job->find("file") ? job : nullptr;
 }
 
-std::uint64_t bytes_between(const WorkflowTask& from, const WorkflowTask& to) {
-  std::uint64_t bytes = 0;
-  for (const auto& [file, size] : from.makes)
-    if (std::find(to.takes.begin(), to.takes.end(), file) != to.takes.end()) bytes += size;
-  return bytes;
+/// Whether the agents of an entry run that protocol.
+bool runs(const Value& entry, std::string_view protocol) {
+  const Value* stack = entry.find("stack");
+  return stack && stack->is_list() && !stack->items.empty() && stack->items.back().text == protocol;
 }
 
-/// The tasks as a scenario would write them; everything else that is said of each comes from `job`.
+/// The entry of the hierarchy that executes an owner's jobs, or null. `owner` may be null.
+const Value* members_entry(const Value* owner, const Value& document) {
+  const Value* named = owner ? owner->find("members") : nullptr;
+  const std::string members = named ? named->text : "member";
+  for (const Value& group : document.find("agents")->items) {
+    const Value* name = group.is_map() ? group.find("group") : nullptr;
+    if (name && name->text == members && runs(group, "hierarchy_member")) return &group;
+  }
+  return nullptr;
+}
+
+/// An option that the scenario gives to the members, or null.
+const Value* member_option(const Value* members, std::string_view key) {
+  const Value* options = members ? members->find("hierarchy_member") : nullptr;
+  return options && options->is_map() ? options->find(key) : nullptr;
+}
+
+/// Replaces each skill that a role knows by another name. Warns if no task has the skill of any role.
+void match_roles(Workflow& workflow, const Value* roles) {
+  constexpr std::size_t kListedMax = 8, kListedBytesMax = 60;
+  if (!roles) return;
+  std::set<std::string> offered, unmatched;
+  for (const Value& role : roles->items)
+    if (const Value* skill = role.is_map() ? role.find("skill") : nullptr) offered.insert(skill->text);
+  bool matched = false;
+  for (WorkflowTask& task : workflow.tasks) {
+    for (const std::string& alias : task.skill_aliases)
+      if (!offered.contains(task.skill) && offered.contains(alias)) task.skill = alias;
+    matched = matched || offered.contains(task.skill);
+    if (!task.skill.empty() && unmatched.size() < kListedMax) unmatched.insert(cut_off(task.skill, kListedBytesMax));
+  }
+  if (matched || offered.empty() || unmatched.empty()) return;
+  workflow.warnings.push_back(fmt::format(
+      "no task has the skill of a role (`{}`), so any worker executes any task; the tasks' skills include `{}`",
+      fmt::join(offered, "`, `"), fmt::join(unmatched, "`, `")));
+}
+
+/// The tasks in the form of the option `graph`. Properties that no file gives come from `job`.
 Value graph_of(const std::vector<WorkflowTask>& tasks, const Value& job, Location at) {
-  std::map<std::string_view, std::size_t> numbers;
   Value graph = Value::list({}, at);
+  graph.items.reserve(tasks.size());
   for (const WorkflowTask& task : tasks) {
     Value written = Value::map(at);
-    const auto say = [&](std::string key, std::string text) {
+    const auto set = [&](std::string key, std::string text) {
       written.set(std::move(key), Value::scalar(std::move(text), false, at));
     };
     written.set("name", Value::scalar(task.name, true, at));
     if (!task.skill.empty()) written.set("skill", Value::scalar(task.skill, true, at));
     for (const std::string_view key : {"work", "uncertainty", "failure_cost"})
-      if (const Value* said = job.find(key)) written.set(std::string(key), *said);
+      if (const Value* given = job.find(key)) written.set(std::string(key), *given);
     if (task.flops)
-      say("work", text(ComputeSpeed{static_cast<std::uint64_t>(std::clamp(std::round(*task.flops), 1.0, 1e18))}));
-    std::uint64_t made = 0;
-    for (const auto& [file, size] : task.makes) made += size;
-    say("bytes", text(ByteCount{made}));
+      set("work", text(ComputeSpeed{static_cast<std::uint64_t>(std::clamp(std::round(*task.flops), 1.0, 1e18))}));
+    set("bytes", text(ByteCount{task.output_bytes}));
     Value after = Value::list({}, at), takes = Value::list({}, at);
-    for (const std::string& id : task.after) {
-      const std::size_t number = numbers.at(id);
-      after.items.push_back(Value::scalar(std::to_string(number), false, at));
-      takes.items.push_back(Value::scalar(text(ByteCount{bytes_between(tasks[number], task)}), false, at));
+    for (const WorkflowDependency& dependency : task.after) {
+      after.items.push_back(Value::scalar(std::to_string(dependency.task), false, at));
+      takes.items.push_back(Value::scalar(text(ByteCount{dependency.bytes}), false, at));
     }
     written.set("after", std::move(after));
     written.set("takes", std::move(takes));
-    numbers.emplace(task.id, graph.items.size());
+    written.entries.shrink_to_fit();
     graph.items.push_back(std::move(written));
   }
   return graph;
@@ -67,12 +102,6 @@ Value graph_of(const std::vector<WorkflowTask>& tasks, const Value& job, Locatio
 std::optional<ComputeSpeed> speed_of(const Value& job, Diagnostics& diagnostics) {
   const Value* written = job.find("speed");
   return written ? ParamType<ComputeSpeed>::read(*written, diagnostics) : std::nullopt;
-}
-
-/// Whether the agents of an entry run that protocol.
-bool runs(const Value& entry, std::string_view protocol) {
-  const Value* stack = entry.find("stack");
-  return stack && stack->is_list() && !stack->items.empty() && stack->items.back().text == protocol;
 }
 
 void put_job(Value& entry, Value job) {
@@ -87,7 +116,7 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
   Value tasks = Value::map(job->at);
   for (const Value::Entry& key : job->entries) {
     if (std::find(std::begin(kBesideFile), std::end(kBesideFile), key.key) != std::end(kBesideFile)) continue;
-    draft.diagnostics.error(key.at, fmt::format("`{}` beside `file`", key.key), "the tasks are those of the file");
+    draft.diagnostics.error(key.at, fmt::format("`{}` beside `file`", key.key), "the file defines the tasks");
   }
   const Value& file = *job->find("file");
   const std::optional<ComputeSpeed> speed = speed_of(*job, draft.diagnostics);
@@ -97,7 +126,10 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
   if (!file.is_scalar()) params_detail::wrong_type(file, "the name of a file", draft.diagnostics);
   if (!path.empty()) {
     try {
-      tasks.set("graph", graph_of(read_workflow(text_of_file(path), speed), *job, file.at));
+      Workflow workflow = read_workflow(text_of_file(path), speed);
+      match_roles(workflow, member_option(members_entry(entry.find(kOwner), draft.document), "roles"));
+      add_file_warnings(file.text, workflow.warnings, draft.scenario.warnings);
+      tasks.set("graph", graph_of(workflow.tasks, *job, file.at));
     } catch (const WorkflowError& error) {
       draft.diagnostics.error(file.at, fmt::format("{}: {}", file.text, error.what()));
     }
@@ -107,28 +139,20 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
   return full;
 }
 
-Value with_electors(const Value& entry, const Value& document) {
+Value with_electors(Value entry, const Value& document) {
   const auto count = [](const Value* electors) {
-    std::uint32_t number = 3;  // as both have it if they say nothing
+    std::uint32_t number = 3;  // the default of both protocols
     if (electors) std::from_chars(electors->text.data(), electors->text.data() + electors->text.size(), number);
     return number;
   };
   const Value* owner = entry.find(kOwner);
   const Value* asked = owner && owner->is_map() ? owner->find("electors") : nullptr;
   if (!runs(entry, kOwner) || (owner && !owner->is_map())) return entry;
-  const Value* named = owner ? owner->find("members") : nullptr;
-  const std::string members = named ? named->text : "member";
-  for (const Value& group : document.find("agents")->items) {
-    const Value* name = group.is_map() ? group.find("group") : nullptr;
-    if (!name || name->text != members || !runs(group, "hierarchy_member")) continue;
-    const Value* options = group.find("hierarchy_member");
-    const Value* electors = options && options->is_map() ? options->find("electors") : nullptr;
-    if (asked ? count(electors) <= count(asked) : !electors) continue;
-    Value full = entry;
-    if (!owner) full.set(std::string(kOwner), Value::map(entry.at));
-    full.find(kOwner)->set("electors", electors ? *electors : Value::scalar("3", false, entry.at));
-    return full;
-  }
+  const Value* members = members_entry(owner, document);
+  const Value* electors = member_option(members, "electors");
+  if (!members || (asked ? count(electors) <= count(asked) : !electors)) return entry;
+  if (!owner) entry.set(std::string(kOwner), Value::map(entry.at));
+  entry.find(kOwner)->set("electors", electors ? *electors : Value::scalar("3", false, entry.at));
   return entry;
 }
 

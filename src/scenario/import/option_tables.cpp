@@ -6,51 +6,67 @@
 
 #include "core/component.hpp"
 #include "core/table_of.hpp"
-#include "scenario/import/sheet.hpp"
-#include "scenario/import/table_rows.hpp"
+#include "scenario/import/table_options.hpp"
 #include "scenario/named_file.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// How the type of an option begins that holds those of another protocol (core/companion.hpp).
+/// The type of an option that holds the options of another protocol begins with this (core/companion.hpp).
 constexpr std::string_view kOptionsOf = "options of ";
 
-/// A number is how many there are, where an option takes that as well.
+/// Some options also accept a count, so a whole number is not a file name.
 bool names_file(const Value& value) {
   return value.is_scalar() && value.text.find_first_not_of("0123456789") != std::string::npos;
 }
 
 }  // namespace
 
-Value OptionTables::in_place(const Value& options, const ParamTable& declared, Diagnostics& diagnostics) {
+Value OptionTables::in_place(const Value& options, const ParamTable& declared, std::size_t agents,
+                             Diagnostics& diagnostics) {
   if (!options.is_map()) return options;
   Value full = options;
   for (const ParamTable::Param& param : declared.params()) {
     Value* given = full.find(param.name);
     if (const ComponentInfo* companion = find_component(ProtocolKind::kName, param.name);
         given && given->is_map() && companion && param.type.starts_with(kOptionsOf))
-      *given = in_place(*given, *companion->params, diagnostics);
-    if (!given || !names_file(*given) || !param.type.ends_with(kOrTable)) continue;
-    const Value name = *given;
-    const std::filesystem::path path = find_named_file(files_.folder(name.at), name.text, name.at, diagnostics);
-    *given = Value::list({}, name.at);
-    if (path.empty()) continue;
-    const auto lines_before = files_.add(name.text, path, name.at, diagnostics);
-    if (!lines_before) continue;
-    try {
-      const std::string text = text_of_file(path);
-      if (std::count(text.begin(), text.end(), '\n') >= OtherFiles::kLinesMax)
-        throw TableError(fmt::format("more than {} lines", OtherFiles::kLinesMax));
-      *given = param.section ? records_in(text, *param.section, *lines_before, diagnostics)
-                             : matrix_in(text, *lines_before, diagnostics);
-      given->at = name.at;
-    } catch (const TableError& error) {
-      diagnostics.error(name.at, fmt::format("{}: {}", name.text, error.what()));
-    }
+      *given = in_place(*given, *companion->params, agents, diagnostics);
+    if (given && names_file(*given) && param.type.ends_with(kOrTable))
+      *given = read_table(*given, param.section, agents, diagnostics);
   }
   return full;
 }
+
+/// Returns an empty list after an error.
+Value OptionTables::read_table(const Value& name, const ParamTable* keys, std::size_t agents,
+                               Diagnostics& diagnostics) {
+  Value rows = Value::list({}, name.at);
+  const std::filesystem::path path = find_named_file(files_.folder(name.at), name.text, name.at, diagnostics);
+  const auto lines_before = path.empty() ? std::nullopt : files_.add(name.text, path, name.at, diagnostics);
+  if (!lines_before) return rows;
+  std::vector<std::string> found;
+  const TableMessages messages{diagnostics, found, *lines_before};
+  try {
+    const std::string text = text_of_file(path);
+    rows = keys ? read_record_table(text, *keys, messages) : read_cost_table(text, agents, messages);
+    rows.at = name.at;
+  } catch (const TableError& error) {
+    diagnostics.error(name.at, fmt::format("{}: {}", name.text, error.what()));
+  }
+  add_file_warnings(name.text, found, warnings_);
+  return rows;
+}
+
+void add_file_warnings(const std::string& file, const std::vector<std::string>& found,
+                       std::vector<std::string>& warnings) {
+  constexpr std::size_t kFileWarningsMax = 20;
+  for (std::size_t i = 0; i < std::min(found.size(), kFileWarningsMax); i++) {
+    std::string warning = fmt::format("{}: {}", file, found[i]);
+    if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end()) warnings.push_back(std::move(warning));
+  }
+}
+
+static_assert(kSheetLinesMax < OtherFiles::kLinesMax, "every line of a table needs a Location");
 
 }  // namespace conclave

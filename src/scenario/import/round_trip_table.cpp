@@ -3,138 +3,238 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
+#include <set>
+#include <utility>
 
 #include "core/diagnostics.hpp"
 #include "core/units.hpp"
+#include "scenario/import/sheet_matrix.hpp"
+#include "scenario/import/sheet_numbers.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// A point for the decimals, whatever they were written with, and no finer than a nanosecond.
-std::string plain_number(const std::string& number) {
-  const std::size_t decimals = number.find_last_of(".,");
-  std::string plain;
-  for (std::size_t i = 0; i < number.size(); i++) {
-    if (i == decimals)
-      plain += '.';
-    else if (number[i] != '.' && number[i] != ',')
-      plain += number[i];
-  }
-  constexpr std::size_t kDecimalsMax = 6;
-  const std::size_t point = plain.find('.');
-  if (point != std::string::npos) plain.resize(std::min(plain.size(), point + 1 + kDecimalsMax));
-  if (plain.ends_with('.')) plain.pop_back();
-  return plain.starts_with('.') ? "0" + plain : plain;
+/// The unit of time in brackets in a title, or the empty string. `US` is the country unless the title mentions a time.
+std::string bracketed_time_unit(const std::string& title) {
+  const ColumnTitle parts = split_title(title);
+  const std::string name = folded(parts.name);
+  bool about_time = false;
+  for (const char* word : {"rtt", "round", "latenc", "delay", "time", "ping"})
+    about_time = about_time || name.find(word) != name.npos;
+  if (parts.unit == "US" && !about_time) return "";
+  return standard_unit(QuantityKind::duration, parts.unit).value_or("");
 }
 
-/// A time with its unit, or a number of milliseconds; nothing if the text is none.
-std::optional<Duration> read_time(const std::string& cell) {
-  const std::size_t end = std::min(cell.find_first_not_of("0123456789.,"), cell.size());
-  if (end == 0) return std::nullopt;
-  std::string unit = trimmed(std::string_view(cell).substr(end));
-  for (const std::string_view micro : {"µs", "μs"})
-    if (unit == micro) unit = "us";
-  Duration time{};
-  if (parse(plain_number(cell.substr(0, end)) + (unit.empty() ? "ms" : unit), time)) return std::nullopt;
-  return time;
+/// The cell above the row labels may also end with its unit: `us`, `rtt_us`, `RTT in us`.
+std::string corner_time_unit(const std::string& title) {
+  if (title.find_first_of("([") != title.npos) return bracketed_time_unit(title);
+  const std::size_t word = title.find_last_of(" _/") + 1;
+  const std::string unit = bracketed_time_unit(fmt::format("{}({})", title.substr(0, word), title.substr(word)));
+  return unit == "min" || unit == "h" ? "" : unit;  // `rtt_min` is a minimum
 }
 
-class Table {
+class RoundTripReader {
  public:
-  explicit Table(std::vector<SheetRow> rows) : rows_(std::move(rows)) {}
+  explicit RoundTripReader(Sheet sheet)
+      : numbers_(sheet.separator, SheetNumbers::IfAmbiguous::assume_decimals, out_.warnings),
+        matrix_(read_matrix(std::move(sheet), {.square = true}, out_.warnings)) {}
 
   RoundTripTable read() {
-    const std::size_t head = find_head();
-    read_names(rows_[head]);
-    times_.assign(names_.size(), std::vector<std::optional<Duration>>(names_.size()));
-    for (std::size_t i = head + 1; i < rows_.size(); i++) read_row(rows_[i]);
-    return {names_, round_trips()};
+    if (matrix_.rows.empty() || matrix_.columns.empty())
+      throw TableError("there is no row of round-trip times, such as `Tokyo, 1.2, 230.5`");
+    choose_columns();
+    for (const SheetRow& row : matrix_.rows)
+      for (std::size_t to = 0; to < regions_in(row); to++) numbers_.learn(row.cells[columns_[to]], row.line);
+    numbers_.reject_totals(matrix_.rows);
+    read_names();
+    times_.resize(out_.names.size());
+    for (std::size_t i = 0; i < matrix_.rows.size(); i++) read_row(matrix_.rows[i], region_of_row(i));
+    for (std::size_t from = 0; from < out_.names.size(); from++) out_.round_trips.push_back(round_trips_from(from));
+    return std::move(out_);
   }
 
  private:
-  /// The row that names the place whose times come first: titles do not.
-  std::size_t find_head() const {
-    const SheetRow* timed = nullptr;
-    for (const SheetRow& row : rows_) {
-      if (std::none_of(row.cells.begin() + 1, row.cells.end(),
-                       [](const std::string& cell) { return read_time(cell).has_value(); }))
-        continue;
-      for (const SheetRow* head = rows_.data(); head != &row; head++)
-        if (std::find(head->cells.begin(), head->cells.end(), row.cells[0]) != head->cells.end())
-          return static_cast<std::size_t>(head - rows_.data());
-      if (!timed) timed = &row;
-    }
-    if (!timed) throw TableError("there is no row with round-trip times, such as `Tokyo, 1.2, 230.5`");
-    throw TableError(fmt::format("line {}: there are times for `{}`, but no row above names the places", timed->line,
-                                 timed->cells[0]));
-  }
+  using Time = std::optional<Duration>;
 
-  void read_names(const SheetRow& head) {
-    // Some programs leave out the cell above the rows' names: then all others stand one too far to the left.
-    const SheetRow& next = rows_[static_cast<std::size_t>(&head - rows_.data()) + 1];
-    before_ = next.cells.size() == head.cells.size() + 1 && !head.cells[0].empty() ? 0 : 1;
-    for (std::size_t i = before_; i < head.cells.size(); i++) {
-      const std::string& name = head.cells[i];
-      if (name.empty()) continue;
-      if (std::find(names_.begin(), names_.end(), name) != names_.end())
-        throw TableError(fmt::format("line {}: there are two columns `{}`", head.line, name));
-      names_.push_back(name);
-      columns_.push_back(i + 1 - before_);
-    }
-  }
-
-  void read_row(const SheetRow& row) {
-    const auto found = std::find(names_.begin(), names_.end(), row.cells[0]);
-    if (found == names_.end()) {
-      if (row.filled() < 2) return;  // a remark below the table
-      throw TableError(fmt::format("line {}: no column is called `{}`; {}", row.line, row.cells[0],
-                                   suggestion(row.cells[0], names_)));
-    }
-    const auto from = static_cast<std::size_t>(found - names_.begin());
-    for (std::size_t to = 0; to < names_.size(); to++) {
-      if (columns_[to] >= row.cells.size() || is_gap(row.cells[columns_[to]])) continue;
-      const std::string& cell = row.cells[columns_[to]];
-      times_[from][to] = read_time(cell);
-      if (!times_[from][to])
+  /// Columns without a title are ignored, but a number beyond the header shows that its row is shifted.
+  void choose_columns() {
+    for (const std::size_t column : matrix_.columns)
+      if (!matrix_.has_header() || !matrix_.header.cell(column).empty()) columns_.push_back(column);
+    if (columns_.empty()) throw TableError(fmt::format("line {}: the header names no region", matrix_.header.line));
+    const std::size_t titles = matrix_.header.cells.size();
+    for (const SheetRow& row : matrix_.rows) {
+      if (matrix_.has_header() && scan_number(row.cell(titles)))
         throw TableError(
-            fmt::format("line {}: `{}` from `{}` to `{}` is no round-trip time: expected milliseconds, or a "
-                        "time with its unit",
-                        row.line, cell, names_[from], names_[to]));
+            fmt::format("line {}: the row has {} cells, but the header has {}; quote cells that contain the "
+                        "separator, such as numbers with decimal commas",
+                        row.line, row.cells.size(), titles));
     }
   }
 
-  std::vector<std::vector<Duration>> round_trips() const {
-    const std::size_t n = names_.size();
-    std::vector<std::vector<Duration>> all(n, std::vector<Duration>(n));
-    for (std::size_t a = 0; a < n; a++) {
-      Duration nearest = kRoundTripWithin;
-      for (std::size_t b = 0; b < n; b++) {
-        if (a == b) continue;
-        const std::optional<Duration>&there = times_[a][b], &back = times_[b][a];
-        if (!there && !back)
-          throw TableError(fmt::format("there is no round-trip time between `{}` and `{}`", names_[a], names_[b]));
-        all[a][b] = there && back ? (*there + *back) / 2 : there.value_or(back.value_or(Duration()));
-        nearest = std::min(nearest, all[a][b]);
+  std::size_t regions_in(const SheetRow& row) const {
+    return static_cast<std::size_t>(std::lower_bound(columns_.begin(), columns_.end(), row.cells.size()) -
+                                    columns_.begin());
+  }
+
+  /// The unit in the corner cell or in a title above the table; milliseconds if there is none.
+  std::string table_unit() {
+    if (matrix_.label_column)
+      if (std::string unit = corner_time_unit(matrix_.header.cell(*matrix_.label_column)); !unit.empty()) return unit;
+    for (auto row = matrix_.preamble.rbegin(); row != matrix_.preamble.rend(); ++row) {
+      const std::string line = fmt::format("{}", fmt::join(row->cells, " "));
+      if (std::string unit = bracketed_time_unit(line); !unit.empty() && unit != "min" && unit != "h") return unit;
+      for (const char* phrase : {"in nanoseconds", "in microseconds", "in seconds"}) {
+        if (folded(line).find(phrase) == line.npos) continue;
+        out_.warnings.push_back(
+            fmt::format("line {}: the text says `{}`, but numbers are read as milliseconds; write the "
+                        "unit in brackets, as in `RTT (us)`",
+                        row->line, phrase));
+        return "ms";
       }
-      // Nothing takes no time: a zero there was not measured.
-      all[a][a] = times_[a][a] && *times_[a][a] > Duration() ? *times_[a][a] : nearest;
     }
-    return all;
+    return "ms";
   }
 
-  std::vector<SheetRow> rows_;
-  std::vector<std::string> names_;
-  std::vector<std::size_t> columns_;  ///< by name: place of its cells in the rows
-  std::size_t before_ = 1;            ///< cells of the row of names before the first name
-  std::vector<std::vector<std::optional<Duration>>> times_;
+  void read_names() {
+    for (const SheetRow& row : matrix_.rows)
+      if (matrix_.label_column) labels_.push_back(row.cell(*matrix_.label_column));
+    units_.assign(columns_.size(), table_unit());
+    if (matrix_.has_header()) read_titles();
+    const bool named_by_titles = matrix_.has_header() && !counts_up(out_.names);
+    const auto has_column = [&](const std::string& label) { return regions_.contains(label); };
+    by_position_ = !matrix_.has_header() || labels_.empty() ||
+                   (std::none_of(labels_.begin(), labels_.end(), has_column) && counts_up(labels_) == named_by_titles);
+    if (!by_position_) return;
+    if (matrix_.rows.size() != columns_.size())
+      throw TableError(
+          fmt::format("line {}: the table has {} rows of times and {} columns; without the same names on rows "
+                      "and columns, it must be square",
+                      matrix_.rows[0].line, matrix_.rows.size(), columns_.size()));
+    if (!named_by_titles && !labels_.empty()) {
+      out_.names.clear();
+      regions_.clear();
+      for (std::size_t i = 0; i < labels_.size(); i++) add_name(labels_[i], matrix_.rows[i].line, "rows");
+    } else if (!matrix_.has_header()) {
+      for (std::size_t i = 0; i < columns_.size(); i++) out_.names.push_back(std::to_string(i));
+      out_.warnings.push_back(
+          fmt::format("the table has no names, so its regions are numbered 0 to {}", columns_.size() - 1));
+    }
+  }
+
+  /// A title is a row label, perhaps with a unit or in another letter case.
+  void read_titles() {
+    const std::set<std::string_view> exact(labels_.begin(), labels_.end());
+    std::map<std::string, std::string> by_lower_case;
+    for (const std::string& label : labels_) by_lower_case.emplace(folded(label), label);
+    std::set<std::string_view> titles(matrix_.header.cells.begin(), matrix_.header.cells.end());
+    for (std::size_t i = 0; i < columns_.size(); i++) {
+      std::string name = matrix_.header.cell(columns_[i]);
+      if (std::string unit = bracketed_time_unit(name); !unit.empty() && !by_lower_case.contains(folded(name))) {
+        units_[i] = std::move(unit);
+        name = split_title(name).name;
+      }
+      const auto label = by_lower_case.find(folded(name));
+      if (label != by_lower_case.end() && !exact.contains(name) && !titles.contains(label->second))
+        name = label->second;
+      add_name(name, matrix_.header.line, "columns");
+    }
+  }
+
+  void add_name(const std::string& name, std::size_t line, std::string_view source) {
+    if (!regions_.emplace(name, out_.names.size()).second)
+      throw TableError(fmt::format("line {}: there are two {} `{}`", line, source, name));
+    out_.names.push_back(name);
+  }
+
+  std::size_t region_of_row(std::size_t index) const {
+    const SheetRow& row = matrix_.rows[index];
+    if (by_position_) {
+      if (index > 0 && regions_in(row) < regions_in(matrix_.rows[index - 1]))
+        throw TableError(
+            fmt::format("line {}: the row is shorter than the one above it; write `-` for missing times", row.line));
+      return index;
+    }
+    const auto found = regions_.find(labels_[index]);
+    if (found != regions_.end()) return found->second;
+    const std::string hint = suggestion(labels_[index], out_.names);
+    throw TableError(
+        fmt::format("line {}: no column is called `{}`{}{}", row.line, labels_[index], hint.empty() ? "" : "; ", hint));
+  }
+
+  void read_row(const SheetRow& row, std::size_t from) {
+    std::vector<Time>& times = times_[from];
+    if (!times.empty())
+      warn_once("repeated",
+                fmt::format("line {}: a second row `{}` replaces the times of the first", row.line, out_.names[from]));
+    times.resize(std::max(times.size(), regions_in(row)));
+    for (std::size_t to = 0; to < regions_in(row); to++) {
+      const std::string& cell = row.cells[columns_[to]];
+      if (is_infinite(cell) && from != to)
+        warn_once("infinite", fmt::format("line {}: `{}` from `{}` to `{}` is treated as a missing time", row.line,
+                                          cell, out_.names[from], out_.names[to]));
+      if (!is_missing(cell) && !is_infinite(cell)) times[to] = read_time(cell, row.line, from, to);
+    }
+  }
+
+  Duration read_time(const std::string& cell, std::size_t line, std::size_t from, std::size_t to) {
+    std::string problem;
+    try {
+      Duration time{};
+      if (!parse(numbers_.quantity(cell, line, QuantityKind::duration, units_[to]), time)) return time;
+      problem = fmt::format("found `{}`, expected a number such as `12.5` or a time such as `900us`", cell);
+    } catch (const TableError& error) {
+      problem = error.what();
+    }
+    throw TableError(
+        fmt::format("line {}: round-trip time from `{}` to `{}`: {}", line, out_.names[from], out_.names[to], problem));
+  }
+
+  Time given(std::size_t from, std::size_t to) const { return to < times_[from].size() ? times_[from][to] : Time(); }
+
+  /// A zero means "not measured" wherever there is another value to use: half tables are often filled with zeros.
+  std::vector<Duration> round_trips_from(std::size_t from) {
+    std::vector<Duration> times(out_.names.size());
+    Duration nearest = kRoundTripWithin;
+    for (std::size_t to = 0; to < times.size(); to++) {
+      if (to == from) continue;
+      if (!given(from, to) && !given(to, from))
+        throw TableError(
+            fmt::format("there is no round-trip time between `{}` and `{}`", out_.names[from], out_.names[to]));
+      const Duration there = given(from, to).value_or(Duration()), back = given(to, from).value_or(Duration());
+      times[to] = std::min(there, back) > Duration() ? (there + back) / 2 : std::max(there, back);
+      if (times[to] == Duration())
+        warn_once("zero",
+                  fmt::format("the round-trip time between `{}` and `{}` is 0", out_.names[from], out_.names[to]));
+      nearest = std::min(nearest, times[to]);
+    }
+    const Duration within = given(from, from).value_or(Duration());
+    times[from] = within > Duration() ? within : nearest;
+    return times;
+  }
+
+  void warn_once(std::string_view topic, std::string message) {
+    if (warned_.insert(topic).second) out_.warnings.push_back(std::move(message));
+  }
+
+  RoundTripTable out_;
+  SheetNumbers numbers_;
+  const SheetMatrix matrix_;
+  std::vector<std::size_t> columns_;  ///< by region
+  std::vector<std::string> units_;    ///< by region: the unit of its column
+  std::vector<std::string> labels_;   ///< by row; empty if the table has none
+  std::map<std::string, std::size_t> regions_;
+  bool by_position_ = false;              ///< row i is region i, whatever its label
+  std::vector<std::vector<Time>> times_;  ///< [from][to], only as long as the rows of the table
+  std::set<std::string_view> warned_;
 };
 
 }  // namespace
 
 RoundTripTable read_round_trips(std::string_view text) {
-  return Table(read_sheet(text).rows).read();
+  return RoundTripReader(read_sheet(text)).read();
 }
 
 }  // namespace conclave

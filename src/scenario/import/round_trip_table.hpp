@@ -1,5 +1,4 @@
-// Round-trip times between places as people have them: a table that a spreadsheet has saved, with the names of the
-// places above its columns and before its rows.
+// Tables of round-trip times between regions: a row and a column for each region.
 #pragma once
 
 #include <string>
@@ -14,14 +13,14 @@ namespace conclave {
 struct RoundTripTable {
   std::vector<std::string> names;
   std::vector<std::vector<Duration>> round_trips;  ///< [from][to], symmetric
+  std::vector<std::string> warnings;
 };
 
-/// Between hosts of a place whose time to itself is not given, unless another place is nearer.
+/// The round-trip time within a region if the table omits it, unless another region is nearer.
 inline constexpr Duration kRoundTripWithin = std::chrono::milliseconds(1);
 
-/// Reads commas, semicolons or tabs, points or decimal commas, times with a unit or in milliseconds. Rows above the
-/// names are titles. Half of the table is enough; where both directions are given, their mean counts. Throws
-/// TableError.
+/// Numbers are milliseconds unless a cell or a title gives a unit. One direction of each pair is enough; two are
+/// averaged. Throws TableError.
 RoundTripTable read_round_trips(std::string_view text);
 
 }  // namespace conclave

@@ -3,108 +3,224 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <array>
 
 #include "core/utf8.hpp"
+#include "scenario/import/sheet_cell.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// Spreadsheets separate by semicolons where people write decimal commas.
-char find_separator(std::string_view text) {
-  if (text.find_first_not_of("0123456789. \n") == std::string_view::npos) return ' ';  // numbers as programs print them
-  for (const char separator : {';', '\t'}) {
-    std::size_t lines = 0, separated = 0;
-    for (std::size_t at = 0; at < text.size();) {
-      const std::string_view line = text.substr(at, text.find('\n', at) - at);
-      lines += !trimmed(line).empty();
-      separated += line.find(separator) != std::string_view::npos;
-      at += line.size() + 1;
-    }
-    if (2 * separated > lines) return separator;
+/// Calls `visit` for each part of `text` between separators that holds more than spaces.
+template <class Visit>
+void each_filled_part(std::string_view text, char separator, const Visit& visit) {
+  for (std::size_t at = 0; at < text.size();) {
+    const std::string_view part = text.substr(at, text.find(separator, at) - at);
+    if (const std::size_t first = part.find_first_not_of(' '); first != part.npos) visit(part.substr(first));
+    at += part.size() + 1;
   }
-  return ',';
 }
 
-/// As RFC 4180 has it: quoted cells hold separators and line ends, and two quotes stand for one. Leaves out empty rows.
-std::vector<SheetRow> split(std::string_view text, char separator) {
-  std::vector<SheetRow> rows;
-  SheetRow row{1, {}};
-  std::string cell;
+bool has_outside_quotes(std::string_view line, char wanted) {
   bool quoted = false;
-  std::size_t line = 1;
-  const auto end_cell = [&] {
-    if (separator != ' ' || !cell.empty()) row.cells.push_back(trimmed(cell));  // any number of blanks is one
-    cell.clear();
-  };
-  const auto end_row = [&] {
-    end_cell();
-    if (row.filled() > 0) rows.push_back(std::move(row));
-    row = {line, {}};
-  };
-  for (std::size_t i = 0; i < text.size(); i++) {
-    const char c = text[i];
-    line += c == '\n';
-    if (c == '"') {
-      if (quoted && i + 1 < text.size() && text[i + 1] == '"')
-        cell += text[i++];
-      else
-        quoted = !quoted;
-    } else if (quoted || (c != separator && c != '\n')) {
-      cell += c;
-    } else if (c == separator) {
-      end_cell();
-    } else {
-      end_row();
-    }
+  for (const char c : line) {
+    if (c == '"') quoted = !quoted;
+    if (c == wanted && !quoted) return true;
   }
-  end_row();
-  return rows;
+  return false;
 }
 
-}  // namespace
+/// Evidence about the separator, collected line by line.
+class SeparatorCounts {
+ public:
+  void add(std::string_view line) {
+    semicolons_ += has_outside_quotes(line, ';');
+    tabs_ += has_outside_quotes(line, '\t');
+    commas_ += line.find(',') != line.npos;
+    lines_++;
+    if (commas_ == 0) add_fields(line);
+  }
 
-std::size_t SheetRow::filled() const {
-  return static_cast<std::size_t>(
-      std::count_if(cells.begin(), cells.end(), [](const std::string& cell) { return !cell.empty(); }));
+  bool empty() const { return lines_ == 0; }
+
+  char separator() const {
+    // Commas count last, because tables with semicolons or tabs may hold decimal commas.
+    if (2 * semicolons_ > lines_) return ';';
+    if (2 * tabs_ > lines_) return '\t';
+    if (semicolons_ > std::max<std::size_t>(commas_, 1)) return ';';  // below several title lines
+    if (tabs_ > std::max<std::size_t>(commas_, 1)) return '\t';
+    return commas_ == 0 && (only_values_ || (aligned_ && lines_ > 1)) ? ' ' : ',';
+  }
+
+ private:
+  void add_fields(std::string_view line) {
+    std::size_t fields = 0;
+    bool ends_with_value = false;
+    each_filled_part(line, ' ', [&](std::string_view field) {
+      fields++;
+      ends_with_value = is_number(field) || is_missing(field) || is_infinite(field);
+      only_values_ = only_values_ && ends_with_value;
+    });
+    // `Reserve (EUR)` is the title of a single column.
+    const bool fits = lines_ == 1 ? line.find_first_of("([") == line.npos : ends_with_value;
+    aligned_ = aligned_ && fields > 1 && fits;
+  }
+
+  std::size_t lines_ = 0, semicolons_ = 0, tabs_ = 0, commas_ = 0;
+  bool only_values_ = true;
+  bool aligned_ = true;  ///< every line has several fields, and all lines below the first end with a value
+};
+
+char find_separator(std::string_view text) {
+  SeparatorCounts counts;
+  each_filled_part(text, '\n', [&](std::string_view line) {
+    if (!line.starts_with('#') && !line.starts_with("```")) counts.add(line);
+  });
+  if (counts.empty()) each_filled_part(text, '\n', [&](std::string_view line) { counts.add(line); });
+  return counts.separator();
 }
 
-Sheet read_sheet(std::string_view text) {
+/// Splits by RFC 4180: a quoted cell may hold separators and line ends, and two quotes stand for one.
+class RowSplitter {
+ public:
+  RowSplitter(std::string_view text, char separator) : text_(text), separator_(separator) {}
+
+  std::vector<SheetRow> split() {
+    std::vector<SheetRow> rows;
+    for (; at_ < text_.size(); line_++) {
+      SheetRow row = read_row();
+      const bool fence = row.width() == 1 && row.cells[0].starts_with("```");  // copied from Markdown
+      if (row.filled() > 0 && !fence) rows.push_back(std::move(row));
+    }
+    return rows;
+  }
+
+ private:
+  SheetRow read_row() {
+    SheetRow row{line_, {}};
+    skip_spaces();
+    // A stray quote in a comment must not swallow the following lines.
+    const bool comment = text_.substr(at_).starts_with('#');
+    const std::size_t end = comment ? std::min(text_.find('\n', at_), text_.size()) : text_.size();
+    do {
+      std::string cell = read_cell(end, comment);
+      if (separator_ != ' ' || !cell.empty()) row.cells.push_back(std::move(cell));
+      if (++cells_ > kSheetCellsMax) throw TableError(fmt::format("the table has more than {} cells", kSheetCellsMax));
+    } while (at_ < text_.size() && text_[at_++] != '\n');
+    return row;
+  }
+
+  std::string read_cell(std::size_t end, bool comment) {
+    std::string cell;
+    skip_spaces();
+    if (at_ < end && text_[at_] == '"') cell = read_quoted(end, comment);
+    for (; at_ < end && text_[at_] != separator_ && text_[at_] != '\n'; at_++) cell += text_[at_];
+    return trimmed(cell);
+  }
+
+  std::string read_quoted(std::size_t end, bool comment) {
+    const std::size_t first_line = line_;
+    std::string cell;
+    for (at_++; at_ < end; at_++) {
+      if (text_[at_] == '"' && (++at_ == end || text_[at_] != '"')) return cell;
+      line_ += text_[at_] == '\n';
+      cell += text_[at_];
+    }
+    if (!comment)
+      throw TableError(fmt::format("line {}: a cell begins with `\"` but has no closing quote", first_line));
+    return cell;
+  }
+
+  void skip_spaces() {
+    while (at_ < text_.size() && (text_[at_] == ' ' || (text_[at_] == '\t' && separator_ != '\t'))) at_++;
+  }
+
+  const std::string_view text_;
+  const char separator_;
+  std::size_t at_ = 0, line_ = 1, cells_ = 0;
+};
+
+/// The text without a byte-order mark, and with `\n` as its only line end.
+std::string decoded_sheet(std::string_view text) {
   if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
-    throw TableError("the file is in UTF-16: save it as CSV in UTF-8");
+    throw TableError("the file is encoded in UTF-16; save it as CSV in UTF-8");
+  if (text.starts_with("PK\x03\x04") || text.starts_with("\xd0\xcf\x11\xe0"))
+    throw TableError("the file is a spreadsheet workbook; save it as CSV in UTF-8");
   if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
   std::string plain;
-  for (std::size_t i = 0; i < text.size(); i++) {  // line ends of any system
+  for (std::size_t i = 0; i < text.size(); i++) {
     if (text[i] != '\r')
       plain += text[i];
     else if (i + 1 == text.size() || text[i + 1] != '\n')
       plain += '\n';
   }
-  if (const std::size_t bad = find_bad_byte(plain); bad != std::string::npos) {
-    throw TableError(
-        fmt::format("line {}: this is no text in UTF-8: save the file as CSV in UTF-8",
-                    std::count(plain.begin(), plain.begin() + static_cast<std::ptrdiff_t>(bad), '\n') + 1));
+  const std::size_t bad = find_bad_byte(plain);
+  if (bad == std::string::npos) return plain;
+  const auto line = std::count(plain.begin(), plain.begin() + static_cast<std::ptrdiff_t>(bad), '\n') + 1;
+  const auto byte = static_cast<unsigned char>(plain[bad]);
+  if (byte < 0x80) throw TableError(fmt::format("line {}: found the control character 0x{:02x}", line, byte));
+  throw TableError(fmt::format("line {}: the text is not valid UTF-8; save the file as CSV in UTF-8", line));
+}
+
+}  // namespace
+
+const std::string& SheetRow::cell(std::size_t column) const {
+  static const std::string kEmpty;
+  return column < cells.size() ? cells[column] : kEmpty;
+}
+
+std::size_t SheetRow::filled() const {
+  return static_cast<std::size_t>(
+      std::count_if(cells.begin(), cells.end(), [](const std::string& text) { return !text.empty(); }));
+}
+
+std::size_t SheetRow::width() const {
+  std::size_t width = cells.size();
+  while (width > 0 && cells[width - 1].empty()) width--;
+  return width;
+}
+
+bool SheetRow::is_comment() const {
+  return cell(0).starts_with('#') && !is_spreadsheet_error(cell(0));
+}
+
+SheetRow Sheet::uncommented(SheetRow row) const {
+  row.cells[0] = trimmed(std::string_view(row.cells[0]).substr(1));
+  if (separator == ' ' && row.cells[0].empty()) row.cells.erase(row.cells.begin());
+  return row;
+}
+
+Sheet read_sheet(std::string_view text) {
+  const std::string plain = decoded_sheet(text);
+  if (static_cast<std::size_t>(std::count(plain.begin(), plain.end(), '\n')) > kSheetLinesMax)
+    throw TableError(fmt::format("the table has more than {} lines", kSheetLinesMax));
+  std::string_view rest = plain;
+  char separator = 0;
+  if (rest.starts_with("sep=") && rest.size() > 4 && rest[4] != '\n') {  // Excel's declaration of the separator
+    separator = rest[4];
+    rest.remove_prefix(std::min(rest.find('\n'), rest.size()));
+  } else {
+    separator = find_separator(rest);
   }
-  char separator = find_separator(plain);
-  if (plain.starts_with("sep=") && plain.size() > 4) {  // what some spreadsheets are told
-    separator = plain[4];
-    plain.replace(0, std::min(plain.find('\n'), plain.size()), "");
-  }
-  return {separator, split(plain, separator)};
+  return {separator, RowSplitter(rest, separator).split()};
 }
 
 std::string trimmed(std::string_view cell) {
-  constexpr std::string_view kHardSpace = "\xc2\xa0";
-  std::string text(cell);
-  for (std::size_t at; (at = text.find(kHardSpace)) != std::string::npos;) text.replace(at, kHardSpace.size(), " ");
+  std::string text;
+  while (!cell.empty()) {
+    const std::size_t space = cell.starts_with("\u00a0") ? 2 : cell.starts_with("\u202f") ? 3 : 0;
+    text += space > 0 ? ' ' : cell[0];
+    cell.remove_prefix(std::max<std::size_t>(space, 1));
+  }
   const std::size_t first = text.find_first_not_of(" \t\r");
   return first == std::string::npos ? "" : text.substr(first, text.find_last_not_of(" \t\r") - first + 1);
 }
 
-bool is_gap(const std::string& cell) {
-  constexpr std::array<std::string_view, 10> kGaps{"", "-", "–", "—", "x", "X", "n/a", "N/A", "NA", "nan"};
-  return std::find(kGaps.begin(), kGaps.end(), cell) != kGaps.end();
+std::string folded(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c | 0x20);
+  return lower;
 }
 
 }  // namespace conclave

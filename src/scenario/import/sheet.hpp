@@ -1,5 +1,4 @@
-// Tables as people have them: saved by spreadsheets and programs of any system, with commas, semicolons, tabs or blanks
-// between the cells.
+// The first stage of the table reader: splits CSV, TSV or whitespace-separated text into rows of cells.
 #pragma once
 
 #include <cstddef>
@@ -10,30 +9,45 @@
 
 namespace conclave {
 
+/// Limits of a table. Empty cells and lines count.
+inline constexpr std::size_t kSheetCellsMax = 16'000'000;
+inline constexpr std::size_t kSheetLinesMax = 16'000'000;
+
 struct SheetRow {
-  std::size_t line = 0;  ///< of the file, from 1
+  std::size_t line = 0;  ///< in the file, from 1
   std::vector<std::string> cells;
 
+  /// The empty string if the row is shorter.
+  const std::string& cell(std::size_t column) const;
+  /// Number of cells that are not empty.
   std::size_t filled() const;
+  /// Number of cells up to the last one that is not empty.
+  std::size_t width() const;
+  /// Whether the row begins with `#`. A spreadsheet error such as `#N/A` is not a comment.
+  bool is_comment() const;
 };
 
 struct Sheet {
-  char separator = ',';
-  std::vector<SheetRow> rows;  ///< those that are not empty
+  char separator = ',';        ///< a space stands for any run of spaces
+  std::vector<SheetRow> rows;  ///< empty rows are omitted
+
+  /// A comment row without its `#`. `numpy.savetxt` writes its header as a comment.
+  SheetRow uncommented(SheetRow row) const;
 };
 
-/// What is wrong with a table, and in which line of it.
+/// A table that cannot be read. The message begins with the line, if there is one.
 struct TableError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// Cells without blanks around them. Throws TableError if it is no text in UTF-8.
+/// Detects the separator and trims each cell. Throws TableError if the text is not UTF-8, has an unclosed quote or
+/// exceeds a limit.
 Sheet read_sheet(std::string_view text);
 
-/// Without blanks at its ends; hard blanks become blanks.
+/// Removes spaces at both ends, and replaces non-breaking spaces with ordinary ones.
 std::string trimmed(std::string_view cell);
 
-/// True for what people write where there is nothing to say: nothing, `-`, `n/a`.
-bool is_gap(const std::string& cell);
+/// Converts ASCII letters to lower case.
+std::string folded(std::string_view text);
 
 }  // namespace conclave

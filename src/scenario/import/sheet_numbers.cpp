@@ -3,108 +3,117 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <string_view>
+#include <charconv>
+#include <cmath>
 
 #include "core/utf8.hpp"
-#include "scenario/import/sheet.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// Whether three digits and no more follow.
-bool thousands_follow(std::string_view text) {
-  return text.size() >= 3 && std::all_of(text.begin(), text.begin() + 3, is_digit) &&
-         (text.size() == 3 || !is_digit(text[3]));
-}
-
-/// `10 000` and `10'000` as `10000`.
-std::string joined(const std::string& cell) {
-  std::string out;
-  for (std::size_t i = 0; i < cell.size(); i++) {
-    const bool between = (cell[i] == ' ' || cell[i] == '\'') && i > 0 && is_digit(cell[i - 1]);
-    if (!between || !thousands_follow(std::string_view(cell).substr(i + 1))) out += cell[i];
+DecimalNumber magnitude_of(const WrittenNumber& number, char decimal_mark) {
+  std::string digits;
+  long exponent = number.exponent;
+  bool decimals = false;
+  for (const char c : number.mantissa) {
+    decimals = decimals || c == decimal_mark;
+    if (!is_digit(c)) continue;
+    digits += c;
+    exponent -= decimals;
   }
-  return out;
+  return {std::move(digits), exponent};
 }
 
-/// The digits and marks that a cell begins with, without its sign.
-std::string_view number_in(std::string_view cell) {
-  if (cell.starts_with('-')) cell.remove_prefix(1);
-  return cell.substr(0, cell.find_first_not_of("0123456789.,"));
-}
-
-/// `1.25e+3` as `1250`, as programs write large and small numbers.
-std::string written_out(std::string text) {
-  const std::size_t e = text.find_first_of("eE");
-  if (e == std::string::npos || e == 0 || !is_digit(text[e - 1])) return text;
-  const bool negative = text[e + 1] == '-';
-  const std::string power = text.substr(e + 1 + (negative || text[e + 1] == '+'));
-  if (power.empty() || power.size() > 2 || !std::all_of(power.begin(), power.end(), is_digit)) return text;
-  const std::string sign = text.starts_with('-') ? "-" : "";
-  std::string digits = text.substr(sign.size(), e - sign.size());
-  std::size_t point = std::min(digits.find('.'), digits.size());
-  if (point < digits.size()) digits.erase(point, 1);
-  const auto shift = static_cast<std::size_t>(std::stoi(power));
-  if (negative) {
-    digits.insert(0, shift, '0');
-  } else {
-    digits.append(shift, '0');
-    point += shift;
-  }
-  digits.insert(point, ".");
-  digits.erase(0, std::min(digits.find_first_not_of('0'), digits.find('.') - 1));
-  digits.erase(digits.find_last_not_of('0') + 1);
-  if (digits.ends_with('.')) digits.pop_back();
-  return sign + digits;
-}
-
-/// The one mark that can stand before the decimals of this number; 0 if it has none, `?` if it is unclear.
-char mark_before_decimals(std::string_view number) {
-  const std::size_t last = number.find_last_of(".,");
-  if (last == std::string_view::npos) return 0;
-  const char mark = number[last], other = mark == '.' ? ',' : '.';
-  const auto marks = std::count(number.begin(), number.end(), mark);
-  if (marks > 1) return thousands_follow(number.substr(last + 1)) ? other : 0;  // 1.234.567, or a date
-  if (number.find(other) != std::string_view::npos) return mark;
-  const bool thousands = thousands_follow(number.substr(last + 1)) && last >= 1 && last <= 3 && number[0] != '0';
-  return thousands ? '?' : mark;
+bool is_totals_label(const std::string& cell) {
+  std::string label = folded(cell);
+  if (label.ends_with(':')) label.pop_back();
+  return label == "total" || label == "totals" || label == "grand total" || label == "sum";
 }
 
 }  // namespace
 
-void SheetNumbers::learn(const std::string& cell) {
-  const std::string text = joined(cell);
-  const char mark = mark_before_decimals(number_in(text));
-  if (mark == 0 || mark == '?' || !example_.empty()) return;
-  decimals_ = mark;
-  example_ = cell;
+void SheetNumbers::learn(const std::string& cell, std::size_t line) {
+  const std::optional<WrittenNumber> number = scan_number(cell);
+  if (!number || (number->mark != WrittenNumber::Mark::point && number->mark != WrittenNumber::Mark::comma)) return;
+  std::string& example = number->mark == WrittenNumber::Mark::point ? with_point_ : with_comma_;
+  if (!example.empty()) return;
+  example = cell;
+  if (!with_point_.empty() && !with_comma_.empty())
+    warn("mixed", line,
+         fmt::format("the table mixes decimal points (`{}`) and commas (`{}`)", with_point_, with_comma_));
 }
 
-std::string SheetNumbers::plain(const std::string& cell) const {
-  const std::string text = joined(cell);
-  const std::string_view number = number_in(text);
-  const char mark = mark_before_decimals(number);
-  if (mark == 0) return written_out(text);
-  if (decimals_ == 0)
+char SheetNumbers::decimal_mark(const WrittenNumber& number) const {
+  if (number.mark != WrittenNumber::Mark::ambiguous) return number.mark == WrittenNumber::Mark::comma ? ',' : '.';
+  if (with_point_.empty() != with_comma_.empty()) return with_point_.empty() ? ',' : '.';
+  // Programs that separate cells by commas or spaces write decimal points.
+  const bool has_point = number.mantissa.find('.') != std::string::npos;
+  return has_point && with_comma_.empty() && (separator_ == ',' || separator_ == ' ') ? '.' : '\0';
+}
+
+char SheetNumbers::assumed_mark(const WrittenNumber& number, const std::string& cell, std::size_t line) {
+  const char written = number.mantissa[number.mantissa.find_first_of(".,")];
+  const std::string whole = magnitude_of(number, '\0').text(), fraction = magnitude_of(number, written).text();
+  const std::string problem = fmt::format("`{}` is ambiguous: it can mean {} or {}", cell, whole, fraction);
+  const std::string advice = fmt::format("write `{}` or `{}0`", whole, number.mantissa);
+  const bool thousands = separator_ == ',' && with_comma_.empty();
+  if (!thousands && policy_ == IfAmbiguous::reject) throw TableError(fmt::format("{}; {}", problem, advice));
+  warn("ambiguous", line, fmt::format("{}, and is read as {}; {}", problem, thousands ? whole : fraction, advice));
+  return thousands ? '.' : written;
+}
+
+std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, QuantityKind kind,
+                                   const std::string& title_unit) {
+  if (is_spreadsheet_error(cell)) throw TableError(fmt::format("`{}` is the error of a spreadsheet formula", cell));
+  if (kind != QuantityKind::other && is_infinite(cell))
     throw TableError(
-        fmt::format("`{}` can be read in two ways: write it without a mark between thousands, or with "
-                    "another number of decimals",
-                    cell));
-  if (mark != '?' && mark != decimals_)
-    throw TableError(fmt::format("`{}` has another mark before its decimals than `{}`", cell, example_));
-  const auto begin = static_cast<std::size_t>(number.data() - text.data());
-  std::string out = text.substr(0, begin);
-  for (const char c : number) {
-    if (c == decimals_) {
-      if (out.empty() || !is_digit(out.back())) out += '0';
-      out += '.';
-    } else if (is_digit(c)) {
-      out += c;
-    }
+        fmt::format("`{}` is infinite; write a finite value, or leave the cell empty for the default", cell));
+  const std::optional<WrittenNumber> number = scan_number(cell);
+  const bool plain = kind == QuantityKind::number || kind == QuantityKind::integer;
+  if (!number || (plain && !number->suffix.empty())) return cell;
+  const char mark = decimal_mark(*number);
+  const DecimalNumber value = magnitude_of(*number, mark != 0 ? mark : assumed_mark(*number, cell, line));
+  const std::string sign = number->negative && !value.is_zero() ? "-" : "";
+  const std::string& written_unit = number->suffix.empty() ? title_unit : number->suffix;
+  const std::optional<std::string> unit = plain ? std::string() : standard_unit(kind, written_unit);
+  if (!unit) return sign + value.text() + written_unit;
+  const std::optional<std::string> text = value.rounded_text(kind, *unit);
+  if (!text) throw TableError(fmt::format("`{}` is too large", cell));
+  if (value.is_zero() || text->find_first_of("123456789") != std::string::npos) return sign + *text;
+  warn("zero", line, fmt::format("`{}` is too small to represent and is rounded to 0", cell));
+  return *text;
+}
+
+double SheetNumbers::approximate(const std::string& cell) const {
+  const std::optional<WrittenNumber> number = scan_number(cell);
+  if (!number) return 0;
+  const std::string text = magnitude_of(*number, decimal_mark(*number)).text();
+  double value = 0;
+  std::from_chars(text.data(), text.data() + text.size(), value);
+  return number->negative ? -value : value;
+}
+
+void SheetNumbers::reject_totals(std::span<const SheetRow> rows) const {
+  constexpr std::size_t kRowsMin = 3;
+  constexpr double kTolerance = 1e-3;  // spreadsheets save the rounded values that they display
+  if (rows.size() < kRowsMin) return;
+  const SheetRow& last = rows.back();
+  const auto label = std::find_if(last.cells.begin(), last.cells.end(), is_totals_label);
+  if (label == last.cells.end()) return;
+  std::vector<double> sums(last.cells.size());
+  for (const SheetRow& row : rows.first(rows.size() - 1))
+    for (std::size_t i = 0; i < std::min(sums.size(), row.cells.size()); i++) sums[i] += approximate(row.cells[i]);
+  for (std::size_t i = 0; i < sums.size(); i++) {
+    if (std::abs(approximate(last.cells[i]) - sums[i]) < kTolerance * std::abs(sums[i]))
+      throw TableError(
+          fmt::format("line {}: the row `{}` holds the sums of the rows above it; delete it, or begin it with `#`",
+                      last.line, *label));
   }
-  if (out.ends_with('.')) out.pop_back();
-  return written_out(out + text.substr(begin + number.size()));
+}
+
+void SheetNumbers::warn(std::string_view topic, std::size_t line, const std::string& message) {
+  if (warned_.insert(topic).second) warnings_.push_back(fmt::format("line {}: {}", line, message));
 }
 
 }  // namespace conclave

@@ -1,24 +1,50 @@
-// How a table writes its numbers: 1234.5 is also `1 234,5`, `1.234,50` and `1,234.50`. Which mark stands before the
-// decimals is learned from numbers that can be read in one way only.
+// Reads the numbers of one table. 1234.5 may be written `1 234,5`, `1.234,50`, `1,234.50` or `1.2345e3`. The decimal
+// mark of a number such as `1.234` is inferred from the unambiguous numbers in the same table.
 #pragma once
 
+#include <set>
+#include <span>
 #include <string>
+#include <vector>
+
+#include "scenario/import/sheet.hpp"
+#include "scenario/import/sheet_cell.hpp"
+#include "scenario/import/sheet_units.hpp"
 
 namespace conclave {
 
 class SheetNumbers {
  public:
-  explicit SheetNumbers(char separator) : decimals_(separator == ',' || separator == ' ' ? '.' : 0) {}
+  /// The treatment of `1.234` if neither the separator nor another number shows the decimal mark.
+  enum class IfAmbiguous { reject, assume_decimals };
 
-  /// Learns from a cell that holds a number, with a unit or without.
-  void learn(const std::string& cell);
-  /// The cell with a point before the decimals and nothing between thousands; as it is if it begins with no number.
-  /// Throws TableError if it can be read in two ways, or not in the way of the others.
-  std::string plain(const std::string& cell) const;
+  /// Borrows `warnings`. Each kind of warning is added once.
+  SheetNumbers(char separator, IfAmbiguous policy, std::vector<std::string>& warnings)
+      : separator_(separator), policy_(policy), warnings_(warnings) {}
+
+  /// Must be called for all numeric cells before the first call of quantity().
+  void learn(const std::string& cell, std::size_t line);
+
+  /// The cell in the notation of core/units.hpp, rounded if necessary. `title_unit` applies if the cell has no unit.
+  /// A cell that is not such a quantity is returned for the option's parser to report. Throws TableError, without a
+  /// position, for an ambiguous, infinite or oversized number and for a spreadsheet error.
+  std::string quantity(const std::string& cell, std::size_t line, QuantityKind kind, const std::string& title_unit);
+
+  /// Throws TableError if the last row is labelled as a total and holds the sum of a column.
+  void reject_totals(std::span<const SheetRow> rows) const;
 
  private:
-  char decimals_;  ///< the mark before them; 0 as long as nobody knows
-  std::string example_;
+  /// `.` or `,`; 0 if the table does not show it.
+  char decimal_mark(const WrittenNumber& number) const;
+  char assumed_mark(const WrittenNumber& number, const std::string& cell, std::size_t line);
+  double approximate(const std::string& cell) const;
+  void warn(std::string_view topic, std::size_t line, const std::string& message);
+
+  char separator_;
+  IfAmbiguous policy_;
+  std::vector<std::string>& warnings_;
+  std::set<std::string_view> warned_;
+  std::string with_point_, with_comma_;  ///< the first unambiguous number with each decimal mark
 };
 
 }  // namespace conclave

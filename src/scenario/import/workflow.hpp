@@ -1,14 +1,11 @@
-// Workflows as other tools write them: tasks, the files that they make and take, and who comes before whom. The tasks
-// of a job are made of them.
+// Reads the task graph of a job from another tool's workflow file.
 //
 //   WfCommons   JSON, schema 1.2 to 1.6 (github.com/wfcommons/WfFormat)
-//   DAX         XML of Pegasus, versions 2 and 3
-//   DOT         of Graphviz, where `size` of a node is its work in floating-point operations and that of an edge is in
-//               bytes, as SimGrid has it
+//   DAX         Pegasus XML, versions 2 and 3
+//   DOT         Graphviz. As in SimGrid, `size` is floating-point operations on a node and bytes on an edge.
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -19,39 +16,40 @@
 
 namespace conclave {
 
-struct WorkflowTask {
-  std::string id;
-  std::string name;                            ///< for people
-  std::string skill;                           ///< the program that it runs; may be empty
-  std::optional<double> flops;                 ///< nothing where the file does not say how long it takes
-  std::vector<std::string> after;              ///< ids
-  std::map<std::string, std::uint64_t> makes;  ///< bytes by file
-  std::vector<std::string> takes;              ///< files
+inline constexpr std::size_t kWorkflowTasksMax = 100'000;
+inline constexpr std::size_t kWorkflowDependenciesMax = 4'000'000;
+
+struct WorkflowDependency {
+  std::uint32_t task = 0;   ///< index of an earlier task
+  std::uint64_t bytes = 0;  ///< read from that task's output
+  bool operator==(const WorkflowDependency&) const = default;
 };
 
-/// What is wrong with a workflow, and in which line of it.
+struct WorkflowTask {
+  std::string id;
+  std::string name;                        ///< for traces and outcomes
+  std::string skill;                       ///< the program or process that it runs; may be empty
+  std::vector<std::string> skill_aliases;  ///< other names by which a role may refer to the skill
+  std::optional<double> flops;             ///< absent if the file gives no run time
+  std::uint64_t output_bytes = 0;
+  std::vector<WorkflowDependency> after;  ///< at most one for each task
+};
+
+struct Workflow {
+  std::vector<WorkflowTask> tasks;  ///< in topological order; ties keep the order of the file
+  std::vector<std::string> warnings;
+};
+
+/// A workflow that cannot be read. The message begins with the line, if it is known.
 struct WorkflowError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// The speed of the machine that took the run times of a DAX, as SimGrid has it, and of one that other files are silent
-/// about.
+/// The default speed of the machine on which run times were measured: SimGrid's for DAX, and one for other formats.
 inline constexpr ComputeSpeed kDaxSpeed{4'200'000'000};
 inline constexpr ComputeSpeed kWorkflowSpeed{1'000'000'000};
 
-/// The tasks of a workflow in any of these formats, each after all that it needs, otherwise in the order of the file.
-/// `speed` is that of the machine that the run times are of. Throws WorkflowError.
-std::vector<WorkflowTask> read_workflow(std::string_view text, std::optional<ComputeSpeed> speed);
-
-// By format, in the order of the file; who comes before whom is not judged yet.
-std::vector<WorkflowTask> read_wfcommons(std::string_view text, ComputeSpeed speed);
-std::vector<WorkflowTask> read_dax(std::string_view text, ComputeSpeed speed);
-std::vector<WorkflowTask> read_dot(std::string_view text);
-
-/// `line 12: `, where a word stands in the text for the first time, as a whole; empty if it does not.
-std::string line_of(std::string_view text, std::string_view word);
-
-/// Reads a number as these files have it; `what` says of whom it is. Throws WorkflowError.
-double workflow_number(std::string_view number, std::string_view text, std::string_view what);
+/// Detects the format from the content. `speed` converts run times to work. Throws WorkflowError.
+Workflow read_workflow(std::string_view text, std::optional<ComputeSpeed> speed);
 
 }  // namespace conclave

@@ -1,12 +1,13 @@
-// WfCommons. Up to schema 1.4 everything about a task stands in one place, and tasks name each other; from 1.5 on there
-// is a specification (tasks and files, by their ids) and an execution (run times and programs).
+// WfCommons. Up to schema 1.4 a task is one object, and tasks refer to each other by name. From 1.5 on a workflow has a
+// specification (tasks and files, by id) and an execution (run times and programs).
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <nlohmann/json.hpp>
 
 #include "core/json.hpp"
-#include "scenario/import/workflow.hpp"
+#include "scenario/import/sheet.hpp"
+#include "scenario/import/workflow_graph.hpp"
 
 namespace conclave {
 
@@ -14,132 +15,163 @@ namespace {
 
 using SortedJson = nlohmann::json;
 
-class WfCommons {
- public:
-  WfCommons(std::string_view text, ComputeSpeed speed) : text_(text), speed_(speed), document_(parsed(text)) {}
+/// Printing a value for a message is recursive, so deep nesting would overflow the stack.
+void check_json_depth(const WorkflowSource& source) {
+  constexpr int kDepthMax = 1000;
+  const std::string_view text = source.text();
+  int depth = 0;
+  bool quoted = false;
+  for (std::size_t i = 0; i < text.size(); i++) {
+    const char c = text[i];
+    if (c == '"') quoted = !quoted;
+    if (quoted && c == '\\') i++;
+    if (!quoted) depth += (c == '[' || c == '{') - (c == ']' || c == '}');
+    if (depth > kDepthMax) source.fail(i, {}, fmt::format("values are nested more than {} deep", kDepthMax));
+  }
+}
 
-  std::vector<WorkflowTask> read() {
-    const SortedJson& workflow = in(document_, "workflow");
+SortedJson parse_workflow_json(const WorkflowSource& source) {
+  check_json_depth(source);
+  try {
+    return parse_json<SortedJson>(source.text());
+  } catch (const SortedJson::exception& error) {
+    // "[json.exception.parse_error.101] parse error at line 1, column 2: ..."
+    std::string_view what = error.what();
+    what.remove_prefix(what.find("] ") + 2);
+    if (constexpr std::string_view kPrefix = "parse error at "; what.starts_with(kPrefix))
+      what.remove_prefix(kPrefix.size());
+    source.fail(std::nullopt, {}, what);
+  }
+}
+
+class WfCommonsReader {
+ public:
+  WfCommonsReader(WorkflowGraph& graph, ComputeSpeed speed)
+      : graph_(graph), source_(graph.source()), speed_(speed), document_(parse_workflow_json(source_)) {}
+
+  void read() {
+    const SortedJson& workflow = member(document_, "workflow");
     const SortedJson& specification = workflow.contains("specification") ? workflow["specification"] : workflow;
-    note_files(specification);
-    note_execution(in(workflow, "execution"));
-    const SortedJson& tasks = specification.contains("jobs") ? specification["jobs"] : in(specification, "tasks");
+    const SortedJson& tasks = member(specification, "jobs", "tasks");
     if (!tasks.is_array())
-      throw WorkflowError("there is no list `workflow.specification.tasks`, nor `workflow.tasks`, as WfCommons has it");
-    for (const SortedJson& task : tasks) read_task(task);
-    for (const SortedJson& task : tasks) link(task);
-    return std::move(tasks_);
+      throw WorkflowError(
+          "there is no list `workflow.specification.tasks` or `workflow.tasks`; expected a WfCommons file");
+    nextflow_ = folded(text_of(member(document_, "runtimeSystem", "wms"), "name")) == "nextflow";
+    for (const SortedJson& file : member(specification, "files")) {
+      const std::string id = text_of(file, "id");
+      sizes_[id] = bytes(member(file, "sizeInBytes"), id);
+    }
+    for (const SortedJson& task : member(member(workflow, "execution"), "tasks"))
+      executed_[text_of(task, "id")] = &task;
+    for (std::uint32_t i = 0; i < tasks.size(); i++) read_task(tasks[i], i);
+    for (std::uint32_t i = 0; i < tasks.size(); i++) read_dependencies(tasks[i], i);
   }
 
  private:
-  static SortedJson parsed(std::string_view text) {
-    try {
-      return parse_json<SortedJson>(text);
-    } catch (const SortedJson::parse_error& error) {
-      const std::string_view what =
-          error.what();  // "[json.exception.parse_error.101] parse error at line 1, column 2: …"
-      const std::size_t at = what.find("line ");
-      throw WorkflowError(std::string(at == what.npos ? what : what.substr(at)));
-    }
-  }
-
   /// The value under a key, or null.
-  static const SortedJson& in(const SortedJson& map, const char* key) {
-    static const SortedJson kNone;
-    return map.is_object() && map.contains(key) ? map[key] : kNone;
+  static const SortedJson& member(const SortedJson& object, const char* key) {
+    static const SortedJson kNull;
+    return object.is_object() && object.contains(key) ? object[key] : kNull;
   }
-  /// Under the first of these keys that is there: schemas have renamed some.
-  static const SortedJson& in(const SortedJson& map, const char* key, const char* before) {
-    const SortedJson& found = in(map, key);
-    return found.is_null() ? in(map, before) : found;
+  /// For keys that differ between versions of the schema.
+  static const SortedJson& member(const SortedJson& object, const char* key, const char* other_key) {
+    const SortedJson& found = member(object, key);
+    return found.is_null() ? member(object, other_key) : found;
   }
-  static std::string text_in(const SortedJson& map, const char* key) {
-    const SortedJson& found = in(map, key);
+  static std::string text_of(const SortedJson& object, const char* key) {
+    const SortedJson& found = member(object, key);
     return found.is_string() ? found.get<std::string>() : std::string();
   }
-
   static std::string as_text(const SortedJson& value) {
     return value.is_string() ? value.get<std::string>() : json_line(value);
   }
-
-  double number(const SortedJson& value, const std::string& what) const {
-    return workflow_number(as_text(value), text_, what);
-  }
-  std::uint64_t bytes(const SortedJson& value, const std::string& what) const {
-    return value.is_null() ? 0 : static_cast<std::uint64_t>(number(value, what));
+  static std::string id_of(const SortedJson& task) {
+    std::string id = text_of(task, "id");
+    return id.empty() ? text_of(task, "name") : id;
   }
 
-  void note_files(const SortedJson& specification) {
-    for (const SortedJson& file : in(specification, "files")) {
-      const std::string id = text_in(file, "id");
-      sizes_[id] = bytes(in(file, "sizeInBytes"), fmt::format("the size of `{}`", id));
+  std::uint64_t bytes(const SortedJson& value, const std::string& file) const {
+    return value.is_null() ? 0 : source_.bytes(as_text(value), std::nullopt, file);
+  }
+
+  void read_task(const SortedJson& written, std::uint32_t index) {
+    WorkflowNode node;
+    WorkflowTask& task = node.task;
+    task.id = id_of(written);
+    task.name = text_of(written, "name").empty() ? task.id : text_of(written, "name");
+    if (task.id.empty()) throw WorkflowError(fmt::format("task {} has neither `id` nor `name`", index + 1));
+    const auto executed = executed_.find(task.id);
+    const SortedJson& run = executed == executed_.end() ? written : *executed->second;
+    choose_skill(task, text_of(written, "category"), text_of(member(run, "command"), "program"));
+    if (const SortedJson& seconds = member(run, "runtimeInSeconds", "runtime"); !seconds.is_null())
+      task.flops =
+          source_.number(as_text(seconds), std::nullopt, "run time", task.id) * static_cast<double>(speed_.flops);
+    read_files(written, node);
+    if (task.name != task.id) by_name_.emplace(task.name, index);
+    graph_.add_node(std::move(node));
+  }
+
+  /// In a Nextflow instance the program is a whole script. The name is the process, qualified by its workflows and
+  /// perhaps followed by a tag: `RNASEQ.ALIGN (sample 1)`.
+  void choose_skill(WorkflowTask& task, const std::string& category, const std::string& program) const {
+    const bool named = task.name != task.id;
+    const bool process = nextflow_ || program.find_first_of(named ? "\n " : "\n") != std::string::npos;
+    if (!category.empty()) {
+      task.skill = category;
+    } else if (process) {
+      task.skill = task.name.substr(0, task.name.find(" ("));
+      task.skill_aliases = {program};
+    } else {
+      task.skill = program.empty() && named ? task.name : program;
     }
+    if (process) task.skill_aliases.push_back(task.skill.substr(task.skill.find_last_of(".:") + 1));
   }
 
-  void note_execution(const SortedJson& execution) {
-    for (const SortedJson& task : in(execution, "tasks")) executed_[text_in(task, "id")] = &task;
-  }
-
-  void read_task(const SortedJson& written) {
-    WorkflowTask task;
-    task.name = text_in(written, "name");
-    task.id = text_in(written, "id").empty() ? task.name : text_in(written, "id");
-    if (task.name.empty()) task.name = task.id;
-    if (task.id.empty()) throw WorkflowError(fmt::format("task {} has neither `id` nor `name`", tasks_.size() + 1));
-    const auto known = executed_.find(task.id);
-    const SortedJson& run = known == executed_.end() ? written : *known->second;
-    task.skill = text_in(written, "category");
-    if (task.skill.empty()) task.skill = text_in(in(run, "command"), "program");
-    if (task.skill.empty() && task.name != task.id) task.skill = task.name;  // which is then that of the program
-    const SortedJson& runtime = in(run, "runtimeInSeconds", "runtime");
-    if (!runtime.is_null())
-      task.flops = number(runtime, fmt::format("the run time of `{}`", task.id)) * static_cast<double>(speed_.flops);
-    for (const SortedJson& file : in(written, "inputFiles")) task.takes.push_back(as_text(file));
-    for (const SortedJson& file : in(written, "outputFiles")) task.makes[as_text(file)] = sizes_[as_text(file)];
-    for (const SortedJson& file : in(written, "files")) {
-      const std::string name = text_in(file, "path") + text_in(file, "name");
-      if (text_in(file, "link") == "input")
-        task.takes.push_back(name);
+  void read_files(const SortedJson& written, WorkflowNode& node) const {
+    for (const SortedJson& file : member(written, "inputFiles")) node.inputs.insert(as_text(file));
+    for (const SortedJson& file : member(written, "outputFiles")) {
+      const auto size = sizes_.find(as_text(file));
+      node.outputs[as_text(file)] = size == sizes_.end() ? 0 : size->second;
+    }
+    for (const SortedJson& file : member(written, "files")) {
+      const std::string name = text_of(file, "path") + text_of(file, "name");
+      if (folded(text_of(file, "link")) == "input")
+        node.inputs.insert(name);
       else
-        task.makes[name] = bytes(in(file, "sizeInBytes", "size"), fmt::format("the size of `{}`", name));
+        node.outputs[name] = bytes(member(file, "sizeInBytes", "size"), name);
     }
-    const auto at = static_cast<std::uint32_t>(tasks_.size());
-    if (task.name != task.id) by_name_.emplace(task.name, at);
-    by_id_.emplace(task.id, at);
-    tasks_.push_back(std::move(task));
   }
 
-  /// A dependency may be written at either end, by id or, in older files, by name.
-  void link(const SortedJson& written) {
-    const std::string own = text_in(written, "id").empty() ? text_in(written, "name") : text_in(written, "id");
-    for (const SortedJson& parent : in(written, "parents")) tasks_[find(own)].after.push_back(id_of(parent));
-    for (const SortedJson& child : in(written, "children")) {
-      const std::string id = id_of(child);
-      if (!by_id_.contains(id))
-        throw WorkflowError(fmt::format("{}`{}` comes before `{}`, which is no task", line_of(text_, id), own, id));
-      tasks_[find(id)].after.push_back(own);
-    }
+  /// A dependency may be written at either end, or at both.
+  void read_dependencies(const SortedJson& written, std::uint32_t index) {
+    for (const SortedJson& parent : member(written, "parents"))
+      graph_.add_dependency(resolve(parent, written, "depends on"), index);
+    for (const SortedJson& child : member(written, "children"))
+      graph_.add_dependency(index, resolve(child, written, "has the child"));
   }
-  std::uint32_t find(const std::string& id) const { return by_id_.at(id); }
-  std::string id_of(const SortedJson& reference) const {
+
+  /// A reference is an id or, in older files, a name.
+  std::uint32_t resolve(const SortedJson& reference, const SortedJson& task, std::string_view relation) const {
     const std::string text = as_text(reference);
-    const auto named = by_name_.find(text);
-    return by_id_.contains(text) || named == by_name_.end() ? text : tasks_[named->second].id;
+    if (const std::optional<std::uint32_t> found = graph_.find(text)) return *found;
+    if (const auto named = by_name_.find(text); named != by_name_.end()) return named->second;
+    source_.fail(std::nullopt, text, fmt::format("`{}` {} `{}`, which is not a task", id_of(task), relation, text));
   }
 
-  const std::string_view text_;
+  WorkflowGraph& graph_;
+  const WorkflowSource& source_;
   const ComputeSpeed speed_;
   const SortedJson document_;
+  bool nextflow_ = false;
   std::map<std::string, std::uint64_t> sizes_;
   std::map<std::string, const SortedJson*> executed_;
-  std::map<std::string, std::uint32_t> by_id_, by_name_;
-  std::vector<WorkflowTask> tasks_;
+  std::map<std::string, std::uint32_t> by_name_;
 };
 
 }  // namespace
 
-std::vector<WorkflowTask> read_wfcommons(std::string_view text, ComputeSpeed speed) {
-  return WfCommons(text, speed).read();
+void read_wfcommons(WorkflowGraph& graph, ComputeSpeed speed) {
+  WfCommonsReader(graph, speed).read();
 }
 
 }  // namespace conclave

@@ -1,0 +1,52 @@
+// The syntax of a single table cell: numbers, missing values, and titles with units.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace conclave {
+
+/// A number as it is written. Its value may depend on the rest of the table (sheet_numbers.hpp).
+struct WrittenNumber {
+  enum class Mark {
+    none,      ///< no points and no commas
+    point,     ///< `1.5`, `1,234.5` or `1,234,567`: the decimal mark is a point
+    comma,     ///< `1,5`, `1.234,5` or `1.234.567`
+    ambiguous  ///< `1.234` or `1,234`
+  };
+  bool negative = false;
+  std::string mantissa;  ///< digits, points and commas
+  int exponent = 0;
+  Mark mark = Mark::none;
+  std::string suffix;  ///< the rest of the cell, such as a unit
+};
+
+/// The number at the start of a cell, if there is one.
+std::optional<WrittenNumber> scan_number(std::string_view cell);
+
+/// Whether the cell is a number without a suffix.
+bool is_number(std::string_view cell);
+/// Whether the cell holds only digits.
+bool is_whole_number(std::string_view cell);
+/// Whether the cell is empty or marks a missing value: `-`, `x`, `n/a`, `NaN`.
+bool is_missing(std::string_view cell);
+/// Whether the cell is positive infinity: `inf`, `Infinity`, `∞`.
+bool is_infinite(std::string_view cell);
+/// Whether the cell is the result of a failed formula: `#N/A`, `#DIV/0!`.
+bool is_spreadsheet_error(std::string_view cell);
+
+struct ColumnTitle {
+  std::string name;
+  std::string unit;  ///< empty if the title has no brackets
+};
+
+/// Splits `Within (min)` or `Within [min]` at its last opening bracket.
+ColumnTitle split_title(std::string_view title);
+
+/// For a row of units below the header: the unit in one of its cells, without brackets; empty if there is none.
+std::string unit_in_cell(const std::string& cell);
+/// Whether the cell can be the label of such a row.
+bool is_units_label(std::string_view cell);
+
+}  // namespace conclave

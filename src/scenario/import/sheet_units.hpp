@@ -1,0 +1,36 @@
+// Converts a table's numbers to the exact notation of core/units.hpp, which has no exponents and does not round.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace conclave {
+
+enum class QuantityKind { number, integer, duration, size, bandwidth, speed, probability, other };
+
+/// The kind of an option, given the name of its type (ParamTable::Param::type).
+QuantityKind quantity_kind(std::string_view type);
+
+/// The standard spelling of a unit of this kind: `min` for `MIN` and `minutes`. Returns nothing for an unknown unit,
+/// and for one that confuses bits with bytes (`Mb` as a size, `MBps` as a bandwidth).
+std::optional<std::string> standard_unit(QuantityKind kind, std::string_view written);
+
+/// An exact non-negative number: `digits` times ten to the power of `exponent`.
+class DecimalNumber {
+ public:
+  DecimalNumber(std::string digits, long exponent);
+
+  bool is_zero() const { return digits_.empty(); }
+  /// Positional notation without redundant zeros.
+  std::string text() const;
+  /// The text with `unit`, rounded to the resolution of the kind (1 ns, 1 B, six decimals) if it is finer. Returns
+  /// nothing if the value is too large. `unit` must be a standard unit, or empty for a plain number.
+  std::optional<std::string> rounded_text(QuantityKind kind, const std::string& unit) const;
+
+ private:
+  std::string digits_;  ///< no leading or trailing zeros
+  long exponent_;
+};
+
+}  // namespace conclave

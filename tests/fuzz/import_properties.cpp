@@ -1,0 +1,153 @@
+#include "fuzz/import_properties.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <set>
+#include <sstream>
+#include <stdexcept>
+
+#include "scenario/import/round_trip_table.hpp"
+#include "scenario/import/table_options.hpp"
+#include "scenario/import/workflow.hpp"
+
+namespace conclave::fuzz {
+
+namespace {
+
+struct FuzzedRecord {
+  std::string name;
+  Factor reserve;
+  Duration within{};
+  ByteCount input;
+  ComputeSpeed operations;
+  Probability spread;
+  std::uint32_t capacity = 0;
+  static const ParamTable& params() {
+    static const auto table = Params<FuzzedRecord>()
+                                  .add("name", &FuzzedRecord::name, "")
+                                  .add("reserve", &FuzzedRecord::reserve, "")
+                                  .add("within", &FuzzedRecord::within, "")
+                                  .add("input", &FuzzedRecord::input, "")
+                                  .add("operations", &FuzzedRecord::operations, "")
+                                  .add("spread", &FuzzedRecord::spread, "")
+                                  .add("capacity", &FuzzedRecord::capacity, "");
+    return table;
+  }
+};
+
+struct ImportViolation : std::logic_error {
+  using std::logic_error::logic_error;
+};
+
+void require_import(bool holds, const char* property) {
+  if (!holds) throw ImportViolation(property);
+}
+
+// Each of the following returns the meaning of a table as text, or the empty string if the table is rejected.
+
+std::string meaning_as_round_trips(std::string_view text) {
+  const RoundTripTable table = read_round_trips(text);
+  const std::size_t size = table.names.size();
+  require_import(size > 0 && std::set(table.names.begin(), table.names.end()).size() == size, "regions are distinct");
+  require_import(table.round_trips.size() == size, "there is a row for each region");
+  std::string meaning;
+  for (std::size_t a = 0; a < size; a++) {
+    require_import(table.round_trips[a].size() == size, "there is a column for each region");
+    meaning += table.names[a] + ":";
+    for (std::size_t b = 0; b <= a; b++) {
+      const Duration time = table.round_trips[a][b];
+      require_import(time >= Duration() && time == table.round_trips[b][a],
+                     "round trips are symmetric and not negative");
+      meaning += fmt::format(" {}", time.count());
+    }
+  }
+  return meaning;
+}
+
+std::string meaning_as_costs(std::string_view text) {
+  Diagnostics diagnostics;
+  std::vector<std::string> warnings;
+  const Value rows = read_cost_table(text, 3, {diagnostics, warnings});
+  if (!diagnostics.empty()) return {};
+  std::set<std::size_t> lengths;
+  for (const Value& row : rows.items) {
+    std::istringstream cells(row.text);
+    std::size_t length = row.items.size();
+    Factor cost;
+    for (std::string cell; cells >> cell; length++)
+      require_import(cell == "-" || !parse(cell, cost), "costs are numbers");
+    lengths.insert(length);
+  }
+  require_import(lengths.size() == 1, "rows of costs have equal lengths");
+  return params_detail::inline_text(rows);
+}
+
+std::string meaning_as_records(std::string_view text) {
+  Diagnostics diagnostics;
+  std::vector<std::string> warnings;
+  const Value rows = read_record_table(text, FuzzedRecord::params(), {diagnostics, warnings});
+  require_import(!rows.items.empty(), "a table of records has a row");
+  for (const Value& row : rows.items) {
+    FuzzedRecord record;
+    FuzzedRecord::params().read(row, &record, diagnostics);
+  }
+  return diagnostics.empty() ? params_detail::inline_text(rows) : "";
+}
+
+bool accepted_as_table(std::string_view text, std::string (*meaning)(std::string_view)) {
+  const auto read = [&](std::string_view variant) {
+    try {
+      return meaning(variant);
+    } catch (const TableError&) {
+      return std::string();
+    }
+  };
+  const std::string result = read(text);
+  if (result.empty() || text.starts_with("\xef\xbb\xbf") || text.find('\r') != text.npos) return !result.empty();
+  std::string windows = "\xef\xbb\xbf";
+  for (const char c : text) windows += c == '\n' ? "\r\n" : std::string(1, c);
+  require_import(read(windows) == result, "a table saved on Windows means the same");
+  return true;
+}
+
+bool accepted_as_workflow(std::string_view text) {
+  Workflow workflow;
+  try {
+    workflow = read_workflow(text, std::nullopt);
+  } catch (const WorkflowError&) {
+    return false;
+  }
+  require_import(!workflow.tasks.empty(), "a workflow has a task");
+  std::set<std::string> ids;
+  for (std::size_t i = 0; i < workflow.tasks.size(); i++) {
+    const WorkflowTask& task = workflow.tasks[i];
+    require_import(ids.insert(task.id).second, "task ids are distinct");
+    require_import(task.flops.value_or(0) >= 0, "work is not negative");
+    std::set<std::uint32_t> before;
+    for (const WorkflowDependency& dependency : task.after) {
+      require_import(dependency.task < i && before.insert(dependency.task).second, "a task follows its dependencies");
+      require_import(dependency.bytes <= workflow.tasks[dependency.task].output_bytes,
+                     "a task reads only what is written");
+    }
+  }
+  return true;
+}
+
+}  // namespace
+
+ImportResult check_imports(std::string_view text) {
+  ImportResult result;
+  try {
+    result.accepted += accepted_as_workflow(text);
+    for (const auto meaning : {meaning_as_round_trips, meaning_as_costs, meaning_as_records})
+      result.accepted += accepted_as_table(text, meaning);
+  } catch (const ImportViolation& violation) {
+    result.violation = fmt::format("violated: {}", violation.what());
+  } catch (const std::exception& error) {
+    result.violation = fmt::format("unexpected exception: {}", error.what());
+  }
+  return result;
+}
+
+}  // namespace conclave::fuzz
