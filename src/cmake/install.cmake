@@ -24,7 +24,7 @@ install(DIRECTORY scenarios platforms analysis DESTINATION share/conclave
 install(PROGRAMS tests/programs/node.py DESTINATION share/conclave/tests/programs)  # scenarios/programs/ runs it
 install(FILES ${TOLD}/scenario.schema.json DESTINATION share/conclave)
 install(DIRECTORY docs DESTINATION share/doc/conclave PATTERN templates EXCLUDE)
-install(FILES README.md CHANGELOG.md CONTRIBUTING.md LICENSE DESTINATION share/doc/conclave)
+install(FILES README.md CHANGELOG.md CONTRIBUTING.md LICENSE THIRD_PARTY_NOTICES.md DESTINATION share/doc/conclave)
 install(FILES platforms/README.md DESTINATION share/doc/conclave/platforms)
 install(FILES LICENSE DESTINATION share/doc/conclave RENAME copyright)
 install(FILES ${TOLD}/conclave.1 DESTINATION share/man/man1)
@@ -34,6 +34,7 @@ install(FILES ${TOLD}/conclave.fish DESTINATION share/fish/vendor_completions.d)
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME conclave-dev)
 install(TARGETS conclave_library conclave_main ARCHIVE DESTINATION lib)
+install(FILES THIRD_PARTY_NOTICES.md DESTINATION share/doc/conclave-dev)
 foreach(header ${PUBLIC_HEADERS})
   get_filename_component(folder ${header} DIRECTORY)
   string(REGEX REPLACE "^compat/" "" folder ${folder})  # forwarding headers keep their released paths

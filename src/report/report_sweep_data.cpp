@@ -1,4 +1,4 @@
-// What the report of a sweep shows: its points, its runs and their metrics as columns.
+// The data of a sweep's report: its points, and the result and the metrics of each run (web/src/sweep.js).
 
 #include <fmt/format.h>
 
@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "core/json.hpp"
 #include "process/shell_word.hpp"
 #include "report/columns.hpp"
 #include "report/report_page.hpp"
@@ -19,13 +20,14 @@ using Json = nlohmann::ordered_json;
 
 namespace {
 
-/// The runs of a sweep, a column for each metric; what a run does not have is no number.
+/// The runs of a sweep as columns. A metric that a run lacks is NaN.
 class SweepTable {
  public:
   void add(const RunRecord& run) {
     points_.push_back(static_cast<std::int64_t>(run.point));
-    seeds_.push_back(static_cast<std::int64_t>(run.seed));
-    ends_.push_back(number_of(end_of(run)));
+    seeds_ += fmt::format("{} ", run.seed);
+    results_.push_back(number_of(result_of(run)));
+    failures_ += !run.ok() || run.verdict != "pass";
     for (const Metric& metric : run.metrics) {
       const auto [found, added] = columns_.try_emplace({metric.name, metric.unit}, metrics_.size());
       if (added) metrics_.emplace_back();
@@ -35,18 +37,21 @@ class SweepTable {
     }
   }
 
-  std::size_t runs() const { return points_.size(); }
-  std::size_t failures() const {
-    std::size_t failures = 0;
-    for (const std::int64_t end : ends_) failures += ends_listed_[static_cast<std::size_t>(end)] != "pass";
-    return failures;
+  /// `60 runs at 12 points: 20 failed.`
+  std::string summary(std::size_t points) const {
+    const auto counted = [](std::size_t count, std::string_view noun) {
+      return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+    };
+    const std::string start = fmt::format("{} at {}", counted(points_.size(), "run"), counted(points, "point"));
+    if (points_.empty()) return start + ".";
+    return fmt::format("{}: {}.", start, failures_ == 0 ? "all passed" : fmt::format("{} failed", failures_));
   }
 
   std::string pack(Json about) {
     Columns packed;
     packed.add("point", points_);
-    packed.add("seed", seeds_);
-    packed.add("end", ends_);
+    packed.add_text("seeds", seeds_);
+    packed.add("result", results_);
     Json metrics = Json::array();
     for (const auto& [metric, at] : columns_) {
       metrics_[at].resize(points_.size(), std::numeric_limits<double>::quiet_NaN());
@@ -54,27 +59,33 @@ class SweepTable {
       metrics.push_back({{"name", metric.first}, {"unit", metric.second}});
     }
     about["metrics"] = std::move(metrics);
-    about["ends"] = ends_listed_;
+    about["results"] = std::move(distinct_results_);
     return packed.pack(std::move(about));
   }
 
  private:
-  /// How a run ended, as failures are counted.
-  static std::string end_of(const RunRecord& run) {
-    if (!run.ok()) return run.reason.empty() ? run.status : fmt::format("{}: {}", run.status, run.reason);
-    return run.verdict == "pass" ? run.verdict : "a check failed";
+  static Json result_of(const RunRecord& run) {
+    Json checks = Json::array();
+    return {{"status", run.status},
+            {"reason", run.reason},
+            {"verdict", run.verdict},
+            {"failed_checks", std::move(checks)},
+            {"warnings", Json::array()}};
   }
 
-  std::int64_t number_of(const std::string& end) {
-    const auto [found, added] = ends_seen_.try_emplace(end, ends_listed_.size());
-    if (added) ends_listed_.push_back(end);
+  /// Most runs end alike, so each distinct result is stored once.
+  std::int64_t number_of(Json result) {
+    const auto [found, added] = result_numbers_.try_emplace(json_line(result), distinct_results_.size());
+    if (added) distinct_results_.push_back(std::move(result));
     return static_cast<std::int64_t>(found->second);
   }
 
-  std::vector<std::int64_t> points_, seeds_, ends_;
-  std::map<std::string, std::size_t> ends_seen_;
-  std::vector<std::string> ends_listed_;
-  std::map<std::pair<std::string, std::string>, std::size_t> columns_;
+  std::vector<std::int64_t> points_, results_;
+  std::string seeds_;  ///< as text, because a number in JavaScript has only 53 bits
+  std::size_t failures_ = 0;
+  std::map<std::string, std::size_t> result_numbers_;
+  Json distinct_results_ = Json::array();
+  std::map<std::pair<std::string, std::string>, std::size_t> columns_;  ///< by name and unit
   std::vector<std::vector<double>> metrics_;
 };
 
@@ -103,9 +114,7 @@ ReportPage report_of_sweep(const std::filesystem::path& database) {
   store.each_run([&](RunRecord&& run) {
     if (plan.includes(run)) table.add(run);
   });
-  const std::string sentence =
-      fmt::format("{} runs at {} points: {}.", table.runs(), plan.points.size(),
-                  table.failures() == 0 ? "all checks hold" : fmt::format("{} failed", table.failures()));
+  const std::string sentence = table.summary(plan.points.size());
   Json about{{"of", "sweep"}, {"title", plan.title}, {"sentence", sentence}, {"paths", plan.paths}};
   about["points"] = points_json(plan);
   about["scenario"] = plan.provenance.scenario;

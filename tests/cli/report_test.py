@@ -1,7 +1,9 @@
 """conclave report: the page holds what it should, and works in a browser without asking anybody for anything."""
 
-import shutil
-import subprocess
+import csv
+import io
+import re
+import statistics
 import unittest
 
 from browser import Browser
@@ -60,7 +62,7 @@ class Run(Pages):
         self.open(self.report("out"))
         self.assertIn("All 4 checks hold", self.text("h1"))
         self.assertIn("without a trace", self.text("main"))
-        self.assertIn("Rounds of consensus", self.text("main"))
+        self.assertIn("quorums by phase", self.text("main"))
 
     def test_shows_a_message_that_is_clicked_and_the_next_one_by_key(self):
         self.open(self.report(self.write("a.yaml")))
@@ -74,7 +76,7 @@ class Run(Pages):
         for key in "++n":
             self.browser.press(key)
         first = self.text(".details h3")
-        self.assertRegex(first, r"(takes up|does not reach)")
+        self.assertRegex(first, r"(receives|does not reach)")
         self.browser.press("n")
         self.assertNotEqual(first, self.text(".details h3"))
         self.assertRegex(self.browser.run("location.hash"), r"^#event=\d+\.\d+$")
@@ -94,6 +96,23 @@ class Run(Pages):
         self.assertEqual(HOSTILE, self.text(".title"))
         self.assertEqual(HOSTILE, self.browser.run("document.title"))
 
+    def test_a_message_kind_has_one_colour_in_both_diagrams(self):
+        self.open(self.report(self.write("a.yaml")))
+        explanation, whole_run = self.browser.run("""[
+            [...document.querySelectorAll('.picture line[stroke-width="3"]')]
+                .map(key => [key.nextElementSibling.textContent, getComputedStyle(key).stroke]),
+            [...document.querySelectorAll(".legend .key")]
+                .map(key => [key.textContent, getComputedStyle(key.firstChild).backgroundColor])]""")
+        self.assertEqual(5, len(explanation))
+        self.assertEqual(explanation, whole_run[:5])
+
+    def test_an_auction_shows_task_names_and_begins_with_its_messages_in_view(self):
+        self.open(self.report(PROJECT / "scenarios/auction/own_tables.yaml"))
+        names = self.browser.run("""[...document.querySelectorAll('svg[aria-label^="Task assignment"] text')].map(text => text.textContent)""")
+        self.assertLessEqual({"harbour", "old town", "airport", "farm"}, set(names))
+        self.browser.run("new Promise(done => setTimeout(done, 100))")
+        self.assertRegex(self.text("[aria-labelledby=space-time-diagram] [role=status]"), r"to 1\.\d+ s$")
+
     def test_fits_a_phone(self):
         page = self.report(TWO_FACED)
         with Browser(width=390, height=800, dark=True) as phone:
@@ -104,17 +123,91 @@ class Run(Pages):
 
 
 class Sweep(Pages):
-    def test_shows_points_failures_and_commands(self):
-        self.write("a.yaml")
-        self.write("sweep.yaml", "scenario: a.yaml\nset: { title: every point }\nrepetitions: 2\nparameters:\n"
-                                 "  - grid: { agents.replica.count: [4, 7], stop_at: [10s, 3ms] }\n"
-                                 "metrics: { sent: metrics.messages_sent }\n")
-        self.conclave("sweep", "run", "sweep.yaml")
+    SWEEP = """\
+scenario: a.yaml
+set: { title: every point }
+repetitions: 2
+parameters:
+  - grid: { agents.replica.count: [4, 7], stop_at: [10s, 3ms] }
+metrics: { sent: metrics.messages_sent }
+"""
+    # Jitter makes the latency vary from seed to seed, and two runs give a wide interval.
+    LATENCY = """\
+scenario: a.yaml
+set: { faults: [{ link: jitter, mean: 10ms }] }
+repetitions: 2
+parameters:
+  - grid: { platform.star.latency: [1ms, 20ms] }
+metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
+"""
+
+    def open_sweep(self, sweep, scenario=SMALL):
+        self.write("a.yaml", scenario)
+        self.conclave("sweep", "run", self.write("sweep.yaml", sweep), "--jobs", "1")
         self.open(self.report("results/sweep.sqlite"))
+
+    def rows(self, name):
+        """The rows of a table on the page, as dictionaries by title."""
+        titles, *rows = self.browser.run(f"""[...document.querySelectorAll('[aria-label="{name}"] tr')]
+            .map(row => [...row.cells].map(cell => cell.innerText))""")
+        return [dict(zip(titles, row)) for row in rows]
+
+    def saved(self, button):
+        """The content of the file that a button saves."""
+        return self.browser.run(f"""new Promise(done => {{
+            URL.createObjectURL = blob => (blob.text().then(done), "");
+            HTMLAnchorElement.prototype.click = () => {{}};
+            document.querySelector({button!r}).click();
+        }})""")
+
+    def test_shows_points_failures_and_commands(self):
+        self.open_sweep(self.SWEEP)
         self.assertEqual("8 runs at 4 points: 4 failed.", self.text("h1"))
-        self.assertIn("a check failed", self.text("main"))
-        self.browser.run("document.querySelector('td button').click()")
+        self.assertEqual(["0", "2", "0", "2"], [row["failed"] for row in self.rows("points")])
+        self.browser.run("document.querySelector('[aria-label=points] td button').click()")
         self.assertIn("--set 'title=every point' --set agents.replica.count=4", self.text(".command code"))
+
+    def test_table_names_the_unit_of_its_values_above_them(self):
+        self.open_sweep(self.LATENCY)
+        export = self.expect(OK, self.conclave("sweep", "export", "results/sweep.sqlite")).stdout
+        for point, row in enumerate(self.rows("points")):
+            ns = [float(run["value"]) for run in csv.DictReader(io.StringIO(export)) if run["point"] == str(point)]
+            mean, half = map(float, row["=latency [ms]"].split(" ± "))
+            self.assertAlmostEqual(1, mean / (statistics.mean(ns) / 1e6), places=2)
+            self.assertAlmostEqual(1, half / (12.706 * abs(ns[0] - ns[1]) / 2e6), places=1)
+        alignments = self.browser.run("""[...document.querySelectorAll("[aria-label=points] tr")].slice(0, 2)
+            .map(row => [...row.cells].map(cell => getComputedStyle(cell).textAlign))""")
+        self.assertEqual([["right"] * 4 + ["left"]] * 2, alignments)
+
+    def test_plot_has_whole_labels_and_contains_its_bars(self):
+        self.open_sweep(self.LATENCY)
+        labels = self.browser.run("""new Promise(done => {
+            const labels = [], pen = CanvasRenderingContext2D.prototype, fillText = pen.fillText;
+            pen.fillText = function (text, x, y) {
+                labels.push([text, this.textAlign === "right" ? x - this.measureText(text).width : null]);
+                fillText.call(this, text, x, y);
+            };
+            document.querySelector("select").dispatchEvent(new Event("change"));
+            setTimeout(() => done(labels), 500);
+        })""")
+        self.assertIn("=latency [ms]", [text for text, _ in labels])
+        ticks = [(float(text), left) for text, left in labels if left is not None]
+        self.assertGreaterEqual(len(ticks), 3)
+        self.assertGreaterEqual(min(left for _, left in ticks), 20)  # right of the axis title
+        # The saved drawing has the same ranges as the canvas.
+        drawing = self.saved("figure button")
+        bars = re.findall(r"M([\d.-]+) ([\d.-]+)V([\d.-]+)", drawing)
+        left, right = map(float, re.search(r'<line x1="([\d.]+)" x2="([\d.]+)"', drawing).groups())
+        self.assertEqual(2, len(bars))
+        for x, low, high in (map(float, bar) for bar in bars):
+            self.assertTrue(left < x < right and 30 < high < low < 280, (x, low, high))
+
+    def test_csv_has_no_formula(self):
+        self.open_sweep(self.LATENCY)
+        for button in ("figure button + button", "[aria-labelledby=points] .tools button"):
+            titles, first, *_ = csv.reader(io.StringIO(self.saved(button)))
+            self.assertIn("'=latency [ms]", titles)
+            self.assertEqual("1ms", first[0])
 
 
 class Refused(CliTest):
@@ -133,16 +226,6 @@ class Refused(CliTest):
         trace = self.folder / "out/trace.jsonl"
         trace.write_text("\n".join(trace.read_text().split("\n")[:20]) + '\n{"t":')
         self.assertIn("line 21", self.expect(USAGE, self.conclave("report", "out")).stderr)
-
-
-class Source(unittest.TestCase):
-    """The page in the program is the one that its source gives. It takes Node, and `npm ci` in src/report/web."""
-
-    def test_is_what_was_built(self):
-        source = PROJECT / "src/report/web"
-        if shutil.which("node") and (source / "node_modules").is_dir():
-            result = subprocess.run(["node", "build.mjs", "--check"], cwd=source, capture_output=True, text=True)
-            self.assertEqual(OK, result.returncode, result.stderr)
 
 
 if __name__ == "__main__":

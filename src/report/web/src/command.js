@@ -1,4 +1,4 @@
-// A command to type again.
+// A shell command with a button that copies it.
 import { h } from "./dom.js";
 
 export function commandLine(command) {
@@ -16,4 +16,15 @@ export function commandLine(command) {
     },
   }, "copy");
   return h("div", { class: "command" }, code, copy);
+}
+
+/** A button for a table cell that shows `command` inside the element `holder`. */
+export function commandButton(command, holder) {
+  return h("button", {
+    type: "button",
+    onclick: () => {
+      holder.replaceChildren(commandLine(command));
+      holder.scrollIntoView({ block: "nearest" });
+    },
+  }, "command");
 }

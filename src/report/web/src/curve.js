@@ -1,95 +1,171 @@
-// Curves, with the times of faults shaded behind them. Each can be saved, as a drawing and as numbers.
+// Line and scatter plots with confidence bars and shaded fault intervals. Each can be saved as SVG and as CSV.
 import uPlot from "uplot";
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
-import { ticks } from "./units.js";
+import { tickLabel, ticks } from "./units.js";
 
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
+const CHARACTER_WIDTH = 7.5; // of a 12 px font, at most
+const CAP = 4; // half the width of the ends of a confidence bar
 
-const short = (value) => String(Number(value.toPrecision(4)));
+/** The y range: it includes zero, all values and all confidence bars. */
+function yRange(lines) {
+  let [low, high] = [0, 0];
+  for (const { values, halves } of lines) {
+    values.forEach((value, i) => {
+      if (value == null) return;
+      low = Math.min(low, value - (halves?.[i] ?? 0));
+      high = Math.max(high, value + (halves?.[i] ?? 0));
+    });
+  }
+  const margin = 0.06 * (high - low);
+  return margin > 0 ? [low < 0 ? low - margin : 0, high > 0 ? high + margin : 0] : [0, 1];
+}
 
-function drawing({ title, x, lines, faults = [] }) {
-  const [width, height, left, top, bottom] = [640, 320, 60, 30, 40];
-  const all = lines.flatMap((line) => line.values.filter((value) => value != null));
-  const most = Math.max(...all, 0) || 1;
-  const from = x.values[0];
-  const until = x.values[x.values.length - 1];
-  const at = (value) => left + ((value - from) / (until - from || 1)) * (width - left - 10);
-  const up = (value) => height - bottom - (value / most) * (height - top - bottom);
+/** The x range. Labelled values get a margin, so that the outer bars and labels lie inside the plot. */
+function xRange({ values, labels }) {
+  const [from, until] = [values[0], values[values.length - 1]];
+  const margin = from === until ? Math.abs(from) / 2 || 1 : labels ? 0.05 * (until - from) : 0;
+  return [from - margin, until + margin];
+}
+
+/** The labelled x values whose labels do not overlap on an axis of `width` pixels. */
+function labelledTicks(x, width) {
+  const [from, until] = xRange(x);
+  let free = -Infinity;
+  return x.values.filter((value) => {
+    const middle = ((value - from) / (until - from)) * width;
+    const half = (x.labels.get(value).length * CHARACTER_WIDTH) / 2 + 4;
+    if (middle - half < free) return false;
+    free = middle + half;
+    return true;
+  });
+}
+
+const labelWidth = (labels) => Math.max(...labels.map((label) => label.length), 1) * CHARACTER_WIDTH;
+
+function drawing({ title, x, y, lines, faults = [] }) {
+  const [[from, until], [low, high]] = [xRange(x), yRange(lines)];
+  const yTicks = ticks(low, high, 6);
+  const [width, top, bottom] = [640, 30, 280];
+  const [left, right, height] = [labelWidth(yTicks.map(tickLabel)) + 36, width - 20, bottom + 46 + 16 * lines.length];
+  const across = (value) => Number((left + ((value - from) / (until - from)) * (right - left)).toFixed(1));
+  const up = (value) => Number((bottom - ((value - low) / (high - low)) * (bottom - top)).toFixed(1));
   const text = (px, py, words, more) => svg("text", { x: px, y: py, "font-size": 12, fill: "#333", ...more }, words);
   const shades = faults.map(([begin, end]) => {
-    const [a, b] = [at(Math.max(begin, from)), at(Math.min(end, until))];
-    return b > a && svg("rect", { x: a, width: b - a, y: top, height: height - top - bottom, fill: "#b3261e", opacity: 0.12 });
+    const [a, b] = [across(Math.max(begin, from)), across(Math.min(end, until))];
+    return b > a && svg("rect", { x: a, width: b - a, y: top, height: bottom - top, fill: "#b3261e", opacity: 0.12 });
   });
   const style = getComputedStyle(document.documentElement);
   const curves = lines.map((line, i) => {
     const stroke = style.getPropertyValue(COLOURS[i % COLOURS.length]).trim();
-    const points = x.values.flatMap((value, j) => (line.values[j] == null ? [] : [`${at(value).toFixed(1)},${up(line.values[j]).toFixed(1)}`]));
+    const points = x.values.flatMap((value, j) => (line.values[j] == null ? [] : [[across(value), up(line.values[j])]]));
+    const bar = (half, j) => {
+      const [px, a, b] = [across(x.values[j]), up(line.values[j] - half), up(line.values[j] + half)];
+      return svg("path", { d: `M${px - CAP} ${a}h${2 * CAP}M${px} ${a}V${b}M${px - CAP} ${b}h${2 * CAP}`, fill: "none", stroke });
+    };
     return [
-      line.dots ? points.map((point) => svg("circle", { cx: point.split(",")[0], cy: point.split(",")[1], r: 2.5, fill: stroke }))
-        : svg("polyline", { points: points.join(" "), fill: "none", stroke, "stroke-width": 1.6 }),
-      (line.halves || []).map((half, j) => half != null && svg("line", { x1: at(x.values[j]), x2: at(x.values[j]), y1: up(line.values[j] - half), y2: up(line.values[j] + half), stroke })),
-      text(width - 10, top + 4 + 15 * i, line.name, { "text-anchor": "end", fill: stroke }),
+      !line.dots && svg("polyline", { points: points.join(" "), fill: "none", stroke, "stroke-width": 1.6 }),
+      (line.dots || points.length < 40) && points.map(([cx, cy]) => svg("circle", { cx, cy, r: 2.5, fill: stroke })),
+      (line.halves || []).map((half, j) => half > 0 && bar(half, j)),
+      text(left, bottom + 52 + 16 * i, line.name, { fill: stroke }),
     ];
   });
   return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, "font-family": "sans-serif" },
     svg("rect", { width, height, fill: "white" }), text(left, 18, title, { "font-size": 14 }), shades,
-    (x.labels ? x.values : ticks(from, until, 6)).map((value) => text(at(value), height - 22, x.labels?.get(value) ?? short(value), { "text-anchor": "middle" })),
-    ticks(0, most, 5).map((value) => [
-      svg("line", { x1: left, x2: width - 10, y1: up(value), y2: up(value), stroke: "#ddd" }),
-      text(left - 6, up(value) + 4, short(value), { "text-anchor": "end" })]),
-    curves, text(width / 2, height - 6, x.name, { "text-anchor": "middle" })).outerHTML;
+    (x.labels ? labelledTicks(x, right - left) : ticks(from, until, 6)).map((value) =>
+      text(across(value), bottom + 18, x.labels?.get(value) ?? tickLabel(value), { "text-anchor": "middle" })),
+    yTicks.map((value) => [
+      svg("line", { x1: left, x2: right, y1: up(value), y2: up(value), stroke: "#ddd" }),
+      text(left - 6, up(value) + 4, tickLabel(value), { "text-anchor": "end" })]),
+    curves,
+    text((left + right) / 2, bottom + 34, x.name, { "text-anchor": "middle" }),
+    text(0, 0, y, { "text-anchor": "middle", transform: `translate(16 ${(top + bottom) / 2}) rotate(-90)` })).outerHTML;
+}
+
+const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
+
+function paintFaults(plot, faults) {
+  plot.ctx.fillStyle = colour("--shade");
+  for (const [from, until] of faults) {
+    const left = Math.max(plot.valToPos(from, "x", true), plot.bbox.left);
+    const right = Math.min(plot.valToPos(until, "x", true), plot.bbox.left + plot.bbox.width);
+    if (right > left) plot.ctx.fillRect(left, plot.bbox.top, right - left, plot.bbox.height);
+  }
+}
+
+function paintBars(plot, x, lines) {
+  const { ctx, bbox } = plot;
+  const cap = CAP * uPlot.pxRatio;
+  ctx.save();
+  ctx.beginPath();
+  ctx.rect(bbox.left, bbox.top, bbox.width, bbox.height);
+  ctx.clip(); // for a zoomed plot
+  ctx.lineWidth = uPlot.pxRatio;
+  lines.forEach((line, i) => {
+    if (!line.halves || !plot.series[i + 1].show) return;
+    ctx.strokeStyle = colour(COLOURS[i % COLOURS.length]);
+    ctx.beginPath();
+    line.halves.forEach((half, j) => {
+      if (!(half > 0)) return;
+      const middle = plot.valToPos(x.values[j], "x", true);
+      const ends = [-half, half].map((offset) => plot.valToPos(line.values[j] + offset, "y", true));
+      ctx.moveTo(middle, ends[0]);
+      ctx.lineTo(middle, ends[1]);
+      for (const end of ends) {
+        ctx.moveTo(middle - cap, end);
+        ctx.lineTo(middle + cap, end);
+      }
+    });
+    ctx.stroke();
+  });
+  ctx.restore();
+}
+
+function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
+  const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { stroke: colour("--line") }, labelSize: 20 };
+  const labelled = x.labels && {
+    splits: (plot) => labelledTicks(x, plot.bbox.width / uPlot.pxRatio),
+    values: (_, marks) => marks.map((mark) => x.labels.get(mark)),
+  };
+  const whole = (from, until) => from <= x.values[0] && until >= x.values[x.values.length - 1];
+  return {
+    width,
+    height,
+    scales: {
+      x: { time: false, range: (_, from, until) => (whole(from, until) ? xRange(x) : [from, until]) },
+      y: { range: (plot) => yRange(lines.filter((_, i) => plot.series[i + 1].show)) },
+    },
+    axes: [
+      { ...axis, label: x.name, size: 34, ...labelled },
+      { ...axis, label: y, values: (_, marks) => marks.map(tickLabel), size: (_, labels) => labelWidth(labels ?? []) + 20 },
+    ],
+    series: [{ label: x.name, ...(x.labels && { value: (_, value) => x.labels.get(value) ?? "--" }) }, ...lines.map((line, i) => ({
+      label: line.name,
+      stroke: colour(COLOURS[i % COLOURS.length]),
+      width: line.dots ? 0 : 1.6,
+      spanGaps: true,
+      points: line.dots ? { show: true, size: 5, fill: colour(COLOURS[i % COLOURS.length]) } : { show: x.values.length < 40 },
+    }))],
+    hooks: { drawClear: [(plot) => paintFaults(plot, faults)], draw: [(plot) => paintBars(plot, x, lines)] },
+  };
 }
 
 /**
- * A figure: `x` is { name, values, labels? }, labels a map from values to texts; `lines` are { name, values, halves?, dots? }
- * with as many values, null where there is none; halves are of confidence intervals; `faults` are [from, until] on the x axis.
+ * A figure.
+ * - `x` is { name, values, labels? }: the values ascend, and `labels` maps each to its text.
+ * - `y` is the title of the y axis, with its unit.
+ * - `lines` are { name, values, halves?, dots?, column? }: a value or null for each x, the half-widths of the confidence
+ *   intervals, and the title in the CSV file if it differs from the name.
+ * - `faults` are intervals [from, until] on the x axis.
  */
 export function curve(shown) {
-  const { title, x, lines, faults = [] } = shown;
-  const holder = h("div", { role: "img", "aria-label": `${title}: ${lines.map((line) => line.name).join(", ")} over ${x.name}. The CSV has the numbers.` });
-  const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
-  const shade = (plot) => {
-    plot.ctx.fillStyle = colour("--shade");
-    for (const [from, until] of faults) {
-      const left = Math.max(plot.valToPos(from, "x", true), plot.bbox.left);
-      const right = Math.min(plot.valToPos(until, "x", true), plot.bbox.left + plot.bbox.width);
-      if (right > left) plot.ctx.fillRect(left, plot.bbox.top, right - left, plot.bbox.height);
-    }
-  };
-  const bars = (plot) => {
-    lines.forEach((line, i) => {
-      if (!line.halves) return;
-      plot.ctx.strokeStyle = colour(COLOURS[i % COLOURS.length]);
-      line.halves.forEach((half, j) => {
-        if (half == null) return;
-        const left = plot.valToPos(x.values[j], "x", true);
-        plot.ctx.beginPath();
-        plot.ctx.moveTo(left, plot.valToPos(line.values[j] - half, "y", true));
-        plot.ctx.lineTo(left, plot.valToPos(line.values[j] + half, "y", true));
-        plot.ctx.stroke();
-      });
-    });
-  };
-  const labelled = x.labels && { splits: () => x.values, values: (_, marks) => marks.map((mark) => x.labels.get(mark)) };
+  const { title, x, y, lines } = shown;
+  const holder = h("div", { role: "img", "aria-label": `${title}: ${y} against ${x.name}. The CSV file has the values.` });
   let plot;
   const draw = () => {
     plot?.destroy();
-    const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { stroke: colour("--line") } };
-    plot = new uPlot({
-      width: Math.max(holder.clientWidth, 280),
-      height: 240,
-      scales: { x: { time: false }, y: { range: (_, __, most) => [0, most > 0 ? most * 1.08 : 1] } },
-      axes: [{ ...axis, label: x.name, labelSize: 20, ...labelled }, { ...axis, size: 60 }],
-      series: [{ label: x.name }, ...lines.map((line, i) => ({
-        label: line.name,
-        stroke: colour(COLOURS[i % COLOURS.length]),
-        width: line.dots ? 0 : 1.6,
-        spanGaps: true,
-        points: line.dots ? { show: true, size: 5, fill: colour(COLOURS[i % COLOURS.length]) } : { show: x.values.length < 40 },
-      }))],
-      hooks: { drawClear: [shade], draw: [bars] },
-    }, [x.values, ...lines.map((line) => line.values)], holder);
+    plot = new uPlot(plotOptions(shown, Math.max(holder.clientWidth, 280)), [x.values, ...lines.map((line) => line.values)], holder);
   };
   let width = 0;
   new ResizeObserver(() => {
@@ -98,8 +174,8 @@ export function curve(shown) {
     draw();
   }).observe(holder);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", draw);
-  const withHalves = (line) => (line.halves ? [line.name, `${line.name}, half the confidence interval`] : [line.name]);
-  const rows = () => [[x.name, ...lines.flatMap(withHalves)], ...x.values.map((value, i) =>
+  const titles = ({ name, column = name, halves }) => (halves ? [column, `${column}, half-width of the 95% confidence interval`] : [column]);
+  const rows = () => [[x.name, ...lines.flatMap(titles)], ...x.values.map((value, i) =>
     [x.labels?.get(value) ?? value, ...lines.flatMap((line) => (line.halves ? [line.values[i], line.halves[i]] : [line.values[i]]))])];
   return figure(title, { drawing: () => drawing(shown), rows }, holder);
 }

@@ -1,4 +1,4 @@
-// Elements. Whatever users have written reaches the page as text nodes and attributes, never as HTML.
+// Builds elements and saves files. Users' text reaches the page only as text nodes and attributes, never as HTML.
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -22,12 +22,12 @@ export function save(name, type, text) {
   setTimeout(() => URL.revokeObjectURL(link.href), 1000);
 }
 
-/** A cell that a spreadsheet takes for text if it is text, whatever it begins with. */
+/** A cell that no spreadsheet evaluates as a formula. src/sweep/csv.hpp has the same rule. */
 export function csvCell(value) {
-  if (typeof value === "number") return String(value);
   const text = String(value ?? "");
-  const safe = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+  const formula = /^ *[=+\-@\t\r\n]/.test(text) && !/^-(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text);
+  const safe = formula ? `'${text}` : text;
+  return /[",;\t\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
 export const csv = (rows) => rows.map((row) => row.map(csvCell).join(",") + "\r\n").join("");

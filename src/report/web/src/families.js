@@ -1,4 +1,4 @@
-// What each family wants to see: rounds, bids, organisations, deliveries.
+// The sections for each protocol family: consensus, auctions, bundles, hierarchies and delivery.
 import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
 import { gantt } from "./gantt.js";
@@ -9,7 +9,8 @@ import { duration } from "./units.js";
 
 const seconds = (ns) => ns / 1e9;
 const spans = (faults) => faults.map((span) => span.map(seconds));
-const ms = (name, ns) => ({ name, value: (row) => ns(row) ?? null, show: (row) => (ns(row) == null ? "–" : duration(ns(row))) });
+/** A column of durations. Its cells show their units; the CSV file has nanoseconds. */
+const ms = (name, ns) => ({ name, unit: "ns", value: (row) => ns(row) ?? null, show: (row) => (ns(row) == null ? "–" : duration(ns(row))) });
 
 /** How often something happened in each of equal parts of the run, a second. */
 function rate(times, end, parts) {
@@ -20,13 +21,14 @@ function rate(times, end, parts) {
 }
 
 /** Points in the order of their times, or nothing: a curve through one point says nothing. */
-function points(title, unit, name, found, faults) {
+function points(title, name, found, faults) {
   if (found.length < 2) return null;
   found.sort((a, b) => a[0] - b[0]);
   return curve({
     title,
     x: { name: "time [s]", values: found.map(([time]) => seconds(time)) },
-    lines: [{ name: `${name} [${unit}]`, values: found.map(([, value]) => value), dots: true }],
+    y: name,
+    lines: [{ name, values: found.map(([, value]) => value), dots: true }],
     faults: spans(faults),
   });
 }
@@ -37,7 +39,7 @@ function rates(title, named, trace, faults) {
   // Parts so long that a regular rhythm does not beat against them.
   const parts = Math.min(60, Math.max(8, Math.floor(Math.min(...seen.map(([, times]) => times.length)) / 6)));
   const lines = seen.map(([name, times]) => ({ name, ...rate(times, trace.end || 1, parts) }));
-  return curve({ title, x: { name: "time [s]", values: lines[0].x }, lines, faults: spans(faults) });
+  return curve({ title, x: { name: "time [s]", values: lines[0].x }, y: "per second", lines, faults: spans(faults) });
 }
 
 const timesOf = (trace, name) => {
@@ -64,11 +66,11 @@ function consensus(outcome, trace, faults) {
     });
   }
   const phases = (round) => Object.entries(round.phases || {}).map(([name, count]) => `${name} ${count}`).join(", ");
-  return section("Rounds of consensus",
+  return section("Consensus",
     h("div", { class: "figures" },
-      points("Time from request to answer", "ms", "latency", latencies, faults),
-      trace && rates("Answers and decisions a second", [["answers", timesOf(trace, "request_completed")], ["decisions of all replicas", timesOf(trace, "decided")]], trace, faults),
-      points("Highest view", "view", "view", views, faults)),
+      points("Request latency", "latency [ms]", latencies, faults),
+      trace && rates("Throughput", [["completed requests", timesOf(trace, "request_completed")], ["decisions of all replicas", timesOf(trace, "decided")]], trace, faults),
+      points("Highest view", "view", views, faults)),
     table([
       { name: "slot", value: (round) => round.round_id },
       { name: "group", value: (round) => round.group },
@@ -76,28 +78,33 @@ function consensus(outcome, trace, faults) {
       { name: "proposer", value: (round) => round.proposer },
       { name: "value", value: (round) => round.decision ?? round.proposal },
       { name: "decided", value: (round) => (round.consensus_reached ? "yes" : `no${round.reason ? `: ${round.reason}` : ""}`) },
-      { name: "by", value: (round) => (round.participants || []).join(", ") },
-      { name: "quorums seen", value: phases },
+      { name: "decided by", value: (round) => (round.participants || []).join(", ") },
+      { name: "quorums by phase", value: phases },
       ms("latency", (round) => round.latency_ns),
     ], rounds, "rounds"));
 }
 
-function holdings(trace) {
+/** `tasks` are those of the outcome, with their names. */
+function holdings(trace, tasks = []) {
+  const names = new Map(tasks.filter((task) => task.name !== "task").map((task) => [`${task.auctioneer} ${task.task}`, task.name]));
+  const nameOf = (auctioneer, task) => names.get(`${trace.nameOf(auctioneer)} ${task}`) || `task ${task}`;
   const held = new Map();
   const bars = [];
   trace.eachSaid(["task_held", "task_left"], (row, said) => {
     const key = `${trace.agent[row]} ${said.auctioneer} ${said.task}`;
     if (said.executed === undefined) held.set(key, trace.time[row]);
     else if (held.has(key)) {
-      bars.push({ lane: trace.nameOf(trace.agent[row]), from: held.get(key), until: trace.time[row], label: `task ${said.task}, ${said.reason}`, bad: !said.executed });
+      const name = nameOf(said.auctioneer, said.task);
+      bars.push({ lane: trace.nameOf(trace.agent[row]), from: held.get(key), until: trace.time[row], name, label: `${name}, ${said.reason}`, bad: !said.executed });
       held.delete(key);
     }
   });
   for (const [key, from] of held) {
-    const [agent, , task] = key.split(" ").map(Number);
-    bars.push({ lane: trace.nameOf(agent), from, until: trace.end, label: `task ${task}, never ended`, bad: true });
+    const [agent, auctioneer, task] = key.split(" ").map(Number);
+    const name = nameOf(auctioneer, task);
+    bars.push({ lane: trace.nameOf(agent), from, until: trace.end, name, label: `${name}, never ended`, bad: true });
   }
-  return gantt("Who held which task", bars.sort((a, b) => a.from - b.from));
+  return gantt("Task assignment over time", bars.sort((a, b) => a.from - b.from));
 }
 
 function auction(outcome, trace, faults) {
@@ -107,8 +114,8 @@ function auction(outcome, trace, faults) {
   const payments = [];
   trace?.eachSaid(["bidder_paid"], (row, said) => payments.push([trace.time[row], (paid += said.amount / 1e6)]));
   return section("Auctions",
-    trace && holdings(trace),
-    h("div", { class: "figures" }, points("Paid so far", "money", "paid", payments, faults)),
+    trace && holdings(trace, tasks),
+    h("div", { class: "figures" }, points("Cumulative payments", "total paid", payments, faults)),
     h("h3", {}, "Tasks"),
     table([
       { name: "auction", value: (task) => task.auction },
@@ -117,7 +124,7 @@ function auction(outcome, trace, faults) {
       { name: "winner", value: (task) => task.winner },
       { name: "payment", value: (task) => task.payment },
       { name: "status", value: (task) => task.status },
-      { name: "why this bidder", value: (task) => task.reason },
+      { name: "reason", value: (task) => task.reason },
     ], tasks, "tasks"),
     bids.length > 0 && h("h3", {}, "Bids"),
     bids.length > 0 && table([
@@ -126,18 +133,18 @@ function auction(outcome, trace, faults) {
       { name: "bidder", value: (bid) => bid.bidder },
       { name: "price", value: (bid) => bid.price },
       { name: "score", value: (bid) => bid.score },
-      { name: "parts of the score", value: (bid) => Object.entries(bid.scores || {}).map(([name, value]) => `${name} ${value}`).join(", ") },
-      { name: "not considered", value: (bid) => bid.infeasible },
+      { name: "score by criterion", value: (bid) => Object.entries(bid.scores || {}).map(([name, value]) => `${name} ${value}`).join(", ") },
+      { name: "why infeasible", value: (bid) => bid.infeasible },
     ], bids, "bids"));
 }
 
 function bundles(outcome, trace) {
-  return section("Bundles of tasks",
+  return section("Task bundles",
     trace && h("div", { class: "figures" }, routeMap(trace)),
     trace && holdings(trace),
     table([
       { name: "agent", value: (one) => one.agent },
-      { name: "tasks, in its order", value: (one) => (one.tasks || []).join(", ") },
+      { name: "tasks in route order", value: (one) => (one.tasks || []).join(", ") },
       { name: "agreed", value: (one) => (one.agreed ? "yes" : "no") },
       { name: "rounds", value: (one) => one.rounds },
     ], outcome.bundles, "bundles"));
@@ -148,27 +155,24 @@ function hierarchy(outcome, trace, faults) {
   const begun = new Map();
   trace?.eachSaid(["task_started", "task_finished"], (row, said) => {
     const key = `${trace.agent[row]} ${said.job} ${said.task}`;
-    if (said.elapsed === undefined) begun.set(key, trace.time[row]);
+    if (said.elapsed === undefined) begun.set(key, { lane: trace.nameOf(trace.agent[row]), from: trace.time[row], name: said.task_name || `task ${said.task}` });
     else if (begun.has(key)) {
-      bars.push({ lane: trace.nameOf(trace.agent[row]), from: begun.get(key), until: trace.time[row], label: `task ${said.task}` });
+      bars.push({ ...begun.get(key), until: trace.time[row], label: begun.get(key).name });
       begun.delete(key);
     }
   });
-  for (const [key, from] of begun) {
-    const [agent, , task] = key.split(" ").map(Number);
-    bars.push({ lane: trace.nameOf(agent), from, until: trace.end, label: `task ${task}, never finished`, bad: true });
-  }
-  return section("The organisation and its work",
+  for (const bar of begun.values()) bars.push({ ...bar, until: trace.end, label: `${bar.name}, never finished`, bad: true });
+  return section("Hierarchy",
     trace && organisation(trace),
-    trace && gantt("Who worked on what", bars.sort((a, b) => a.from - b.from), faults),
+    trace && gantt("Task execution", bars.sort((a, b) => a.from - b.from), faults),
     trace && bars.length > 1 && load(bars, trace, faults),
     table([
       { name: "job", value: (job) => String(job.job) },
-      { name: "tasks done", value: (job) => job.completed },
-      { name: "failed", value: (job) => job.failed },
-      ms("predicted", (job) => job.predicted?.makespan),
-      ms("measured", (job) => job.measured?.makespan_ns),
-      ms("from order to result", (job) => job.turnaround_ns),
+      { name: "tasks completed", value: (job) => job.completed },
+      { name: "tasks failed", value: (job) => job.failed },
+      ms("predicted makespan", (job) => job.predicted?.makespan),
+      ms("measured makespan", (job) => job.measured?.makespan_ns),
+      ms("turnaround time", (job) => job.turnaround_ns),
     ], outcome.jobs, "jobs"));
 }
 
@@ -181,8 +185,9 @@ function load(bars, trace, faults) {
     for (let i = Math.floor(bar.from / part); i < parts && i * part < bar.until; i++)
       busy[i] += (Math.min(bar.until, (i + 1) * part) - Math.max(bar.from, i * part)) / part;
   return h("div", { class: "figures" }, curve({
-    title: "Agents at work",
+    title: "Busy agents",
     x: { name: "time [s]", values: busy.map((_, i) => seconds((i + 0.5) * part)) },
+    y: "agents",
     lines: [{ name: "agents", values: busy }],
     faults: spans(faults),
   }));
@@ -201,11 +206,11 @@ function delivery(outcome, trace, faults) {
       if (from !== undefined) latencies.push([trace.time[row], (trace.time[row] - from) / 1e6]);
     }
   });
-  return section("Deliveries", h("div", { class: "figures" },
-    points("Time from hand to hand", "ms", "latency", latencies, faults),
-    rates("Messages a second", [["handed over", timesOf(trace, "message_submitted")], ["received", timesOf(trace, "message_received")],
-      ["sent again", timesOf(trace, "retransmitted")], ["given up", timesOf(trace, "dead_lettered")]], trace, faults),
-    points("Fullest buffers", "messages", "level", levels, faults)), facts(outcome));
+  return section("Message delivery", h("div", { class: "figures" },
+    points("End-to-end latency", "latency [ms]", latencies, faults),
+    rates("Message rates", [["submitted", timesOf(trace, "message_submitted")], ["delivered", timesOf(trace, "message_received")],
+      ["retransmitted", timesOf(trace, "retransmitted")], ["dead-lettered", timesOf(trace, "dead_lettered")]], trace, faults),
+    points("Peak buffer occupancy", "messages", levels, faults)), facts(outcome));
 }
 
 function facts(outcome) {

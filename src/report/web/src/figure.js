@@ -7,7 +7,7 @@ export function figure(title, { drawing, rows }, ...content) {
   const button = (label, about, act) => h("button", { type: "button", "aria-label": `${title}: save ${about}`, onclick: act }, label);
   return h("figure", {},
     h("figcaption", {}, h("strong", {}, title), h("span", { class: "buttons" },
-      button("SVG", "the drawing", () => save(`${file}.svg`, "image/svg+xml", drawing())),
-      button("CSV", "the numbers", () => save(`${file}.csv`, "text/csv", csv(rows()))))),
+      button("SVG", "as SVG", () => save(`${file}.svg`, "image/svg+xml", drawing())),
+      button("CSV", "as CSV", () => save(`${file}.csv`, "text/csv", csv(rows()))))),
     content);
 }

@@ -46,7 +46,7 @@ function drawTree(trace, members, off) {
       const bad = off.has(member) || trace.faulty.has(member);
       return [
         svg("circle", { cx: x, cy: y, r: 8, fill: off.has(member) ? "#fff" : bad ? "#b3261e" : "#0072b2", stroke: bad ? "#b3261e" : "#0072b2", "stroke-width": 2 },
-          svg("title", {}, trace.nameOf(member) + (off.has(member) ? ", switched off" : bad ? ", faulty" : ""))),
+          svg("title", {}, trace.nameOf(member) + (off.has(member) ? ", down" : bad ? ", faulty" : ""))),
         svg("text", { x, y: y + 22, "text-anchor": "middle" }, step < 80 ? String(trace.nameOf(member).match(/\d+/g).pop()) : trace.nameOf(member)),
       ];
     }));
@@ -79,7 +79,7 @@ export function organisation(trace) {
   const slider = h("input", { type: "range", min: 0, max: changes.length - 1, value: changes.length - 1, oninput: () => show(changes[slider.value]) });
   show(changes[changes.length - 1]);
   const rows = () => [["member", "reports to"], ...[...members].map((pair) => pair.map((agent) => trace.nameOf(agent)))];
-  return figure("Who reports to whom", { drawing: () => holder.firstChild.outerHTML, rows },
-    h("div", { class: "tools" }, h("label", {}, "change by change ", slider), status, h("span", { class: "bad" }, "red: faulty; hollow: off")),
+  return figure("Reporting structure", { drawing: () => holder.firstChild.outerHTML, rows },
+    h("div", { class: "tools" }, h("label", {}, "step through changes ", slider), status, h("span", { class: "bad" }, "red: faulty; hollow: down")),
     holder);
 }

@@ -1,7 +1,14 @@
 import { h } from "./dom.js";
 
-/** A drawing that the program has made. */
+/** An SVG diagram that Conclave has drawn. */
 export function picture(text) {
   const drawing = new DOMParser().parseFromString(text, "image/svg+xml").documentElement;
-  return h("div", { class: "picture", tabindex: 0, role: "region", "aria-label": "The same events as a picture" }, document.importNode(drawing, true));
+  return h("div", { class: "picture", tabindex: 0, role: "region", "aria-label": "Space-time diagram of these events" }, document.importNode(drawing, true));
+}
+
+/** The texts of a diagram's legend, in the order of their colours. */
+export function legendOf(text) {
+  if (!text) return [];
+  const keys = new DOMParser().parseFromString(text, "image/svg+xml").querySelectorAll('line[class^="side"][stroke-width="3"] + text');
+  return Array.from(keys, (key) => key.textContent);
 }

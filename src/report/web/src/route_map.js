@@ -1,4 +1,4 @@
-// Where tasks lie, and who goes there in which order.
+// A map of the tasks with the route of each agent.
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
 
@@ -31,12 +31,12 @@ export function routeMap(trace) {
       const holders = taken.get(i + 1) || [];
       const fill = holders.length > 1 ? "#b3261e" : holders.length ? "#333" : "#fff";
       return [svg("circle", { cx: x, cy: y, r: 4, fill, stroke: "#333" },
-        svg("title", {}, `task ${i + 1}: ${holders.map((agent) => trace.nameOf(agent)).join(" and ") || "nobody"}`)),
+        svg("title", {}, `task ${i + 1}: ${holders.map((agent) => trace.nameOf(agent)).join(" and ") || "unassigned"}`)),
       svg("text", { x: x + 6, y: y - 5 }, String(i + 1))];
     }));
-  const rows = () => [["task", "x", "y", "taken by"], ...places.map((place, i) =>
+  const rows = () => [["task", "x", "y", "assigned to"], ...places.map((place, i) =>
     [i + 1, place.x / 1e6, place.y / 1e6, (taken.get(i + 1) || []).map((agent) => trace.nameOf(agent)).join(" and ")])];
   return figure("Routes", { drawing: () => drawing.outerHTML, rows },
-    h("p", { class: "quiet" }, "Squares are homes; red tasks are taken twice, white ones by nobody."),
+    h("p", { class: "quiet" }, "Squares are the agents' homes. Red tasks are assigned more than once, and white tasks are unassigned."),
     h("div", { class: "picture map" }, drawing));
 }

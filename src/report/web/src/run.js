@@ -1,24 +1,24 @@
 // The report of one run.
-import { binds } from "./binds.js";
 import { commandLine } from "./command.js";
 import { h, section } from "./dom.js";
+import { criticalPath } from "./critical_path.js";
 import { families } from "./families.js";
-import { picture } from "./picture.js";
+import { faultIntervals } from "./fault_intervals.js";
+import { legendOf, picture } from "./picture.js";
 import { SpaceTime } from "./space_time.js";
 import { table } from "./table.js";
 import { Trace } from "./trace.js";
 import { count, duration, moment } from "./units.js";
-import { troubles } from "./troubles.js";
 
 const WORDS = { pass: "PASS", fail: "FAIL", interrupted: "INTERRUPTED" };
 
-/** The events that the verdict hangs on; a click shows one in the picture of the run. */
+/** The events that explain the verdict. A click shows one in the space-time diagram. */
 function causes(story, passed, pick) {
   if (!story.steps.length) return null;
   const step = (one) => h("li", { class: one.fault ? "fault" : null },
     h("time", {}, moment(one.time)),
     h("button", { type: "button", onclick: () => pick(one.row) }, one.text, one.fault && h("span", { class: "mark" }, one.fault.replaceAll("_", " "))));
-  return section(passed ? "How the first one went" : "How it came to that",
+  return section(passed ? "The first request, step by step" : "Events leading to the failure",
     h("ol", { class: "causes" }, story.steps.map(step)),
     story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · ")),
     story.picture && picture(story.picture));
@@ -26,12 +26,12 @@ function causes(story, passed, pick) {
 
 function checksOf(checks) {
   if (!checks.length) return null;
-  const mark = (check) => h("span", { class: check.verdict === "pass" ? "good" : "bad" }, check.verdict === "pass" ? "✔ holds" : "✘ broken");
-  return section("What was checked", table([
+  const mark = (check) => h("span", { class: check.verdict === "pass" ? "good" : "bad" }, check.verdict === "pass" ? "✔ pass" : "✘ fail");
+  return section("Checks", table([
     { name: "check", value: (check) => check.name },
     { name: "verdict", value: (check) => check.verdict, show: mark },
-    ...(checks.some((check) => check.judged !== undefined) ? [{ name: "cases", value: (check) => check.judged }] : []),
-    { name: "what it found", value: (check) => check.detail },
+    ...(checks.some((check) => check.judged !== undefined) ? [{ name: "cases checked", value: (check) => check.judged }] : []),
+    { name: "detail", value: (check) => check.detail },
   ], checks, "checks"));
 }
 
@@ -41,8 +41,8 @@ function numbers(metrics, verdict) {
   const facts = [
     ["simulated time", duration(verdict.sim_time_s * 1e9)],
     ["messages", `${count(metrics.messages_sent)} sent, ${count(metrics.messages_delivered)} delivered, ${count(metrics.messages_dropped)} dropped`],
-    dropped.length && ["dropped because of", dropped.map(([reason, value]) => `${reason.replaceAll("_", " ")}: ${count(value)}`).join(", ")],
-    latency.count && ["time on the way", `${duration(latency.p50)} median, ${duration(latency.p99)} for 99 %, ${duration(latency.max)} at most`],
+    dropped.length && ["dropped, by reason", dropped.map(([reason, value]) => `${reason.replaceAll("_", " ")}: ${count(value)}`).join(", ")],
+    latency.count && ["message latency", `median ${duration(latency.p50)}, 99th percentile ${duration(latency.p99)}, maximum ${duration(latency.max)}`],
     ["bytes sent", count(metrics.bytes_sent)],
     ["timers fired", count(metrics.timers_fired)],
     ["fingerprint", verdict.fingerprint],
@@ -51,11 +51,11 @@ function numbers(metrics, verdict) {
   return h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]));
 }
 
-/** What is known of the chosen event, and ways to what led to it and what it led to. */
+/** The fields of the selected event, with links to its cause and its effects. */
 class Details {
   constructor(trace) {
     this.trace = trace;
-    this.element = h("div", { class: "details", "aria-live": "polite" }, h("p", { class: "quiet" }, "Choose a message to see what it says, what caused it and what it caused."));
+    this.element = h("div", { class: "details", "aria-live": "polite" }, h("p", { class: "quiet" }, "Select a message to see its fields, its cause and its effects."));
   }
 
   show(row, pick) {
@@ -66,10 +66,10 @@ class Details {
     this.element.replaceChildren(
       h("h3", {}, `${moment(trace.time[row])}: ${trace.describe(row)}`),
       h("dl", {}, trace.details(row).map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)])),
-      h("p", {}, "Caused by:"), h("ul", {}, trace.cause[row] === row ? h("li", {}, "nothing that is shown") : way(trace.cause[row])),
-      h("p", {}, "Caused:"), h("ul", {}, effects.length ? effects.slice(0, 12).map(way) : h("li", {}, "nothing"),
+      h("p", {}, "Cause:"), h("ul", {}, trace.cause[row] === row ? h("li", {}, "none in this report") : way(trace.cause[row])),
+      h("p", {}, "Effects:"), h("ul", {}, effects.length ? effects.slice(0, 12).map(way) : h("li", {}, "none"),
         effects.length > 12 && h("li", {}, `and ${effects.length === 200 ? "many" : effects.length - 12} more`)),
-      h("p", {}, h("a", { href: link }, "link to this moment")));
+      h("p", {}, h("a", { href: link }, "Link to this event")));
     history.replaceState(null, "", link);
   }
 }
@@ -84,10 +84,10 @@ function addressed(trace) {
 
 /** The point of no return, where a search has found it. */
 function noReturn(lost) {
-  return section(`From ${moment(lost.time)} on it could not be helped`,
-    h("p", {}, "Whatever came later, without any further fault, the run failed. What happened then:"),
+  return section(`Point of no return: ${moment(lost.time)}`,
+    h("p", {}, "From this time on, the run fails even if no further fault is injected. The events at that time:"),
     h("ul", {}, lost.sentences.map((sentence) => h("li", {}, sentence))),
-    lost.compare && [h("p", {}, "The nearest run that goes well, beside this one:"), commandLine(lost.compare)]);
+    lost.compare && [h("p", {}, "Compare this run with the closest passing run:"), commandLine(lost.compare)]);
 }
 
 export function runReport(about) {
@@ -98,7 +98,7 @@ export function runReport(about) {
   let details;
   if (trace) {
     details = new Details(trace);
-    view = new SpaceTime(trace, (row) => pick(row));
+    view = new SpaceTime(trace, legendOf(story.picture), (row) => pick(row));
     pick = (row) => {
       view.select(row);
       details.show(row, pick);
@@ -122,14 +122,14 @@ export function runReport(about) {
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
     causes(story, verdict.verdict === "pass", goTo),
     about.lost && noReturn(about.lost),
-    section("The same again", commandLine(about.command),
-      verdict.verdict === "fail" && [h("p", {}, "Only what the failure needs, as a scenario of its own:"), commandLine(about.smaller)]),
+    section("Reproduce this run", commandLine(about.command),
+      verdict.verdict === "fail" && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
     checksOf(verdict.checks),
     trace ? h("div", {}, view.view(about.rows.share), details.element)
-      : h("p", { class: "note" }, "The run was made without a trace: there is no picture of its messages. Run it again with the command above, without --no-trace, to have one."),
-    families(about.outcome, trace, trace ? troubles(trace) : []),
-    trace && binds(trace),
-    section("Numbers", numbers(about.metrics, verdict)),
-    section("The scenario, with every default", h("details", {}, h("summary", {}, "show"), h("pre", { tabindex: 0 }, about.scenario))),
+      : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above without --no-trace."),
+    families(about.outcome, trace, trace ? faultIntervals(trace) : []),
+    trace && criticalPath(trace),
+    section("Metrics", numbers(about.metrics, verdict)),
+    section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),
   ];
 }

@@ -1,5 +1,5 @@
-// The picture of a whole run: a line for each agent, time to the right, an arrow for each message. Where more messages
-// are in sight than can be told apart, their density stands for them.
+// The space-time diagram of a run: a line for each agent, time to the right, and an arrow for each message. If there
+// are too many messages in view, it shows their density instead.
 import { h, save, section, svg } from "./dom.js";
 import { KINDS, NOBODY } from "./trace.js";
 import { count, duration, moment, ticks } from "./units.js";
@@ -12,12 +12,14 @@ const SIGNS = { fault: ["!", "--bad"], decision: ["◆", "--good"], stopped: ["�
 const DROPPED = KINDS.indexOf("dropped");
 
 export class SpaceTime {
-  /** `picked` is called with a row when somebody chooses one. */
-  constructor(trace, picked) {
+  /** `legend` lists the message kinds whose colours another diagram has fixed. `picked` is called with a selected row. */
+  constructor(trace, legend, picked) {
     this.trace = trace;
     this.picked = picked;
     this.from = 0;
-    this.until = Math.max(trace.end, 1);
+    // Timers may fire long after the last message. That idle time is outside the first view.
+    const lastArrival = trace.time[trace.arrivals[trace.arrivals.length - 1]];
+    this.until = Math.max(lastArrival < trace.end / 2 ? 1.05 * lastArrival : trace.end, 1);
     this.selected = null;
     this.canvas = h("canvas", {
       tabindex: 0,
@@ -25,21 +27,28 @@ export class SpaceTime {
       "aria-label":
         "Messages between agents over time. Arrow keys move, plus and minus zoom, n and p go to the next and the previous message.",
     });
-    this.kinds = this.kindsBySize();
+    this.kinds = this.kindsInOrder(legend);
+    // The other diagram has five colours and grey.
+    this.colours = legend.length > 5 ? COLOURS.filter((name) => name !== "--c6") : COLOURS;
     this.chosen = { agents: null, kind: "", faults: false };
     this.status = h("p", { class: "quiet", role: "status" });
     this.listen();
     this.choose({});
   }
 
-  kindsBySize() {
+  /** The kinds of the legend, then the others by frequency. */
+  kindsInOrder(legend) {
     const sizes = new Map();
     for (const row of this.trace.arrivals) sizes.set(this.trace.subject[row], (sizes.get(this.trace.subject[row]) || 0) + 1);
-    return [...sizes.keys()].sort((a, b) => sizes.get(b) - sizes.get(a));
+    const rank = (kind) => {
+      const at = legend.findIndex((name) => name.replaceAll(" ", "_") === this.trace.names[kind]);
+      return at < 0 ? legend.length : at;
+    };
+    return [...sizes.keys()].sort((a, b) => rank(a) - rank(b) || sizes.get(b) - sizes.get(a));
   }
 
   colourOf(subject) {
-    return COLOURS[Math.min(this.kinds.indexOf(subject), COLOURS.length - 1)];
+    return this.colours[Math.min(this.kinds.indexOf(subject), this.colours.length - 1)];
   }
 
   /** Shows only what is chosen: `agents` a set or null, `kind` a name or "", `faults` only what was lost or forged. */
@@ -132,7 +141,7 @@ export class SpaceTime {
     this.paintMarks(pen, colour);
     if (this.selected !== null) this.paintSelected(pen, colour);
     const shown = `${count(rows.length)} messages from ${moment(this.from)} to ${moment(this.until)}`;
-    this.status.textContent = this.drawn.length || !rows.length ? shown : `${shown}, as density: zoom in to see each`;
+    this.status.textContent = this.drawn.length || !rows.length ? shown : `${shown}, shown as density; zoom in to see single messages`;
   }
 
   paintFrame(pen, colour) {
@@ -412,23 +421,23 @@ export class SpaceTime {
       },
     });
     const button = (label, title, act) => h("button", { type: "button", title, onclick: act }, label);
-    const legend = this.kinds.slice(0, COLOURS.length).map((kind, i) => h("span", { class: "key" },
-      h("i", { style: `background: var(${COLOURS[i]})` }),
-      i === COLOURS.length - 1 && this.kinds.length > COLOURS.length ? "others" : this.trace.names[kind].replaceAll("_", " ")));
+    const legend = this.kinds.slice(0, this.colours.length).map((kind, i) => h("span", { class: "key" },
+      h("i", { style: `background: var(${this.colours[i]})` }),
+      i === this.colours.length - 1 && this.kinds.length > this.colours.length ? "others" : this.trace.names[kind].replaceAll("_", " ")));
     return section(
-      "The whole run",
-      share > 1 && h("p", { class: "note" }, `The run is too long to be shown whole: this is every ${share}th message, with all its arrivals.`),
+      "Space-time diagram",
+      share > 1 && h("p", { class: "note" }, `The trace is too large to show in full. The diagram has 1 in ${share} messages, each with all its arrivals.`),
       h("form", { class: "tools", onsubmit: (event) => event.preventDefault() },
         h("label", {}, "agents ", agents),
         h("label", {}, "messages ", h("select", { onchange: (event) => this.choose({ kind: event.target.value }) },
           h("option", { value: "" }, "all kinds"), this.kinds.map(option))),
-        h("label", {}, h("input", { type: "checkbox", onchange: (event) => this.choose({ faults: event.target.checked }) }), " only lost, doubled or from faulty agents"),
+        h("label", {}, h("input", { type: "checkbox", onchange: (event) => this.choose({ faults: event.target.checked }) }), " only lost, duplicated or from faulty agents"),
         h("span", { class: "buttons" },
           button("−", "Zoom out", () => this.zoom(1.6)), button("+", "Zoom in", () => this.zoom(0.6)),
-          button("whole", "Show the whole run", () => this.show(0, this.trace.end)),
-          button("SVG", "Save what is seen as SVG", () => save("space_time.svg", "image/svg+xml", this.toSvg())))),
+          button("whole run", "Show the whole run", () => this.show(0, this.trace.end)),
+          button("SVG", "Save the current view as SVG", () => save("space_time.svg", "image/svg+xml", this.toSvg())))),
       this.canvas,
-      h("p", { class: "legend" }, legend, h("span", {}, "◆ decision"), h("span", { class: "bad" }, "! fault  ■ host off  × lost")),
+      h("p", { class: "legend" }, legend, h("span", {}, "◆ decision"), h("span", { class: "bad" }, "! fault  ■ host down  × lost")),
       this.status,
     );
   }

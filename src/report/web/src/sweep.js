@@ -1,134 +1,138 @@
-// The report of a sweep: metrics against parameters, failures by reason, a row for each point.
-import { commandLine } from "./command.js";
+// The report of a sweep: its problems, each metric against each parameter, and a row for each point.
+import { commandButton } from "./command.js";
 import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
+import { meanOf } from "./statistics.js";
+import { failuresOf, problemSections } from "./sweep_problems.js";
 import { table } from "./table.js";
-import { count, duration } from "./units.js";
+import { count, displayUnit, quantity, rounded } from "./units.js";
 
-const UNITS = { ns: 1, us: 1e3, ms: 1e6, s: 1e9, min: 60e9, h: 3600e9, "%": 0.01, B: 1, kB: 1e3, MB: 1e6, GB: 1e9, bps: 1, kbps: 1e3, Mbps: 1e6, Gbps: 1e9, f: 1, Mf: 1e6, Gf: 1e9 };
+const LINES_MAX = 7; // one for each colour
+const UNSET = "not set";
 
-/** A quantity as a number, nothing if it is none. */
-export function quantity(text) {
-  const [, number, unit] = String(text).match(/^([+-]?[\d.]+(?:e[+-]?\d+)?)\s*([a-zA-Z%]*)$/) || [];
-  if (number === undefined || (unit && !(unit in UNITS))) return null;
-  return Number(number) * (unit ? UNITS[unit] : 1);
-}
+const withUnit = (name, unit) => (unit ? `${name} [${unit}]` : name);
 
-/** Student's t for a two-sided interval of 95 %. */
-const T95 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.201, 2.179, 2.16, 2.145, 2.131, 2.12, 2.11, 2.101, 2.093, 2.086, 2.08, 2.074, 2.069, 2.064, 2.06, 2.056, 2.052, 2.048, 2.045, 2.042];
-
-/** The mean, and half its confidence interval; that is nothing for a single value. */
-export function meanOf(values) {
-  const known = values.filter((value) => !Number.isNaN(value));
-  const size = known.length;
-  if (!size) return { size, mean: null, half: null };
-  const mean = known.reduce((sum, value) => sum + value, 0) / size;
-  if (size === 1) return { size, mean, half: null };
-  const variance = known.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (size - 1);
-  return { size, mean, half: (T95[size - 2] ?? 1.96 + 2.46 / (size - 1)) * Math.sqrt(variance / size) };
-}
-
-const short = (value) => (value == null ? "" : String(Number(value.toPrecision(4))));
-const shown = (value, unit) => (value != null && unit === "ns" ? duration(value) : short(value));
-const withUnit = ({ name, unit }) => (unit && unit !== "1" ? `${name} [${unit}]` : name);
-const lastPart = (path) => path.split(".").pop();
-
-/** Short names of parameters, longer where two would be the same. */
+/** The last part of each path, or the whole path where two end alike. */
 function namesOf(paths) {
-  return paths.map((path) => (paths.filter((other) => lastPart(other) === lastPart(path)).length > 1 ? path : lastPart(path)));
+  const last = (path) => path.split(".").pop();
+  return paths.map((path) => (paths.filter((other) => last(other) === last(path)).length > 1 ? path : last(path)));
 }
 
-/** A curve of a metric against a parameter for each combination of the others. */
-function against(sweep, metric, at) {
-  const { points, names } = sweep;
-  const texts = [...new Set(points.map((point) => point.values[at]))];
+/** A metric with its mean at each point, converted to one unit that suits the largest mean. */
+function metricOf({ name, unit }, values, runsByPoint) {
+  const means = runsByPoint.map((runs) => meanOf(runs.map((run) => values[run.index])));
+  const shown = displayUnit(unit, means.reduce((most, { mean }) => Math.max(most, Math.abs(mean)), 0));
+  const scaled = (value) => (value === null ? null : value / shown.factor);
+  return {
+    name,
+    unit: shown.name,
+    title: withUnit(name, shown.name),
+    means: means.map(({ mean }) => scaled(mean)),
+    halves: means.map(({ half }) => scaled(half)),
+  };
+}
+
+function sweepOf(about) {
+  const { columns, points } = about;
+  const seeds = new TextDecoder().decode(columns.seeds).split(" "); // as text: a seed has up to 64 bits
+  const runs = Array.from(columns.point, (point, index) => ({ index, point, seed: seeds[index], result: about.results[columns.result[index]] }));
+  const runsByPoint = points.map(() => []);
+  for (const run of runs) runsByPoint[run.point].push(run);
+  const names = namesOf(about.paths);
+  const textOf = (point, parameter) => points[point].values[parameter] ?? UNSET;
+  return {
+    points,
+    names,
+    runs,
+    runsByPoint,
+    textOf,
+    metrics: about.metrics.map((metric, i) => metricOf(metric, columns[`metric ${i}`], runsByPoint)),
+    commandOf: (run) => `${points[run.point].command} --seed ${run.seed}`,
+    /** Table columns for the parameters. They sort by value, and the CSV file has the text with its unit. */
+    parameterColumns: (pointOf) => names.map((name, i) => ({
+      name,
+      value: (row) => textOf(pointOf(row), i),
+      order: (row) => quantity(textOf(pointOf(row), i)) ?? textOf(pointOf(row), i),
+    })),
+  };
+}
+
+/** A metric against one parameter, with a line for each combination of the other parameters. */
+function plotOf(sweep, metric, parameter) {
+  const { points, names, textOf } = sweep;
+  const texts = [...new Set(points.map((_, point) => textOf(point, parameter)))];
   const numeric = texts.every((text) => quantity(text) !== null);
-  const place = (text) => (numeric ? quantity(text) : texts.indexOf(text));
-  const xs = [...new Set(texts.map(place))].sort((a, b) => a - b);
-  const others = names.map((_, i) => i).filter((i) => i !== at);
+  const places = new Map(texts.map((text, i) => [text, numeric ? quantity(text) : i]));
+  const xs = [...new Set(places.values())].sort((a, b) => a - b);
+  const columns = new Map(xs.map((value, i) => [value, i]));
+  const combinations = new Set();
   const lines = new Map();
-  points.forEach((point, i) => {
-    const name = others.map((other) => `${names[other]} ${point.values[other] ?? "–"}`).join(", ") || metric.name;
-    if (!lines.has(name)) lines.set(name, { name, values: xs.map(() => null), halves: xs.map(() => null) });
-    const { mean, half } = sweep.means[i][metric.at];
-    const column = xs.indexOf(place(point.values[at]));
-    lines.get(name).values[column] = mean;
-    lines.get(name).halves[column] = half;
+  points.forEach((_, point) => {
+    const name = names.flatMap((other, i) => (i === parameter ? [] : [`${other} ${textOf(point, i)}`])).join(", ") || metric.name;
+    combinations.add(name);
+    if (!lines.has(name) && lines.size < LINES_MAX)
+      lines.set(name, { name, column: withUnit(name, metric.unit), values: xs.map(() => null), halves: xs.map(() => null) });
+    if (!lines.has(name)) return;
+    const column = columns.get(places.get(textOf(point, parameter)));
+    lines.get(name).values[column] = metric.means[point];
+    lines.get(name).halves[column] = metric.halves[point];
   });
-  const labels = numeric ? new Map(texts.map((text) => [quantity(text), text])) : new Map(texts.map((text, i) => [i, text]));
-  const all = [...lines.values()];
   return h("div", {},
-    all.length > 7 && h("p", { class: "note" }, `The first 7 of ${all.length} combinations of the other parameters; the table has all.`),
+    combinations.size > LINES_MAX && h("p", { class: "note" },
+      `The plot shows the first ${LINES_MAX} of ${combinations.size} combinations of the other parameters. The table of points has all of them.`),
     curve({
-      title: `${metric.name} against ${names[at]}`,
-      x: { name: names[at], values: xs, labels },
-      lines: all.slice(0, 7).map((line) => ({ ...line, name: withUnit({ name: line.name, unit: metric.unit }) })),
+      title: `${metric.name} against ${names[parameter]}`,
+      x: { name: names[parameter], values: xs, labels: new Map(texts.map((text) => [places.get(text), text])) },
+      y: metric.title,
+      lines: [...lines.values()],
+      height: 320,
     }));
 }
 
-export function sweepReport(about) {
-  const { columns } = about;
-  const names = namesOf(about.paths);
-  const metrics = about.metrics.map((metric, at) => ({ ...metric, at }));
-  const runs = about.points.map(() => []);
-  columns.point.forEach((point, run) => runs[point].push(run));
-  const means = runs.map((ofPoint) => metrics.map(({ at }) => meanOf(ofPoint.map((run) => columns[`metric ${at}`][run]))));
-  const sweep = { points: about.points, names, means };
-  const failed = (run) => about.ends[columns.end[run]] !== "pass";
+function metricsSection(sweep) {
+  const { metrics, names, points } = sweep;
+  const holder = h("div", {});
+  const draw = () => holder.replaceChildren(plotOf(sweep, metrics[metric.value], Number(parameter.value)));
+  const select = (options, selected) =>
+    h("select", { onchange: draw }, options.map((name, i) => h("option", { value: i, selected: i === selected }, name)));
+  // Begin with a metric that varies and with a numeric parameter.
+  const metric = select(metrics.map(({ name }) => name), metrics.findIndex(({ means }) => new Set(means.filter((mean) => mean !== null)).size > 1));
+  const parameter = select(names, names.findIndex((_, i) => points.every((point) => quantity(point.values[i]) !== null)));
+  draw();
+  return section("Metrics",
+    h("div", { class: "tools" }, h("label", {}, "metric ", metric), h("label", {}, "against ", parameter),
+      h("span", { class: "quiet" }, "Means with 95% confidence intervals. Failed runs count if they have the metric.")),
+    holder);
+}
 
-  const reasons = new Map();
-  columns.end.forEach((end, run) => {
-    if (!failed(run)) return;
-    const reason = about.ends[end];
-    if (!reasons.has(reason)) reasons.set(reason, []);
-    reasons.get(reason).push(run);
-  });
-  const again = (run) => `${about.points[columns.point[run]].command} --seed ${columns.seed[run]}`;
-
+function pointsSection(sweep) {
+  const { runsByPoint, points } = sweep;
   const command = h("div", {});
-  const figure = h("div", {});
-  const choice = (label, options, draw) => {
-    const select = h("select", { onchange: draw }, options.map((name, i) => h("option", { value: i }, name)));
-    return [select, h("label", {}, `${label} `, select)];
-  };
-  const draw = () => figure.replaceChildren(against(sweep, metrics[metric.value], Number(parameter.value)));
-  const [metric, metricLabel] = choice("metric", metrics.map((one) => one.name), () => draw());
-  const [parameter, parameterLabel] = choice("against", names, () => draw());
-  const varied = names.findIndex((_, i) => about.points.every((point) => quantity(point.values[i]) !== null));
-  if (varied > 0) parameter.value = varied;
-  // A metric that is the same everywhere is not what anybody came for.
-  const telling = metrics.findIndex(({ at }) => new Set(means.map((ofPoint) => ofPoint[at].mean).filter((mean) => mean !== null)).size > 1);
-  if (telling > 0) metric.value = telling;
-  if (metrics.length && names.length) draw();
+  const commandOf = (point) => (runsByPoint[point].length ? sweep.commandOf(runsByPoint[point][0]) : points[point].command);
+  return section("Points", command, table([
+    ...sweep.parameterColumns((point) => point),
+    { name: "runs", value: (point) => runsByPoint[point].length },
+    { name: "failed", value: (point) => runsByPoint[point].filter((run) => failuresOf(run.result).length).length },
+    ...sweep.metrics.map(({ title, means, halves }) => ({
+      name: title,
+      value: (point) => means[point],
+      show: (point) => (means[point] === null ? "–" : rounded(means[point], 4) + (halves[point] ? ` ± ${rounded(halves[point], 3)}` : "")),
+    })),
+    { name: "reproduce", value: commandOf, show: (point) => commandButton(commandOf(point), command) },
+  ], points.map((_, i) => i), "points"));
+}
 
+export function sweepReport(about) {
+  const sweep = sweepOf(about);
+  const problems = problemSections(sweep);
   return [
     h("p", { class: "title" }, about.title),
     h("h1", {}, about.sentence),
-    reasons.size > 0 && section("Failures by reason", table([
-      { name: "reason", value: ([reason]) => reason },
-      { name: "runs", value: ([, failures]) => failures.length },
-      { name: "points", value: ([, failures]) => new Set(failures.map((run) => columns.point[run])).size },
-      { name: "the first of them again", value: ([, failures]) => again(failures[0]) },
-    ], [...reasons], "failures")),
-    metrics.length > 0 && names.length > 0 && section("Metrics", h("div", { class: "tools" }, metricLabel, parameterLabel,
-      h("span", { class: "quiet" }, "means; bars are 95 % confidence intervals")), figure),
-    section("Points", h("p", { class: "quiet" }, "Choose a point to see the command that repeats it. What the sweep's file sets for all points (`set`) is not in it."), command, table([
-      ...names.map((name, i) => ({ name, value: (at) => quantity(about.points[at].values[i]) ?? about.points[at].values[i], show: (at) => about.points[at].values[i] })),
-      { name: "runs", value: (at) => runs[at].length },
-      { name: "failed", value: (at) => runs[at].filter(failed).length },
-      ...metrics.map((one) => ({
-        name: withUnit(one),
-        value: (at) => means[at][one.at].mean,
-        show: (at) => shown(means[at][one.at].mean, one.unit) + (means[at][one.at].half ? ` ± ${shown(means[at][one.at].half, one.unit)}` : ""),
-      })),
-      { name: "again", value: (at) => about.points[at].command, show: (at) => h("button", {
-        type: "button",
-        onclick: () => {
-          command.replaceChildren(commandLine(`${about.points[at].command} --seed ${columns.seed[runs[at][0]] ?? 1}`));
-          command.scrollIntoView({ block: "nearest" });
-        },
-      }, "command") },
-    ], about.points.map((_, i) => i), "points")),
-    h("p", { class: "quiet" }, `${count(columns.point.length)} runs of ${about.scenario}`),
+    problems.failures,
+    problems.warnings,
+    sweep.metrics.length > 0 && sweep.names.length > 0 && metricsSection(sweep),
+    pointsSection(sweep),
+    problems.runs,
+    h("p", { class: "quiet" }, `${count(sweep.runs.length)} runs of ${about.scenario}`),
   ];
 }

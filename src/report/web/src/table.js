@@ -1,4 +1,4 @@
-// A table to sort and to filter. It shows a part of many rows, and says so.
+// A table that can be sorted, filtered and saved as CSV.
 import { csv, h, save } from "./dom.js";
 import { count } from "./units.js";
 
@@ -6,14 +6,20 @@ const ROWS_MAX = 300;
 const SEEN_AT_ONCE = 12; // fewer rows need no filter
 
 /**
- * `columns` are { name, value(row), show(row)? }: value is what it is sorted by and what the CSV holds; show gives text
- * or an element.
+ * `columns` are { name, value(row), unit?, order(row)?, show(row)? }. `value` goes into the CSV file, in `unit`.
+ * `order` is the key for sorting and `show` the text or element of the cell; both default to `value`.
  */
 export function table(columns, rows, name) {
   let order = null;
   let wanted = "";
   const body = h("tbody");
   const status = h("span", { class: "quiet", role: "status" });
+  const keyOf = (column, row) => (column.order ?? column.value)(row);
+  // A title is aligned like the cells below it.
+  const alignments = new Map(columns.map((column) => {
+    const keys = rows.slice(0, ROWS_MAX).map((row) => keyOf(column, row)).filter((key) => key != null);
+    return [column, keys.length && keys.every((key) => typeof key === "number") ? "number" : null];
+  }));
   const chosen = () => {
     const kept = wanted
       ? rows.filter((row) => columns.some((column) => String(column.value(row) ?? "").toLowerCase().includes(wanted)))
@@ -21,7 +27,7 @@ export function table(columns, rows, name) {
     if (!order) return kept;
     const { column, sign } = order;
     return kept.sort((a, b) => {
-      const [x, y] = [column.value(a), column.value(b)];
+      const [x, y] = [keyOf(column, a), keyOf(column, b)];
       if (typeof x === "number" && typeof y === "number") return sign * (x - y);
       return sign * String(x ?? "").localeCompare(String(y ?? ""), "en", { numeric: true });
     });
@@ -30,14 +36,14 @@ export function table(columns, rows, name) {
     const found = chosen();
     const cell = (column, row) => {
       const shown = column.show ? column.show(row) : column.value(row);
-      return h("td", { class: typeof column.value(row) === "number" ? "number" : null }, shown instanceof Node ? shown : String(shown ?? ""));
+      return h("td", { class: alignments.get(column) }, shown instanceof Node ? shown : String(shown ?? ""));
     };
     body.replaceChildren(...found.slice(0, ROWS_MAX).map((row) => h("tr", {}, columns.map((column) => cell(column, row)))));
     status.textContent =
-      found.length > ROWS_MAX ? `the first ${ROWS_MAX} of ${count(found.length)} rows; the CSV has all` : `${count(found.length)} rows`;
+      found.length > ROWS_MAX ? `first ${ROWS_MAX} of ${count(found.length)} rows; the CSV file has all` : `${count(found.length)} rows`;
   };
   const head = columns.map((column) => {
-    const cell = h("th", { scope: "col" }, h("button", {
+    const cell = h("th", { scope: "col", class: alignments.get(column) }, h("button", {
       type: "button",
       onclick: () => {
         order = { column, sign: order?.column === column ? -order.sign : 1 };
@@ -49,7 +55,7 @@ export function table(columns, rows, name) {
     return cell;
   });
   draw();
-  const asCsv = () => csv([columns.map((column) => column.name), ...chosen().map((row) => columns.map((column) => column.value(row)))]);
+  const asCsv = () => csv([columns.map(({ name, unit }) => (unit ? `${name} [${unit}]` : name)), ...chosen().map((row) => columns.map((column) => column.value(row)))]);
   return h("div", {},
     h("div", { class: "tools" },
       rows.length > SEEN_AT_ONCE && h("label", {}, "filter ", h("input", {

@@ -4,7 +4,7 @@ import { duration } from "./units.js";
 export const NOBODY = 4294967295;
 export const KINDS = ["started", "stopped", "restarted", "requested", "sent", "delivered", "dropped", "timer", "worked", "emitted"];
 const KIND = Object.fromEntries(KINDS.map((name, i) => [name, i]));
-const REASONS = ["its host is off", "a link is off", "lost on the way", "kept apart by a partition", "its bytes were damaged"];
+const REASONS = ["its host is down", "a link is down", "lost in transit", "blocked by a partition", "corrupted"];
 
 const decoder = new TextDecoder();
 
@@ -59,7 +59,7 @@ export class Trace {
 
   /** How people call an agent: `replica[3]`. */
   nameOf(agent) {
-    if (agent === NOBODY) return "nobody";
+    if (agent === NOBODY) return "none";
     const group = this.groups.find((one) => agent < one.first + one.count);
     return group ? `${group.name}[${agent - group.first}]` : String(agent);
   }
@@ -94,14 +94,14 @@ export class Trace {
     const other = this.peer[row] === NOBODY ? "several" : this.nameOf(this.peer[row]);
     switch (KINDS[this.kind[row]]) {
       case "started": return `${who} starts`;
-      case "stopped": return `the host of ${who} is switched off`;
-      case "restarted": return `the host of ${who} is back`;
-      case "requested": return `the workload asks ${who} for number ${this.message[row]}`;
+      case "stopped": return `the host of ${who} goes down`;
+      case "restarted": return `the host of ${who} restarts`;
+      case "requested": return `the workload gives request ${this.message[row]} to ${who}`;
       case "sent": return `${who} sends ${what} to ${other}`;
-      case "delivered": return `${who} takes up ${what} from ${other}`;
+      case "delivered": return `${who} receives ${what} from ${other}`;
       case "dropped": return `${what} from ${other} does not reach ${who}: ${REASONS[this.reason[row]]}`;
       case "timer": return `a timer of ${who} fires`;
-      case "worked": return this.amount[row] ? `${who} has finished a computation or transfer` : `work of ${who} has failed`;
+      case "worked": return this.amount[row] ? `${who} finishes a computation or transfer` : `a computation or transfer of ${who} fails`;
       default: return `${who}: ${what}`;
     }
   }
@@ -111,8 +111,8 @@ export class Trace {
     const known = [];
     if (this.is(row, "sent")) known.push(["size", `${this.amount[row]} B`]);
     if (this.arrival(row) && this.cause[row] !== row)
-      known.push(["on its way for", duration(this.time[row] - this.time[this.cause[row]])]);
-    if (this.is(row, "delivered") && this.amount[row]) known.push(["of that, held back by a fault", duration(this.amount[row])]);
+      known.push(["latency", duration(this.time[row] - this.time[this.cause[row]])]);
+    if (this.is(row, "delivered") && this.amount[row]) known.push(["injected delay", duration(this.amount[row])]);
     if (this.copy[row]) known.push(["copy", this.copy[row]]);
     for (const [key, value] of Object.entries(this.record(row)))
       if (key !== "name") known.push([key.replaceAll("_", " "), typeof value === "object" ? JSON.stringify(value) : String(value)]);

@@ -1,4 +1,4 @@
-// The report of two runs: where they part, and their results side by side.
+// The report of two runs: where they diverge, and their results side by side.
 import { commandLine } from "./command.js";
 import { h, section } from "./dom.js";
 import { picture } from "./picture.js";
@@ -17,9 +17,9 @@ function numbersOf(object, path = "", found = new Map()) {
 function sideBySide(runs) {
   const [a, b] = runs.map((run) => numbersOf({ ...run.metrics, ...run.outcome }));
   const rows = [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));
-  if (!rows.length) return h("p", {}, "All numbers of the results are equal.");
+  if (!rows.length) return h("p", {}, "All metrics and numeric outcomes are equal.");
   return table([
-    { name: "number", value: (name) => name },
+    { name: "metric", value: (name) => name },
     { name: "A", value: (name) => a.get(name) },
     { name: "B", value: (name) => b.get(name) },
     { name: "B − A", value: (name) => (a.has(name) && b.has(name) ? Number((b.get(name) - a.get(name)).toPrecision(6)) : null) },
@@ -36,8 +36,8 @@ export function reportOfTwo({ sentence, runs }) {
     side((run) => [
       h("p", {}, h("span", { class: `verdict ${run.verdict.verdict === "pass" ? "good" : "bad"}` }, run.verdict.verdict.toUpperCase()), run.story.sentence),
       commandLine(run.command)]),
-    runs[0].parting && section("What led to the first difference, and that", side(events)),
-    section("Numbers that differ", sideBySide(runs)),
-    runs.some((run) => run.story.picture) && section("How they went", runs.map((run, i) => run.story.picture && [h("h3", {}, i ? "B" : "A"), picture(run.story.picture)])),
+    runs[0].parting && section("First divergence and its causes", side(events)),
+    section("Metrics that differ", sideBySide(runs)),
+    runs.some((run) => run.story.picture) && section("Space-time diagrams", runs.map((run, i) => run.story.picture && [h("h3", {}, i ? "B" : "A"), picture(run.story.picture)])),
   ];
 }

@@ -1,4 +1,4 @@
-// Quantities for people.
+// Formats and parses quantities.
 
 const trimmed = (value, digits) => String(Number(value.toPrecision(digits)));
 
@@ -23,6 +23,42 @@ export function ticks(from, until, wanted) {
   const power = 10 ** Math.floor(Math.log10(rough));
   const step = [1, 2, 5, 10].map((factor) => factor * power).find((size) => size >= rough);
   const marks = [];
-  for (let at = Math.ceil(from / step) * step; at <= until; at += step) marks.push(at);
+  for (let i = Math.ceil(from / step); i * step <= until && marks.length < 100; i++) marks.push(i * step);
   return marks;
+}
+
+/** `12 345` or `0.1235`: `digits` significant digits, but never fewer than the integer part has. */
+export function rounded(value, digits) {
+  return Math.abs(value) >= 10 ** (digits - 1) ? count(Math.round(value)) : trimmed(value, digits);
+}
+
+/** The label of a tick, without the noise of floating-point arithmetic. */
+export const tickLabel = (value) => (Math.abs(value) >= 1e4 ? count(value) : trimmed(value, 10));
+
+const SCALES = [
+  { ns: 1, "µs": 1e3, ms: 1e6, s: 1e9 },
+  { B: 1, kB: 1e3, MB: 1e6, GB: 1e9 },
+];
+
+/** The unit in which values up to `largest` are easiest to read, and its size in `unit`. A count has no name. */
+export function displayUnit(unit, largest) {
+  const scale = SCALES.find((sizes) => Object.keys(sizes).includes(unit));
+  if (!scale || !(largest > 0)) return { name: unit === "1" ? "" : unit, factor: 1 };
+  const names = Object.keys(scale);
+  const name = names.filter((one) => scale[one] <= largest * scale[unit]).pop() ?? names[0];
+  return { name, factor: scale[name] / scale[unit] };
+}
+
+const UNITS = new Map(Object.entries({
+  "": 1, "%": 0.01,
+  ns: 1, us: 1e3, ms: 1e6, s: 1e9, min: 60e9, h: 3600e9,
+  B: 1, kB: 1e3, MB: 1e6, GB: 1e9, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30,
+  bps: 1, kbps: 1e3, Mbps: 1e6, Gbps: 1e9, Tbps: 1e12,
+  f: 1, kf: 1e3, Mf: 1e6, Gf: 1e9, Tf: 1e12,
+}));
+
+/** The value of a quantity as a scenario writes it, in its smallest unit; null for other text. */
+export function quantity(text) {
+  const [, number, unit] = String(text).match(/^([+-]?\d*\.?\d+(?:e[+-]?\d+)?)\s*([a-zA-Z%]*)$/) || [];
+  return number !== undefined && UNITS.has(unit) ? Number(number) * UNITS.get(unit) : null;
 }

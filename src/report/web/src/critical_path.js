@@ -1,14 +1,14 @@
-// What results have waited for. From each result the way goes back along what caused it, to the request at its beginning;
-// the time on the way is the network's, the processor's, or that of timers.
+// The latency breakdown. The causal chain of each result is followed back to its request, and the time along it is
+// attributed to the network, to processing or to timers.
 import { h, section, svg } from "./dom.js";
 import { KINDS } from "./trace.js";
 import { duration } from "./units.js";
 
 const RESULTS = ["request_completed", "message_received", "broadcast_delivered", "task_closed", "job_accepted", "bundle_agreed"];
 const PARTS = [
-  ["network", "messages on their way, queues of links and receivers among it", "#0072b2"],
-  ["faults", "messages held back by faults of links", "#b3261e"],
-  ["processor", "handling, signatures", "#c25400"],
+  ["network", "messages in transit, including queueing at links and receivers", "#0072b2"],
+  ["faults", "delays injected by link faults", "#b3261e"],
+  ["processor", "message handling and signatures", "#c25400"],
   ["work", "computations and transfers", "#a87400"],
   ["timers", "waiting for a timer to fire", "#777"],
 ];
@@ -27,7 +27,7 @@ function formerInputs(trace) {
   return former;
 }
 
-/** Time by part, in ns, over the ways to the results; nothing if there is no result. */
+/** Time by part, in ns, along the causal chains of the results; null if there is no result. */
 export function waits(trace) {
   const ends = [];
   trace.eachSaid(RESULTS, (row) => ends.length < RESULTS_MAX && ends.push(row));
@@ -50,7 +50,7 @@ export function waits(trace) {
   return { spent, results: ends.length };
 }
 
-export function binds(trace) {
+export function criticalPath(trace) {
   const found = waits(trace);
   const all = found && Object.values(found.spent).reduce((sum, time) => sum + time, 0);
   if (!all) return null;
@@ -62,9 +62,9 @@ export function binds(trace) {
     x += width;
     return svg("rect", { x: x - width, y: 0, width, height: 22, fill }, svg("title", {}, name));
   });
-  return section("What the results waited for",
-    svg("svg", { viewBox: "0 0 1000 22", class: "share", role: "img", preserveAspectRatio: "none", "aria-label": parts.map(([name]) => `${name} ${Math.round((spent[name] / all) * 100)} %`).join(", ") }, bars),
+  return section("Latency breakdown along the critical path",
+    svg("svg", { viewBox: "0 0 1000 22", class: "share", role: "img", preserveAspectRatio: "none", "aria-label": parts.map(([name]) => `${name} ${Math.round((spent[name] / all) * 100)}%`).join(", ") }, bars),
     h("dl", {}, parts.map(([name, about, colour]) => [
       h("dt", {}, h("i", { class: "dot", style: `background: ${colour}` }), name),
-      h("dd", {}, `${((spent[name] / all) * 100).toFixed(1)} %, ${duration(spent[name] / results)} for each result: ${about}`)])));
+      h("dd", {}, `${((spent[name] / all) * 100).toFixed(1)}%, ${duration(spent[name] / results)} per result: ${about}`)])));
 }

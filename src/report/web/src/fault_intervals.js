@@ -1,8 +1,8 @@
-// When something was wrong with hosts, links or agents: what is shaded behind curves.
+// The intervals in which a host, a link or an agent was faulty. Plots shade them.
 import { KINDS } from "./trace.js";
 
 /** Spans [from, until] in ns, in order and apart. */
-export function troubles(trace) {
+export function faultIntervals(trace) {
   const spans = [];
   const off = new Map();
   const near = trace.end / 200; // single faults closer than that are one span
