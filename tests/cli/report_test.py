@@ -108,7 +108,8 @@ class Run(Pages):
 
     def test_an_auction_shows_task_names_and_begins_with_its_messages_in_view(self):
         self.open(self.report(PROJECT / "scenarios/auction/own_tables.yaml"))
-        names = self.browser.run("""[...document.querySelectorAll('svg[aria-label^="Task assignment"] text')].map(text => text.textContent)""")
+        names = self.browser.run("""[...document.querySelectorAll('svg[aria-label^="Task assignment"] text')]
+            .map(text => text.textContent)""")
         self.assertLessEqual({"harbour", "old town", "airport", "farm"}, set(names))
         self.browser.run("new Promise(done => setTimeout(done, 100))")
         self.assertRegex(self.text("[aria-labelledby=space-time-diagram] [role=status]"), r"to 1\.\d+ s$")

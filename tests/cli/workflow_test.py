@@ -89,7 +89,8 @@ class Workflow(CliTest):
 
     def test_channels_of_a_nextflow_graph_take_no_time(self):
         job, _ = self.job('digraph { v0, v5 [shape=point]; v1, v3 [shape=circle, label=""]; v2 [label="MAIN:print"];'
-                          'v4 [label="MAIN:bind"]; v0 -> v1 -> v2 -> v3 -> v4 -> v5 }', "--set", "agents.owner.job_owner.job.work=1Gf")
+                          'v4 [label="MAIN:bind"]; v0 -> v1 -> v2 -> v3 -> v4 -> v5 }',
+                          "--set", "agents.owner.job_owner.job.work=1Gf")
         self.assertEqual(2, job["completed"])
         self.assertAlmostEqual(2, job["measured"]["makespan_ns"] / 1e9, places=1)
         self.assertEqual(2, len({task["worker"] for task in job["tasks"]}))
