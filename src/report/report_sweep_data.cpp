@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "core/json.hpp"
-#include "process/shell_word.hpp"
 #include "report/columns.hpp"
 #include "report/report_page.hpp"
 #include "sweep/store.hpp"
@@ -66,11 +65,12 @@ class SweepTable {
  private:
   static Json result_of(const RunRecord& run) {
     Json checks = Json::array();
+    for (const FailedCheck& check : run.failed_checks) checks.push_back(Json::array({check.name, check.detail}));
     return {{"status", run.status},
             {"reason", run.reason},
             {"verdict", run.verdict},
             {"failed_checks", std::move(checks)},
-            {"warnings", Json::array()}};
+            {"warnings", run.warnings}};
   }
 
   /// Most runs end alike, so each distinct result is stored once.
@@ -97,10 +97,7 @@ Json points_json(const SweepPlan& plan) {
       const std::string* value = point.find(path);
       values.push_back(value ? Json(*value) : Json());
     }
-    std::string command = program_name() + " run " + shell_word(plan.provenance.scenario);
-    for (const std::string& setting : plan.fixed) command += " --set " + shell_word(setting);
-    for (const std::string& setting : point.settings()) command += " --set " + shell_word(setting);
-    points.push_back({{"values", std::move(values)}, {"command", std::move(command)}});
+    points.push_back({{"values", std::move(values)}, {"command", reproduce_command(plan, point)}});
   }
   return points;
 }
