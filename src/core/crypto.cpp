@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <cstring>
+#include <map>
 #include <mutex>
 #include <stdexcept>
 
+#include "core/digest.hpp"
 #include "core/hash.hpp"
 #include "core/quorum.hpp"
 #include "core/random.hpp"
@@ -45,11 +47,34 @@ struct KeyRing::Keys {
     return signature;
   }
 
+  /// Verifies an Ed25519 signature. The same one is met again in the certificates of every replica, and in every copy
+  /// of a corrupted broadcast, so recent results are kept under a digest of the signature and its bytes.
+  bool verify(const Signature& signature, std::string_view bytes) {
+    constexpr std::size_t kResultsMax = std::size_t{1} << 18;
+    std::string content(bytes);
+    content.append(reinterpret_cast<const char*>(&signature.signer), sizeof signature.signer);
+    content.append(reinterpret_cast<const char*>(signature.bytes.data()), signature.bytes.size());
+    const Digest key = Digest::of(content);
+    {
+      const std::lock_guard lock(results_mutex);
+      if (const auto known = results.find(key); known != results.end()) return known->second;
+    }
+    const bool valid =
+        crypto_sign_verify_detached(signature.bytes.data(), reinterpret_cast<const unsigned char*>(bytes.data()),
+                                    bytes.size(), of(signature.signer).open.data()) == 0;
+    const std::lock_guard lock(results_mutex);
+    if (results.size() == kResultsMax) results.clear();
+    results.emplace(key, valid);
+    return valid;
+  }
+
   inline static std::atomic<std::uint32_t> rings = 0;
   const Stream secrets;
   const std::size_t count;
   std::once_flag allocated;
   std::unique_ptr<Pair[]> pairs;
+  std::mutex results_mutex;
+  std::map<Digest, bool> results;
 };
 
 KeyRing::KeyRing(SignatureScheme scheme, std::uint64_t seed, std::size_t agents)
@@ -70,8 +95,7 @@ Signature KeyRing::sign(AgentId signer, std::string_view bytes) const {
 bool KeyRing::valid(const Signature& signature, std::string_view bytes) const {
   if (index(signature.signer) >= keys_->count) return false;
   if (scheme_ == SignatureScheme::modelled) return signature == keys_->token(signature.signer, bytes);
-  return crypto_sign_verify_detached(signature.bytes.data(), reinterpret_cast<const unsigned char*>(bytes.data()),
-                                     bytes.size(), keys_->of(signature.signer).open.data()) == 0;
+  return keys_->verify(signature, bytes);
 }
 
 Signature KeyRing::combined(std::string_view bytes, AgentRange group, const std::vector<std::uint64_t>& voters) const {

@@ -24,7 +24,7 @@ class Collude final : public Selective {
     Probability victims = Probability::of(0.5);
     static const ParamTable& params() {
       static const auto table = window_params<Options>().add(
-          "victims", &Options::victims, "that a replica is a victim in a view, drawn for each replica and view");
+          "victims", &Options::victims, "probability that a replica is a victim, sampled for each replica and view");
       return table;
     }
   };
@@ -89,10 +89,10 @@ class Collude final : public Selective {
 const bool registered = BehaviourCatalog::add<Collude>(
     {.name = "collude",
      .family = "consensus",
-     .summary = "all colluders do the same to the same victims, drawn anew for each view",
-     .about = "In each view the colluders behave, are silent, withhold their votes from the victims, starve them, or "
-              "lie to them, by a plan that follows from the seed. For campaigns over many seeds: up to f of them must "
-              "never break safety.",
+     .summary = "all colluders attack the same victims in the same way, chosen anew for each view",
+     .about = "In each view the colluders follow one plan, derived from the seed: they behave honestly, stay silent, "
+              "withhold their votes from the victims, ignore the victims, or equivocate. Intended for runs over many "
+              "seeds. Up to f colluders must never violate safety.",
      .example = "- { behaviour: collude, agents: \"replica[5..6]\" }"});
 
 }  // namespace

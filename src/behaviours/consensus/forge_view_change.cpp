@@ -27,9 +27,11 @@ class ForgeViewChange final : public Behaviour {
     ViewForgery forgery = ViewForgery::ahead;
     std::uint64_t views = 1000;
     static const ParamTable& params() {
-      static const auto table = window_params<Options>()
-                                    .add("forgery", &Options::forgery, "what is false about it")
-                                    .add("views", &Options::views, "with `ahead`: by how many views", {.least = 1});
+      static const auto table =
+          window_params<Options>()
+              .add("forgery", &Options::forgery,
+                   "`ahead` names a far later view, `stale` repeats an old message, `proof` corrupts the certificates")
+              .add("views", &Options::views, "with `ahead`: number of views added", {.least = 1});
       return table;
     }
   };
@@ -90,9 +92,9 @@ class ForgeViewChange final : public Behaviour {
 const bool registered = BehaviourCatalog::add<ForgeViewChange>(
     {.name = "forge_view_change",
      .family = "consensus",
-     .summary = "lies when it asks for a new view",
-     .about = "Its view changes, timeouts and words of new views name a view far ahead, or are old, or quote proofs "
-              "that prove nothing; its own signature on them is good. Add `impatient` so that it asks often.",
+     .summary = "sends false view-change messages",
+     .about = "Its view-change, timeout and new-view messages name a far later view, are outdated, or carry invalid "
+              "certificates. Its own signature on them is valid. Add `impatient` to make it send them often.",
      .example = "- { behaviour: forge_view_change, agents: \"replica[2]\", forgery: proof }"});
 
 }  // namespace

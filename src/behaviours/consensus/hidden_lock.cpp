@@ -19,8 +19,8 @@ class HiddenLock final : public Selective {
     static const ParamTable& params() {
       static const auto table =
           window_params<Options>()
-              .require("confidant", &Options::confidant, "the replica that alone sees the quorum, such as `replica[2]`")
-              .add("roles", &Options::roles, "which of its messages are for the confidant only");
+              .require("confidant", &Options::confidant, "the only replica that sees the quorum, such as `replica[2]`")
+              .add("roles", &Options::roles, "roles of the messages that only the confidant receives");
       return table;
     }
   };
@@ -48,10 +48,11 @@ class HiddenLock final : public Selective {
 const bool registered = BehaviourCatalog::add<HiddenLock>(
     {.name = "hidden_lock",
      .family = "consensus",
-     .summary = "lets one replica alone see a quorum",
-     .about = "Votes and words of new views go to the confidant only, so that with a slow or broken network it alone "
-              "is bound to a value. The attack on protocols that forget to ask for locks (liveness), or that let a "
-              "lock go too easily (agreement). Add `proposal` to `roles` where proposals carry the certificates.",
+     .summary = "lets only one replica see a quorum",
+     .about =
+         "Votes and new-view messages go only to the confidant, so on a slow or faulty network only that replica locks "
+         "a value. This attacks the liveness of protocols that do not collect locks, and the safety of protocols that "
+         "release a lock too easily. Add `proposal` to `roles` if proposals carry the certificates.",
      .example = "- { behaviour: hidden_lock, agents: \"replica[3]\", confidant: \"replica[1]\", until: 2s }"});
 
 }  // namespace

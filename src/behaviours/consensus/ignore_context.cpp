@@ -28,10 +28,9 @@ class IgnoreContext final : public Behaviour {
 const bool registered = BehaviourCatalog::add<IgnoreContext>(
     {.name = "ignore_context",
      .family = "consensus",
-     .summary = "proposes and votes for what the data context refuses",
-     .about = "A replica that orders whatever clients ask, whatever the `context` of its group says. As a leader it "
-              "proposes what all honest replicas must refuse, with the reason in `proposal_refused`, and has to be "
-              "replaced.",
+     .summary = "proposes and votes for requests that the validity predicate rejects",
+     .about = "The replica orders every request, regardless of the `context` of its group. Honest replicas must reject "
+              "its proposals, with the reason in `proposal_refused`, and replace it as leader.",
      .example = "- { behaviour: ignore_context, agents: \"replica[0]\" }"});
 
 }  // namespace

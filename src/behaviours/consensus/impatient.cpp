@@ -13,8 +13,8 @@ class Impatient final : public Behaviour {
   struct Options : WindowOptions {
     std::uint32_t factor = 10;
     static const ParamTable& params() {
-      static const auto table = window_params<Options>().add(
-          "factor", &Options::factor, "its timers fire so many times sooner", {.least = 2, .most = 1'000'000});
+      static const auto table = window_params<Options>().add("factor", &Options::factor, "divisor of all its timeouts",
+                                                             {.least = 2, .most = 1'000'000});
       return table;
     }
   };
@@ -26,7 +26,10 @@ class Impatient final : public Behaviour {
     const auto* timer = std::get_if<SetTimer>(&wanted);
     if (!timer || !acts(view)) return out.put(wanted);
     inject(out, "hurried");
-    out.set_timer(timer->key, std::max(timer->after / factor_, Duration(1)));
+    SetTimer sooner = *timer;
+    sooner.after = std::max(timer->after / factor_, Duration(1));
+    if (sooner.after_sent) *sooner.after_sent /= factor_;
+    out.put(sooner);
   }
 
  private:
@@ -37,8 +40,8 @@ const bool registered = BehaviourCatalog::add<Impatient>(
     {.name = "impatient",
      .family = "consensus",
      .summary = "times out long before the others do",
-     .about = "Every timer of its protocol fires `factor` times sooner, so that it wants to leave each view as soon as "
-              "it has come to it. f of these must not be able to depose a leader who does its work.",
+     .about = "Every timer of its protocol fires `factor` times sooner, so it asks for a view change soon after "
+              "entering each view. Up to f such replicas must not be able to depose a correct leader.",
      .example = "- { behaviour: impatient, agents: \"replica[2]\", factor: 20 }"});
 
 }  // namespace

@@ -17,7 +17,8 @@ class LateVotes final : public Behaviour {
     Duration margin = std::chrono::milliseconds(5);
     static const ParamTable& params() {
       static const auto table = window_params<Options>().add(
-          "margin", &Options::margin, "how long before the timeout a vote leaves; the time that it travels, or less");
+          "margin", &Options::margin,
+          "time before the timeout at which a vote is sent; choose the network delay or less");
       return table;
     }
   };
@@ -69,10 +70,9 @@ class LateVotes final : public Behaviour {
 const bool registered = BehaviourCatalog::add<LateVotes>(
     {.name = "late_votes",
      .family = "consensus",
-     .summary = "votes at the edge of the timeout",
-     .about = "Watches the timers of its own protocol and lets a vote go `margin` before the first of them would fire. "
-              "The slowest vote that may still count: it finds races between timeouts and quorums, and what the f "
-              "slowest cost where their votes are needed.",
+     .summary = "delays its votes until just before the timeout",
+     .about = "It sends each vote `margin` before the earliest timer of its protocol would fire. This finds races "
+              "between timeouts and quorums, and shows the cost of the f slowest replicas when their votes are needed.",
      .example = "- { behaviour: late_votes, agents: \"replica[3]\", margin: 2ms }"});
 
 }  // namespace

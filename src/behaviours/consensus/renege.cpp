@@ -17,7 +17,7 @@ class Renege final : public Behaviour {
     std::vector<std::string> fields;
     static const ParamTable& params() {
       static const auto table =
-          message_params<Options>().require("fields", &Options::fields, "numbers of the message that it halves");
+          message_params<Options>().require("fields", &Options::fields, "numeric fields of the message that it halves");
       return table;
     }
   };
@@ -59,8 +59,8 @@ const bool registered = BehaviourCatalog::add<Renege>(
     {.name = "renege",
      .family = "consensus",
      .summary = "has replicas agree on a message and sends another",
-     .about = "For senders with the layer `committed`, around which it stands: the message has changed when it leaves, "
-              "under the answers that the replicas gave to the true one. `kinds` are those of the message itself.",
+     .about = "For senders with the `committed` layer. It changes a message after the replicas have agreed on it, and "
+              "attaches their replies for the original. `kinds` refers to the inner message.",
      .example = "- { behaviour: renege, agents: \"member[5]\", kinds: [award], fields: [payment] }"});
 
 }  // namespace

@@ -14,7 +14,7 @@ class SilentViews final : public Selective {
     std::uint64_t offset = 0;
     static const ParamTable& params() {
       static const auto table = window_params<Options>()
-                                    .add("every", &Options::every, "k: one view in so many is silent", {.least = 1})
+                                    .add("every", &Options::every, "k: it is silent in one of k views", {.least = 1})
                                     .add("offset", &Options::offset, "views v with v mod k equal to this are silent");
       return table;
     }
@@ -47,10 +47,10 @@ class SilentViews final : public Selective {
 const bool registered = BehaviourCatalog::add<SilentViews>(
     {.name = "silent_views",
      .family = "consensus",
-     .summary = "says nothing in every k-th view",
-     .about = "In views v with v mod `every` = `offset` nothing leaves it; between them it is honest. With `every` the "
-              "size of the group and `offset` its rank, it is silent exactly where it leads: a leader that lets "
-              "every one of its views time out, and votes well otherwise.",
+     .summary = "sends nothing in every k-th view",
+     .about =
+         "It sends nothing in views v with v mod `every` = `offset`, and is honest in the others. With `every` equal "
+         "to the group size and `offset` equal to its rank, it lets exactly the views that it leads time out.",
      .example = "- { behaviour: silent_views, agents: \"replica[1]\", every: 4, offset: 1 }"});
 
 }  // namespace

@@ -15,7 +15,7 @@ class Starve final : public Selective {
     std::vector<std::string> victims;
     static const ParamTable& params() {
       static const auto table = window_params<Options>().require(
-          "victims", &Options::victims, "agents that it does not deal with, such as `client[1]` or `replica[2]`");
+          "victims", &Options::victims, "agents that it ignores, such as `client[1]` or `replica[2]`");
       return table;
     }
   };
@@ -59,10 +59,10 @@ class Starve final : public Selective {
 const bool registered = BehaviourCatalog::add<Starve>(
     {.name = "starve",
      .family = "consensus",
-     .summary = "deals with everyone but its victims",
-     .about = "Ignores what its victims have signed, whoever brings it, and tells them nothing. A primary that does so "
-              "to one client must be replaced for that one client's sake; a replica that is starved by the leader must "
-              "learn from others what was decided.",
+     .summary = "ignores its victims and serves all other agents",
+     .about = "It ignores messages signed by its victims, also forwarded ones, and sends them nothing. A primary that "
+              "censors a single client must be replaced. A replica that the leader ignores must learn the decisions "
+              "from others.",
      .example = "- { behaviour: starve, agents: \"replica[0]\", victims: [\"client[1]\"] }"});
 
 }  // namespace

@@ -48,8 +48,8 @@ class TwoFaced final : public Behaviour {
       static const auto table =
           Params<Options>()
               .add("first_part", &Options::first_part,
-                   "honest replicas that see the first face; half of them, rounded up, if not given")
-              .add("drawn", &Options::drawn, "who is of the first part is drawn from the seed; by rank otherwise");
+                   "number of honest replicas that see the first instance; by default half, rounded up")
+              .add("drawn", &Options::drawn, "choose those replicas at random instead of by rank");
       return table;
     }
   };
@@ -87,7 +87,11 @@ class TwoFaced final : public Behaviour {
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    if (const auto* timer = std::get_if<SetTimer>(&wanted)) return out.set_timer(own_key(timer->key), timer->after);
+    if (const auto* timer = std::get_if<SetTimer>(&wanted)) {
+      SetTimer own = *timer;
+      own.key = own_key(timer->key);
+      return out.put(own);
+    }
     if (const auto* timer = std::get_if<CancelTimer>(&wanted)) return out.cancel_timer(own_key(timer->key));
     const std::optional<Outgoing> message = outgoing(view, wanted);
     if (!message) return out.put(wanted);
@@ -160,10 +164,11 @@ class TwoFaced final : public Behaviour {
 const bool registered = BehaviourCatalog::add<TwoFaced>(
     {.name = "two_faced",
      .family = "consensus",
-     .summary = "shows one face to some replicas and another to the rest: proposes and votes twice",
-     .about = "Two honest instances under one name, each seen by a part of the honest replicas, with the clients' "
-              "requests in different orders: an equivocating primary, or a backup with two votes. All that are so "
-              "collude face to face. f of 3f + 1 can stop a view but not break agreement, f + 1 can. Have two clients.",
+     .summary = "runs two instances, each seen by part of the replicas: proposes and votes twice",
+     .about =
+         "Two honest instances share one identity and receive the clients' requests in different orders. The result is "
+         "an equivocating primary or a backup that votes twice. All such replicas collude, instance by instance. Of 3f "
+         "+ 1 replicas, f can stall a view and f + 1 can violate agreement. Use at least two clients.",
      .example = "- { behaviour: two_faced, agents: \"replica[0..1]\", first_part: 2 }"});
 
 }  // namespace

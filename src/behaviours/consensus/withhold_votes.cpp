@@ -14,7 +14,7 @@ class WithholdVotes final : public Selective {
     std::vector<std::string> except;
     static const ParamTable& params() {
       static const auto table = window_params<Options>().add(
-          "except", &Options::except, "agents that get its votes all the same, such as `replica[2]`");
+          "except", &Options::except, "agents that still receive its votes, such as `replica[2]`");
       return table;
     }
   };
@@ -40,9 +40,10 @@ class WithholdVotes final : public Selective {
 const bool registered = BehaviourCatalog::add<WithholdVotes>(
     {.name = "withhold_votes",
      .family = "consensus",
-     .summary = "casts no votes, or only before some",
-     .about = "Its votes, in every phase, reach nobody but `except`; all else it does as it should. f of these cost no "
-              "safety and, with n >= 3f + 1, no progress: but the slowest honest replica is now in every quorum.",
+     .summary = "sends its votes to no replica, or only to some",
+     .about =
+         "Its votes in all phases reach only the agents in `except`. Otherwise it is honest. With n >= 3f + 1, f such "
+         "replicas affect neither safety nor liveness, but every quorum then needs the slowest honest replica.",
      .example = "- { behaviour: withhold_votes, agents: \"replica[3]\", except: [\"replica[1]\"] }"});
 
 }  // namespace

@@ -21,8 +21,8 @@ class Accountability final : public Checker {
   struct Options {
     std::uint32_t least = 0;
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add("least", &Options::least,
-                                                      "faulty agents of whom at least that many must have been caught");
+      static const auto table =
+          Params<Options>().add("least", &Options::least, "minimum number of faulty agents that must be accused");
       return table;
     }
   };
@@ -76,10 +76,10 @@ class Accountability final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<Accountability>({.name = "accountability",
-                                         .family = "consensus",
-                                         .summary = "only the guilty are accused, with evidence that verifies"});
+const bool registered = CheckerCatalog::add<Accountability>(
+    {.name = "accountability",
+     .family = "consensus",
+     .summary = "only faulty agents are accused, and transferable evidence verifies"});
 
 }  // namespace
 }  // namespace conclave

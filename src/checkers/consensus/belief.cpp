@@ -149,7 +149,7 @@ class Belief final : public Checker {
 };
 
 const bool registered = CheckerCatalog::add<Belief>(
-    {.name = "belief", .family = "consensus", .summary = "what honest clients take for results is true"});
+    {.name = "belief", .family = "consensus", .summary = "results that honest clients accept are correct"});
 
 }  // namespace
 }  // namespace conclave

@@ -30,13 +30,15 @@ namespace {
 class Certificates final : public Checker {
  public:
   struct Options {
-    QuorumKind quorum = QuorumKind::byzantine;
+    std::optional<QuorumKind> quorum;
     std::optional<std::uint32_t> f;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("quorum", &Options::quorum, "byzantine: any two share an honest replica; majority: any two meet")
-              .add("f", &Options::f, "Byzantine replicas that the group bears; as many as it can if not given");
+              .add("quorum", &Options::quorum,
+                   "`byzantine`: any two quorums share an honest replica. `majority`: any two share a replica. By "
+                   "default `majority` for protocols that tolerate only crashes, otherwise `byzantine`")
+              .add("f", &Options::f, "number of Byzantine replicas that the group tolerates; by default the maximum");
       return table;
     }
   };
@@ -106,7 +108,9 @@ class Certificates final : public Checker {
   std::uint32_t quorum_of(const Group& group) const {
     const std::uint32_t n = group.agents.count;
     const std::uint32_t f = options_.f.value_or(most_faulty(n));
-    if (options_.quorum == QuorumKind::majority) return crash_quorum(n);
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+    const QuorumKind usual = protocol && protocol->crash_faults_only ? QuorumKind::majority : QuorumKind::byzantine;
+    if (options_.quorum.value_or(usual) == QuorumKind::majority) return crash_quorum(n);
     if (group.protocol == "hotstuff") return n - f;
     if (group.protocol == "tendermint") return 2 * n / 3 + 1;
     return byzantine_quorum(n, f);
@@ -160,7 +164,7 @@ class Certificates final : public Checker {
 const bool registered = CheckerCatalog::add<Certificates>(
     {.name = "certificates",
      .family = "consensus",
-     .summary = "what counts as a quorum's vote is one, and honest replicas vote once"});
+     .summary = "every certificate holds the votes of a quorum, and honest replicas vote once"});
 
 }  // namespace
 }  // namespace conclave

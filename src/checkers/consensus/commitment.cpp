@@ -60,10 +60,10 @@ class Commitment final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Commitment>(
-    {.name = "commitment",
-     .family = "consensus",
-     .summary = "messages that must be agreed on are believed only as they were agreed on"});
+const bool registered =
+    CheckerCatalog::add<Commitment>({.name = "commitment",
+                                     .family = "consensus",
+                                     .summary = "messages that need agreement are accepted only in the agreed form"});
 
 }  // namespace
 }  // namespace conclave

@@ -19,9 +19,9 @@ class Deadlock final : public Checker {
   struct Options {
     Duration quiet = std::chrono::seconds(10);
     static const ParamTable& params() {
-      static const auto table =
-          Params<Options>().add("quiet", &Options::quiet, "time without a word of any replica that is too long",
-                                {.least = std::chrono::nanoseconds(1)});
+      static const auto table = Params<Options>().add(
+          "quiet", &Options::quiet, "longest allowed time without a message from any replica while requests are open",
+          {.least = std::chrono::nanoseconds(1)});
       return table;
     }
   };
@@ -95,7 +95,7 @@ class Deadlock final : public Checker {
 };
 
 const bool registered = CheckerCatalog::add<Deadlock>(
-    {.name = "deadlock", .family = "consensus", .summary = "while requests are open, something happens"});
+    {.name = "deadlock", .family = "consensus", .summary = "replicas stay active while requests are open"});
 
 }  // namespace
 }  // namespace conclave

@@ -154,10 +154,11 @@ class Forensics final : public Checker {
   std::map<AgentId, Case> groups_;  ///< by the first replica
 };
 
-const bool registered = CheckerCatalog::add<Forensics>(
-    {.name = "forensics",
-     .family = "consensus",
-     .summary = "when agreement is broken, what honest replicas have received convicts the guilty and nobody else"});
+const bool registered =
+    CheckerCatalog::add<Forensics>({.name = "forensics",
+                                    .family = "consensus",
+                                    .summary = "after a violation of agreement, the messages of honest replicas "
+                                               "convict only faulty ones, and enough of them"});
 
 }  // namespace
 }  // namespace conclave

@@ -30,8 +30,9 @@ class Progress final : public Checker {
           Params<Options>()
               .add("within", &Options::within, "time in which a request must complete",
                    {.least = std::chrono::nanoseconds(1)})
-              .add("delta", &Options::delta, "Δ: the longest that a message takes from heal_at on, which is checked")
-              .add("deltas", &Options::deltas, "instead of `within`: the bound in Δ");
+              .add("delta", &Options::delta,
+                   "Δ: upper bound on message delay after `heal_at` (GST), which is also checked")
+              .add("deltas", &Options::deltas, "the bound as a multiple of Δ, instead of `within`");
       return table;
     }
   };

@@ -33,8 +33,9 @@ class ReliableBroadcast final : public Checker {
   struct Options {
     Duration within = std::chrono::seconds(1);
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add("within", &Options::within, "time in which everyone must deliver",
-                                                      {.least = std::chrono::nanoseconds(1)});
+      static const auto table =
+          Params<Options>().add("within", &Options::within, "time in which every honest agent must deliver",
+                                {.least = std::chrono::nanoseconds(1)});
       return table;
     }
   };

@@ -69,7 +69,7 @@ class Validity final : public Checker {
 };
 
 const bool registered = CheckerCatalog::add<Validity>(
-    {.name = "validity", .family = "consensus", .summary = "what is executed was asked for by a client"});
+    {.name = "validity", .family = "consensus", .summary = "every executed request was issued by a client"});
 
 }  // namespace
 }  // namespace conclave

@@ -84,10 +84,10 @@ class BroadcastOutcome final : public Outcome {
   std::uint64_t deliveries_ = 0;
 };
 
-const bool registered =
-    OutcomeCatalog::add<BroadcastOutcome>({.name = "broadcast",
-                                           .family = "consensus",
-                                           .summary = "reliable broadcasts: how many everyone delivered, and when"});
+const bool registered = OutcomeCatalog::add<BroadcastOutcome>(
+    {.name = "broadcast",
+     .family = "consensus",
+     .summary = "reliable broadcasts: how many all honest agents delivered, and their latency"});
 
 }  // namespace
 }  // namespace conclave

@@ -38,6 +38,13 @@ struct Batch : RecordOf<Batch> {
     return Digest::of(all);
   }
 
+  /// The approximate size of its requests on the wire. Requires that none is null.
+  std::uint64_t bytes() const {
+    std::uint64_t total = 0;
+    for (const ClientRequestPtr& request : requests) total += request->bytes();
+    return total;
+  }
+
   /// False if a request is missing where one should be.
   bool complete() const {
     for (const ClientRequestPtr& request : requests)

@@ -46,12 +46,12 @@ class Bracha final : public Protocol {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("f", &Options::f, "Byzantine agents to bear; as many as the group can, (n - 1) / 3, if not given")
+              .add("f", &Options::f, "number of Byzantine agents to tolerate; by default the maximum, (n - 1) / 3")
               .add("open", &Options::open,
-                   "broadcasts of one origin that an agent takes part in at once; it refuses more", {.least = 1})
+                   "maximum number of concurrent broadcasts per origin; further ones are rejected", {.least = 1})
               .add("origins", &Options::origins,
-                   "agents, from the first of the group on, that broadcast what the workload asks of them; the others "
-                   "only take part; all if not given");
+                   "number of agents, from the first of the group, that broadcast their workload; the others only "
+                   "relay. By default all");
       return table;
     }
   };

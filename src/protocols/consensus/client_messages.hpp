@@ -17,6 +17,9 @@
 
 namespace conclave {
 
+/// The approximate size of a request without its operation.
+inline constexpr std::uint64_t kRequestOverheadBytes = 100;
+
 /// An operation that the client wants executed. Its `number` orders the requests of one session (PBFT's timestamp).
 struct ClientRequest : RecordOf<ClientRequest> {
   static constexpr std::string_view kName = "request";
@@ -28,6 +31,8 @@ struct ClientRequest : RecordOf<ClientRequest> {
   Memo<Digest> digest_memo{};  ///< not fields: they follow from them
   MemoFor<Digest, Digest> history_memo{};
   ClientSession session() const { return ClientSession::of(client, number); }
+  /// Its approximate size on the wire, for byte limits.
+  std::uint64_t bytes() const { return operation.bytes + kRequestOverheadBytes; }
   static void fields(auto& self, auto& field) {
     field("client", self.client);
     field("number", self.number);

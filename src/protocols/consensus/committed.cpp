@@ -37,9 +37,10 @@ class Committed final : public Companion {
       static const auto table =
           Params<Options>()
               .require("messages", &Options::messages,
-                       "kinds of messages that must be agreed on, such as `award`; the same at both ends")
-              .require("consensus_client", &Options::client,
-                       "who has them agreed on; `replicas` and `f` must be the same at both ends");
+                       "kinds of messages that need agreement, such as `award`; must be equal at sender and receiver")
+              .require(
+                  "consensus_client", &Options::client,
+                  "options of the client that submits them; `replicas` and `f` must be equal at sender and receiver");
       return table;
     }
   };
@@ -190,10 +191,9 @@ class Committed final : public Companion {
 const bool registered = LayerCatalog::add<Committed>(
     {.name = "committed",
      .family = "consensus",
-     .summary = "messages of some kinds count only if a group of replicas has agreed on them",
-     .about =
-         "Who sends such a message has it agreed on first, and shows it with the signed answers of the replicas; who "
-         "receives it lets in no other. Both ends need the layer. See docs/pipeline.md.",
+     .summary = "accepts messages of chosen kinds only after a group of replicas has agreed on them",
+     .about = "The sender submits the digest of such a message to the replicas, then sends the message with their "
+              "signed replies. The receiver rejects it without them. Both need the layer. See docs/pipeline.md.",
      .example = "- { group: lead, count: 7, stack: [committed, auctioned, hierarchy_member], committed: { messages: "
                 "[award], consensus_client: { replicas: board } } }"});
 

@@ -21,8 +21,11 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/derivation.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/events.hpp"
 
@@ -44,6 +47,23 @@ Asked usually_asked(const Group& replicas) {
   return std::ranges::find(kLeadersChange, replicas.protocol) == std::end(kLeadersChange) ? Asked::leader : Asked::all;
 }
 
+/// The fault-free time from a request to its result, if every session has a request ahead of it. A protocol of another
+/// name is assumed to vote twice among all replicas, as PBFT does.
+Duration request_latency(const Deployment& deployment, const Group& replicas, std::uint32_t outstanding) {
+  constexpr std::uint64_t kVoteBytes = 140;
+  const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
+  const PathEstimate back = deployment.estimate.between(replicas.agents, deployment.group.agents);
+  const ClientLoad load = client_load(deployment, replicas);
+  const MessageEstimate vote{.bytes = kVoteBytes, .signatures = 1};
+  const MessageEstimate request{.bytes = load.request_bytes, .signatures = 1};
+  const Duration proposals = peers.broadcast(request, load.sessions * replicas.agents.count) + load.burst;
+  if (replicas.protocol == "raft") return 2 * back.message(request) + proposals + peers.fan_in({.bytes = kVoteBytes});
+  const std::uint64_t replies = std::min<std::uint64_t>(outstanding, load.sessions) * replicas.agents.count;
+  const Duration voting = replicas.protocol == "hotstuff" ? repeated(peers.fan_in(vote) + peers.broadcast(vote), 3)
+                                                          : repeated(peers.all_to_all(vote), 2);
+  return back.reversed().broadcast(request) + proposals + voting + back.fan_in(vote, replies);
+}
+
 class ConsensusClient final : public Protocol {
  public:
   struct Options {
@@ -54,26 +74,33 @@ class ConsensusClient final : public Protocol {
     std::uint32_t outstanding = 1;
     Probability read_only;
     bool quorum_replies = false;
+    RetransmitMode retransmit = RetransmitMode::paced;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("replicas", &Options::replicas, "group that executes the requests")
+              .add("replicas", &Options::replicas, "name of the group that executes the requests")
               .add("f", &Options::f,
-                   "Byzantine replicas to bear: f + 1 equal replies are believed; as many as the protocol can, if not "
-                   "given: none where it bears crashes only")
+                   "number of Byzantine replicas to tolerate: a result needs f + 1 equal replies. By default the "
+                   "maximum for the group, or 0 if its protocol tolerates only crashes")
               .add("ask", &Options::ask,
-                   "who hears of a request first; if not given, all where leaders change all the time (`hotstuff`, "
-                   "`tendermint`), else the leader")
-              .add("retry", &Options::retry, "time without an answer after which a request goes to all replicas",
+                   "which replicas receive a new request. By default `all` for protocols with rotating leaders "
+                   "(`hotstuff`, `tendermint`), otherwise `leader`")
+              .add("retry", &Options::retry,
+                   "time without a result after which the request is sent to all replicas. If not set, at least 1.5 "
+                   "times the estimated latency of a request while all clients are waiting",
                    {.least = std::chrono::nanoseconds(1)})
+              .add("retransmit", &Options::retransmit,
+                   "`paced`: `retry` starts when the request has left the link, and doubles until retries take at most "
+                   "10% of a link. `eager`: retries at a fixed rate, which can cause a retry storm")
               .add("outstanding", &Options::outstanding,
-                   "requests under way at once: the client stands for so many that share its host and link",
+                   "maximum number of concurrent requests; the agent acts as that many clients on one host and link",
                    {.least = 1, .most = kSessionsMax})
               .add("read_only", &Options::read_only,
-                   "share of requests that only read, for protocols that answer them unordered; implies "
+                   "share of requests that are reads, for protocols that answer reads without ordering them; implies "
                    "`quorum_replies`")
               .add("quorum_replies", &Options::quorum_replies,
-                   "believe a quorum of equal replies instead of f + 1; where any client reads, all need that");
+                   "accept a result after a quorum of equal replies instead of f + 1; if any client reads, all clients "
+                   "need this");
       return table;
     }
   };
@@ -86,6 +113,7 @@ class ConsensusClient final : public Protocol {
         read_only_(options.read_only),
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
         retry_(options.retry),
+        pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
         sessions_(options.outstanding) {
     for (std::uint32_t rank = options.outstanding; rank > 0; rank--) idle_.push_back(rank - 1);
   }
@@ -107,6 +135,13 @@ class ConsensusClient final : public Protocol {
     }
   }
 
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    // A shorter `retry` costs traffic but still works, so there is no warning.
+    const Duration latency =
+        request_latency(deployment, *deployment.roster.find(options.replicas), options.outstanding);
+    derivation.at_least("retry", options.retry, latency + latency / 2);
+  }
+
   void step(const View& view, const Input& input, Outbox& out) override {
     match(
         input,
@@ -124,9 +159,7 @@ class ConsensusClient final : public Protocol {
         [&](const TimerFired& timer) {
           const auto rank = static_cast<std::uint32_t>(timer.key.id);
           if (sessions_[rank].query) return order(view, rank, out);
-          if (!sessions_[rank].request) return;
-          out.broadcast(replicas_, sessions_[rank].request);
-          out.set_timer(timer.key, retry_);
+          if (sessions_[rank].request) retransmit(rank, out);
         });
   }
 
@@ -138,6 +171,7 @@ class ConsensusClient final : public Protocol {
     std::shared_ptr<const ClientQuery> query;  ///< or as a question
     VoteSet replied;
     std::map<Digest, VoteSet> replies;  ///< who reported which result
+    std::uint64_t retries = 0;
 
     /// The number that an answer must name; 0 if none is awaited.
     std::uint64_t awaited() const { return query ? query->number : request ? request->number : 0; }
@@ -178,7 +212,7 @@ class ConsensusClient final : public Protocol {
     sessions_[rank] = {.wanted = wanted, .query = query};
     out.emit(RequestIssued{.request = wanted.number, .digest = Digest::of(query->encode().bytes), .read_only = true});
     out.broadcast(replicas_, query);
-    out.set_timer(retry_of(rank), retry_);
+    pacing_.set_timer(retry_of(rank), retry_, out);
   }
 
   /// Issues what a session wants as a request that is ordered.
@@ -195,7 +229,16 @@ class ConsensusClient final : public Protocol {
     } else {
       out.send(replicas_[view_ % replicas_.count], request);
     }
-    out.set_timer(retry_of(rank), retry_);
+    pacing_.set_timer(retry_of(rank), retry_, out);
+  }
+
+  /// If all sessions retry, each client sends a copy per replica and session, and each replica receives one per
+  /// session.
+  void retransmit(std::uint32_t rank, Outbox& out) {
+    Session& session = sessions_[rank];
+    const std::uint64_t copies = std::max(replicas_.count * (sessions_.size() - idle_.size()), pacing_.sessions());
+    out.broadcast(replicas_, session.request);
+    pacing_.set_timer(retry_of(rank), pacing_.backoff(++session.retries, copies * session.request->bytes()), out);
   }
 
   void on_reply(const View& view, AgentId from, const ClientReply& reply, Outbox& out) {
@@ -228,14 +271,17 @@ class ConsensusClient final : public Protocol {
   const Probability read_only_;
   const Asked ask_;
   const Duration retry_;
+  const RetransmitPacing pacing_;
   std::uint64_t view_ = 0;
   std::deque<Request> waiting_;
   std::vector<Session> sessions_;    ///< by rank
   std::vector<std::uint32_t> idle_;  ///< ranks of those without a request, the next one last
 };
 
-const bool registered = ProtocolCatalog::add<ConsensusClient>(
-    {.name = "consensus_client", .family = "consensus", .summary = "asks replicas to execute what the workload wants"});
+const bool registered =
+    ProtocolCatalog::add<ConsensusClient>({.name = "consensus_client",
+                                           .family = "consensus",
+                                           .summary = "sends the requests of its workload to a group of replicas"});
 
 }  // namespace
 }  // namespace conclave

@@ -12,7 +12,7 @@
 namespace conclave {
 
 inline constexpr std::string_view kResilienceMeaning =
-    "Byzantine replicas to bear; as many as the group can, (n - 1) / 3, if not given";
+    "number of Byzantine replicas to tolerate; by default the maximum, (n - 1) / 3";
 
 /// Reports an f that the group cannot bear, at the text `f` of the component's options.
 inline void check_resilience(const std::optional<std::uint32_t>& f, const Deployment& deployment, const Value& written,

@@ -49,6 +49,11 @@ void Service::answer_again(const View& view, AgentId client, Session& session, O
   reply(client, session.reply, out);
 }
 
+bool Service::executed(const ClientRequest& request) const {
+  const auto known = sessions_.find(request.session());
+  return known != sessions_.end() && request.number <= known->second.executed;
+}
+
 bool Service::waits(const ClientRequestPtr& request) const {
   const auto known = sessions_.find(request->session());
   return known != sessions_.end() && known->second.arrival && queue_.at(*known->second.arrival) == request;
@@ -59,17 +64,21 @@ bool Service::news(const Session& session, const ClientRequest& request) const {
   return !session.arrival || queue_.at(*session.arrival)->number < request.number;
 }
 
-std::vector<ClientRequestPtr> Service::batch(std::size_t most, const std::set<RequestName>& under_way) const {
+std::vector<ClientRequestPtr> Service::batch(std::size_t most, const std::set<RequestName>& under_way,
+                                             ByteBudget budget) const {
   std::uint64_t from_the_first = 0;
-  return take(most, under_way, from_the_first);
+  return take(most, under_way, from_the_first, budget);
 }
 
 std::vector<ClientRequestPtr> Service::take(std::size_t most, const std::set<RequestName>& under_way,
-                                            std::uint64_t& cursor) const {
+                                            std::uint64_t& cursor, ByteBudget budget) const {
   std::vector<ClientRequestPtr> chosen;
   for (auto next = queue_.lower_bound(cursor); next != queue_.end() && chosen.size() < most; ++next) {
     const ClientRequestPtr& request = next->second;
-    if (!under_way.contains({request->client, request->number})) chosen.push_back(request);
+    if (!under_way.contains({request->client, request->number})) {
+      if (!budget.take(request->bytes())) break;
+      chosen.push_back(request);
+    }
     cursor = next->first + 1;
   }
   return chosen;

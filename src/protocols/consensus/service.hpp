@@ -17,6 +17,7 @@
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "protocols/consensus/pacing.hpp"
 
 namespace conclave {
 
@@ -66,6 +67,8 @@ class Service {
   bool keep(const ClientRequestPtr& request);
   /// True if a request waits to be executed.
   bool waiting() const { return !queue_.empty(); }
+  /// True if the request, or a later one of its session, has been executed.
+  bool executed(const ClientRequest& request) const;
   /// True if this very request waits.
   bool waits(const ClientRequestPtr& request) const;
   /// The waiting request with this digest, or nullptr.
@@ -76,11 +79,13 @@ class Service {
   }
   /// The request that has waited longest, or nullptr.
   ClientRequestPtr oldest() const { return queue_.empty() ? nullptr : queue_.begin()->second; }
-  /// The next requests to order, in the order of their arrival, at most `most`, without those `under_way`.
-  std::vector<ClientRequestPtr> batch(std::size_t most, const std::set<RequestName>& under_way) const;
+  /// The next requests to order, in the order of their arrival, at most `most`, without those `under_way`. They fit
+  /// the budget.
+  std::vector<ClientRequestPtr> batch(std::size_t most, const std::set<RequestName>& under_way,
+                                      ByteBudget budget = ByteBudget()) const;
   /// As batch(), from the arrival `cursor` on, which moves behind what was taken.
-  std::vector<ClientRequestPtr> take(std::size_t most, const std::set<RequestName>& under_way,
-                                     std::uint64_t& cursor) const;
+  std::vector<ClientRequestPtr> take(std::size_t most, const std::set<RequestName>& under_way, std::uint64_t& cursor,
+                                     ByteBudget budget = ByteBudget()) const;
   /// How many requests wait that arrived at `cursor` or later; counts to `most`.
   std::size_t waiting_since(std::uint64_t cursor, std::size_t most) const;
   /// Answers a read-only request from the state as it is.

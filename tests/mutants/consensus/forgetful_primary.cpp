@@ -11,9 +11,15 @@ class ForgetfulPrimary final : public Layer {
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const auto* send = std::get_if<Send>(&wanted);
-    const auto* news = send ? send->body->as<PbftNewView>() : nullptr;
-    if (!news) return out.put(wanted);
-    PbftNewView forged{.view = news->view, .view_changes = news->view_changes};
+    if (send && send->body->as<PbftNewView>()) return forget(view, send, send->body->as<PbftNewView>(), out);
+    if (send && send->body->as<PbftShortNewView>()) return forget(view, send, send->body->as<PbftShortNewView>(), out);
+    out.put(wanted);
+  }
+
+ private:
+  template <class NewView>
+  static void forget(const View& view, const Send* send, const NewView* news, Outbox& out) {
+    NewView forged{.view = news->view, .view_changes = news->view_changes};
     const Digest nothing = null_batch()->digest();
     for (const PbftProposalPtr& proposal : news->proposals)
       forged.proposals.push_back(

@@ -174,11 +174,12 @@ TEST_CASE("authenticators per decision: exact numbers, and the price of certific
   for (std::uint32_t n = 4; n <= 64; n *= 2) {
     CAPTURE(n);
     const double quorum = byzantine_quorum(n, most_faulty(n));
-    CHECK(authenticators_per_decision("tendermint", n) == doctest::Approx(2.0 * n * n + n));
-    CHECK(authenticators_per_decision("pbft", n) == doctest::Approx(2.0 * n * n));
+    CHECK(authenticators_per_decision("tendermint", n) == doctest::Approx(2.0 * n * n + n).scale(0));
+    CHECK(authenticators_per_decision("pbft", n) == doctest::Approx(2.0 * n * n).scale(0));
     // Four views of n blocks and n votes, and three blocks with a certificate: the first one's parent is genesis.
-    CHECK(authenticators_per_decision("hotstuff", n) == doctest::Approx(11.0 * n));
-    CHECK(authenticators_per_decision("hotstuff{certificates=list}", n) == doctest::Approx((8 + 3 * quorum) * n));
+    CHECK(authenticators_per_decision("hotstuff", n) == doctest::Approx(11.0 * n).scale(0));
+    CHECK(authenticators_per_decision("hotstuff{certificates=list}", n) ==
+          doctest::Approx((8 + 3 * quorum) * n).scale(0));
   }
 }
 

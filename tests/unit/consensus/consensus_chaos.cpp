@@ -140,6 +140,8 @@ void check_all(const Rehearsal& rehearsal, std::initializer_list<const char*> ch
   for (const char* checker : checkers) {
     const Verdict verdict = rehearsal.verdict(checker, kHeal);
     CHECK_MESSAGE(verdict.holds, fmt::format("{}: {}", checker, verdict.detail));
+    // Without an accusation `accountability` has nothing to check; play_all() counts the runs that have one.
+    if (std::string_view(checker) != "accountability") CHECK_MESSAGE(verdict.judged != 0, checker);
   }
 }
 
@@ -228,6 +230,10 @@ TEST_CASE("chaos: pbft with macs") {
   play_all("pbft{view_timeout=200ms, resend=50ms, checkpoint=4, window=8, commits=macs}");
 }
 
+TEST_CASE("chaos: pbft with combined certificates and short new views") {
+  play_all("pbft{view_timeout=200ms, resend=50ms, checkpoint=4, window=8, certificates=combined, new_view=digests}");
+}
+
 TEST_CASE("chaos: hotstuff") {
   play_all(kHotStuff);
 }
@@ -265,6 +271,8 @@ TEST_CASE("chaos: bracha") {
       for (const AgentId member : members) rehearsal.request(member);
     rehearsal.run_until(kEnd);
     check_all(rehearsal, {"reliable_broadcast"});
+    const std::uint64_t honest = 2 * f + 1;  // each of them delivers the 4 broadcasts of each
+    CHECK(rehearsal.emitted<BroadcastDelivered>().size() >= 4 * honest * honest);
     delivered += rehearsal.emitted<BroadcastDelivered>().size();
   }
   MESSAGE(fmt::format("bracha: {} runs from seed {} on, {} deliveries", count, first, delivered));

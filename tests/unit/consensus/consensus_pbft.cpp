@@ -174,4 +174,25 @@ TEST_CASE("pbft: who has gone on to a later view has given up on this one, too")
   }
 }
 
+// Replica 3 never receives the VIEW-CHANGE of replica 2, and its vote is needed because replica 0 is silent.
+TEST_CASE("pbft: a backup fetches the view changes that a short NEW-VIEW names, and enters the view only with them") {
+  for (const bool answered : {true, false}) {
+    CAPTURE(answered);
+    Rehearsal rehearsal;
+    const AgentRange replicas = rehearsal.add("replica", 4, "pbft{view_timeout=100ms, resend=40ms, new_view=digests}");
+    const AgentRange clients = rehearsal.add("client", 1, "consensus_client{ask=all}");
+    rehearsal.set_network([&](const lab::Letter& letter, Random&) -> std::vector<Duration> {
+      if (letter.from == replicas[0] || (!answered && letter.body.as<PbftViewChanges>())) return {};
+      if (letter.body.as<PbftViewChange>() && letter.from == replicas[2] && letter.to == replicas[3]) return {};
+      return {kHop};
+    });
+    rehearsal.start();
+    rehearsal.request(clients[0]);
+    rehearsal.run_until(kStartOfRun + milliseconds(250));
+    CHECK(rehearsal.emitted<RequestCompleted>().size() == (answered ? 1 : 0));
+    CHECK(rehearsal.sent().contains("view_change_fetch"));
+    CHECK_FALSE(rehearsal.sent().contains("new_view"));
+  }
+}
+
 }  // namespace conclave

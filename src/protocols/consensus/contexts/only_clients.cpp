@@ -45,7 +45,7 @@ class OnlyClients final : public DataContext {
 };
 
 const bool registered = DataContextCatalog::add<OnlyClients>(
-    {.name = "only_clients", .family = "consensus", .summary = "only agents of the named groups may ask"});
+    {.name = "only_clients", .family = "consensus", .summary = "only requests from the named groups are valid"});
 
 }  // namespace
 }  // namespace conclave

@@ -25,6 +25,7 @@
 // The chapters:
 //
 //   hotstuff.cpp   propose, vote, certify, lock, commit: algorithm 4
+//   options.cpp    the options, and the defaults that follow from the deployment
 //   views.cpp      who waits for a view and who gives it up: algorithm 5, with pacemaker.hpp
 //   recovery.cpp   requests and blocks that a replica lacks
 //   evidence.cpp   what proves that somebody lies
@@ -66,17 +67,12 @@ HotStuff::HotStuff(const Options& options, const Deployment& deployment)
       form_(options.certificates),
       proposals_short_(options.proposals == ProposalForm::digests),
       context_(options.context.make(deployment)),
+      batch_budget_(proposals_short_ ? ByteBudget() : ByteBudget(options.batch_bytes)),
+      pacing_(options.retransmit, options.timeout, deployment, deployment.group),
       tree_(options.history),
       pacemaker_({options.reign, options.leaders}, n_, options.timeout, options.timeout_max),
       votes_(n_),
       service_(options.reply) {}
-
-void HotStuff::check(const Options& options, const Deployment& deployment, const Value& written,
-                     Diagnostics& diagnostics) {
-  check_resilience(options.f, deployment, written, diagnostics);
-  check_leaders(options.leaders, deployment, written, diagnostics);
-  options.context.check(deployment, diagnostics);
-}
 
 void HotStuff::step(const View& view, const Input& input, Outbox& out) {
   match(
@@ -116,7 +112,7 @@ void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
                                              std::static_pointer_cast<const HotStuffShortProposal>(message.body), out);
                          },
                          [&](const HotStuffNewView& news) { on_new_view(view, from, news, out); },
-                         [&](const HotStuffFetch& fetch) { on_fetch(from, fetch, out); },
+                         [&](const HotStuffFetch& fetch) { on_fetch(view, from, fetch, out); },
                          [&](const HotStuffBlocks& answer) { on_blocks(view, from, answer, out); },
                      });
 }
@@ -140,11 +136,9 @@ void HotStuff::propose(const View& view, Outbox& out) {
   for (const HotStuffBlockPtr& block : tree_.path(high_->block))
     for (const ClientRequestPtr& request : block->batch->requests) under_way.emplace(request->client, request->number);
   proposed_ = pacemaker_.view();
-  const HotStuffBlockPtr block =
-      view.crypto.sign(HotStuffBlock{.view = proposed_,
-                                     .height = high_->block.height + 1,
-                                     .justify = high_,
-                                     .batch = share(Batch{.requests = service_.batch(batch_max_, under_way)})});
+  Batch batch{.requests = service_.batch(batch_max_, under_way, batch_budget_)};
+  const HotStuffBlockPtr block = view.crypto.sign(HotStuffBlock{
+      .view = proposed_, .height = high_->block.height + 1, .justify = high_, .batch = share(std::move(batch))});
   const BlockName name = block->name();
   out.emit(Proposed{.view = block->view, .sequence = name.height, .digest = name.digest});
   out.broadcast(view.peers, proposals_short_ ? RecordPtr(shortened(*block, pacemaker_.after()))

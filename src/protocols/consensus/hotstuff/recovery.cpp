@@ -1,5 +1,6 @@
 // What a replica lacks: requests that a short proposal names, and blocks that a certificate names.
 
+#include <algorithm>
 #include <utility>
 
 #include "protocols/consensus/hotstuff/replica.hpp"
@@ -10,6 +11,11 @@ namespace {
 
 /// Blocks in one answer to a replica that has fallen behind.
 constexpr std::size_t kBlocksPerAnswer = 64;
+
+/// True if an answer with this many bytes takes no more blocks.
+bool fills_answer(std::uint64_t bytes, const RetransmitPacing& pacing) {
+  return bytes > pacing.answer_bytes() / 2;
+}
 
 }  // namespace
 
@@ -41,8 +47,9 @@ void HotStuff::fetch(const BlockName& wanted, AgentId from, Outbox& out) {
 }
 
 void HotStuff::ask(Outbox& out) {
-  out.send(fetch_->asked, share(HotStuffFetch{.block = fetch_->wanted, .above = tree_.root().height}));
-  out.set_timer({kFetchTimer}, timeout_);
+  const std::uint64_t above = std::max(tree_.root().height, fetch_->received);
+  out.send(fetch_->asked, share(HotStuffFetch{.block = fetch_->wanted, .above = above}));
+  pacing_.set_timer({kFetchTimer}, timeout_, out);
 }
 
 void HotStuff::ask_next(const View& view, Outbox& out) {
@@ -54,20 +61,30 @@ void HotStuff::ask_next(const View& view, Outbox& out) {
   }
   do fetch_->asked = view.peers[(view.peers.rank(fetch_->asked) + 1) % n_];
   while (fetch_->asked == view.self);
+  fetch_->received = 0;
   ask(out);
 }
 
 /// Somebody else lacks a block.
-void HotStuff::on_fetch(AgentId from, const HotStuffFetch& fetch, Outbox& out) const {
-  out.send(from, share(HotStuffBlocks{.blocks = tree_.serve(fetch.block, fetch.above, kBlocksPerAnswer)}));
+void HotStuff::on_fetch(const View& view, AgentId from, const HotStuffFetch& fetch, Outbox& out) const {
+  HotStuffBlocks answer;
+  // An empty answer makes the requester ask the next peer at once.
+  if (!pacing_.congested(view)) answer.blocks = tree_.serve(fetch.block, fetch.above, kBlocksPerAnswer);
+  std::size_t fitting = 0;
+  for (std::uint64_t bytes = 0; fitting < answer.blocks.size() && !fills_answer(bytes, pacing_); fitting++)
+    bytes += answer.blocks[fitting]->batch->bytes();
+  answer.blocks.resize(fitting);
+  out.send(from, share(std::move(answer)));
 }
 
 void HotStuff::on_blocks(const View& view, AgentId from, const HotStuffBlocks& answer, Outbox& out) {
   if (!fetch_ || from != fetch_->asked || answer.blocks.size() > kBlocksPerAnswer) return;
   bool helped = false;
+  std::uint64_t bytes = 0;
   for (const HotStuffBlockPtr& block : answer.blocks) {
     if (!block || !block->well_formed()) break;
     const BlockName name = block->name();
+    bytes += block->batch->bytes();
     if (block->height <= tree_.root().height || tree_.find(name)) continue;
     if (!view.crypto.verify(*block, leader(view, block->view)) || !learn(view, block->justify, from, out)) break;
     if (!tree_.find(block->justify->block)) break;
@@ -75,7 +92,16 @@ void HotStuff::on_blocks(const View& view, AgentId from, const HotStuffBlocks& a
     helped = true;
   }
   const BlockName wanted = fetch_->wanted;
-  if (!tree_.find(wanted) && wanted.height > tree_.root().height) return helped ? ask(out) : ask_next(view, out);
+  if (!tree_.find(wanted) && wanted.height > tree_.root().height) {
+    // A few blocks may commit nothing. Asking above the root again would then bring the same ones.
+    const HotStuffBlockPtr last = fills_answer(bytes, pacing_) ? answer.blocks.back() : nullptr;
+    if (last && last->well_formed() && last->height > fetch_->received && last->height < wanted.height &&
+        tree_.find(last->name())) {
+      fetch_->received = last->height;
+      helped = true;
+    }
+    return helped ? ask(out) : ask_next(view, out);
+  }
   fetch_.reset();
   out.cancel_timer({kFetchTimer});
   update(view, *high_, from, out);

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/derivation.hpp"
 #include "core/protocol.hpp"
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
@@ -29,6 +30,7 @@ class HotStuff final : public Protocol {
   HotStuff(const Options& options, const Deployment& deployment);
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
@@ -39,6 +41,7 @@ class HotStuff final : public Protocol {
     BlockName wanted;
     AgentId asked;
     std::uint32_t asked_count;
+    std::uint64_t received = 0;  ///< height up to which `asked` has sent blocks in answers cut short by the byte limit
   };
 
   // hotstuff.cpp
@@ -65,6 +68,7 @@ class HotStuff final : public Protocol {
   void enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
   void announce_view(const View& view, Outbox& out) const;
   void enter_after(const View& view, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
+  ClientRequestPtr request_to_attach(const View& view);
   void give_up(const View& view, Outbox& out);
   void on_new_view(const View& view, AgentId from, const HotStuffNewView& news, Outbox& out);
   void count_timeout(const View& view, AgentId from, const std::shared_ptr<const HotStuffTimeout>& timeout,
@@ -77,7 +81,7 @@ class HotStuff final : public Protocol {
   void fetch(const BlockName& wanted, AgentId from, Outbox& out);
   void ask(Outbox& out);
   void ask_next(const View& view, Outbox& out);
-  void on_fetch(AgentId from, const HotStuffFetch& fetch, Outbox& out) const;
+  void on_fetch(const View& view, AgentId from, const HotStuffFetch& fetch, Outbox& out) const;
   void on_blocks(const View& view, AgentId from, const HotStuffBlocks& answer, Outbox& out);
 
   const std::uint32_t n_;
@@ -88,6 +92,8 @@ class HotStuff final : public Protocol {
   const ProofForm form_;
   const bool proposals_short_;
   const std::shared_ptr<const DataContext> context_;
+  const ByteBudget batch_budget_;
+  const RetransmitPacing pacing_;
 
   // Safety.
   HotStuffTree tree_;
@@ -103,6 +109,7 @@ class HotStuff final : public Protocol {
   std::uint64_t untold_ = 0;  ///< view of the certificate that committed a request, until a block carries it
   HotStuffVotes votes_;
   std::shared_ptr<const HotStuffTimeout> timeout_said_;  ///< for the current view
+  std::uint64_t timeouts_sent_ = 0;                      ///< how often
   bool timer_running_ = false;
   Service service_;
   Outbox answers_;  ///< what the execution of this step wants

@@ -2,6 +2,7 @@
 // everybody; when a quorum has given up, the certificate of that brings all into the first view of the next reign.
 
 #include <algorithm>
+#include <bit>
 
 #include "core/quorum.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
@@ -11,7 +12,10 @@ namespace conclave {
 void HotStuff::keep_time(Outbox& out) {
   if (service_.waiting() == timer_running_) return;
   timer_running_ = !timer_running_;
-  timer_running_ ? out.set_timer({kViewTimer}, pacemaker_.patience()) : out.cancel_timer({kViewTimer});
+  if (!timer_running_) return out.cancel_timer({kViewTimer});
+  // After a timeout the timer only repeats the NEW-VIEW message.
+  timeout_said_ ? pacing_.set_timer({kViewTimer}, pacemaker_.patience(), out)
+                : out.set_timer({kViewTimer}, pacemaker_.patience());
 }
 
 void HotStuff::enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out) {
@@ -35,24 +39,37 @@ void HotStuff::enter_after(const View& view, const HotStuffTimeoutCertificatePtr
   enter(view, pacemaker_.after_timeout(after->view), after, out);
 }
 
+/// The request that goes with a timeout, or nullptr. One that exceeds a packet goes only with the 1st, 2nd, 4th and so
+/// on of a view.
+ClientRequestPtr HotStuff::request_to_attach(const View& view) {
+  constexpr std::uint64_t kPacketBytes = 1500;
+  const ClientRequestPtr request = service_.oldest();
+  const bool due = std::has_single_bit(++timeouts_sent_);
+  if (!request || !pacing_.paced()) return request;
+  return (due || request->bytes() <= kPacketBytes) && pacing_.relays(view, request->bytes()) ? request : nullptr;
+}
+
 /// Tells all, again each time the timer fires: messages may have been lost.
 void HotStuff::give_up(const View& view, Outbox& out) {
   const std::uint64_t number = pacemaker_.view();
   if (!timeout_said_) {
     out.emit(PhaseTimedOut{.phase = "view", .view = number, .sequence = tree_.root().height + 1});
     timeout_said_ = view.crypto.sign(HotStuffTimeout{.view = number});
+    timeouts_sent_ = 0;
     voted_ = std::max(voted_, number);  // the certificate that it tells of is the highest it will have voted on
   }
-  out.broadcast(view.peers, share(HotStuffNewView{.view = number,
-                                                  .high = high_,
-                                                  .after = pacemaker_.after(),
-                                                  .timeout = timeout_said_,
-                                                  .request = service_.oldest()}));
+  const ClientRequestPtr request = request_to_attach(view);
+  out.broadcast(
+      view.peers,
+      share(HotStuffNewView{
+          .view = number, .high = high_, .after = pacemaker_.after(), .timeout = timeout_said_, .request = request}));
   count_timeout(view, view.self, timeout_said_, out);
 }
 
 void HotStuff::on_new_view(const View& view, AgentId from, const HotStuffNewView& news, Outbox& out) {
-  if (news.request) on_request(view, news.request, out);
+  // Each replica that is behind makes all others answer the client again, which only a small group can afford.
+  if (news.request && (!service_.executed(*news.request) || pacing_.small(n_ * kRequestOverheadBytes)))
+    on_request(view, news.request, out);
   if (!news.high || !learn(view, news.high, from, out)) return;
   enter_after(view, news.after, out);
   if (!news.timeout) return;

@@ -16,7 +16,7 @@ PbftGroup group_of(AgentId signer, Court& court) {
 
 const bool enacted = Law::add<PbftProposal>() && Law::add<PbftPrePrepare>() && Law::add<PbftPrepare>() &&
                      Law::add<PbftCommit>() && Law::add<PbftCheckpoint>() && Law::add<PbftViewChange>() &&
-                     Law::add<PbftNewView>() && Law::add<PbftPrepared>();
+                     Law::add<PbftNewView>() && Law::add<PbftShortNewView>() && Law::add<PbftPrepared>();
 
 }  // namespace
 
@@ -56,7 +56,17 @@ bool valid(const PbftNewView& news, const PbftGroup& group, Crypto& crypto) {
     if (!crypto.verify(*change, change->signature.signer) || !valid(*change, group, crypto)) return false;
     voters.add(group.replicas.rank(change->signature.signer), group.replicas.count);
   }
-  if (voters.count() < group.quorum) return false;
+  return voters.count() >= group.quorum && proposes_as_obliged(news, group, crypto);
+}
+
+bool well_formed(const PbftShortNewView& news, const PbftGroup& group) {
+  const std::vector<PbftViewChangeName>& names = news.view_changes;
+  for (std::size_t i = 0; i < names.size(); i++)
+    if (!group.replicas.contains(names[i].signer) || (i > 0 && names[i].signer <= names[i - 1].signer)) return false;
+  return names.size() >= group.quorum;
+}
+
+bool proposes_as_obliged(const PbftNewView& news, const PbftGroup& group, Crypto& crypto) {
   const PbftObligation obliged = obligation(news.view_changes);
   if (news.proposals.size() != obliged.digests.size()) return false;
   for (std::size_t i = 0; i < obliged.digests.size(); i++) {
@@ -133,6 +143,11 @@ bool PbftViewChange::denies(const Record& earlier) const {
 bool PbftNewView::forbidden(AgentId signer, Court& court) const {
   const PbftGroup group = group_of(signer, court);
   return signer != group.primary(view) || !valid(*this, group, court.crypto());
+}
+
+bool PbftShortNewView::forbidden(AgentId signer, Court& court) const {
+  const PbftGroup group = group_of(signer, court);
+  return signer != group.primary(view) || !well_formed(*this, group);
 }
 
 }  // namespace conclave

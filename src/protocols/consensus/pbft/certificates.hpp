@@ -29,6 +29,10 @@ bool valid(const PbftViewChange& change, const PbftGroup& group, Crypto& crypto)
 /// V is a quorum of valid and signed view changes for the view, O is what they oblige to, signed by the primary. Says
 /// nothing of the signature.
 bool valid(const PbftNewView& news, const PbftGroup& group, Crypto& crypto);
+/// O is what V obliges to, signed by the primary. Requires valid view changes.
+bool proposes_as_obliged(const PbftNewView& news, const PbftGroup& group, Crypto& crypto);
+/// It names a quorum of replicas in ascending order. Says nothing of the signature or of the named view changes.
+bool well_formed(const PbftShortNewView& news, const PbftGroup& group);
 
 /// What a new view has to start from: section 4.4, "New-view messages".
 struct PbftObligation {

@@ -47,7 +47,7 @@ void Pbft::try_stabilise(const View& view, std::uint64_t sequence, const Digest&
   if (votes.voters(digest).count() < group_.quorum) return;
   if (target_ && target_->sequence >= sequence) return;
   PbftStable stable{.sequence = sequence, .digest = digest};
-  stable.proof = view.crypto.prove(view.peers, votes.votes(digest), ProofForm::list);
+  stable.proof = view.crypto.prove(view.peers, votes.votes(digest), form_);
   const PbftStablePtr proven = share(std::move(stable));
   if (sequence <= executed_) return stabilise(view, proven, out);
   target_ = proven;  // a little late, perhaps: resend() fetches the state if the slots do not come
@@ -85,10 +85,11 @@ void Pbft::on_stable(const View& view, AgentId from, const PbftStablePtr& stable
   if (fetching_) return;
   fetching_ = true;
   out.send(from, share(PbftFetch{.executed = executed_}));
+  expect_transfer(view, repeated(path_.round_trip({}, {.bytes = state_bytes_.bytes}), 2));
 }
 
-void Pbft::on_fetch(AgentId from, const PbftFetch& fetch, Outbox& out) const {
-  if (low() <= fetch.executed) return;
+void Pbft::on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out) const {
+  if (low() <= fetch.executed || pacing_.congested(view)) return;
   out.send(from, share(PbftState{.stable = stable_,
                                  .state = states_.at(low()),
                                  .content = {static_cast<std::uint32_t>(state_bytes_.bytes)}}));
@@ -100,6 +101,7 @@ void Pbft::on_state(const View& view, AgentId from, const PbftState& answer, Out
   if (!valid(*stable, group_, view.crypto) || answer.state->digest() != stable->digest)
     return accuse(Offence::invalid_certificate, from, {"", 0, stable->sequence, {}}, {stable}, false, out);
   service_.restore(*answer.state);
+  if (fetching_) quiet_until_ = {};
   executed_ = stable->sequence;
   states_[executed_] = answer.state;
   stabilise(view, stable, out);

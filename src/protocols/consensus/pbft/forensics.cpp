@@ -21,7 +21,7 @@ class PbftInvestigation final : public Investigation {
   using Investigation::Investigation;
 
   void read(const RecordPtr& message) override {
-    dispatch<PbftPrepare, PbftCommit, PbftPrePrepare, PbftViewChange, PbftNewView>(
+    dispatch<PbftPrepare, PbftCommit, PbftPrePrepare, PbftViewChange, PbftNewView, PbftShortNewView, PbftViewChanges>(
         *message,
         Overload{
             [&](const PbftPrepare& prepare) { note(prepare.signature.signer, prepare, message); },
@@ -34,6 +34,12 @@ class PbftInvestigation final : public Investigation {
             [&](const PbftNewView& news) {
               for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
               for (const PbftViewChangePtr& change : news.view_changes) read_change(change);
+            },
+            [&](const PbftShortNewView& news) {
+              for (const PbftProposalPtr& proposal : news.proposals) read_proposal(proposal);
+            },
+            [&](const PbftViewChanges& answer) {
+              for (const PbftViewChangePtr& change : answer.view_changes) read_change(change);
             },
         });
   }

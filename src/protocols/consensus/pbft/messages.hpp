@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/digest.hpp"
+#include "core/memo.hpp"
 #include "core/quorum_proof.hpp"
 #include "core/record.hpp"
 #include "core/signature.hpp"
@@ -176,6 +177,25 @@ struct PbftState : RecordOf<PbftState> {
 
 // View changes.
 
+/// The digest and the size of a record that can be megabytes long, computed once for all its receivers.
+class PbftEncodingMemo {
+ public:
+  struct Summary {
+    Digest digest;
+    std::uint64_t bytes = 0;
+  };
+  /// Requires that `record` holds this memo.
+  Summary of(const Record& record) const {
+    return memo_.get([&record] {
+      const Encoding encoding = record.encode();
+      return Summary{Digest::of(encoding.bytes), encoding.wire_bytes()};
+    });
+  }
+
+ private:
+  Memo<Summary> memo_;
+};
+
 /// A certificate that a slot was prepared: the primary's proposal and 2f prepares of backups. A member of the paper's
 /// P.
 struct PbftPrepared : RecordOf<PbftPrepared> {
@@ -200,6 +220,7 @@ struct PbftViewChange : RecordOf<PbftViewChange> {
   PbftStablePtr stable;
   std::vector<PbftPreparedPtr> prepared;
   Signature signature;
+  PbftEncodingMemo encoding{};
   static void fields(auto& self, auto& field) {
     field("view", self.view);
     field("stable", self.stable);
@@ -208,7 +229,9 @@ struct PbftViewChange : RecordOf<PbftViewChange> {
   }
   Meaning meaning() const { return {MessageRole::view_change, "view-change", view}; }
   std::uint64_t stable_sequence() const { return stable ? stable->sequence : 0; }
-  Pledge pledge() const { return {"pbft view change", view, 0, Digest::of(encode().bytes)}; }
+  Digest digest() const { return encoding.of(*this).digest; }
+  std::uint64_t bytes() const { return encoding.of(*this).bytes; }
+  Pledge pledge() const { return {"pbft view change", view, 0, digest()}; }
   bool forbidden(AgentId signer, Court& court) const;
   bool denies(const Record& earlier) const;
 };
@@ -222,6 +245,7 @@ struct PbftNewView : RecordOf<PbftNewView> {
   std::vector<PbftViewChangePtr> view_changes;
   std::vector<PbftProposalPtr> proposals;
   Signature signature;
+  PbftEncodingMemo encoding{};
   static void fields(auto& self, auto& field) {
     field("view", self.view);
     field("view_changes", self.view_changes);
@@ -229,12 +253,65 @@ struct PbftNewView : RecordOf<PbftNewView> {
     field("signature", self.signature);
   }
   Meaning meaning() const { return {MessageRole::new_view, "new-view", view}; }
-  Pledge pledge() const { return {"pbft new view", view, 0, Digest::of(encode().bytes)}; }
+  std::uint64_t bytes() const { return encoding.of(*this).bytes; }
+  Pledge pledge() const { return {"pbft new view", view, 0, encoding.of(*this).digest}; }
   bool forbidden(AgentId signer, Court& court) const;
 };
 using PbftNewViewPtr = std::shared_ptr<const PbftNewView>;
 
+/// Identifies one VIEW-CHANGE.
+struct PbftViewChangeName {
+  AgentId signer = kNobody;
+  Digest digest;
+  static void fields(auto& self, auto& field) {
+    field("signer", self.signer);
+    field("digest", self.digest);
+  }
+};
+
+/// A NEW-VIEW that names the members of V instead of carrying them, in ascending order of their signers.
+struct PbftShortNewView : RecordOf<PbftShortNewView> {
+  static constexpr std::string_view kName = "short_new_view";
+  std::uint64_t view = 0;
+  std::vector<PbftViewChangeName> view_changes;
+  std::vector<PbftProposalPtr> proposals;
+  Signature signature;
+  PbftEncodingMemo encoding{};
+  static void fields(auto& self, auto& field) {
+    field("view", self.view);
+    field("view_changes", self.view_changes);
+    field("proposals", self.proposals);
+    field("signature", self.signature);
+  }
+  Meaning meaning() const { return {MessageRole::new_view, "new-view", view}; }
+  std::uint64_t bytes() const { return encoding.of(*this).bytes; }
+  Pledge pledge() const { return {"pbft new view", view, 0, encoding.of(*this).digest}; }
+  bool forbidden(AgentId signer, Court& court) const;
+};
+using PbftShortNewViewPtr = std::shared_ptr<const PbftShortNewView>;
+
 // Recovery.
+
+/// Sent instead of repeating a large VIEW-CHANGE: the sender has one for this view. A replica that lacks it fetches it.
+struct PbftViewChangeNotice : RecordOf<PbftViewChangeNotice> {
+  static constexpr std::string_view kName = "view_change_notice";
+  std::uint64_t view = 0;
+  static void fields(auto& self, auto& field) { field("view", self.view); }
+};
+
+/// Asks for the named VIEW-CHANGEs, or without names for the receiver's own.
+struct PbftViewChangeFetch : RecordOf<PbftViewChangeFetch> {
+  static constexpr std::string_view kName = "view_change_fetch";
+  std::vector<PbftViewChangeName> names;
+  static void fields(auto& self, auto& field) { field("names", self.names); }
+};
+
+/// The answer to a fetch by names.
+struct PbftViewChanges : RecordOf<PbftViewChanges> {
+  static constexpr std::string_view kName = "view_changes";
+  std::vector<PbftViewChangePtr> view_changes;
+  static void fields(auto& self, auto& field) { field("view_changes", self.view_changes); }
+};
 
 /// Where the sender stands, for it makes no progress: whoever has what it lacks should send it again.
 struct PbftStatus : RecordOf<PbftStatus> {

@@ -34,31 +34,39 @@ void Pbft::on_request(const View& view, AgentId from, const ClientRequestPtr& re
     case Service::Admission::forged: return accuse(Offence::invalid_signature, from, {}, {request}, false, out);
     case Service::Admission::known: return;
     case Service::Admission::kept:
-      if (active_ && !leads(view) && from != primary()) out.send(primary(), request);
+      if (!active_ || leads(view) || from == primary()) return;
+      // A client sends a new request to a former primary, and a retry to all: of those only some need to pass it on.
+      if (view.peers.rank(view.self) < view_ || pacing_.relays(view, request->bytes())) out.send(primary(), request);
   }
 }
 
 /// Proposes batches as long as there is room in the pipeline and between the watermarks.
 void Pbft::propose_waiting(const View& view, Outbox& out) {
-  if (!leads(view)) return;
+  if (!leads(view) || link_busy_) return;
+  std::uint64_t queued = 0;  // bytes of this step's proposals
   while (proposed_ < executed_ + pipeline_ && proposed_ < low() + window_) {
     const std::size_t waiting = service_.waiting_since(cursor_, batch_most_);
     if (waiting == 0) return;
+    if (pacing_.congested(view, queued)) {  // its own votes would wait behind further proposals
+      link_busy_ = true;
+      return out.set_timer_after_send({kLinkTimer}, Duration::zero());
+    }
     if (waiting < batch_most_ && batch_delay_ > Duration::zero() && !batch_due_) {
       if (!batch_timer_) out.set_timer({kBatchTimer}, batch_delay_);
       batch_timer_ = true;
       return;
     }
-    propose(view, out);
+    queued += propose(view, out) * (n_ - 1);
   }
 }
 
-void Pbft::propose(const View& view, Outbox& out) {
+/// Returns the size of the batch.
+std::uint64_t Pbft::propose(const View& view, Outbox& out) {
   if (batch_timer_) out.cancel_timer({kBatchTimer});
   batch_timer_ = batch_due_ = false;
   Batch filled;
-  filled.requests = service_.take(batch_most_, under_way_, cursor_);
-  if (filled.requests.empty()) return;
+  filled.requests = service_.take(batch_most_, under_way_, cursor_, batch_budget_);
+  if (filled.requests.empty()) return 0;
   const BatchPtr batch = share(std::move(filled));
   const PbftProposalPtr proposal =
       view.crypto.sign(PbftProposal{.view = view_, .sequence = ++proposed_, .digest = batch->digest()});
@@ -67,6 +75,7 @@ void Pbft::propose(const View& view, Outbox& out) {
   say_proposed(*proposal, out);
   out.broadcast(view.peers, share(PbftPrePrepare{.proposal = proposal, .batch = batch}));
   accept(view, proposal, batch, out);
+  return batch->bytes();
 }
 
 /// Proposing is preparing.

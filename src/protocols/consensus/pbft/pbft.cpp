@@ -8,9 +8,11 @@
 //   normal_case.cpp   a batch gets its slot: pre-prepare, prepare, commit, execution, reply
 //   checkpoints.cpp   what the log may forget, and how a replica that has fallen behind gets the state
 //   view_change.cpp   a primary is given up, and what it may have decided is kept
+//   short_new_view.cpp   the same with a NEW-VIEW that names view changes by digest
 //   recovery.cpp      lost messages are sent again
 //   accusations.cpp   who lies, and what proves it
 //   certificates.cpp  the proofs, as pure functions
+//   options.cpp       the options, and the defaults that follow from the deployment
 //
 //                          no NEW-VIEW in time: v + 1, twice the patience
 //                                     .-----------.
@@ -33,8 +35,6 @@
 // for no certificate holds them. Proposals, prepares and checkpoints cannot: what a certificate holds must convince
 // others, and a view change without certificates, that of the TOCS paper, is another protocol.
 
-#include <fmt/core.h>
-
 #include "core/catalog.hpp"
 #include "core/leader_order.hpp"
 #include "core/quorum.hpp"
@@ -42,34 +42,6 @@
 #include "protocols/consensus/resilience.hpp"
 
 namespace conclave {
-
-const ParamTable& Pbft::Options::params() {
-  static const auto table =
-      Params<Options>()
-          .add("f", &Options::f, std::string(kResilienceMeaning))
-          .add("context", &Options::context,
-               "which requests replicas are willing to order: a component of kind context")
-          .add("batch", &Options::batch, "requests in a slot at most", {.least = 1})
-          .add("batch_delay", &Options::batch_delay, "time for which the primary waits for a batch to fill")
-          .add("pipeline", &Options::pipeline, "slots under way at once; what comes meanwhile forms batches",
-               {.least = 1})
-          .add("checkpoint", &Options::checkpoint, "slots between two checkpoints", {.least = 1})
-          .add("window", &Options::window, "slots above the last stable checkpoint that may be under way", {.least = 1})
-          .add("view_timeout", &Options::view_timeout,
-               "time in which a waiting request must be executed, or the primary is given up; doubles with each view "
-               "that achieves nothing, up to 64 times",
-               {.least = std::chrono::nanoseconds(1)})
-          .add("resend", &Options::resend, "time without progress after which a replica asks for what it lacks",
-               {.least = std::chrono::nanoseconds(1)})
-          .add("state", &Options::state, "size of the service's state, for transfers",
-               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}})
-          .add("reply", &Options::reply, "what a reply to a client holds besides its result",
-               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}})
-          .add("commits", &Options::commits,
-               "what authenticates commits, which no certificate holds: signatures, or a MAC for each receiver")
-          .add("mac", &Options::mac, "time that it takes to make a MAC or to check one");
-  return table;
-}
 
 namespace {
 
@@ -95,24 +67,14 @@ Pbft::Pbft(const Options& options, const Deployment& deployment)
       macs_(options.commits == CommitProof::macs),
       mac_cost_(options.mac),
       context_(options.context.make(deployment)),
+      batch_budget_(options.batch_bytes),
+      form_(options.certificates),
+      short_new_views_(options.new_view == NewViewForm::digests),
+      extends_timeout_(options.extend_view_timeout.value_or(false)),
+      path_(deployment.estimate.between(group_.replicas, group_.replicas)),
+      pacing_(options.retransmit, options.resend, deployment, deployment.group),
+      rotation_(n_),
       service_(options.reply) {}
-
-void Pbft::check(const Options& options, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
-  check_resilience(options.f, deployment, written, diagnostics);
-  options.context.check(deployment, diagnostics);
-  const auto where = [&](std::string_view name) {
-    const Value* key = written.find(name);
-    return key ? key->at : written.at;
-  };
-  if (options.window < options.checkpoint)
-    diagnostics.error(where("window"),
-                      fmt::format("a window of {} slots never reaches the next checkpoint, every {}", options.window,
-                                  options.checkpoint),
-                      "expected a window of at least `checkpoint`, better twice that");
-  if (options.batch_delay >= options.view_timeout)
-    diagnostics.error(where("batch_delay"), "a primary would be given up while it waits for its batch to fill",
-                      "expected less than view_timeout");
-}
 
 void Pbft::step(const View& view, const Input& input, Outbox& out) {
   match(
@@ -121,6 +83,8 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
         switch (timer.key.name) {
           case kViewTimer: return give_up(view, out);
           case kResendTimer: return resend(view, out);
+          case kAssemblyTimer: return fetch_view_changes(view, out);
+          case kLinkTimer: link_busy_ = false; return;
           case kBatchTimer: batch_timer_ = false; batch_due_ = true;
         }
       },
@@ -143,7 +107,8 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   const RecordPtr& body = message.body;
   dispatch<PbftPrepare, PbftCommit, PbftMacCommit, PbftPrePrepare, PbftCheckpoint, PbftViewChange, PbftNewView,
-           PbftStatus, PbftContent, PbftStable, PbftFetch, PbftState>(
+           PbftStatus, PbftContent, PbftStable, PbftFetch, PbftState, PbftShortNewView, PbftViewChangeNotice,
+           PbftViewChangeFetch, PbftViewChanges>(
       *body,
       Overload{
           [&](const PbftPrepare&) { on_prepare(view, from, body, out); },
@@ -156,8 +121,12 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
           [&](const PbftStatus& status) { on_status(view, from, status, out); },
           [&](const PbftContent& content) { on_content(view, content, out); },
           [&](const PbftStable&) { on_stable(view, from, std::static_pointer_cast<const PbftStable>(body), out); },
-          [&](const PbftFetch& fetch) { on_fetch(from, fetch, out); },
+          [&](const PbftFetch& fetch) { on_fetch(view, from, fetch, out); },
           [&](const PbftState& answer) { on_state(view, from, answer, out); },
+          [&](const PbftShortNewView&) { on_short_new_view(view, from, body, out); },
+          [&](const PbftViewChangeNotice& notice) { on_view_change_notice(from, notice, out); },
+          [&](const PbftViewChangeFetch& fetch) { on_view_change_fetch(view, from, fetch, out); },
+          [&](const PbftViewChanges& answer) { on_view_changes(view, answer, out); },
       });
 }
 
@@ -166,29 +135,32 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
 
 void Pbft::keep_time(const View& view, Outbox& out) {
   const auto awaited = !active_ ? awaited_ : leads(view) ? std::nullopt : service_.oldest_arrival();
-  if (awaited != awaited_) await(awaited, out);
+  if (awaited != awaited_) await(view, awaited, out);
   const bool idle = active_ && !target_ && !service_.waiting() && std::max(heard_most_, accepted_) <= executed_;
   if (idle == resending_) watch(!idle, view, out);
 }
 
 /// The view timer runs for the request that arrived then.
-void Pbft::await(std::optional<std::uint64_t> arrival, Outbox& out) {
+void Pbft::await(const View& view, std::optional<std::uint64_t> arrival, Outbox& out) {
   awaited_ = arrival;
-  arrival ? out.set_timer({kViewTimer}, patience()) : out.cancel_timer({kViewTimer});
+  const Duration timeout = std::max(patience(), extended_until_ - view.now);
+  arrival ? out.set_timer({kViewTimer}, timeout) : out.cancel_timer({kViewTimer});
 }
 
 /// Whether there is something to be sent again if nothing moves.
 void Pbft::watch(bool busy, const View& view, Outbox& out) {
   resending_ = busy;
   progressed(view);
-  busy ? out.set_timer({kResendTimer}, resend_) : out.cancel_timer({kResendTimer});
+  busy ? pacing_.set_timer({kResendTimer}, resend_, out) : out.cancel_timer({kResendTimer});
 }
 
 /// Timers and messages are gone; promises are kept, as they were on disk. The others know what was missed.
 void Pbft::on_restart(const View& view, Outbox& out) {
   awaited_.reset();
-  resending_ = batch_timer_ = fetching_ = false;
-  if (new_view_due_) out.set_timer({kViewTimer}, patience());
+  resending_ = batch_timer_ = fetching_ = link_busy_ = false;
+  quiet_until_ = {};
+  assemblies_.clear();
+  if (new_view_due_) out.set_timer({kViewTimer}, std::max(patience(), extended_until_ - view.now));
   tell_status(view, out);
 }
 

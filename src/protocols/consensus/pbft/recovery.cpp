@@ -7,9 +7,12 @@
 //       |<-- its votes for later slots --------------|
 //       |<-- its VIEW-CHANGE, if a view is due ------|
 //       |<-- its CHECKPOINTs not yet stable ---------|
-//       |                                            | and f + 1 of them, others each time:
+//       |                                            | and a few of them, others each time:
 //       |<-- NEW-VIEW, pre-prepares, batches --------| what anyone can pass on, as it proves itself
 //       |<-- the stable checkpoint's proof ----------| then FETCH and STATE (checkpoints.cpp)
+//
+// Large messages are repeated sparingly (pacing.hpp). Besides the primary only one replica passes them on. A large
+// VIEW-CHANGE is announced instead of repeated, and the replicas that lack it fetch it.
 //
 // A primary that is stuck for as long as backups would wait gives up on its own view. The paper has no timer for it.
 // But where up to f replicas have executed a slot and want no more, others have given up and f are silent, the primary
@@ -29,6 +32,8 @@ namespace {
 
 /// Slots that one STATUS brings again at most; progress brings the next ones.
 constexpr std::uint64_t kSlotsAgainMax = 16;
+/// Replicas that pass on small messages in answer to one STATUS, if f + 1 is more.
+constexpr std::uint64_t kHelpersMax = 3;
 /// Without progress the time between two STATUS doubles at most so often.
 constexpr std::uint64_t kResendDoublingsMax = 4;
 
@@ -47,19 +52,36 @@ void Pbft::resend(const View& view, Outbox& out) {
     return;
   }
   const std::pair position{view_, executed_};
-  fetching_ = false;
+  if (view.now >= quiet_until_) fetching_ = false;
   if (position != progress_) {
     progressed(view);
-  } else if (leads(view) && service_.waiting() && view.now - progressed_at_ >= patience()) {
+  } else if (leads(view) && service_.waiting() && view.now - progressed_at_ >= patience() &&
+             view.now >= extended_until_) {
     give_up(view, out);
     progressed(view);
-  } else {
-    if (!active_) out.broadcast(view.peers, changes_[view.peers.rank(view.self)]);
+  } else if (view.now >= quiet_until_) {
+    if (!active_) out.broadcast(view.peers, view_change_again(view));
     tell_status(view, out);
     attempt_++;
   }
   resending_ = true;
-  out.set_timer({kResendTimer}, resend_ * (std::int64_t{1} << std::min(attempt_, kResendDoublingsMax)));
+  pacing_.set_timer({kResendTimer}, resend_ * (std::int64_t{1} << std::min(attempt_, kResendDoublingsMax)), out);
+}
+
+/// Messages that take this long are on their way, so their absence is no sign of loss until then.
+void Pbft::expect_transfer(const View& view, Duration transfer) {
+  if (pacing_.paced() && transfer > resend_) quiet_until_ = std::max(quiet_until_, view.now + transfer);
+}
+
+/// Its own VIEW-CHANGE, or a notice of it. Requires that it has one.
+RecordPtr Pbft::view_change_again(const View& view) const {
+  const PbftViewChangePtr& own = changes_.of(view.peers.rank(view.self));
+  return pacing_.small(own->bytes()) ? RecordPtr(own) : share(PbftViewChangeNotice{.view = own->view});
+}
+
+void Pbft::on_view_change_notice(AgentId from, const PbftViewChangeNotice& notice, Outbox& out) const {
+  const PbftViewChangePtr& known = changes_.of(group_.replicas.rank(from));
+  if (!is_past(notice.view) && (!known || known->view < notice.view)) out.send(from, share(PbftViewChangeFetch{}));
 }
 
 /// The view has changed, a slot has been executed, or there is something to do again.
@@ -90,44 +112,58 @@ void Pbft::tell_status(const View& view, Outbox& out) {
   out.broadcast(view.peers, share(std::move(status)));
 }
 
+/// What everyone has need not come from everyone. The replicas take turns, so an honest one is soon among them.
+Pbft::Turn Pbft::turn_of(const View& view, AgentId requester, std::uint64_t attempt) const {
+  const std::uint64_t distance = (view.peers.rank(view.self) + n_ - view.peers.rank(requester) - 1) % n_;
+  const std::uint64_t witnesses = honest_witness(f_);
+  Turn turn{.large = rotation_.at(attempt) == distance};
+  if (!pacing_.paced() || witnesses <= kHelpersMax) {
+    turn.small = (distance + n_ - attempt * witnesses % n_) % n_ < witnesses;
+  } else {
+    for (std::uint64_t i = 0; i < kHelpersMax; i++) turn.small |= rotation_.at(attempt * kHelpersMax + i) == distance;
+  }
+  return turn;
+}
+
 void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out) {
   note_heard(view.peers.rank(from), status.highest);
-  // What everyone has need not come from everyone: f + 1 at a time, one of them honest, take turns.
-  const std::uint64_t distance = (view.peers.rank(view.self) + n_ - view.peers.rank(from) - 1) % n_;
-  const std::uint64_t turns = honest_witness(f_);
-  const bool my_turn = (distance + n_ - status.attempt * turns % n_) % n_ < turns;
+  if (pacing_.congested(view)) return;
+  const Turn turn = turn_of(view, from, status.attempt);
+  ByteBudget budget(pacing_.answer_bytes());
 
-  if (status.view < view_ || (status.view == view_ && !status.active)) send_view_again(view, from, my_turn, out);
-  if (status.executed < low() && my_turn) out.send(from, stable_);
+  if (status.view < view_ || (status.view == view_ && !status.active)) send_view_again(view, from, turn, out);
+  if (status.executed < low() && turn.small) out.send(from, stable_);
   for (const auto& [sequence, votes] : checkpoints_)
     if (const auto& own = votes.of(view.peers.rank(view.self)); own && sequence > status.stable) out.send(from, own);
-  if (status.view == view_ && active_ && status.active) send_slots_again(view, from, status, my_turn, out);
+  if (status.view == view_ && active_ && status.active) send_slots_again(view, from, status, turn, budget, out);
   std::uint64_t sent = 0;
   for (const PbftStatus::Missing& missing : status.missing) {
     const auto slot = slots_.find(missing.sequence);
-    if (!my_turn || slot == slots_.end() || sent++ == kSlotsAgainMax) continue;
-    if (const BatchPtr batch = slot->second.find_batch(missing.digest))
+    if (slot == slots_.end() || sent++ >= kSlotsAgainMax) continue;
+    const BatchPtr batch = slot->second.find_batch(missing.digest);
+    if (batch && passes_on(turn, batch->bytes()) && budget.take(batch->bytes()))
       out.send(from, share(PbftContent{.sequence = missing.sequence, .batch = batch}));
   }
 }
 
 /// To a replica that waits for this view, or has not heard of it.
-void Pbft::send_view_again(const View& view, AgentId to, bool my_turn, Outbox& out) const {
+void Pbft::send_view_again(const View& view, AgentId to, Turn turn, Outbox& out) const {
   if (!active_) {
-    out.send(to, changes_.at(view.peers.rank(view.self)));
-  } else if (new_view_ && (my_turn || primary() == view.self)) {
-    out.send(to, new_view_);
+    out.send(to, view_change_again(view));
+  } else if (new_view_ && (passes_on(turn, new_view_bytes()) || primary() == view.self)) {
+    out.send(to, new_view_sent());
   }
 }
 
-void Pbft::send_slots_again(const View& view, AgentId to, const PbftStatus& status, bool my_turn, Outbox& out) {
+void Pbft::send_slots_again(const View& view, AgentId to, const PbftStatus& status, Turn turn, ByteBudget& budget,
+                            Outbox& out) {
   const std::uint32_t self = view.peers.rank(view.self);
   const std::uint64_t first = std::max(status.executed, low()) + 1;
   for (auto entry = slots_.lower_bound(first); entry != slots_.end() && entry->first < first + kSlotsAgainMax;
        ++entry) {
     PbftSlot& slot = entry->second;
     const BatchPtr batch = slot.proposal ? slot.find_batch(slot.proposal->digest) : nullptr;
-    if (batch && (my_turn || leads(view))) {
+    if (batch && (passes_on(turn, batch->bytes()) || leads(view)) && budget.take(batch->bytes())) {
       if (!slot.told_again) slot.told_again = share(PbftPrePrepare{.proposal = slot.proposal, .batch = batch});
       out.send(to, slot.told_again);
     }

@@ -11,11 +11,15 @@
 #include <vector>
 
 #include "core/absorber.hpp"
+#include "core/derivation.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/pbft/certificates.hpp"
 #include "protocols/consensus/pbft/heard.hpp"
 #include "protocols/consensus/pbft/log.hpp"
 #include "protocols/consensus/pbft/messages.hpp"
+#include "protocols/consensus/pbft/view_change_cost.hpp"
+#include "protocols/consensus/pbft/view_change_table.hpp"
 #include "protocols/consensus/service.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
@@ -28,6 +32,14 @@ template <>
 struct Choices<CommitProof> {
   static constexpr std::pair<CommitProof, std::string_view> kNames[] = {{CommitProof::signatures, "signatures"},
                                                                         {CommitProof::macs, "macs"}};
+};
+
+/// How a NEW-VIEW refers to the view changes that justify it.
+enum class NewViewForm { full, digests };
+template <>
+struct Choices<NewViewForm> {
+  static constexpr std::pair<NewViewForm, std::string_view> kNames[] = {{NewViewForm::full, "full"},
+                                                                        {NewViewForm::digests, "digests"}};
 };
 
 class Pbft final : public Protocol, public Absorber {
@@ -46,25 +58,31 @@ class Pbft final : public Protocol, public Absorber {
     ByteCount reply;
     CommitProof commits = CommitProof::signatures;
     Duration mac{};
+    std::optional<ByteCount> batch_bytes;
+    ProofForm certificates = ProofForm::list;
+    NewViewForm new_view = NewViewForm::full;
+    std::optional<bool> extend_view_timeout;
+    RetransmitMode retransmit = RetransmitMode::paced;
     static const ParamTable& params();
   };
 
   Pbft(const Options& options, const Deployment& deployment);
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
   std::uint32_t tally_of(const Message& message) const override;
   std::size_t absorb(std::span<const Ballot> run) override;
 
  private:
-  enum Timer : std::uint32_t { kViewTimer, kResendTimer, kBatchTimer };
+  enum Timer : std::uint32_t { kViewTimer, kResendTimer, kBatchTimer, kLinkTimer, kAssemblyTimer };
 
   // pbft.cpp
   void hear(const View& view, const Message& message, Outbox& out);
   void hear_replica(const View& view, const Message& message, Outbox& out);
   void on_restart(const View& view, Outbox& out);
   void keep_time(const View& view, Outbox& out);
-  void await(std::optional<std::uint64_t> arrival, Outbox& out);
+  void await(const View& view, std::optional<std::uint64_t> arrival, Outbox& out);
   void watch(bool busy, const View& view, Outbox& out);
   AgentId primary() const { return primary_; }
   bool leads(const View& view) const { return active_ && primary_ == view.self; }
@@ -72,7 +90,7 @@ class Pbft final : public Protocol, public Absorber {
   // normal_case.cpp
   void on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out);
   void propose_waiting(const View& view, Outbox& out);
-  void propose(const View& view, Outbox& out);
+  std::uint64_t propose(const View& view, Outbox& out);
   void say_proposed(const PbftProposal& proposal, Outbox& out) const;
   void on_pre_prepare(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   bool is_sound(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
@@ -102,7 +120,7 @@ class Pbft final : public Protocol, public Absorber {
   void try_stabilise(const View& view, std::uint64_t sequence, const Digest& digest, Outbox& out);
   void stabilise(const View& view, const PbftStablePtr& stable, Outbox& out);
   void on_stable(const View& view, AgentId from, const PbftStablePtr& stable, Outbox& out);
-  void on_fetch(AgentId from, const PbftFetch& fetch, Outbox& out) const;
+  void on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out) const;
   void on_state(const View& view, AgentId from, const PbftState& answer, Outbox& out);
   std::uint64_t low() const { return stable_ ? stable_->sequence : 0; }
 
@@ -115,19 +133,52 @@ class Pbft final : public Protocol, public Absorber {
   void join_others(const View& view, Outbox& out);
   void make_new_view(const View& view, std::vector<PbftViewChangePtr> changes, Outbox& out);
   void on_new_view(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
-  void enter_view(const View& view, const PbftNewViewPtr& news, Outbox& out);
+  void enter_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened, Outbox& out);
+  bool is_past(std::uint64_t number) const { return number < view_ || (number == view_ && active_); }
+  Duration extended(Duration transfer) const;
   void hold(AgentId from, const RecordPtr& body, std::uint64_t view_wanted);
   void release(const View& view, Outbox& out);
   Duration patience() const;
 
+  // short_new_view.cpp
+  /// A short NEW-VIEW, and the view changes that have been found for it.
+  struct Assembly {
+    PbftShortNewViewPtr news;
+    std::vector<PbftViewChangePtr> found;  ///< in the order of its names; null while missing
+    std::size_t missing = 0;
+    std::uint32_t fetches = 0;
+    /// The empty place for this view change, or nullptr.
+    PbftViewChangePtr* place_of(const PbftViewChange& change);
+  };
+  static PbftShortNewView shorten(const PbftNewView& news);
+  void on_short_new_view(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
+  void assemble(const View& view, const PbftViewChangePtr& change, Outbox& out);
+  void finish_assembly(const View& view, std::uint64_t number, Outbox& out);
+  void fetch_view_changes(const View& view, Outbox& out);
+  void on_view_change_fetch(const View& view, AgentId from, const PbftViewChangeFetch& fetch, Outbox& out) const;
+  void on_view_changes(const View& view, const PbftViewChanges& answer, Outbox& out);
+
   // recovery.cpp
+  /// Whether this replica is among those that pass on small messages to a requester, and the one for large messages.
+  struct Turn {
+    bool small = false;
+    bool large = false;
+  };
+  Turn turn_of(const View& view, AgentId requester, std::uint64_t attempt) const;
+  bool passes_on(Turn turn, std::uint64_t bytes) const { return pacing_.small(bytes) ? turn.small : turn.large; }
+  void expect_transfer(const View& view, Duration transfer);
+  RecordPtr view_change_again(const View& view) const;
+  void on_view_change_notice(AgentId from, const PbftViewChangeNotice& notice, Outbox& out) const;
+  RecordPtr new_view_sent() const { return short_new_view_ ? RecordPtr(short_new_view_) : new_view_; }
+  std::uint64_t new_view_bytes() const { return short_new_view_ ? short_new_view_->bytes() : new_view_->bytes(); }
   void resend(const View& view, Outbox& out);
   void progressed(const View& view);
   bool stuck() const;
   void tell_status(const View& view, Outbox& out);
   void on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out);
-  void send_view_again(const View& view, AgentId to, bool my_turn, Outbox& out) const;
-  void send_slots_again(const View& view, AgentId to, const PbftStatus& status, bool my_turn, Outbox& out);
+  void send_view_again(const View& view, AgentId to, Turn turn, Outbox& out) const;
+  void send_slots_again(const View& view, AgentId to, const PbftStatus& status, Turn turn, ByteBudget& budget,
+                        Outbox& out);
   void on_content(const View& view, const PbftContent& content, Outbox& out);
   void note_heard(std::uint32_t rank, std::uint64_t sequence);
 
@@ -157,6 +208,13 @@ class Pbft final : public Protocol, public Absorber {
   const bool macs_;  ///< commits bear MACs
   const Duration mac_cost_;
   const std::shared_ptr<const DataContext> context_;
+  const ByteBudget batch_budget_;
+  const ProofForm form_;
+  const bool short_new_views_;
+  const bool extends_timeout_;
+  const PathEstimate path_;  ///< between the replicas
+  const RetransmitPacing pacing_;
+  const PeerRotation rotation_;
 
   // The service, and how far it has come.
   Service service_;
@@ -175,6 +233,7 @@ class Pbft final : public Protocol, public Absorber {
   std::set<RequestName> under_way_;  ///< what the view began with: not to be proposed again
   bool batch_timer_ = false;         ///< a batch may still grow
   bool batch_due_ = false;           ///< it has had its time
+  bool link_busy_ = false;           ///< the next proposal waits until earlier ones have left
 
   // Checkpoints.
   PbftStablePtr stable_;  ///< the low watermark and its proof; null at the start
@@ -184,8 +243,11 @@ class Pbft final : public Protocol, public Absorber {
   bool fetching_ = false;                                         ///< asked for a state since the last resend
 
   // View changes.
-  std::map<std::uint32_t, PbftViewChangePtr> changes_;  ///< by rank: the latest of each replica, its own included
+  PbftViewChangeTable changes_{n_};                     ///< the latest of each replica, its own included
   PbftNewViewPtr new_view_;                             ///< with which the current view began
+  PbftShortNewViewPtr short_new_view_;                  ///< if it came in this form; new_view_ is then unsigned
+  std::map<std::uint64_t, Assembly> assemblies_;        ///< by view; at most one per primary
+  Time extended_until_{};                               ///< no view timeout before: the view change is still under way
   std::uint32_t given_up_ = 0;                          ///< views in a row without an execution
   bool new_view_due_ = false;                           ///< a quorum waits for NEW-VIEW, and the timer runs
   struct Held {
@@ -204,6 +266,7 @@ class Pbft final : public Protocol, public Absorber {
   std::pair<std::uint64_t, std::uint64_t> progress_;  ///< view and last execution when it was set
   Time progressed_at_{};                              ///< and the time since when they have been the same
   std::uint64_t attempt_ = 0;                         ///< resends in a row without progress
+  Time quiet_until_{};                                ///< no STATUS before: a large transfer is under way
 
   std::set<std::pair<AgentId, Offence>> accused_;  ///< each is accused of each offence once
 };

@@ -20,6 +20,9 @@
 // Why it comes to an end. A replica waits for NEW-VIEW only once a quorum has given up as well, and each view gets
 // twice the time of the one before; f + 1 replicas in higher views, one of which is honest, pull the others along. A
 // replica that has given up votes no more in the old view: with its VIEW-CHANGE it has said all that it did there.
+//
+// With many replicas and a long log these messages take far longer than a request does. A replica estimates that time
+// from their sizes (view_change_cost.hpp). Meanwhile it asks for no retransmission, and it extends its view timeout.
 
 #include <algorithm>
 
@@ -32,14 +35,19 @@ namespace {
 
 /// The patience of a view doubles at most so often.
 constexpr std::uint32_t kDoublingsMax = 6;
-/// Messages of later views that are kept for each replica until the view is entered. Beyond that they are lost, which
-/// resend() mends.
-constexpr std::uint32_t kHeldMax = 64;
+/// Messages of later views that are kept for each replica until the view is entered: this many, or a proposal and two
+/// votes for each slot of the window. Beyond that they are lost, which resend() mends.
+constexpr std::uint64_t kHeldMax = 64;
 
 }  // namespace
 
 Duration Pbft::patience() const {
   return view_timeout_ * (std::int64_t{1} << std::min(given_up_, kDoublingsMax));
+}
+
+/// The time allowed for a part of a view change that is estimated to take `transfer`. It doubles like the patience.
+Duration Pbft::extended(Duration transfer) const {
+  return extends_timeout_ ? repeated(transfer, 1u << std::clamp(given_up_, 1u, kDoublingsMax)) : Duration::zero();
 }
 
 /// The view timer has fired: a request has waited too long, or NEW-VIEW has not come.
@@ -67,7 +75,9 @@ void Pbft::change_view(const View& view, std::uint64_t next, Outbox& out) {
   for (const auto& [sequence, slot] : slots_)
     if (slot.certificate) change.prepared.push_back(slot.certificate);
   const PbftViewChangePtr signed_change = view.crypto.sign(std::move(change));
-  changes_[view.peers.rank(view.self)] = signed_change;
+  changes_.put(view.peers.rank(view.self), signed_change);
+  extended_until_ = quiet_until_ = {};
+  expect_transfer(view, PbftViewChangeCost::of(*signed_change).exchange(path_));
   out.emit(ViewEntered{.view = next, .leader = kNobody});
   out.broadcast(view.peers, signed_change);
   count_view_changes(view, out);
@@ -78,7 +88,7 @@ void Pbft::leave_view(const View& view) {
   for (auto& [sequence, slot] : slots_) {
     if (slot.prepared) {
       PbftPrepared certificate{.proposal = slot.proposal};
-      certificate.prepares = view.crypto.prove(view.peers, slot.prepares.votes(slot.proposal->digest), ProofForm::list);
+      certificate.prepares = view.crypto.prove(view.peers, slot.prepares.votes(slot.proposal->digest), form_);
       slot.certificate = share(std::move(certificate));
     }
     slot.leave_view();
@@ -88,31 +98,29 @@ void Pbft::leave_view(const View& view) {
 
 void Pbft::on_view_change(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   const auto change = std::static_pointer_cast<const PbftViewChange>(body);
-  if (change->view < view_ || (change->view == view_ && active_)) {
-    if (leads(view) && new_view_) out.send(from, new_view_);  // it has missed that
+  if (is_past(change->view)) {
+    // The sender may have missed the NEW-VIEW. More often its copy is on the way, so a large one waits for a STATUS.
+    if (leads(view) && new_view_ && pacing_.small(new_view_bytes())) out.send(from, new_view_sent());
     return;
   }
   if (!authentic(view, from, *change, body, out)) return;
-  PbftViewChangePtr& latest = changes_[view.peers.rank(from)];
+  const PbftViewChangePtr& latest = changes_.of(view.peers.rank(from));
   if (latest && latest->view >= change->view) {
-    if (latest->view == change->view && latest->pledge().content != change->pledge().content)
+    if (latest->view == change->view && latest != change && latest->digest() != change->digest())
       accuse_of_two(from, latest, change, out);
     return;
   }
   if (!valid(*change, group_, view.crypto))
     return accuse(Offence::invalid_certificate, from, change->pledge(), {body}, true, out);
-  latest = change;
+  changes_.put(view.peers.rank(from), change);
+  assemble(view, change, out);
   join_others(view, out);
   count_view_changes(view, out);
 }
 
 /// One honest replica has given up on this view when f + 1 have: enough to follow, to the lowest of their views.
 void Pbft::join_others(const View& view, Outbox& out) {
-  std::vector<std::uint64_t> later;
-  for (const auto& [rank, change] : changes_)
-    if (change && change->view > view_) later.push_back(change->view);
-  if (later.size() < honest_witness(f_)) return;
-  change_view(view, *std::min_element(later.begin(), later.end()), out);
+  if (changes_.count_above(view_) >= honest_witness(f_)) change_view(view, changes_.lowest_above(view_), out);
 }
 
 /// A quorum for the view that this replica waits for: its primary begins it, the others start to wait. Who wants a
@@ -120,16 +128,16 @@ void Pbft::join_others(const View& view, Outbox& out) {
 /// lost, and it says no more than its latest. Were it not counted, nobody here would ever time out and follow.
 void Pbft::count_view_changes(const View& view, Outbox& out) {
   if (active_) return;
-  std::vector<PbftViewChangePtr> quorum;
-  std::uint32_t given_up = 0;
-  for (const auto& [rank, change] : changes_) {
-    given_up += change && change->view >= view_;
-    if (change && change->view == view_ && quorum.size() < group_.quorum) quorum.push_back(change);
-  }
-  if (primary() == view.self && quorum.size() == group_.quorum) return make_new_view(view, std::move(quorum), out);
-  if (given_up < group_.quorum || new_view_due_) return;
+  const std::uint32_t for_this = changes_.count_for(view_);
+  if (primary() == view.self && for_this >= group_.quorum)
+    return make_new_view(view, changes_.first_for(view_, group_.quorum), out);
+  if (new_view_due_ || for_this + changes_.count_above(view_) < group_.quorum) return;
   new_view_due_ = true;
-  out.set_timer({kViewTimer}, patience());
+  const auto cost = PbftViewChangeCost::of(changes_.first_for(view_, n_));
+  const Duration transfer = cost.exchange(path_) + cost.new_view(path_, group_.quorum, short_new_views_);
+  expect_transfer(view, transfer);
+  extended_until_ = view.now + extended(transfer);
+  out.set_timer({kViewTimer}, std::max(patience(), extended(transfer)));
 }
 
 void Pbft::make_new_view(const View& view, std::vector<PbftViewChangePtr> changes, Outbox& out) {
@@ -141,15 +149,21 @@ void Pbft::make_new_view(const View& view, std::vector<PbftViewChangePtr> change
     news.proposals.back()->prepares.open(digest, n_);
     news.proposals.back()->commits.open(digest, n_);
   }
+  if (short_new_views_) {
+    const PbftShortNewViewPtr shortened = view.crypto.sign(shorten(news));
+    out.broadcast(view.peers, shortened);
+    return enter_view(view, share(std::move(news)), shortened, out);
+  }
   const PbftNewViewPtr signed_news = view.crypto.sign(std::move(news));
   out.broadcast(view.peers, signed_news);
-  enter_view(view, signed_news, out);
+  enter_view(view, signed_news, nullptr, out);
 }
 
 void Pbft::on_new_view(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   const auto news = std::static_pointer_cast<const PbftNewView>(body);
-  if (news->view < view_ || (news->view == view_ && active_)) {
-    if (news->view == view_ && new_view_ && news->signature.signer == primary() &&
+  if (short_new_views_) return;
+  if (is_past(news->view)) {
+    if (news->view == view_ && new_view_ && news != new_view_ && news->signature.signer == primary() &&
         news->pledge().content != new_view_->pledge().content && view.crypto.verify(*news, primary()))
       accuse_of_two(primary(), new_view_, news, out);
     return;
@@ -160,15 +174,23 @@ void Pbft::on_new_view(const View& view, AgentId from, const RecordPtr& body, Ou
   if (!valid(*news, group_, view.crypto))
     return accuse(Offence::invalid_certificate, leader, news->pledge(), {body}, true, out);
   leave_view(view);
-  enter_view(view, news, out);
+  enter_view(view, news, nullptr, out);
 }
 
-/// Requires a valid NEW-VIEW and that the view before has been left.
-void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, Outbox& out) {
+/// Requires a valid NEW-VIEW and that the view before has been left. `shortened` is null if it came in full.
+void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened, Outbox& out) {
   view_ = news->view;
   primary_ = group_.primary(view_);
   active_ = true;
   new_view_ = news;
+  short_new_view_ = shortened;
+  assemblies_.erase(assemblies_.begin(), assemblies_.upper_bound(view_));
+  // The first replica to enter waits for the last one, and then all vote again on the slots of O.
+  const auto cost = PbftViewChangeCost::of(news->view_changes);
+  const Duration transfer = cost.new_view(path_, group_.quorum, short_new_views_) + cost.repeated_votes(path_);
+  quiet_until_ = {};
+  expect_transfer(view, transfer);
+  extended_until_ = view.now + extended(transfer);
   new_view_due_ = false;
   awaited_.reset();
   out.cancel_timer({kViewTimer});
@@ -197,7 +219,7 @@ void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, Outbox& out)
 
 void Pbft::hold(AgentId from, const RecordPtr& body, std::uint64_t view_wanted) {
   std::uint32_t& held = holds_[group_.replicas.rank(from)];
-  if (held == kHeldMax) return;
+  if (held >= std::max(kHeldMax, std::uint64_t{3} * window_)) return;
   held++;
   held_.push_back({from, view_wanted, body});
   note_heard(group_.replicas.rank(from), executed_ + 1);  // there is something to catch up with

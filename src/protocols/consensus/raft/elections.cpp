@@ -84,6 +84,7 @@ void Raft::count_vote(const View& view, AgentId voter, Outbox& out) {
 void Raft::lead(const View& view, Outbox& out) {
   role_ = Role::leader;
   leader_ = view.self;
+  has_led_ = true;
   out.emit(Certified{.phase = "election",
                      .view = term_,
                      .digest = candidacy(view.self),

@@ -1,7 +1,8 @@
 // What a leader of Raft knows of one follower, and what it sends next: the paper's nextIndex and matchIndex, with the
 // two ways of sending that implementations have.
 //
-//   probing    where the logs part is not known: one message at a time, again with every heartbeat
+//   probing    where the logs part is not known: one message at a time; heartbeats repeat its entries only if
+//              they are small
 //   streaming  entries are sent as they come, without waiting for answers, up to a window
 //
 // A lost or overtaken message shows when the follower refuses the next one: then it is probed from where its log ends.

@@ -48,6 +48,13 @@ class RaftLog {
     for (; index <= last_index() && entries.size() < count; index++) entries.push_back(at(index).entry);
     return entries;
   }
+  /// The approximate size on the wire of `count` entries from `index` on. Requires that they exist.
+  std::uint64_t bytes(std::uint64_t index, std::uint64_t count) const {
+    std::uint64_t total = 0;
+    for (const std::uint64_t end = index + count; index < end; index++)
+      total += at(index).entry.request ? at(index).entry.request->bytes() : sizeof(RaftEntry::term);
+    return total;
+  }
 
   /// True if a log that ends with (index, term) lacks nothing that this one has been promised to keep (section 5.4.1).
   bool not_ahead_of(std::uint64_t index, std::uint64_t term) const {

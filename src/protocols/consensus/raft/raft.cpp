@@ -35,50 +35,19 @@
 // The chapters:
 //
 //   raft.cpp          terms, timers, restarts
+//   options.cpp       the options, and the defaults that follow from the deployment
 //   elections.cpp     who leads a term: sections 5.2 and 5.4.1
 //   replication.cpp   its log becomes everyone's, and is executed: sections 5.3 and 5.4.2
-
-#include <fmt/core.h>
 
 #include "protocols/consensus/raft/replica.hpp"
 
 namespace conclave {
 
-const ParamTable& Raft::Options::params() {
-  constexpr Duration kLeast = std::chrono::nanoseconds(1);
-  static const auto table =
-      Params<Options>()
-          .add("f", &Options::f, "crashed replicas to bear; as many as the group can, (n - 1) / 2, if not given")
-          .add("election_timeout", &Options::election_timeout,
-               "least time without a leader after which a replica wants to be one", {.least = kLeast})
-          .add("election_spread", &Options::election_spread, "a timeout is longer by up to this, drawn each time")
-          .add("heartbeat", &Options::heartbeat, "time between two signs of life of a leader", {.least = kLeast})
-          .add("entries_per_append", &Options::entries_per_append, "log entries in one message", {.least = 1})
-          .add("entries_in_flight", &Options::entries_in_flight,
-               "log entries on their way to one follower; more wait for its answer", {.least = 1})
-          .add("pre_vote", &Options::pre_vote, "ask whether an election could be won before starting one")
-          .add("check_quorum", &Options::check_quorum, "a leader that does not hear a majority steps down");
-  return table;
-}
-
 Raft::Raft(const Options& options, const Deployment& deployment)
-    : options_(options), n_(deployment.group.agents.count), majority_(crash_quorum(n_)) {}
-
-void Raft::check(const Options& options, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
-  const std::uint32_t n = deployment.group.agents.count;
-  const auto where = [&](std::string_view name) {
-    const Value* key = written.find(name);
-    return key ? key->at : written.at;
-  };
-  if (options.f && *options.f > most_crashed(n)) {
-    diagnostics.error(where("f"), fmt::format("{} replicas cannot bear f = {} crashed ones", n, *options.f),
-                      fmt::format("n >= 2f + 1: use count {} or more, or f {} or less",
-                                  least_crash_replicas(*options.f), most_crashed(n)));
-  }
-  if (options.heartbeat >= options.election_timeout)
-    diagnostics.error(where("heartbeat"), "followers would miss the leader between two heartbeats",
-                      "expected less than election_timeout");
-}
+    : options_(options),
+      n_(deployment.group.agents.count),
+      majority_(crash_quorum(n_)),
+      pacing_(options.retransmit, options.heartbeat, deployment, deployment.group) {}
 
 void Raft::step(const View& view, const Input& input, Outbox& out) {
   match(
@@ -137,7 +106,7 @@ namespace {
 
 const bool registered = ProtocolCatalog::add<Raft>({.name = "raft",
                                                     .family = "consensus",
-                                                    .summary = "Raft: bears crashes, no lies (USENIX ATC 2014)",
+                                                    .summary = "Raft: tolerates crashes only (USENIX ATC 2014)",
                                                     .crash_faults_only = true});
 
 }  // namespace

@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/derivation.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/raft/follower.hpp"
 #include "protocols/consensus/raft/log.hpp"
 #include "protocols/consensus/raft/messages.hpp"
@@ -26,12 +28,15 @@ class Raft final : public Protocol {
     std::uint32_t entries_in_flight = 1024;
     bool pre_vote = false;
     bool check_quorum = false;
+    std::optional<ByteCount> batch_bytes;
+    RetransmitMode retransmit = RetransmitMode::paced;
     static const ParamTable& params();
   };
 
   Raft(const Options& options, const Deployment& deployment);
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
@@ -70,10 +75,14 @@ class Raft final : public Protocol {
   void accepted(std::uint64_t index, Outbox& out) const;
   void on_heartbeat(const View& view, Outbox& out);
   void replicate(const View& view, bool heartbeat, Outbox& out);
-  RecordPtr append_from(std::uint64_t next) const;
+  std::uint32_t entries_from(std::uint64_t next) const;
+  std::uint32_t entries_for(const RaftFollower& follower, bool congested) const;
+  Duration backlog_limit() const;
+  RecordPtr append_from(std::uint64_t next, std::uint32_t count) const;
+  void forward(const View& view, const ClientRequestPtr& request, Outbox& out) const;
   void on_append_reply(const View& view, AgentId from, const RaftAppendEntriesReply& reply, Outbox& out);
   void on_append(const View& view, AgentId from, const RaftAppendEntries& append, Outbox& out);
-  void meet_leader(AgentId leader, Outbox& out);
+  void meet_leader(const View& view, AgentId leader, Outbox& out);
   std::uint64_t take_over(const RaftAppendEntries& append, Outbox& out);
   void note_holder(const View& view, AgentId holder, std::uint64_t match, Outbox& out);
   void certify(const View& view, std::uint64_t index, Outbox& out) const;
@@ -84,6 +93,7 @@ class Raft final : public Protocol {
   const Options options_;
   const std::uint32_t n_;
   const std::uint32_t majority_;
+  const RetransmitPacing pacing_;
 
   // On disk.
   std::uint64_t term_ = 0;
@@ -98,6 +108,7 @@ class Raft final : public Protocol {
   Role role_ = Role::follower;
   AgentId leader_ = kNobody;  ///< of this term, as far as known
   std::optional<Time> heard_leader_;
+  bool has_led_ = false;                               ///< clients may still take this replica for the leader
   VoteSet votes_;                                      ///< for this replica's candidacy
   std::vector<RaftFollower> followers_;                ///< by rank; a leader's
   std::map<std::uint64_t, VoteSet> holders_;           ///< who has which entry behind commit_; a leader's

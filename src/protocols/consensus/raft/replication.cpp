@@ -13,11 +13,17 @@ namespace conclave {
 
 void Raft::on_request(const View& view, const ClientRequestPtr& request, Outbox& out) {
   if (role_ != Role::leader) {
-    leader_ == kNobody ? void(waiting_[request->session()] = request) : out.send(leader_, request);
+    leader_ == kNobody ? void(waiting_[request->session()] = request) : forward(view, request, out);
     return;
   }
   append(view, request, out);
   replicate(view, false, out);
+}
+
+/// A client sends a new request to rank 0 or to the last leader that it knows, and a retry to all replicas. So these
+/// two always forward, and of the others only as many as the leader's link can take.
+void Raft::forward(const View& view, const ClientRequestPtr& request, Outbox& out) const {
+  if (has_led_ || view.self == view.peers.first || pacing_.relays(view, request->bytes())) out.send(leader_, request);
 }
 
 /// Gives a request the next place in the log, unless it has one. No request is a no-op.
@@ -48,22 +54,50 @@ void Raft::on_heartbeat(const View& view, Outbox& out) {
 /// Sends each follower what it lacks; as a heartbeat also to those who lack nothing or have not answered. Followers
 /// at the same place share one message.
 void Raft::replicate(const View& view, bool heartbeat, Outbox& out) {
-  std::map<std::uint64_t, std::vector<AgentId>> receivers;  // by the first entry to send
+  const bool congested = pacing_.paced() && view.backlog() > backlog_limit();
+  if (congested && !heartbeat) return;
+  const std::uint32_t window = options_.entries_in_flight;
+  std::map<std::pair<std::uint64_t, std::uint32_t>, std::vector<AgentId>> receivers;  // by first entry and count
   for (const AgentId id : view.peers) {
     RaftFollower& follower = followers_[view.peers.rank(id)];
-    if (heartbeat && follower.full(options_.entries_in_flight)) follower.probe_from(follower.match + 1);
-    if (id != view.self && (heartbeat || follower.wants_more(log_, options_.entries_in_flight)))
-      receivers[follower.take_turn(log_, options_.entries_per_append)].push_back(id);
+    if (heartbeat && !pacing_.paced() && follower.full(window)) follower.probe_from(follower.match + 1);
+    if (id == view.self || !(heartbeat || follower.wants_more(log_, window))) continue;
+    const std::uint32_t count = entries_for(follower, congested);
+    receivers[{count > 0 ? follower.take_turn(log_, count) : follower.next, count}].push_back(id);
   }
-  for (auto& [next, agents] : receivers) out.multicast(std::move(agents), append_from(next));
+  for (auto& [slice, agents] : receivers) out.multicast(std::move(agents), append_from(slice.first, slice.second));
 }
 
-RecordPtr Raft::append_from(std::uint64_t next) const {
+/// Entries wait while the link has a longer backlog, so that heartbeats behind them still arrive in time.
+Duration Raft::backlog_limit() const {
+  return (options_.election_timeout - options_.heartbeat) / 2;
+}
+
+/// The number of entries from `next` on that fit into one message.
+std::uint32_t Raft::entries_from(std::uint64_t next) const {
+  ByteBudget budget(options_.batch_bytes);
+  std::uint32_t count = 0;
+  while (count < options_.entries_per_append && next + count <= log_.last_index() &&
+         budget.take(log_.bytes(next + count, 1)))
+    count++;
+  return count;
+}
+
+/// The number of entries in the next message to this follower. A silent follower gets empty probes: its answer to one
+/// of them tells the leader which entries to send again.
+std::uint32_t Raft::entries_for(const RaftFollower& follower, bool congested) const {
+  if (congested || follower.full(options_.entries_in_flight)) return 0;
+  const std::uint32_t count = entries_from(follower.next);
+  const bool repeated = follower.probing && !follower.answered;
+  return repeated && !pacing_.small(log_.bytes(follower.next, count)) ? 0 : count;
+}
+
+RecordPtr Raft::append_from(std::uint64_t next, std::uint32_t count) const {
   return share(RaftAppendEntries{.term = term_,
                                  .previous_index = next - 1,
                                  .previous_term = log_.term_at(next - 1),
                                  .commit = commit_,
-                                 .entries = log_.slice(next, options_.entries_per_append)});
+                                 .entries = log_.slice(next, count)});
 }
 
 void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntriesReply& reply, Outbox& out) {
@@ -78,8 +112,11 @@ void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntri
   } else if (!follower.back_up(reply, log_)) {
     return;
   }
-  if (follower.wants_more(log_, options_.entries_in_flight))
-    out.send(from, append_from(follower.take_turn(log_, options_.entries_per_append)));
+  // A follower that catches up gets half the limit, so that it cannot keep new entries from the others.
+  if (pacing_.paced() && view.backlog() > backlog_limit() / 2) return;
+  if (!follower.wants_more(log_, options_.entries_in_flight)) return;
+  const std::uint32_t count = entries_from(follower.next);
+  out.send(from, append_from(follower.take_turn(log_, count), count));
 }
 
 // Following: the entries that come are the log, whatever stood there before.
@@ -90,7 +127,7 @@ void Raft::on_append(const View& view, AgentId from, const RaftAppendEntries& ap
   follow(view, append.term, out);
   heard_leader_ = view.now;
   await_leader(view, out);
-  if (leader_ != from) meet_leader(from, out);
+  if (leader_ != from) meet_leader(view, from, out);
   reply.success = log_.holds(append.previous_index, append.previous_term);
   if (reply.success) {
     reply.match = take_over(append, out);
@@ -105,10 +142,10 @@ void Raft::on_append(const View& view, AgentId from, const RaftAppendEntries& ap
   out.send(from, share(std::move(reply)));
 }
 
-void Raft::meet_leader(AgentId leader, Outbox& out) {
+void Raft::meet_leader(const View& view, AgentId leader, Outbox& out) {
   leader_ = leader;
   out.emit(ViewEntered{.view = term_, .leader = leader});
-  for (const auto& [session, request] : std::exchange(waiting_, {})) out.send(leader, request);
+  for (const auto& [session, request] : std::exchange(waiting_, {})) forward(view, request, out);
 }
 
 /// Returns up to where the log is the leader's now. Entries that are there already are kept, and what is behind them

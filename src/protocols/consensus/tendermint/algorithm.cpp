@@ -32,10 +32,11 @@ bool Tendermint::begin_round(const View& view, Outbox& out) {
 }
 
 void Tendermint::propose(const View& view, Outbox& out) {
-  const TendermintValuePtr value =
-      valid_value_ ? valid_value_
-                   : share(TendermintValue{.height = height_,
-                                           .batch = share(Batch{.requests = service_.batch(options_.batch, {})})});
+  TendermintValuePtr value = valid_value_;
+  if (!value) {
+    Batch batch{.requests = service_.batch(options_.batch, {}, ByteBudget(options_.batch_bytes))};
+    value = share(TendermintValue{.height = height_, .batch = share(std::move(batch))});
+  }
   const TendermintProposalPtr proposal = view.crypto.sign(
       TendermintProposal{.height = height_, .round = round_, .valid_round = valid_round_, .value = value});
   const Digest digest = value->digest();
@@ -170,6 +171,7 @@ void Tendermint::decide(const View& view, TendermintPast past, const Digest& dig
   furthest_of_all_ = 0;
   out.cancel_timer({kAsk});
   asking_ = false;
+  gossip_attempts_ = 0;
   behind_ = !later_.empty();
   start_round(view, 0, out);
 }

@@ -15,23 +15,46 @@ constexpr std::uint32_t kPeersAsked = 4;
 /// Decisions in one answer; the rest next time.
 constexpr std::size_t kDecisionsMax = 64;
 
+/// True if an answer with this many decisions and bytes takes no more. All asked peers share the receiver's link.
+bool is_full(std::size_t decisions, std::uint64_t bytes, const RetransmitPacing& pacing) {
+  return decisions >= kDecisionsMax || bytes > pacing.answer_bytes() / kPeersAsked;
+}
+
 }  // namespace
 
 void Tendermint::keep_asking(Outbox& out) {
-  const bool wanted = service_.waiting() || behind_;
+  const bool wanted = service_.waiting() || behind_ || lacks_decided_value();
   if (wanted == asking_) return;
   asking_ = wanted;
-  wanted ? out.set_timer({kAsk}, options_.gossip) : out.cancel_timer({kAsk});
+  if (!wanted) return out.cancel_timer({kAsk});
+  pacing_.set_timer({kAsk}, gossip_attempts_ > 0 ? pacing_.backoff(gossip_attempts_, gossip_bytes()) : options_.gossip,
+                    out);
+}
+
+/// True if a quorum has precommitted a value whose proposal is missing. Its requests may have been lost as well.
+bool Tendermint::lacks_decided_value() const {
+  return std::any_of(rounds_.begin(), rounds_.end(), [this](const auto& each) {
+    const TendermintTally::Ballot* ballot = each.second.precommits.with(quorum_);
+    return ballot && ballot->value && !each.second.find(*ballot->value);
+  });
+}
+
+/// The traffic that asking can cause: to and from each asked peer the request, and a proposal for each round.
+std::uint64_t Tendermint::gossip_bytes() const {
+  std::uint64_t bytes = service_.waiting() ? service_.oldest()->bytes() : 0;
+  for (const auto& [number, round] : rounds_)
+    if (!round.proposals.empty()) bytes += round.proposals.front().proposal->value->batch->bytes();
+  return kPeersAsked * bytes;
 }
 
 void Tendermint::ask(const View& view, Outbox& out) {
   asking_ = false;
   behind_ = false;
   std::vector<AgentId> asked;
-  for (std::uint32_t i = 0; i < n_ && asked.size() < kPeersAsked; i++) {
-    const AgentId peer = view.peers[next_asked_++ % n_];
-    if (peer != view.self) asked.push_back(peer);
-  }
+  gossip_attempts_++;
+  const std::uint32_t next_rank = view.peers.rank(view.self) + 1;
+  while (asked.size() < std::min(kPeersAsked, n_ - 1))
+    asked.push_back(view.peers[(next_rank + rotation_.at(next_asked_++)) % n_]);
   std::sort(asked.begin(), asked.end());
   out.multicast(std::move(asked), status());
 }
@@ -42,8 +65,9 @@ RecordPtr Tendermint::status() {
 
 void Tendermint::on_status(const View& view, AgentId from, const TendermintStatus& status, Outbox& out) {
   if (status.request) on_request(view, status.request, out);
-  if (status.height < height_) return send_decisions(view, from, status.height, out);
   if (status.height > height_) return void(behind_ = true);
+  if (pacing_.congested(view)) return;
+  if (status.height < height_) return send_decisions(view, from, status.height, out);
   TendermintGossip missing = missing_of(rounds_, status.held, view.peers);
   if (!missing.votes.empty() || !missing.proposals.empty()) out.send(from, share(std::move(missing)));
 }
@@ -52,8 +76,11 @@ void Tendermint::send_decisions(const View& view, AgentId to, std::uint64_t heig
   const std::uint64_t first = height_ - history_.size();
   if (height < first) return;  // forgotten: another peer may have it
   TendermintDecisions answer;
-  for (std::uint64_t at = height; at < height_ && answer.decisions.size() < kDecisionsMax; at++)
+  std::uint64_t bytes = 0;
+  for (std::uint64_t at = height; at < height_ && !is_full(answer.decisions.size(), bytes, pacing_); at++) {
     answer.decisions.push_back(proven(view, history_[at - first]));
+    bytes += history_[at - first].value->batch->bytes();
+  }
   out.send(to, share(std::move(answer)));
 }
 
@@ -70,6 +97,7 @@ const TendermintDecisionPtr& Tendermint::proven(const View& view, TendermintPast
 
 void Tendermint::on_decisions(const View& view, AgentId from, const TendermintDecisions& answer, Outbox& out) {
   const std::uint64_t before = height_;
+  std::uint64_t bytes = 0;
   for (const TendermintDecisionPtr& decision : answer.decisions) {
     if (!decision || !decision->value || decision->value->height != height_) continue;
     if (!decision->value->complete() || decision->proof.count() < quorum_) return;
@@ -79,9 +107,10 @@ void Tendermint::on_decisions(const View& view, AgentId from, const TendermintDe
     if (!view.crypto.verify(*decision, statement, view.peers, decision->proof)) return;
     TendermintPast past{
         .round = decision->round, .value = decision->value, .voters = {}, .precommits = nullptr, .decision = decision};
+    bytes += decision->value->batch->bytes();
     decide(view, std::move(past), digest, out);
   }
-  if (height_ - before == kDecisionsMax) out.send(from, status());
+  if (is_full(height_ - before, bytes, pacing_)) out.send(from, status());
 }
 
 }  // namespace conclave

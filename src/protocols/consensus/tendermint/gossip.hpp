@@ -2,8 +2,10 @@
 #pragma once
 
 #include <algorithm>
+#include <bit>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <vector>
 
 #include "core/ids.hpp"
@@ -29,6 +31,21 @@ inline std::vector<TendermintHeld> held_of(const TendermintRounds& rounds) {
   return all;
 }
 
+/// The number of votes in the tally that `known` does not list.
+inline std::size_t count_unlisted(const TendermintTally& tally, TendermintPhase phase, const TendermintHeld& known) {
+  std::size_t count = 0;
+  for (const TendermintTally::Ballot& ballot : tally.ballots()) {
+    const auto listed = std::find_if(known.votes.begin(), known.votes.end(), [&](const TendermintHeldVotes& votes) {
+      return votes.phase == phase && votes.value == ballot.value;
+    });
+    const std::vector<std::uint64_t>& words = ballot.voters.words();
+    const std::size_t listed_words = listed == known.votes.end() ? 0 : listed->voters.size();
+    for (std::size_t i = 0; i < words.size(); i++)
+      count += static_cast<std::size_t>(std::popcount(i < listed_words ? words[i] & ~listed->voters[i] : words[i]));
+  }
+  return count;
+}
+
 /// What `rounds` have and one who holds `held` lacks. `group` is the replicas.
 inline TendermintGossip missing_of(const TendermintRounds& rounds, const std::vector<TendermintHeld>& held,
                                    AgentRange group) {
@@ -40,17 +57,25 @@ inline TendermintGossip missing_of(const TendermintRounds& rounds, const std::ve
         return rank / 64 < votes.voters.size() && (votes.voters[rank / 64] >> (rank % 64) & 1) != 0;
     return false;
   };
+  std::map<std::uint32_t, const TendermintHeld*> by_round;
+  for (const TendermintHeld& other : held) by_round[other.round] = &other;
+  const TendermintHeld nothing;
   for (const auto& entry : rounds) {
     const TendermintRound& round = entry.second;
-    TendermintHeld known;
-    for (const TendermintHeld& other : held)
-      if (other.round == entry.first) known = other;
+    const auto listed = by_round.find(entry.first);
+    const TendermintHeld& known = listed == by_round.end() ? nothing : *listed->second;
     for (const TendermintRound::Proposed& proposed : round.proposals)
       if (std::find(known.values.begin(), known.values.end(), proposed.digest) == known.values.end())
         missing.proposals.push_back(proposed.proposal);
-    for (const TendermintPhase phase : {TendermintPhase::prevote, TendermintPhase::precommit})
-      for (const TendermintVotePtr& vote : round.tally(phase).votes())
-        if (missing.votes.size() < kGossipMax && !has(known, *vote)) missing.votes.push_back(vote);
+    for (const TendermintPhase phase : {TendermintPhase::prevote, TendermintPhase::precommit}) {
+      const TendermintTally& tally = round.tally(phase);
+      const std::size_t total = std::min(missing.votes.size() + count_unlisted(tally, phase, known), kGossipMax);
+      if (missing.votes.size() == total) continue;
+      tally.each_vote([&](const TendermintVotePtr& vote) {
+        if (!has(known, *vote)) missing.votes.push_back(vote);
+        return missing.votes.size() < total;
+      });
+    }
   }
   return missing;
 }

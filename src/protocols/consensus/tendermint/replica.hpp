@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/absorber.hpp"
+#include "core/derivation.hpp"
 #include "core/protocol.hpp"
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/service.hpp"
@@ -29,6 +30,7 @@ class Tendermint final : public Protocol, public Absorber {
   Tendermint(const Options& options, const Deployment& deployment);
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
   std::uint32_t tally_of(const Message& message) const override;
   std::size_t absorb(std::span<const Ballot> run) override;
@@ -90,6 +92,8 @@ class Tendermint final : public Protocol, public Absorber {
   void keep_asking(Outbox& out);
   void ask(const View& view, Outbox& out);
   RecordPtr status();
+  bool lacks_decided_value() const;
+  std::uint64_t gossip_bytes() const;
   void on_status(const View& view, AgentId from, const TendermintStatus& status, Outbox& out);
   void send_decisions(const View& view, AgentId to, std::uint64_t height, Outbox& out);
   const TendermintDecisionPtr& proven(const View& view, TendermintPast& past) const;
@@ -101,6 +105,8 @@ class Tendermint final : public Protocol, public Absorber {
   const std::uint32_t quorum_;
   const Options options_;
   const std::shared_ptr<const DataContext> context_;
+  const RetransmitPacing pacing_;
+  const PeerRotation rotation_;  ///< of the other replicas, counted from the next rank
 
   // The paper's variables, line 1. Locks and valid values are of the current height.
   std::uint64_t height_ = 1;
@@ -122,6 +128,7 @@ class Tendermint final : public Protocol, public Absorber {
   bool asking_ = false;  ///< the timer kAsk is pending
   bool behind_ = false;  ///< somebody is at a later height
   std::uint64_t next_asked_ = 0;
+  std::uint64_t gossip_attempts_ = 0;   ///< times that it has asked at this height
   std::deque<TendermintPast> history_;  ///< the last heights
   Accusations accusations_;
 };

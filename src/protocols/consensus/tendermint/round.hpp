@@ -57,6 +57,11 @@ class TendermintTally {
       if (ballot.voters.count() >= voters) return &ballot;
     return nullptr;
   }
+  /// True if this voter has voted for another value.
+  bool voted_otherwise(std::uint32_t rank, const std::optional<Digest>& value) const {
+    return std::any_of(ballots_.begin(), ballots_.end(),
+                       [&](const Ballot& ballot) { return ballot.voters.contains(rank) && ballot.value != value; });
+  }
   /// The voter's vote if it is for something else, or nullptr.
   TendermintVotePtr conflicting(const TendermintVote& vote) const {
     for (const std::uint32_t place : votes_)
@@ -71,6 +76,12 @@ class TendermintTally {
     votes.reserve(votes_.size());
     for (const std::uint32_t place : votes_) votes.push_back(at(place));
     return votes;
+  }
+  /// Calls visit(vote) in the same order until it returns false.
+  template <class Visit>
+  void each_vote(const Visit& visit) const {
+    for (const std::uint32_t place : votes_)
+      if (!visit(at(place))) return;
   }
   const std::vector<Ballot>& ballots() const { return ballots_; }
   /// Where all votes are written down, if they are all for one value; null if not.

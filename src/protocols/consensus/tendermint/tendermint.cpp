@@ -30,6 +30,7 @@
 // The chapters:
 //
 //   tendermint.cpp   what arrives is checked and kept
+//   options.cpp      the options, and the defaults that follow from the deployment
 //   algorithm.cpp    what follows from it: the rules of algorithm 1, in the paper's order
 //   gossip.cpp       what a replica lacks
 //   evidence.cpp     what proves that somebody lies
@@ -52,15 +53,10 @@ Tendermint::Tendermint(const Options& options, const Deployment& deployment)
       quorum_(n_ - most_faulty(n_)),  // more than two thirds, whatever f is
       options_(options),
       context_(options.context.make(deployment)),
+      pacing_(options.retransmit, options.gossip, deployment, deployment.group),
+      rotation_(n_ - 1),
       furthest_(n_, 0),
       service_(options.reply) {}
-
-void Tendermint::check(const Options& options, const Deployment& deployment, const Value& written,
-                       Diagnostics& diagnostics) {
-  check_resilience(options.f, deployment, written, diagnostics);
-  check_leaders(options.leaders, deployment, written, diagnostics);
-  options.context.check(deployment, diagnostics);
-}
 
 void Tendermint::step(const View& view, const Input& input, Outbox& out) {
   match(
@@ -171,7 +167,7 @@ void Tendermint::on_vote(const View& view, const TendermintVotePtr& vote, Outbox
   TendermintTally& tally = round->tally(vote->phase);
   const bool again = tally.contains(view.peers.rank(signer));
   tally.add(view.peers.rank(signer), n_, vote);
-  if (!again) return;
+  if (!again || !tally.voted_otherwise(view.peers.rank(signer), vote->value)) return;
   if (const TendermintVotePtr first = tally.conflicting(*vote))
     accuse(signer, Offence::equivocation, *vote, {first, vote}, true, out);
 }

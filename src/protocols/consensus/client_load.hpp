@@ -1,0 +1,38 @@
+// The load that a group of replicas expects from its clients. Default timers and batch sizes are derived from it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "core/component.hpp"
+#include "core/derivation.hpp"
+
+namespace conclave {
+
+struct ClientLoad {
+  std::uint64_t request_bytes = 0;  ///< of the largest request
+  std::uint64_t sessions = 1;       ///< requests that can be outstanding at once; at least 1
+  Duration request_broadcast{};     ///< until the slowest client's request has reached every replica
+  Duration burst{};  ///< for one replica to receive and verify a request of every session, latency excluded
+
+  /// The largest batch that a leader proposes, given its limits. Without a byte limit this is a single request,
+  /// because the limit is then derived from the timers and not the other way round.
+  MessageEstimate batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const;
+};
+
+/// Counts the groups of `consensus_client` that use these replicas, and the replicas' own workload.
+ClientLoad client_load(const Deployment& deployment, const Group& replicas);
+
+/// The same path without latency, which leaves the time spent on links and processors.
+PathEstimate without_latency(PathEstimate path);
+
+/// The bytes that a link carries in this time; the maximum if bandwidth is unlimited.
+std::uint64_t bytes_within(Bandwidth bandwidth, Duration time);
+
+/// Sets an absent `batch_bytes` to the size that a leader can send to all replicas in `time`.
+void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time);
+
+/// Keeps a default `timeout_max` above `timeout`, and warns if the user's own limit cuts the user's `timeout`.
+void derive_timeout_max(Duration& timeout_max, Duration timeout, Derivation& derivation);
+
+}  // namespace conclave

@@ -1,0 +1,82 @@
+// The options of chained HotStuff, and the defaults that follow from the deployment.
+
+#include "protocols/consensus/hotstuff/options.hpp"
+
+#include <algorithm>
+
+#include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/hotstuff/replica.hpp"
+#include "protocols/consensus/leaders.hpp"
+
+namespace conclave {
+
+const ParamTable& HotStuffOptions::params() {
+  using Options = HotStuffOptions;
+  constexpr Duration kLeast = std::chrono::nanoseconds(1);
+  static const auto table =
+      Params<Options>()
+          .add("f", &Options::f, std::string(kResilienceMeaning))
+          .add("timeout", &Options::timeout,
+               "time in which a view must produce a certificate; doubles with each failed view. If not set, at least "
+               "twice the estimated time for a request to reach all replicas and be proposed and certified",
+               {.least = kLeast})
+          .add("timeout_max", &Options::timeout_max,
+               "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
+          .add("reign", &Options::reign,
+               "number of consecutive views per leader; at least 4 are needed to commit if a replica is silent",
+               {.least = 1})
+          .add("leaders", &Options::leaders,
+               "ranks of the successive leaders, repeated cyclically, for example `[0, 0, 1]`. By default all replicas "
+               "lead in turn")
+          .add("batch", &Options::batch, "maximum number of requests in a block", {.least = 1})
+          .add("batch_bytes", &Options::batch_bytes,
+               "maximum size of the requests in a block with `proposals: full`; a larger request is proposed alone. If "
+               "not set, the size that the leader can send to all replicas in a quarter of `timeout`",
+               {.least = ByteCount{1}})
+          .add("certificates", &Options::certificates,
+               "form of a certificate: one combined signature, or a list with one signature per voter")
+          .add("retransmit", &Options::retransmit,
+               "`paced`: few replicas attach a large request to their timeouts, answers to fetches have a byte limit, "
+               "and a congested replica sends no blocks. `eager`: no such limits, which can cause a retry storm")
+          .add("history", &Options::history, "number of committed blocks kept for replicas that have fallen behind")
+          .add("context", &Options::context,
+               "external validity predicate that every request must satisfy: a component of kind context")
+          .add("proposals", &Options::proposals,
+               "whether a proposal carries its requests or only their digests; `digests` needs clients that ask all "
+               "replicas")
+          .add("reply", &Options::reply, "size of the payload of each reply to a client",
+               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}});
+  return table;
+}
+
+void HotStuff::check(const Options& options, const Deployment& deployment, const Value& written,
+                     Diagnostics& diagnostics) {
+  check_resilience(options.f, deployment, written, diagnostics);
+  check_leaders(options.leaders, deployment, written, diagnostics);
+  options.context.check(deployment, diagnostics);
+}
+
+void HotStuff::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  const std::uint32_t n = deployment.group.agents.count;
+  const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+  const ClientLoad load = client_load(deployment, deployment.group);
+  const std::uint64_t signatures = options.certificates == ProofForm::list ? n - options.f.value_or(most_faulty(n)) : 1;
+  const std::uint64_t certificate_bytes = 150 + n / 8 + signatures * sizeof(Signature);
+  MessageEstimate block = load.batch(options.batch, options.batch_bytes);
+  if (options.proposals == ProposalForm::digests) block.bytes = block.signatures * sizeof(Digest);
+  block.bytes += 2 * certificate_bytes;  // after a timeout a proposal carries two certificates
+  block.signatures += 2 * signatures;
+  const Duration view = peers.broadcast(block) + peers.fan_in({.bytes = 120, .signatures = 1});
+  // A view starts when the request arrives, or while the timeouts of the view before are still being processed.
+  const Duration timeouts = without_latency(peers).all_to_all({.bytes = 2 * certificate_bytes, .signatures = 2});
+  const Duration start = std::max(load.request_broadcast + load.burst, timeouts);
+
+  derivation.at_least("timeout", options.timeout, repeated(start + view, 2), view / 2,
+                      "in less time a leader cannot send its proposal and collect the votes");
+  derive_timeout_max(options.timeout_max, options.timeout, derivation);
+  derivation.at_least("timeout_max", options.timeout_max, {}, view / 2,
+                      "in less time a leader cannot send its proposal and collect the votes");
+  derive_batch_bytes(options.batch_bytes, peers, options.timeout / 4);
+}
+
+}  // namespace conclave

@@ -1,0 +1,101 @@
+// Rules that keep retransmission from overloading a link, shared by the consensus protocols and their client.
+//
+//   - A retry timer starts when the messages sent before it have left the link.
+//   - A replica whose link is congested does not answer requests for retransmission; the requester asks again.
+//   - An answer is limited in bytes.
+//   - Small messages are repeated freely. Large ones come from few senders and back off.
+//
+// Every limit is a share of the protocol's own retry period. `retransmit: eager` switches all of them off.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <limits>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "core/component.hpp"
+#include "core/protocol.hpp"
+
+namespace conclave {
+
+enum class RetransmitMode { paced, eager };
+template <>
+struct Choices<RetransmitMode> {
+  static constexpr std::pair<RetransmitMode, std::string_view> kNames[] = {{RetransmitMode::paced, "paced"},
+                                                                           {RetransmitMode::eager, "eager"}};
+};
+
+/// Bytes that may still be added to a message or an answer. The first item always fits, whatever its size.
+class ByteBudget {
+ public:
+  static constexpr std::uint64_t kUnlimited = std::numeric_limits<std::uint64_t>::max();
+
+  explicit ByteBudget(std::uint64_t bytes = kUnlimited) : left_(bytes) {}
+  explicit ByteBudget(const std::optional<ByteCount>& limit) : left_(limit ? limit->bytes : kUnlimited) {}
+
+  /// Deducts an item and returns true if it fits.
+  bool take(std::uint64_t bytes) {
+    if (!first_ && bytes > left_) return false;
+    first_ = false;
+    left_ -= std::min(left_, bytes);
+    return true;
+  }
+
+ private:
+  std::uint64_t left_;
+  bool first_ = true;
+};
+
+class RetransmitPacing {
+ public:
+  /// `period` is the time between two retries of the protocol. `replicas` is the group that orders requests.
+  RetransmitPacing(RetransmitMode mode, Duration period, const Deployment& deployment, const Group& replicas);
+
+  bool paced() const { return paced_; }
+  /// Sets a retry timer, which starts when this agent's link has sent everything.
+  void set_timer(TimerKey key, Duration after, Outbox& out) const;
+  /// The time for which this many bytes occupy the link.
+  Duration transmission(std::uint64_t bytes) const;
+  /// True if one copy per replica takes at most 2% of the period.
+  bool small(std::uint64_t bytes) const { return bytes <= small_bytes_; }
+  /// True if the link needs more than half a period for its backlog and `more_bytes`.
+  bool congested(const View& view, std::uint64_t more_bytes = 0) const;
+  /// The bytes of an answer to a request for retransmission: half a period of the link.
+  std::uint64_t answer_bytes() const { return answer_bytes_; }
+  /// The wait after `attempts` unsuccessful retries that each cause `bytes` of traffic. It doubles with each attempt
+  /// until retries take no more than 10% of the link.
+  Duration backoff(std::uint64_t attempts, std::uint64_t bytes) const;
+  /// Whether this replica passes on a request that all replicas may have. True for all if their copies take at most 10%
+  /// of the period; otherwise for a random share of them, at least two on average.
+  bool relays(const View& view, std::uint64_t request_bytes) const;
+  /// Requests that the clients of the replicas can have outstanding at once.
+  std::uint64_t sessions() const { return sessions_; }
+
+ private:
+  bool paced_;
+  std::uint32_t replicas_;
+  Duration period_;
+  Bandwidth bandwidth_;
+  std::uint64_t sessions_;
+  std::uint64_t small_bytes_;
+  std::uint64_t answer_bytes_;
+};
+
+/// An order of `count` peers in which successive ones are far apart. Neighbours in rank often share a region, a side of
+/// a partition or a fault, so a few successive peers of this order are a better sample than a few neighbours.
+class PeerRotation {
+ public:
+  explicit PeerRotation(std::uint32_t count);
+  /// The peer at this position, from 0 to count - 1. Any `count` successive positions give every peer once.
+  std::uint32_t at(std::uint64_t position) const {
+    return static_cast<std::uint32_t>(position % count_ * stride_ % count_);
+  }
+
+ private:
+  std::uint64_t count_;
+  std::uint64_t stride_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,121 @@
+// The options of PBFT, and the defaults that follow from the deployment.
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/pbft/replica.hpp"
+#include "protocols/consensus/resilience.hpp"
+
+namespace conclave {
+
+const ParamTable& Pbft::Options::params() {
+  constexpr Duration kLeast = std::chrono::nanoseconds(1);
+  constexpr ByteCount kLargest{std::numeric_limits<std::uint32_t>::max()};
+  static const auto table =
+      Params<Options>()
+          .add("f", &Options::f, std::string(kResilienceMeaning))
+          .add("context", &Options::context,
+               "external validity predicate that every request must satisfy: a component of kind context")
+          .add("batch", &Options::batch, "maximum number of requests in a slot", {.least = 1})
+          .add("batch_bytes", &Options::batch_bytes,
+               "maximum size of the requests in a slot; a larger request is proposed alone. If not set, the size that "
+               "the primary can send to all replicas in half of `resend` or an eighth of `view_timeout`, whichever is "
+               "less",
+               {.least = ByteCount{1}})
+          .add("batch_delay", &Options::batch_delay, "time that the primary waits for a batch to fill")
+          .add("pipeline", &Options::pipeline,
+               "maximum number of proposed slots that are not yet executed; further requests form batches",
+               {.least = 1})
+          .add("checkpoint", &Options::checkpoint, "number of slots between two checkpoints", {.least = 1})
+          .add("window", &Options::window, "number of slots above the last stable checkpoint that may be in use",
+               {.least = 1})
+          .add("view_timeout", &Options::view_timeout,
+               "time in which a waiting request must be executed before a replica starts a view change; doubles with "
+               "each view without an execution, up to a factor of 64. If not set, at least 6 times the estimated time "
+               "to order a batch",
+               {.least = kLeast})
+          .add("extend_view_timeout", &Options::extend_view_timeout,
+               "during a view change, wait at least twice the time that its messages need, as estimated from their "
+               "size. By default true unless `view_timeout` is set")
+          .add("resend", &Options::resend,
+               "time without progress after which a replica asks for the messages that it lacks. If not set, at least "
+               "1.5 times the estimated time to order a batch",
+               {.least = kLeast})
+          .add("retransmit", &Options::retransmit,
+               "`paced`: `resend` starts when the link is idle, only the primary and one other replica repeat a large "
+               "message, and a congested replica neither answers nor proposes. `eager`: f + 1 replicas repeat every "
+               "message, which can cause a retry storm")
+          .add("certificates", &Options::certificates,
+               "form of a prepared certificate or checkpoint proof: a list with one signature per voter, or one "
+               "combined signature")
+          .add("new_view", &Options::new_view,
+               "whether a NEW-VIEW carries its view changes in `full` or names them by `digests`; backups then fetch "
+               "those that they lack")
+          .add("state", &Options::state, "size of the service's state in a state transfer", {.most = kLargest})
+          .add("reply", &Options::reply, "size of the payload of each reply to a client", {.most = kLargest})
+          .add("commits", &Options::commits, "how commits are authenticated: by a signature, or by a MAC per receiver")
+          .add("mac", &Options::mac, "time to create or verify one MAC");
+  return table;
+}
+
+void Pbft::check(const Options& options, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
+  check_resilience(options.f, deployment, written, diagnostics);
+  options.context.check(deployment, diagnostics);
+  const auto where = [&](std::string_view name) {
+    const Value* key = written.find(name);
+    return key ? key->at : written.at;
+  };
+  if (options.window < options.checkpoint)
+    diagnostics.error(where("window"),
+                      fmt::format("a window of {} slots never reaches the next checkpoint, every {}", options.window,
+                                  options.checkpoint),
+                      "expected a window of at least `checkpoint`, better twice that");
+  if (is_given(written, "view_timeout") && options.batch_delay >= options.view_timeout)
+    diagnostics.error(where("batch_delay"), "a primary would be given up while it waits for its batch to fill",
+                      "expected less than view_timeout");
+}
+
+namespace {
+
+/// Warns if a fixed view timeout, which doubles for the first view change, cannot cover one with a full log.
+void warn_of_slow_view_change(const Pbft::Options& options, const Deployment& deployment, Derivation& derivation) {
+  const std::uint32_t n = deployment.group.agents.count;
+  const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+  const std::uint32_t quorum = byzantine_quorum(n, options.f.value_or(most_faulty(n)));
+  const std::uint64_t slots =
+      std::min<std::uint64_t>(options.checkpoint, deployment.estimate.of(everyone(deployment)).requests);
+  const auto cost = PbftViewChangeCost::predicted(slots, options.certificates == ProofForm::list ? quorum : 1, n);
+  const Duration needed = cost.new_view(peers, quorum, options.new_view == NewViewForm::digests) / 2;
+  if (options.view_timeout >= needed) return;
+  derivation.warn("view_timeout",
+                  fmt::format("is {}, but a view change with {} slots in the log needs at least {}. Set "
+                              "`extend_view_timeout: true`, or shorten the messages with `certificates: combined` and "
+                              "`new_view: digests`",
+                              text(options.view_timeout), slots, text(rounded_up(needed))));
+}
+
+}  // namespace
+
+void Pbft::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+  const ClientLoad load = client_load(deployment, deployment.group);
+  const Duration prepares = peers.all_to_all({.bytes = 120, .signatures = 1});
+  const std::uint32_t n = deployment.group.agents.count;
+  const Duration commits = options.commits == CommitProof::macs
+                               ? peers.all_to_all({.bytes = 60 + std::uint64_t{8} * n}) + repeated(options.mac, 2 * n)
+                               : prepares;
+  const Duration proposal = peers.broadcast(load.batch(options.batch, options.batch_bytes));
+  const Duration slot = load.burst + proposal + prepares + commits;
+
+  derivation.at_least("resend", options.resend, slot + slot / 2);
+  derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6), slot / 2,
+                      "backups would start a view change before a batch can be ordered");
+  if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
+  if (!*options.extend_view_timeout && options.view_timeout >= slot / 2)
+    warn_of_slow_view_change(options, deployment, derivation);
+  derive_batch_bytes(options.batch_bytes, peers, std::min(options.resend / 2, options.view_timeout / 8));
+}
+
+}  // namespace conclave

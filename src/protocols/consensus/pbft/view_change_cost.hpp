@@ -1,0 +1,31 @@
+// How long the parts of a view change take on the fault-free network, given the size of a VIEW-CHANGE.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "core/estimate.hpp"
+#include "protocols/consensus/pbft/messages.hpp"
+
+namespace conclave {
+
+struct PbftViewChangeCost {
+  MessageEstimate change;   ///< one VIEW-CHANGE
+  std::uint64_t slots = 0;  ///< that it holds certificates for
+
+  /// Requires a valid view change.
+  static PbftViewChangeCost of(const PbftViewChange& change);
+  /// The cost of the largest of these valid view changes.
+  static PbftViewChangeCost of(const std::vector<PbftViewChangePtr>& changes);
+  /// The cost of one with this many certificates of this many signatures each.
+  static PbftViewChangeCost predicted(std::uint64_t slots, std::uint64_t signatures, std::uint32_t replicas);
+
+  /// Every replica sends its VIEW-CHANGE to all and verifies those of the others.
+  Duration exchange(const PathEstimate& peers) const;
+  /// The primary sends NEW-VIEW to all, who verify it. A short one includes a fetch of missing view changes.
+  Duration new_view(const PathEstimate& peers, std::uint32_t quorum, bool shortened) const;
+  /// All replicas prepare and commit the slots again.
+  Duration repeated_votes(const PathEstimate& peers) const;
+};
+
+}  // namespace conclave

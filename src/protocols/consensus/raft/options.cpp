@@ -1,0 +1,99 @@
+// The options of Raft, and the defaults that follow from the deployment.
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/raft/replica.hpp"
+
+namespace conclave {
+
+const ParamTable& Raft::Options::params() {
+  constexpr Duration kLeast = std::chrono::nanoseconds(1);
+  static const auto table =
+      Params<Options>()
+          .add("f", &Options::f, "number of crashed replicas to tolerate; by default the maximum, (n - 1) / 2")
+          .add("election_timeout", &Options::election_timeout,
+               "minimum time without a message from the leader before a replica starts an election. If not set, at "
+               "least twice the estimated time of an election, and one heartbeat plus 3 times the time to send an "
+               "entry to all followers",
+               {.least = kLeast})
+          .add("election_spread", &Options::election_spread,
+               "maximum random time added to each election timeout. If not set, at least (n - 1) / 2 times the time in "
+               "which a request for votes reaches all replicas, so that few candidates compete")
+          .add("heartbeat", &Options::heartbeat,
+               "time between two heartbeats of the leader. If not set, long enough that heartbeats take at most 10% of "
+               "the leader's link and processor, and shorter than `election_timeout`",
+               {.least = kLeast})
+          .add("entries_per_append", &Options::entries_per_append, "maximum number of log entries in one message",
+               {.least = 1})
+          .add(
+              "batch_bytes", &Options::batch_bytes,
+              "maximum size of the entries in one message; a larger entry is sent alone. If not set, the size that the "
+              "leader can send to all followers in a quarter of `election_timeout` minus `heartbeat`",
+              {.least = ByteCount{1}})
+          .add("entries_in_flight", &Options::entries_in_flight,
+               "maximum number of unacknowledged log entries per follower", {.least = 1})
+          .add("retransmit", &Options::retransmit,
+               "`paced`: a silent follower gets empty probes unless the entries are small, and entries wait while the "
+               "leader's link is congested. `eager`: every heartbeat repeats unacknowledged entries, which can cause a "
+               "retry storm")
+          .add("pre_vote", &Options::pre_vote,
+               "PreVote: a replica starts an election only if a majority would grant it")
+          .add("check_quorum", &Options::check_quorum,
+               "CheckQuorum: a leader steps down if no majority has answered for an election timeout");
+  return table;
+}
+
+void Raft::check(const Options& options, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
+  const std::uint32_t n = deployment.group.agents.count;
+  const auto where = [&](std::string_view name) {
+    const Value* key = written.find(name);
+    return key ? key->at : written.at;
+  };
+  if (options.f && *options.f > most_crashed(n)) {
+    diagnostics.error(where("f"), fmt::format("{} replicas cannot bear f = {} crashed ones", n, *options.f),
+                      fmt::format("n >= 2f + 1: use count {} or more, or f {} or less",
+                                  least_crash_replicas(*options.f), most_crashed(n)));
+  }
+  if (is_given(written, "heartbeat") && is_given(written, "election_timeout") &&
+      options.heartbeat >= options.election_timeout)
+    diagnostics.error(where("heartbeat"), "followers would miss the leader between two heartbeats",
+                      "expected less than election_timeout");
+}
+
+void Raft::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  constexpr MessageEstimate kControl{.bytes = 45};  // a heartbeat, a request for a vote, or the reply to either
+  const AgentRange group = deployment.group.agents;
+  const PathEstimate peers = deployment.estimate.between(group, group);
+  const PathEstimate local = without_latency(peers);
+  const ClientLoad load = client_load(deployment, deployment.group);
+
+  const Duration plain_heartbeat = options.heartbeat;
+  const Duration heartbeat_cost = std::max(local.broadcast(kControl), local.fan_in(kControl));
+  derivation.at_least("heartbeat", options.heartbeat, repeated(heartbeat_cost, 10), heartbeat_cost,
+                      "the leader takes that long to exchange one heartbeat with all followers");
+  if (derivation.given("election_timeout") && !derivation.given("heartbeat")) {
+    const Duration shortest = plain_heartbeat < options.election_timeout ? plain_heartbeat : Duration(1);
+    options.heartbeat = std::clamp(options.election_timeout / 3, shortest, options.heartbeat);
+  }
+
+  const Duration election = peers.broadcast(kControl) + peers.fan_in(kControl);
+  const Duration append = local.broadcast(load.batch(options.entries_per_append, options.batch_bytes)) + load.burst;
+  const bool slow_heartbeat = !derivation.given("heartbeat") || options.heartbeat >= options.election_timeout;
+  const Duration wanted = std::max({repeated(election, 2), options.heartbeat + repeated(append, 3),
+                                    slow_heartbeat ? repeated(options.heartbeat, 3) : Duration::zero()});
+
+  // The first of n timeouts expires about spread / n before the second, which must leave time to ask for votes.
+  const std::uint32_t rivals = group.count - 1;
+  const Duration typical_request = peers.typical + local.broadcast(kControl) / 2;
+  derivation.at_least("election_spread", options.election_spread, repeated(peers.broadcast(kControl), rivals) / 2,
+                      repeated(typical_request, rivals) / 8,
+                      "with less, many replicas become candidates at once and split the vote");
+  derivation.at_least("election_timeout", options.election_timeout, wanted, election - options.election_spread,
+                      "a candidate would time out before the votes can arrive");
+  derive_batch_bytes(options.batch_bytes, peers, (options.election_timeout - options.heartbeat) / 4);
+}
+
+}  // namespace conclave

@@ -1,0 +1,82 @@
+// The options of Tendermint, and the defaults that follow from the deployment.
+
+#include "protocols/consensus/tendermint/options.hpp"
+
+#include <algorithm>
+
+#include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/leaders.hpp"
+#include "protocols/consensus/tendermint/replica.hpp"
+
+namespace conclave {
+
+const ParamTable& TendermintOptions::params() {
+  using Options = TendermintOptions;
+  constexpr Duration kLeast = std::chrono::nanoseconds(1);
+  static const auto table =
+      Params<Options>()
+          .add("f", &Options::f, std::string(kResilienceMeaning))
+          .add("timeout", &Options::timeout,
+               "timeout of each phase in round 0. If not set, at least twice the estimated time in which a request and "
+               "its proposal reach all replicas, or all votes of a phase do",
+               {.least = kLeast})
+          .add("timeout_step", &Options::timeout_step,
+               "increase of the timeout with each round. If not set, at least the estimated time of a phase")
+          .add("timeout_max", &Options::timeout_max,
+               "upper limit of the timeout. If not set, at least 4 times `timeout`, and `timeout` plus `timeout_step`",
+               {.least = kLeast})
+          .add("gossip", &Options::gossip,
+               "time without a decision after which a replica asks 4 peers for the messages that it lacks. If not set, "
+               "at least 1.5 times the estimated time of a height",
+               {.least = kLeast})
+          .add("retransmit", &Options::retransmit,
+               "`paced`: `gossip` starts when the link is idle and doubles until gossip takes at most 10% of it; "
+               "answers have a byte limit, and a congested replica gives none. `eager`: gossip at a fixed rate, which "
+               "can cause a retry storm")
+          .add("leaders", &Options::leaders,
+               "ranks of the proposers of rounds 0, 1 and so on of each height, repeated cyclically. By default the "
+               "proposer is height + round modulo n")
+          .add("batch", &Options::batch, "maximum number of requests in a value", {.least = 1})
+          .add("batch_bytes", &Options::batch_bytes,
+               "maximum size of the requests in a value; a larger request is proposed alone. If not set, the size that "
+               "the proposer can send to all replicas in a quarter of `timeout` or half of `gossip`, whichever is less",
+               {.least = ByteCount{1}})
+          .add("history", &Options::history, "number of decisions kept for replicas that have fallen behind")
+          .add("context", &Options::context,
+               "external validity predicate that every request must satisfy: a component of kind context")
+          .add("reply", &Options::reply, "size of the payload of each reply to a client",
+               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}});
+  return table;
+}
+
+void Tendermint::check(const Options& options, const Deployment& deployment, const Value& written,
+                       Diagnostics& diagnostics) {
+  check_resilience(options.f, deployment, written, diagnostics);
+  check_leaders(options.leaders, deployment, written, diagnostics);
+  options.context.check(deployment, diagnostics);
+}
+
+void Tendermint::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+  const ClientLoad load = client_load(deployment, deployment.group);
+  const Duration proposal = peers.broadcast(load.batch(options.batch, options.batch_bytes));
+  const Duration votes = peers.all_to_all({.bytes = 120, .signatures = 1});
+  // A replica's timers start with the request, which the proposer may be the last to receive.
+  const Duration proposing = load.request_broadcast + load.burst + proposal;
+  const Duration phase = std::max(proposing, votes);
+  const Duration height = proposing + repeated(votes, 2);
+
+  derivation.at_least("timeout", options.timeout, repeated(phase, 2));
+  derivation.at_least("timeout_step", options.timeout_step, phase);
+  derive_timeout_max(options.timeout_max, options.timeout, derivation);
+  derivation.at_least("timeout_max", options.timeout_max, options.timeout + options.timeout_step);
+  // A short first timeout only costs rounds, as long as it grows far enough.
+  const bool grows = options.timeout_step > Duration::zero() && options.timeout < options.timeout_max;
+  const bool capped = grows || options.timeout_max < options.timeout;
+  derivation.at_least(capped ? "timeout_max" : "timeout", capped ? options.timeout_max : options.timeout, {},
+                      proposal / 2, "a proposal takes that long to reach half of the replicas");
+  derivation.at_least("gossip", options.gossip, height + height / 2);
+  derive_batch_bytes(options.batch_bytes, peers, std::min(options.timeout / 4, options.gossip / 2));
+}
+
+}  // namespace conclave

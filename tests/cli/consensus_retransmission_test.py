@@ -1,0 +1,97 @@
+"""Retransmission in the consensus protocols completes the work with bounded traffic; `retransmit: eager` still storms."""
+
+import unittest
+
+from consensus_support import ConsensusTest, scenario
+
+MB = 10**6
+EAGER = {"retransmit": "eager"}
+
+
+class Raft(ConsensusTest):
+    @staticmethod
+    def dead_follower(options):
+        """The follower of rank 0 crashes while the leader's link is 16% busy."""
+        return scenario("raft", 3, {"requests": 3000, "every": "20ms", "payload": "200kB", "start": "1s"}, options=options,
+                        faults=[{"behaviour": "crash", "agents": "replica[0]", "at": "2s"}], stop_at="70s", seed=1)
+
+    def test_a_dead_follower_costs_no_more_than_a_live_one(self):
+        self.assertLess(self.complete(self.dead_follower({}))["bytes"], 3 * 3000 * 0.201 * MB)
+
+    def test_eager_retransmission_to_a_dead_follower_starves_the_live_one(self):
+        result = self.simulate(self.dead_follower({**EAGER, "batch_bytes": "1GB"}))
+        self.assertLess(result["consensus"]["requests_completed"], 1500)
+
+    def test_a_follower_catches_up_without_deposing_the_leader(self):
+        content = scenario("raft", 3, {"requests": 600, "every": "50ms", "payload": "1MB", "start": "1s"}, seed=1, stop_at="40s",
+                           options={"pre_vote": True}, outages=[{"host": "host-0", "at": "2s", "until": "20s"}])
+        result = self.complete(content)
+        self.assertEqual(1, result["consensus"]["highest_view"])
+        self.assertEqual({1}, {each["confidence"] for each in result["consensus"]["rounds"]})
+
+
+class Tendermint(ConsensusTest):
+    def test_a_burst_of_large_requests_causes_no_gossip_storm(self):
+        result = self.complete(scenario("tendermint", 4, {"requests": 1, "payload": "1MB"}, clients=100, stop_at="12s"))
+        self.assertLess(result["bytes"], 1.2 * 100 * (4 + 3) * MB)  # each request to 4 replicas, then in 3 proposals
+
+    def test_gossip_backs_off_while_a_large_request_cannot_be_decided(self):
+        def gossip_during_partition(options):
+            cut = {"link": "partition", "between": ["replica[0..1]", "replica[2..3]"], "until": "40s"}
+            return self.complete(scenario("tendermint", 4, {"requests": 1, "payload": "1MB"}, options=options, faults=[cut],
+                                          star={"bandwidth": "100Mbps"}, stop_at="80s"))["sent"]["tendermint_status"]
+        self.assertLess(3 * gossip_during_partition({}), gossip_during_partition(EAGER))
+
+    def test_recovery_from_a_partition_takes_a_few_gossip_periods_at_any_size(self):
+        for n in (16, 100, 300):
+            with self.subTest(n=n):
+                cut = {"link": "partition", "between": [f"replica[0..{n // 2}]", f"replica[{n // 2 + 1}..{n - 1}]"],
+                       "from": "50ms", "until": "2s"}
+                self.complete(scenario("tendermint", n, {"requests": 2, "every": "100ms"}, faults=[cut], stop_at="5s"))
+
+
+class EveryProtocol(ConsensusTest):
+    PROTOCOLS = ("pbft", "hotstuff", "tendermint", "raft")
+
+    def test_a_replica_catches_up_on_large_requests(self):
+        for protocol in self.PROTOCOLS:
+            with self.subTest(protocol):
+                content = scenario(protocol, 4, {"requests": 60, "every": "1s", "payload": "1MB"}, stop_at="150s",
+                                   star={"bandwidth": "100Mbps"}, outages=[{"host": "host-3", "at": "2s", "until": "30s"}],
+                                   options={"view_timeout": "100s"} if protocol == "pbft" else {})
+                result = self.complete(content)
+                self.assertLess(result["bytes"], 2 * 60 * 7 * MB)
+                self.assertEqual(1, result["consensus"]["rounds"][20]["confidence"])
+
+    def test_many_clients_with_large_requests_survive_a_leader_crash(self):
+        for protocol in self.PROTOCOLS:
+            with self.subTest(protocol):
+                content = scenario(protocol, 16, {"requests": 2, "every": "20s", "payload": "500kB"}, clients=40, stop_at="120s",
+                                   faults=[{"behaviour": "crash", "agents": "replica[0]", "at": "10s"}])
+                self.assertLess(self.complete(content)["bytes"], 4 * 80 * 16 * 0.5 * MB)
+
+    def test_batch_bytes_limits_a_batch_but_not_a_single_request(self):
+        for protocol in self.PROTOCOLS[:3]:
+            for limit, largest in (("35kB", 3), ("1B", 1)):
+                with self.subTest(protocol, limit=limit):
+                    content = scenario(protocol, 4, {"requests": 1, "payload": "10kB"}, clients=40, options={"batch_bytes": limit})
+                    self.assertEqual(largest, max(each["requests"] for each in self.complete(content)["consensus"]["rounds"]))
+
+
+class Client(ConsensusTest):
+    def requests_sent(self, payload, client):
+        """The replicas cannot be reached for 100 s."""
+        content = scenario("pbft", 4, {"requests": 1, "payload": payload}, client={"retry": "1s", **client}, stop_at="200s",
+                           star={"bandwidth": "10Mbps"}, faults=[{"link": "loss", "probability": "100%", "until": "100s"}])
+        return self.complete(content)["sent"]["request"]
+
+    def test_retries_of_a_large_request_back_off_to_a_tenth_of_the_link(self):
+        self.assertLess(self.requests_sent("100kB", {}), 4 * 100 / 3.2 + 20)  # 4 copies take 0.32 s
+        self.assertGreater(self.requests_sent("100kB", EAGER), 4 * 99)
+
+    def test_retries_of_a_small_request_keep_their_rate(self):
+        self.assertGreater(self.requests_sent("100B", {}), 4 * 99)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,86 @@
+"""Timers of the consensus protocols that are not set follow the deployment; those that are set stay."""
+
+import json
+import unittest
+
+from consensus_support import COSTS, ConsensusTest, scenario
+from support import PROJECT, USAGE
+
+DEFAULTS = {"pbft": {"view_timeout": 2, "resend": 0.5},
+            "hotstuff": {"timeout": 1, "timeout_max": 60},
+            "tendermint": {"timeout": 1, "timeout_step": 0.5, "timeout_max": 60, "gossip": 0.5},
+            "raft": {"election_timeout": 0.15, "election_spread": 0.15, "heartbeat": 0.05}}
+RETRANSMISSIONS = {"status", "view_change", "hotstuff_new_view", "hotstuff_fetch", "tendermint_status"}
+FEW = {"requests": 3, "every": "100ms"}
+
+
+class Derived(ConsensusTest):
+    def test_defaults_stay_on_a_lan(self):
+        for protocol, defaults in DEFAULTS.items():
+            with self.subTest(protocol):
+                result = self.complete(scenario(protocol, 16, FEW, crypto=COSTS, stop_at="5s"))
+                self.assertEqual({**defaults, "retry": 1}, {option: self.recorded(option) for option in [*defaults, "retry"]})
+                self.assertEqual([], result["warnings"])
+
+    def test_no_timer_expires_without_a_fault(self):
+        deployments = {"far": ({"latency": "1s"}, "100B", COSTS),
+                       "narrow": ({"bandwidth": "1Mbps"}, "50kB", COSTS),
+                       "slow signatures": ({}, "100B", {**COSTS, "verify": "100ms"})}
+        for protocol in DEFAULTS:
+            for name, (star, payload, crypto) in deployments.items():
+                with self.subTest(protocol, deployment=name):
+                    workload = {"requests": 3, "every": "1s", "payload": payload, "start": "100s"}
+                    result = self.complete(scenario(protocol, 10, workload, star=star, crypto=crypto, stop_at="300s"))
+                    self.assertEqual(set(), RETRANSMISSIONS & set(result["sent"]))
+                    self.assertEqual([], result["warnings"])
+                    # Raft's first request goes to rank 0, which forwards it.
+                    self.assertLessEqual(result["sent"]["request"], {"pbft": 3, "raft": 4}.get(protocol, 30))
+
+    def test_the_recorded_scenario_reproduces_the_run(self):
+        for protocol in DEFAULTS:
+            with self.subTest(protocol):
+                crash = {"behaviour": "crash", "agents": "replica[0]", "at": "1s"}
+                first = self.complete(scenario(protocol, 7, FEW, star={"latency": "300ms"}, faults=[crash]))
+                self.assertEqual(first["fingerprint"], self.run_json(self.out / "scenario.yaml", "--no-trace")["fingerprint"])
+
+    def test_a_thousand_raft_replicas_across_regions_elect_a_leader_in_a_few_terms(self):
+        world = {"file": str(PROJECT / "platforms/wan_21_regions.xml")}
+        result = self.complete(scenario("raft", 1000, {"requests": 2}, platform=world, stop_at="10s"))
+        self.assertLessEqual(result["consensus"]["highest_view"], 5)
+
+
+class Given(ConsensusTest):
+    def test_the_default_limit_does_not_shorten_a_timeout(self):
+        for protocol, leader in (("hotstuff", 0), ("tendermint", 1)):
+            with self.subTest(protocol):
+                content = scenario(protocol, 4, {"requests": 1}, options={"timeout": "100s"}, stop_at="400s",
+                                   faults=[{"behaviour": "silent", "agents": f"replica[{leader}]"}])
+                self.complete(content)
+                early = self.simulate({**content, "stop_at": "99s" if protocol == "hotstuff" else "199s", "checks": []})
+                self.assertEqual(0, early["consensus"]["requests_completed"])
+
+    def test_an_unset_timer_fits_the_one_that_is_set(self):
+        for protocol, options in (("raft", {"heartbeat": "1s"}), ("raft", {"election_timeout": "30ms"}),
+                                  ("pbft", {"batch_delay": "3s"})):
+            with self.subTest(options=options):
+                self.assertLessEqual(self.complete(scenario(protocol, 4, FEW, options=options))["consensus"]["highest_view"], 1)
+
+    def test_two_set_timers_that_conflict_are_rejected(self):
+        content = scenario("raft", 3, FEW, options={"heartbeat": "1s", "election_timeout": "1s"})
+        self.expect(USAGE, self.conclave("run", self.write("s.yaml", json.dumps(content))))
+
+    def test_a_timer_that_cannot_work_is_kept_and_named(self):
+        for protocol, option, others in (("pbft", "view_timeout", {}), ("hotstuff", "timeout", {}),
+                                         ("tendermint", "timeout", {"timeout_step": "0s"}), ("raft", "election_spread", {}),
+                                         ("raft", "election_timeout", {"election_spread": "400ms"})):
+            with self.subTest(protocol, option=option):
+                content = scenario(protocol, 4, FEW, options={option: "60ms", **others}, star={"latency": "300ms"}, stop_at="1s",
+                                   checks=[])
+                warnings = self.simulate(content)["warnings"]
+                self.assertEqual(0.06, self.recorded(option))
+                self.assertEqual(1, len(warnings), warnings)
+                self.assertIn(f"{protocol}.{option}", warnings[0])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,65 @@
+"""PBFT replaces a crashed primary in one view change, with many replicas and a long log."""
+
+import itertools
+import unittest
+
+from consensus_support import COSTS, ConsensusTest, scenario
+
+COMPACT = {"certificates": "combined", "new_view": "digests"}
+
+
+def primary_crash(n, slots, faults=(), **arguments):
+    """The primary crashes after it has ordered so many requests; 5 more follow."""
+    crash = {"behaviour": "crash", "agents": "replica[0]", "at": f"{slots * 100 - 50}ms"}
+    return scenario("pbft", n, {"requests": slots + 5, "every": "100ms"}, faults=[crash, *faults], **arguments)
+
+
+class ViewChange(ConsensusTest):
+    def replace_primary(self, content):
+        result = self.complete(content)
+        self.assertEqual(1, result["consensus"]["highest_view"])
+        self.assertEqual(0, result["consensus"]["accusations"])
+        return result
+
+    def test_each_of_64_replicas_gets_one_new_view(self):
+        result = self.replace_primary(primary_crash(64, 50, stop_at="20s"))
+        self.assertEqual(63, result["sent"]["new_view"])
+        self.assertEqual(63 * 63, result["sent"]["view_change"])
+
+    def test_100_replicas_with_a_full_log_and_the_cost_of_signatures(self):
+        result = self.replace_primary(primary_crash(100, 127, crypto=COSTS, stop_at="300s"))
+        self.assertEqual(99, result["sent"]["new_view"])
+
+    def test_each_option_shortens_the_messages(self):
+        plain, combined, digests, both = (
+            self.replace_primary(primary_crash(31, 50, options=options, crypto=COSTS))["bytes"]
+            for options in ({}, {"certificates": "combined"}, {"new_view": "digests"}, COMPACT))
+        self.assertLess(combined, plain / 3)
+        self.assertLess(digests, plain * 0.75)
+        self.assertLess(both, min(combined, digests))
+
+    def test_lost_view_changes_and_new_views_are_fetched(self):
+        loss = {"link": "loss", "probability": "10%", "kinds": ["view_change", "new_view", "short_new_view"]}
+        for options, seed in itertools.product(({}, {"new_view": "digests"}, COMPACT), range(3)):
+            with self.subTest(options=options, seed=seed):
+                content = primary_crash(25, 30, [loss], options=options, star={"bandwidth": "100Mbps"}, seed=seed)
+                result = self.replace_primary(content)
+                self.assertEqual(1, result["consensus"]["rounds"][-1]["confidence"])
+                self.assertEqual("new_view" in options, "view_changes" in result["sent"])
+
+    def test_large_view_changes_that_a_partition_lost_are_announced_and_sent_once(self):
+        cut = {"link": "partition", "between": ["replica[0..12]", "replica[13..24]"], "from": "3s", "until": "20s"}
+        result = self.replace_primary(primary_crash(25, 30, [cut], star={"bandwidth": "100Mbps"}))
+        self.assertLess(result["sent"]["view_change"], 2 * 24 * 24)
+        self.assertIn("view_change_notice", result["sent"])
+
+    def test_a_fixed_timeout_that_is_too_short_for_a_full_log_is_named(self):
+        def warnings(**options):
+            content = primary_crash(100, 127, options={"view_timeout": "2s", **options}, stop_at="50ms")
+            return self.simulate({**content, "faults": []})["warnings"]
+        self.assertIn("extend_view_timeout", "".join(warnings()))
+        self.assertNotIn("view_timeout", "".join(warnings(extend_view_timeout=True) + warnings(**COMPACT)))
+
+
+if __name__ == "__main__":
+    unittest.main()

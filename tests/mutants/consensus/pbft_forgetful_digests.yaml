@@ -1,0 +1,19 @@
+# As pbft_forgetful.yaml, with a NEW-VIEW that names its view changes by digest.
+title: a new primary that forgets a decision
+seed: 7
+platform: { star: { hosts: 5, latency: 500us } }
+agents:
+  - { group: replica, count: 4, stack: [pbft], pbft: { view_timeout: 500ms, resend: 200ms, new_view: digests } }
+  - group: client
+    count: 1
+    stack: [consensus_client]
+    consensus_client: { retry: 200ms }
+    workload: { requests: 2, every: 100ms }
+faults:
+  - { behaviour: forgetful_primary, agents: "replica[1]" }
+  - { link: loss, kinds: [commit], receivers: "replica[3]", until: 790ms }
+outages:
+  - { host: host-0, at: 50ms, until: 5s }
+heal_at: 5s
+stop_at: 8s
+checks: [agreement, validity, integrity]
