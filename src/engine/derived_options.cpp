@@ -18,15 +18,19 @@ const Value* options_in(const GroupOrStack& stack, std::string_view component) {
   return nullptr;
 }
 
-/// Only changed options are replaced: the resolved form may name a file where the options hold its content.
+/// Unchanged options stay as they are: the resolved form may name a file where the options hold its content. The order
+/// is the declared one, so that a run of the recorded scenario records the same text.
 template <class Chosen>
 void record_changes(const Chosen& loaded, const Chosen& derived, Value& group) {
+  if (same_value(loaded.options, derived.options)) return;
+  const Value* recorded = group.find(derived.name);
+  Value options = Value::map();
   for (const Value::Entry& option : derived.options.entries) {
     const Value* before = loaded.options.find(option.key);
-    if (before && same_value(*before, option.value)) continue;
-    if (!group.find(derived.name)) group.set(derived.name, Value::map());
-    group.find(derived.name)->set(option.key, option.value);
+    const Value* kept = recorded && before && same_value(*before, option.value) ? recorded->find(option.key) : nullptr;
+    options.set(option.key, kept ? *kept : option.value);
   }
+  group.set(derived.name, std::move(options));
 }
 
 }  // namespace
