@@ -36,8 +36,8 @@ std::string crashes_in(const std::string& yaml, unsigned threads = 1) {
   });
 }
 
-constexpr std::string_view kTwoCrashes =
-    R"({ behaviour: crash, agents: "replica[leader]", at: 2050ms }, { behaviour: crash, agents: "replica[leader]", at: 9050ms })";
+constexpr std::string_view kTwoCrashes = R"({ behaviour: crash, agents: "replica[leader]", at: 2050ms }, )"
+                                         R"({ behaviour: crash, agents: "replica[leader]", at: 9050ms })";
 
 TEST_CASE("exactly the leader crashes at the given time, in every protocol and executor") {
   for (const char* protocol : {"raft", "pbft", "hotstuff", "tendermint"}) {
