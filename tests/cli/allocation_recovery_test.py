@@ -67,6 +67,14 @@ class Hierarchies(CliTest):
                                                   "structure: deep, roles: [{ skill: a }, { skill: b }]", seed))
                 self.assertEqual([], outcome["accusations"])
 
+    def test_a_charter_that_a_delivery_layer_brings_late_accuses_no_manager(self):
+        for end in range(1500, 4500, 250):
+            with self.subTest(end=end):
+                partition = f'{{ link: partition, between: ["member[0..6]", "member[7..19]"], from: 250ms, until: {end}ms }}'
+                scenario = hierarchy(20, "tasks: 60, work: 1Gf", partition, options="span: 8", seed=end, stop_at="20s")
+                scenario = scenario.replace("stack: [", "stack: [exactly_once, ").replace("hosts: 21", "hosts: 21, latency: 50ms")
+                self.assertEqual([], self.simulate(scenario)["accusations"])
+
     def test_the_outcome_describes_the_final_tree(self):
         for victim in (0, 8):
             with self.subTest(victim=victim):
@@ -85,22 +93,26 @@ class Auctions(CliTest):
         for mechanism in ("contract_net", "vcg", "bertsekas"):
             for kind in ("call_for_bids", "bid", "award", "award_answer", "contract_start", "contract_result"):
                 with self.subTest(mechanism=mechanism, kind=kind):
-                    outcome = self.simulate(auction(1, f"mechanism: {mechanism}", f"{{ link: loss, kinds: [{kind}], until: 900ms }}"))
+                    loss = f"{{ link: loss, kinds: [{kind}], until: 900ms }}"
+                    outcome = self.simulate(auction(1, f"mechanism: {mechanism}", loss))
                     self.assertEqual((1, 1), (outcome["tasks"], outcome["done"]))
                     self.assertEqual("put off", outcome["auctions"][0]["tasks"][0]["status"])
 
     def test_all_awards_of_a_lot_are_lost(self):
-        outcome = self.simulate(auction(8, "mechanism: bertsekas, lot: 5, epsilon: 2", "{ link: loss, kinds: [award], until: 900ms }"))
+        loss = "{ link: loss, kinds: [award], until: 900ms }"
+        outcome = self.simulate(auction(8, "mechanism: bertsekas, lot: 5, epsilon: 2", loss))
         self.assertEqual((5, 5, 10), (outcome["tasks"], outcome["done"], outcome["awards"]))
         self.assertGreaterEqual(outcome["shortfall"], 0)
 
     def test_a_winner_that_never_works_is_left_out_of_the_next_rounds(self):
         scenario = auction(2, "mechanism: bertsekas", '{ behaviour: no_show, agents: "bidder[0]" }')
-        outcome = self.simulate(scenario.replace("stack: [bidder]", "stack: [bidder], bidder: { members: [{ cost: 1 }, { cost: 50 }] }"))
+        costs = "bidder: { members: [{ cost: 1 }, { cost: 50 }] }"
+        outcome = self.simulate(scenario.replace("stack: [bidder]", f"stack: [bidder], {costs}"))
         self.assertEqual((1, 2), (outcome["done"], outcome["awards"]))
 
     def test_a_bidder_whose_rejection_was_lost_bids_in_the_next_auction(self):
-        outcome = self.simulate(auction(4, "mechanism: bertsekas", "{ link: loss, kinds: [bid_rejected] }", "requests: 2, every: 3s"))
+        loss = "{ link: loss, kinds: [bid_rejected] }"
+        outcome = self.simulate(auction(4, "mechanism: bertsekas", loss, "requests: 2, every: 3s"))
         self.assertEqual(4, outcome["auctions"][1]["bids_taken"])
 
     def test_retries_end_after_reawards(self):
@@ -130,9 +142,15 @@ stop_at: 60s
 checks: [{{ completion: {{ failed_most: 0 }} }}, auction_holders, auction_progress, auction_payments]
 """), "--no-trace")["outcome"]
 
+    def test_a_long_task_is_sold_whole(self):
+        self.assertEqual(6, self.simulate("tasks: 6, work: 5Gf", 8, 8)["auction"]["awards"])
+
     def test_backoff_outlasts_an_interruption_of_all_awards(self):
         outcome = self.simulate("tasks: 12, work: 100Mf", 8, 8, "{ link: loss, kinds: [award], until: 6s }")
         self.assertEqual(12, outcome["hierarchy"]["jobs"][0]["completed"])
+
+    def test_sellers_that_compete_for_reserved_bidders_take_turns(self):
+        self.assertEqual(24, self.simulate("tasks: 24, layers: 3, work: 100Mf", 40, 1)["hierarchy"]["jobs"][0]["completed"])
 
 
 if __name__ == "__main__":

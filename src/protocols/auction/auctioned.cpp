@@ -8,11 +8,13 @@
 //     |                       |<----------- result ------|
 //     |<------ finished ------|
 //
-// Sales that fail one after the other have a common cause, such as a stalled board or bidders that are all reserved.
-// The next sale then waits with randomised exponential backoff, so that the inside does not use up its retries.
+// Two kinds of randomised exponential backoff keep the inside from using up its own retries. If bidders were busy, the
+// same computation is offered again, up to kResalesMax times. If sales fail one after the other for another reason,
+// such as a stalled board, the next sale waits.
 
 #include <algorithm>
 #include <map>
+#include <string>
 
 #include "core/companion.hpp"
 #include "core/derivation.hpp"
@@ -37,9 +39,9 @@ class Auctioned final : public Companion {
                        "options of the auctioneer that sells the work; `operations` of its `tasks` is taken from each "
                        "computation")
               .add("backoff", &Options::backoff,
-                   "mean delay of a sale after two failed sales in a row, or a quarter of it if they got no bids; "
-                   "doubled with each further failure, up to 32 times; 0s: none. By default at least twice "
-                   "`answer_within`");
+                   "mean delay of a sale after two failed sales in a row, doubled with each further failure, up to 32 "
+                   "times. A task that busy bidders declined is offered again up to 8 times, first after 1/16 of this "
+                   "delay. 0s: neither. By default at least twice `answer_within`");
       return table;
     }
   };
@@ -65,12 +67,9 @@ class Auctioned final : public Companion {
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const auto* computation = std::get_if<Compute>(&wanted);
     if (!computation) return out.put(wanted);
-    if (failures_ < 2 || backoff_ == Duration()) return sell(view, *computation, out);
-    const Duration mean =
-        repeated(awarded_ ? backoff_ : backoff_ / 4, std::uint64_t{1} << std::min(failures_ - 2, kDoublingsMax));
-    const auto jitter = draw_below(view.random.next(), static_cast<std::uint64_t>(mean.count()));
-    delayed_.emplace(++delays_, *computation);
-    out.set_timer(timer(kBackoffTimer, delays_), mean / 2 + Duration(static_cast<std::int64_t>(jitter)));
+    if (failures_ < 2 || backoff_ == Duration()) return sell(view, {*computation}, out);
+    sell_later(view, {*computation}, repeated(backoff_, std::uint64_t{1} << std::min(failures_ - 2, kDoublingsMax)),
+               out);
   }
 
   void on_input(const View& view, const Input& input, Outbox& out) override {
@@ -80,37 +79,54 @@ class Auctioned final : public Companion {
 
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
     if (key.name != kBackoffTimer) return Companion::on_timer(view, key, out);
-    if (const auto computation = delayed_.extract(key.id)) sell(view, computation.mapped(), out);
+    if (const auto sale = delayed_.extract(key.id)) sell(view, sale.mapped(), out);
   }
 
   void on_said(const View& view, const Record& event, Outbox& out) override {
-    if (event.as<TaskAwarded>()) awarded_ = true;
     const auto* closed = event.as<TaskClosed>();
     const auto sold = closed ? for_sale_.extract(closed->task) : decltype(for_sale_)::node_type();
     if (!sold) return;
+    const Sale& sale = sold.mapped();
+    const bool busy = closed->reason.starts_with("no bids") && closed->reason.find(" busy") != std::string::npos;
+    if (busy && sale.resales < kResalesMax && backoff_ > Duration()) {
+      const Duration mean = repeated(backoff_ / kFirstResaleDivisor, std::uint64_t{1} << sale.resales);
+      return sell_later(view, {sale.computation, sale.resales + 1}, mean, out);
+    }
     failures_ = closed->done ? 0 : failures_ + 1;
-    awarded_ = awarded_ && !closed->done;
-    forward(view, WorkFinished{sold.mapped(), closed->done}, out);
+    forward(view, WorkFinished{sale.computation.key, closed->done}, out);
   }
 
  private:
   static constexpr std::uint32_t kBackoffTimer = 100;  // above the names of the auctioneer's timers
   static constexpr std::uint32_t kDoublingsMax = 5;
+  static constexpr std::uint32_t kResalesMax = 8;
+  static constexpr std::int64_t kFirstResaleDivisor = 16;
 
-  void sell(const View& view, const Compute& computation, Outbox& out) {
-    for_sale_.emplace(++tasks_, computation.key);
+  struct Sale {
+    Compute computation;
+    std::uint32_t resales = 0;
+  };
+
+  void sell(const View& view, const Sale& sale, Outbox& out) {
+    for_sale_.emplace(++tasks_, sale);
     WorkWanted work;
-    work.operations = computation.flops;
+    work.operations = sale.computation.flops;
     ask(view, Message{view.self, share(std::move(work))}, out);
+  }
+
+  /// The delay is uniform between 50% and 150% of `mean`.
+  void sell_later(const View& view, const Sale& sale, Duration mean, Outbox& out) {
+    const std::uint64_t jitter = draw_below(view.random.next(), static_cast<std::uint64_t>(mean.count()));
+    delayed_.emplace(++delays_, sale);
+    out.set_timer(timer(kBackoffTimer, delays_), mean / 2 + Duration(static_cast<std::int64_t>(jitter)));
   }
 
   const Duration backoff_;
   std::uint32_t failures_ = 0;  ///< of the latest sales, in a row
-  bool awarded_ = false;  ///< since the last successful sale; otherwise bidders were only busy, which passes sooner
   std::uint64_t delays_ = 0;
-  std::map<std::uint64_t, Compute> delayed_;  ///< by timer
+  std::map<std::uint64_t, Sale> delayed_;  ///< by timer
   std::uint64_t tasks_ = 0;
-  std::map<std::uint64_t, WorkKey> for_sale_;  ///< by task
+  std::map<std::uint64_t, Sale> for_sale_;  ///< by task
 };
 
 const bool registered = LayerCatalog::add<Auctioned>(

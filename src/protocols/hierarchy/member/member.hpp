@@ -152,6 +152,7 @@ class HierarchyMember final : public Protocol {
   bool homeless_ = false;                       ///< it has had a place and has none
   Time heard_manager_;                          ///< when it last heard from one
   Time contact_;                                ///< the same, or when it got its manager if that was later
+  Time managed_since_;                          ///< when it got its current manager
   std::optional<Time> interrupted_;             ///< when a long silence of its manager last ended
   HierarchyFalseAlarm false_alarm_;             ///< its claim against the manager that last released it, if it has one
   std::map<AgentId, Time> chartered_;           ///< by subordinate: when its latest charter was sent

@@ -64,7 +64,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
                                  std::vector<AgentId> peers, Outbox& out) {
   new_term_ = epoch.term != place_epoch_.term;
   known_ = place_epoch_ = epoch;
-  if (manager != manager_) contact_ = view.now;
+  if (manager != manager_) contact_ = managed_since_ = view.now;
   manager_ = manager;
   nodes_ = std::move(nodes);
   ready_ = homeless_ = false;

@@ -55,7 +55,8 @@ void HierarchyMember::note_manager_contact(Time now) {
 void HierarchyMember::on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out) {
   if (from != manager_ || released.epoch < place_epoch_) return;
   const bool interrupted = interrupted_ && view.now - *interrupted_ <= options_.timeout + options_.join_within;
-  false_alarm_.manager = interrupted ? kNobody : from;
+  const bool too_new = view.now - managed_since_ < options_.timeout;  // any suspicion arose before the contact began
+  false_alarm_.manager = interrupted || too_new ? kNobody : from;
   false_alarm_.heard = heard_manager_;
   leave_place(view, "released", out);
 }
