@@ -83,6 +83,7 @@ void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics)
 
 Value ParamTable::write(const void* options) const {
   Value map = Value::map();
+  map.entries.reserve(params_.size());  // a workflow has one such map for each of its tasks
   for (const Param& param : params_) {
     Value value = param.write(options);
     if (value.kind != Value::Kind::null) map.set(param.name, std::move(value));
