@@ -6,26 +6,11 @@
 #include <nlohmann/json.hpp>
 
 #include "core/json.hpp"
+#include "sweep/csv.hpp"
 
 namespace conclave {
 
 namespace {
-
-/// A row of the table, quoted where it must be.
-std::string csv_row(const std::vector<std::string>& cells) {
-  std::string out;
-  for (std::size_t i = 0; i < cells.size(); i++) {
-    if (i > 0) out += ',';
-    if (cells[i].find_first_of("\",\r\n") == std::string::npos) {
-      out += cells[i];
-      continue;
-    }
-    out += '"';
-    for (const char c : cells[i]) out += c == '"' ? std::string("\"\"") : std::string(1, c);
-    out += '"';
-  }
-  return out + "\n";
-}
 
 /// Integers without an exponent, other numbers as short as they can be read back.
 std::string number_text(double value) {
@@ -131,14 +116,14 @@ std::size_t export_long(const Exporter& exporter, Output& out) {
   std::vector<std::string> head = exporter.head();
   append(head, {"metric", "value", "unit"});
   append(head, exporter.tail_head());
-  out.write(csv_row(head));
+  out.write(csv_line(head));
   std::size_t rows = 0;
   exporter.each_run([&](const RunRecord& run) {
     const auto row = [&](std::vector<std::string> metric) {
       std::vector<std::string> cells = exporter.cells(run);
       append(cells, std::move(metric));
       append(cells, exporter.tail(run));
-      out.write(csv_row(cells));
+      out.write(csv_line(cells));
       rows++;
     };
     if (run.metrics.empty()) row({"", "", ""});  // a run without results is a row too
@@ -155,7 +140,7 @@ std::size_t export_wide(const Exporter& exporter, Output& out) {
   std::vector<std::string> head = exporter.head();
   for (const auto& [name, unit] : units) head.push_back(fmt::format("{} [{}]", name, unit));
   append(head, exporter.tail_head());
-  out.write(csv_row(head));
+  out.write(csv_line(head));
   std::size_t rows = 0;
   exporter.each_run([&](const RunRecord& run) {
     std::map<std::string, std::string> values;
@@ -163,7 +148,7 @@ std::size_t export_wide(const Exporter& exporter, Output& out) {
     std::vector<std::string> cells = exporter.cells(run);
     for (const auto& [name, unit] : units) cells.push_back(values[name]);
     append(cells, exporter.tail(run));
-    out.write(csv_row(cells));
+    out.write(csv_line(cells));
     rows++;
   });
   return rows;
