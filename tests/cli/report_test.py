@@ -2,12 +2,14 @@
 
 import csv
 import io
+import json
 import re
+import shlex
 import statistics
 import unittest
 
 from browser import Browser
-from support import OK, PROJECT, SMALL, USAGE, CliTest
+from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
 
 TWO_FACED = PROJECT / "scenarios/byzantine/two_faced_f_plus_1.yaml"
 HOSTILE = "<script>document.title='broken'</script> \"quotes\" & =1+1 שלום 🦀"
@@ -167,6 +169,26 @@ metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
         self.assertEqual(["0", "2", "0", "2"], [row["failed"] for row in self.rows("points")])
         self.browser.run("document.querySelector('[aria-label=points] td button').click()")
         self.assertIn("--set 'title=every point' --set agents.replica.count=4", self.text(".command code"))
+
+    def test_names_the_failed_checks_and_warnings_of_each_run(self):
+        self.write("rtt.csv", ";a;b\na;1;1,280\n")
+        seed = 2**60 + 1  # beyond the precision of JavaScript's numbers
+        scenario = SMALL.replace("star: { hosts: 5, latency: 500us }", "regions: { file: rtt.csv, hosts: 3 }")
+        self.open_sweep("scenario: a.yaml\nparameters: [{ grid: { stop_at: [10s, 1ms] } }]\n",
+                        scenario.replace("seed: 7", f"seed: {seed}"))
+        passed, failed = self.rows("runs")
+        self.assertEqual(("10s", "pass", ""), (passed["stop_at"], passed["verdict"], passed["failures"]))
+        self.assertIn("`1,280` is ambiguous", passed["warnings"])
+        self.assertEqual(("1ms", str(seed), "fail"), (failed["stop_at"], failed["seed"], failed["verdict"]))
+        self.assertIn(("progress", "1"), [(row["failed check or status"], row["runs"]) for row in self.rows("failures")])
+        self.assertEqual(["2"], [row["runs"] for row in self.rows("warnings") if "ambiguous" in row["warning"]])
+        # The command of the failed run reproduces exactly the failures that the page shows.
+        self.browser.run("document.querySelector('[aria-label=runs] tr:last-child td button').click()")
+        self.expect(CHECK_FAILED, self.conclave(*shlex.split(self.text(".command code"))[1:], "--out", "again"))
+        verdict = json.loads((self.folder / "again/verdict.json").read_text())
+        self.assertEqual(seed, verdict["seed"])
+        self.assertEqual([f"{check['name']}: {check['detail']}" for check in verdict["checks"] if check["verdict"] != "pass"],
+                         failed["failures"].split("\n"))
 
     def test_table_names_the_unit_of_its_values_above_them(self):
         self.open_sweep(self.LATENCY)

@@ -111,6 +111,13 @@ class Workflow(CliTest):
         self.assertEqual(["jobs/press.json: no task has the skill of a role (`bind`, `print`), so any worker executes any task; "
                           "the tasks' skills include `fold`"], warnings)
 
+    def test_a_workflow_of_100000_tasks_is_accepted(self):
+        edges = "".join(f"{i // 2} -> {i}\n" for i in range(1, 100_000))
+        self.press(f"digraph {{ {edges} }}")
+        self.expect(OK, self.conclave("validate", self.scenario))
+        self.press(f"digraph {{ {edges} another }}")
+        self.assertIn("the workflow has more than 100000 tasks", self.refusal())
+
     def refusal(self, *arguments):
         result = self.expect(USAGE, self.conclave("run", self.scenario, *arguments))
         return result.stderr
