@@ -95,7 +95,7 @@ class Cluster:
         self._daemon("slurmctld", "-D", "-f", self.environment["SLURM_CONF"])
         for name in NODES:
             self.start_node(name)
-        wait_until(lambda: self.ask("sinfo", "--noheader", "--Node", "--format=%T").split() == ["idle"] * len(NODES),
+        wait_until(lambda: self.ask("sinfo", "-h", "-N", "--partition=all", "--format=%T").split() == ["idle"] * len(NODES),
                    "three nodes that are idle")
 
     def _daemon(self, program, *arguments, name=None):
@@ -115,7 +115,7 @@ class Cluster:
         """No node returns by itself: Slurm would take a late answer of a dead one for that."""
         self.ask("scontrol", "update", f"nodename={name}", "state=resume")
         self.start_node(name)
-        wait_until(lambda: self.ask("sinfo", "--noheader", "--Node", f"--nodes={name}", "--format=%T").split() == ["idle"],
+        wait_until(lambda: self.ask("sinfo", "-h", "-N", "--partition=all", f"--nodes={name}", "--format=%T").split() == ["idle"],
                    f"{name} to be back")
 
     def kill_node(self, name):
