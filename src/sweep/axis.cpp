@@ -36,11 +36,11 @@ namespace {
 const ParamTable& RangeSection::params() {
   static const auto table =
       Params<RangeSection>()
-          .require("range", &RangeSection::range, "from the first value to the last: `1ms..9ms`")
-          .add("step", &RangeSection::step, "between two values")
-          .add("count", &RangeSection::count, "of values, both ends among them",
+          .require("range", &RangeSection::range, "the first and the last value, for example `1ms..9ms`")
+          .add("step", &RangeSection::step, "difference between consecutive values")
+          .add("count", &RangeSection::count, "number of values, including both ends",
                {.least = 2, .most = static_cast<std::uint32_t>(kAxisValuesMax)})
-          .add("scale", &RangeSection::scale, "of `count` values: equal differences, or equal ratios");
+          .add("scale", &RangeSection::scale, "spacing of `count` values: equal differences or equal ratios");
   return table;
 }
 

@@ -21,9 +21,9 @@ struct SamplerSection {
   std::uint64_t seed = 0;
   static const ParamTable& params() {
     static const auto table = Params<SamplerSection>()
-                                  .require("points", &SamplerSection::points, "how many to draw",
+                                  .require("points", &SamplerSection::points, "number of points to sample",
                                            {.least = 1, .most = static_cast<std::uint32_t>(kPointsMax)})
-                                  .add("seed", &SamplerSection::seed, "of the draws");
+                                  .add("seed", &SamplerSection::seed, "seed of the sampler");
     return table;
   }
 };
@@ -154,22 +154,23 @@ constexpr std::string_view kSampler =
 
 const std::vector<ReadBlock>& readers() {
   static const std::vector<ReadBlock> all{
-      {{"grid", "every combination of values, the last parameter fastest", "{ PATH: [4, 7], PATH: 1..3 }"},
+      {{"grid", "every combination of values; the last parameter varies fastest", "{ PATH: [4, 7], PATH: 1..3 }"},
        &read_grid,
        kAnyMap},
-      {{"zip", "the first value of each parameter, the second of each, and so on", "{ PATH: [4, 7], PATH: [1, 2] }"},
+      {{"zip", "the first value of each parameter, then the second of each, and so on",
+        "{ PATH: [4, 7], PATH: [1, 2] }"},
        &read_zip,
        kAnyMap},
-      {{"list", "one by one", "[ { PATH: 4, PATH: 1 }, { PATH: 7 } ]"},
+      {{"list", "the points as written", "[ { PATH: 4, PATH: 1 }, { PATH: 7 } ]"},
        &read_list,
        R"({"type":"array","minItems":1,"items":{"type":"object","minProperties":1}})"},
-      {{"latin_hypercube", "drawn so that each of as many equal parts of each range holds one",
+      {{"latin_hypercube", "random points; each range is cut into as many strata as points, with one point in each",
         "{ points: 50, seed: 1, over: { PATH: 1ms..9ms } }"},
        [](const Value& written, Diagnostics& diagnostics) {
          return read_sampler(written, &latin_hypercube, diagnostics);
        },
        kSampler},
-      {{"sobol", "the Sobol sequence; a seed other than 0 shifts it bit by bit",
+      {{"sobol", "the Sobol sequence, digitally shifted unless the seed is 0",
         "{ points: 64, over: { PATH: 1ms..9ms } }"},
        [](const Value& written, Diagnostics& diagnostics) { return read_sampler(written, &sobol, diagnostics); },
        kSampler}};

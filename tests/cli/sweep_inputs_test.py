@@ -218,6 +218,12 @@ class Limits(RaftSweeps):
         merge = self.conclave("sweep", "merge", "x.sqlite", "big.yaml", preexec_fn=limit)
         self.assertIn("big.yaml:1: this is not a journal", self.expect(USAGE, merge).stderr)
 
+    def test_a_workflow_of_100000_tasks_is_accepted(self):
+        self.write("tasks.dot", "digraph {\n" + "".join(f"t{i};\n" for i in range(100_000)) + "}\n")
+        self.write("job.yaml", WORKFLOW)
+        self.design(scenario="job.yaml")
+        self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml"))
+
 
 if __name__ == "__main__":
     unittest.main()

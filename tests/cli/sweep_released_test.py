@@ -42,6 +42,11 @@ class Released(Sweeps):
         self.write("common/rtt.csv", ",a,b\na,1,80\nb,80,1\n")
         self.assertIn("another scenario", self.expect(USAGE, self.conclave("sweep", "export", "table.yaml")).stderr)
 
+    def test_warn_of_input_files_that_they_do_not_cover(self):
+        self.assertEqual("", self.conclave("sweep", "export", "table.yaml").stderr)
+        self.write("table.yaml", (self.folder / "table.yaml").read_text() + "inputs: [loss.yaml]\n")
+        self.assertIn("did not record all input files", self.expect(OK, self.conclave("sweep", "export", "table.yaml")).stderr)
+
     def test_migrate_when_written_to(self):
         before = self.export("results/loss.sqlite")
         self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", "loss.shard-2-of-2.journal"))

@@ -47,6 +47,13 @@ class Parameters(RaftSweeps):
         self.design('parameters: [grid: { "agents[0].count": [3], agents.replica.count: [5] }]')
         self.assertIn("`agents[0].count` and `agents.replica.count` are the same", self.run_sweep(code=USAGE).stderr)
 
+    def test_a_timer_set_to_its_default_is_not_the_run_with_a_derived_timer(self):
+        far = "set: { platform.star.latency: 200ms }\n"
+        self.design(far)
+        self.run_sweep()
+        self.design(far + "parameters: [grid: { agents.replica.raft.election_timeout: [150ms] }]")
+        self.assertIn("1 runs done", self.run_sweep().stdout)
+
     def test_derived(self):
         self.write("sweep.yaml", "scenario: tiny.yaml\nparameters: [grid: { agents.replica.count: [4, 9] }]\n"
                                  "derive: { platform.star.hosts: count + 1, agents.replica.pbft.f: (count - 1) // 3 }\n")

@@ -132,6 +132,8 @@ class Submit(RaftSweeps):
     def test_repetitions_of_one_point_are_spread(self):
         self.design("repetitions: 5000")
         self.assertIn("submitted 16 of 16 parts", self.command("submit", "--jobs", 16).stdout)
+        self.design("until: { metric: worst, rel_ci: 0.1, max: 5000 }")
+        self.assertIn("at most 1 of the 16 jobs", self.command("submit", "--dry-run").stderr)
         self.design(TWO + "\nrepetitions: 5")
         done = [self.run_sweep("--shard", f"{part}/4").stdout.split(" runs done")[0][-1] for part in range(1, 5)]
         self.assertEqual(["3", "3", "2", "2"], done)

@@ -44,7 +44,13 @@ std::optional<Campaign> open_campaign(const std::string& file) {
 }
 
 SweepPlan SweepSource::plan(const Store& store) const {
-  return campaign ? matching_plan(*campaign, store, database) : store.plan();
+  if (!campaign) return store.plan();
+  SweepPlan stored = matching_plan(*campaign, store, database);
+  if (stored.provenance.content != campaign->plan.provenance.content)
+    print_sweep_warning(fmt::format(
+        "{} is from version 0.1, which did not record all input files of this sweep; they may have changed since",
+        database.string()));
+  return stored;
 }
 
 std::filesystem::path source_database(const std::string& given, const std::string& database) {

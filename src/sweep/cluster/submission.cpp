@@ -27,7 +27,8 @@ std::vector<SubmittedJob> submitted_jobs_of(const Json& record) {
     return jobs;
   }
   for (const Json& id : record.at("arrays")) jobs.push_back({.id = id});
-  if (record.at("merge") != "") jobs.push_back({.id = record.at("merge"), .merge = true});
+  if (const auto merge = record.at("merge").get<std::string>(); !merge.empty())
+    jobs.push_back({.id = merge, .merge = true});
   return jobs;
 }
 

@@ -76,6 +76,9 @@ class SweepSubmitter {
   SubmitResult run() {
     queued_ = queued_parts(former_, hash_);
     check_queue();
+    if (campaign_.sweep.until && campaign_.sweep.points.size() < next_.parts)
+      note_(fmt::format("a sweep with a stop rule is divided by points, so at most {} of the {} jobs have work",
+                        campaign_.sweep.points.size(), next_.parts));
     if (options_.force) supersede_everything();
     KnownRuns known(campaign_);
     known.read_database(options_.database);

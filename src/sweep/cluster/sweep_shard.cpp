@@ -96,7 +96,7 @@ ArrayJob slurm_job(std::uint32_t number) {
   ArrayJob job{.variable = "SLURM_ARRAY_TASK_ID", .number = number, .first = first};
   if (count == 1 && number > 1) {
     // Most likely one job of an earlier, larger array that is done again: its part of the sweep is not the whole.
-    job.unknown = "this array has one job only, which does not say of how many parts it is one";
+    job.unknown = "this array has only one task, so the number of parts is unknown";
   } else if (first && last && *first <= *last && count == (*last - *first) / step + 1) {
     place_in_range(job, *first, *last, step);
   } else {
@@ -107,7 +107,7 @@ ArrayJob slurm_job(std::uint32_t number) {
       job.index = static_cast<std::uint32_t>(std::distance(numbers.begin(), own));
       job.count = static_cast<std::uint32_t>(numbers.size());
     } else {
-      job.unknown = "the array has gaps, and `scontrol show job` does not tell all its numbers";
+      job.unknown = "the array has gaps, and `scontrol show job` does not list all its indices";
     }
   }
   return job;
@@ -125,7 +125,7 @@ ArrayJob this_job() {
   for (const char* name : {"PBS_ARRAY_INDEX", "PBS_ARRAYID", "LSB_JOBINDEX"}) {
     const auto number = variable(name);
     if (!number || (*number == 0 && std::string_view(name) == "LSB_JOBINDEX")) continue;  // LSF: 0 is no array
-    return {.variable = name, .number = *number, .unknown = "its scheduler does not say how many jobs there are"};
+    return {.variable = name, .number = *number, .unknown = "its scheduler does not provide the size of the array"};
   }
   throw UserError(
       "--shard auto: this is no job of an array (SLURM_ARRAY_TASK_ID, SGE_TASK_ID, PBS_ARRAY_INDEX and LSB_JOBINDEX "
@@ -137,7 +137,7 @@ Shard from_job_array() {
   const ArrayJob job = this_job();
   if (job.index && job.count) return {*job.index + 1, *job.count};
   throw UserError(fmt::format(
-      "--shard auto: {} is {}, but {}\n      = say `--shard auto/N` in an array from 1 to N, or `--shard I/N`",
+      "--shard auto: {} is {}, but {}\n      = use `--shard auto/N` in an array from 1 to N, or `--shard I/N`",
       job.variable, job.number, job.unknown));
 }
 
