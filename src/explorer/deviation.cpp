@@ -97,21 +97,6 @@ Value part(const Deviation& deviation, const Roster& roster) {
   return entry;
 }
 
-/// A scenario may not have the same rule twice for the same messages, unless each is tied to a moment: it would look
-/// like a mistake. Here it is meant.
-void allow_repeated_rules(Value& faults) {
-  for (Value& fault : faults.items) {
-    const auto same = [&](const Value& other) {
-      return &other != &fault && other.find("link") && other.find("link")->text == fault.find("link")->text;
-    };
-    if (!fault.find("link") || fault.find("when") || std::none_of(faults.items.begin(), faults.items.end(), same))
-      continue;
-    Value always = Value::map();
-    always.set("nth", Value::scalar("1.."));
-    fault.set("when", std::move(always));
-  }
-}
-
 std::string_view list_of(Deviation::Act act) {
   switch (act) {
     case Deviation::Act::miss: return "misses";
@@ -153,7 +138,6 @@ Value as_faults(const Schedule& schedule, const Roster& roster) {
     liar->second.find(key)->items.push_back(part(deviation, roster));
   }
   for (auto& [id, entry] : liars) faults.items.push_back(std::move(entry));
-  allow_repeated_rules(faults);
   return faults;
 }
 

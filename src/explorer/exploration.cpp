@@ -21,7 +21,6 @@
 #include "run/given_scenario.hpp"
 #include "run/judged_run.hpp"
 #include "run/output_guard.hpp"
-#include "scenario/named_file.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/trace_writer.hpp"
 
@@ -129,17 +128,25 @@ std::string page(const ExplorationOptions& request, const Value& document) {
   return fmt::format("# Found by `conclave explore {}`.\n{}", shell_word(request.file), write_yaml(document));
 }
 
-/// Identifies the search that a saved state belongs to.
-std::string name_of_search(const ExplorationOptions& request, const Scenario& scenario, const SearchOptions& options) {
-  return fmt::format(
-      "{} {} liars, seed {}, {}", CONCLAVE_VERSION, options.liars, request.seed,
-      hash128(fmt::format("{} {} {}", write_yaml(scenario.resolved), request.reliable, request.method)).text());
+SearchName name_of_search(const ExplorationOptions& request, const Scenario& scenario, const SearchOptions& options) {
+  return {CONCLAVE_VERSION, fmt::format("{} liars, seed {}", options.liars, request.seed),
+          hash128(fmt::format("{} {} {}", write_yaml(scenario.resolved), request.reliable, request.method)).text()};
 }
 
-std::optional<SearchState> saved_state(const ExplorationOptions& request, const std::string& search) {
-  if (request.state.empty() || !std::filesystem::exists(request.state)) return std::nullopt;
+/// A state of another version is copied first, because the search will replace it.
+std::optional<SearchState> saved_state(const ExplorationOptions& request, const SearchName& search, std::uint32_t agents) {
+  namespace fs = std::filesystem;
+  if (request.state.empty() || !fs::exists(request.state)) return std::nullopt;
   try {
-    return read_state(text_of_file(request.state), search);
+    SavedSearch saved = read_state(*read_input(request.state).text, search, agents);
+    if (saved.version != search.version) {
+      const std::string copy = request.state + ".before-" + search.version;
+      fs::copy_file(request.state, copy, fs::copy_options::skip_existing);
+      fmt::print(stderr,
+                 "warning: resuming from {}, which version {} wrote; that it belongs to this scenario cannot be checked. "
+                 "The original is kept as {}\n", request.state, saved.version, copy);
+    }
+    return std::move(saved.state);
   } catch (const std::runtime_error& error) {
     throw UserError(fmt::format("cannot resume from {}: {}", request.state, error.what()));
   }
@@ -267,8 +274,8 @@ std::optional<Json> explore(const ExplorationOptions& request, const Exploration
                                              kSearchMethods.begin());
   if (request.schedules > 0) options.schedules = request.schedules;
   if (request.reliable) options.kept = scenario.heal_at / kDeviationsMax;  // several add up
-  const std::string name = name_of_search(request, scenario, options);
-  const std::optional<SearchState> known = saved_state(request, name);
+  const SearchName name = name_of_search(request, scenario, options);
+  const std::optional<SearchState> known = saved_state(request, name, scenario.roster.size());
   if (known) options.known = &*known;
   if (!request.state.empty())
     options.remember = [&](const SearchState& state) { write_file(request.state, write_state(state, name)); };

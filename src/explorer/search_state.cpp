@@ -62,7 +62,7 @@ Deviation read_deviation(const StateJson& json) {
 
 }  // namespace
 
-std::string write_state(const SearchState& state, const std::string& search) {
+std::string write_state(const SearchState& state, const SearchName& search) {
   StateJson entries = StateJson::array();
   for (const SearchState::Entry& entry : state.entries) {
     StateJson schedule = StateJson::array();
@@ -70,7 +70,7 @@ std::string write_state(const SearchState& state, const std::string& search) {
     entries.push_back({entry.kind, entry.fitness, entry.chosen, std::move(schedule)});
   }
   return json_line(StateJson{{"conclave_search", 1},
-                             {"search", search},
+                             {"search", search.version + " " + search.settings + ", " + search.hash},
                              {"schedules", state.schedules},
                              {"single", state.single},
                              {"all_single", state.all_single},
@@ -79,9 +79,11 @@ std::string write_state(const SearchState& state, const std::string& search) {
                              {"entries", std::move(entries)}});
 }
 
-SearchState read_state(const std::string& text, const std::string& search) try {
+SavedSearch read_state(const std::string& text, const SearchName& search, std::uint32_t agents) try {
   const StateJson json = parse_json<StateJson>(text);
-  if (json.at("search") != search) throw std::runtime_error("it belongs to another search");
+  const std::string name = json.at("search"), version = name.substr(0, name.find(' '));
+  if (!name.starts_with(version + " " + search.settings + ", ") || (version == search.version && !name.ends_with(search.hash)))
+    throw std::runtime_error("it belongs to another search");
   SearchState state{.schedules = json.at("schedules"),
                     .single = json.at("single"),
                     .all_single = json.at("all_single"),
@@ -91,9 +93,12 @@ SearchState read_state(const std::string& text, const std::string& search) try {
   for (const StateJson& entry : json.at("entries")) {
     SearchState::Entry read{.schedule = {}, .kind = entry.at(0), .fitness = entry.at(1), .chosen = entry.at(2)};
     for (const StateJson& deviation : entry.at(3)) read.schedule.push_back(read_deviation(deviation));
+    const auto outside = [agents](const Deviation& each) { return each.agent != kNobody && index(each.agent) >= agents; };
+    if (read.fitness > kFitnessMax || std::any_of(read.schedule.begin(), read.schedule.end(), outside))
+      throw std::runtime_error("it belongs to another search");
     state.entries.push_back(std::move(read));
   }
-  return state;
+  return {std::move(state), version};
 } catch (const StateJson::exception&) {
   throw std::runtime_error("it is not what `conclave explore --state` writes");
 }

@@ -27,9 +27,21 @@ struct SearchState {
   std::vector<Entry> entries;                           ///< in the order in which they were found
 };
 
-/// `search` says which search it is: the scenario, the program, the seed.
-std::string write_state(const SearchState& state, const std::string& search);
-/// Throws std::runtime_error if it is of another search, or no state at all.
-SearchState read_state(const std::string& text, const std::string& search);
+/// Identifies the search that a saved state belongs to.
+struct SearchName {
+  std::string version;   ///< of Conclave
+  std::string settings;  ///< the number of Byzantine agents and the seed
+  std::string hash;      ///< of the resolved scenario and the method; comparable only within one version
+};
+
+struct SavedSearch {
+  SearchState state;
+  std::string version;  ///< that wrote it
+};
+
+std::string write_state(const SearchState& state, const SearchName& search);
+/// Throws std::runtime_error if the text is not a state, or belongs to another search. Each version resolves a scenario
+/// with its own options, so a state of another version is only checked against the settings and the number of agents.
+SavedSearch read_state(const std::string& text, const SearchName& search, std::uint32_t agents);
 
 }  // namespace conclave

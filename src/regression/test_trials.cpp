@@ -37,7 +37,7 @@ std::string run_once(const fs::path& scenario, const Recording& recording) {
 }
 
 /// What a run gave, or why it gave nothing.
-Trial read_trial(const Workers::Ended& run, std::string_view which, Duration limit) {
+Trial read_trial(const JobResult& run, std::string_view which, Duration limit) {
   Trial trial{.wall_time_s = run.wall_time_s};
   if (run.timed_out) {
     trial.failure = fmt::format("the run {} was killed at the time limit of {}", which, rounded(limit));

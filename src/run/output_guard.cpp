@@ -53,8 +53,7 @@ std::optional<ProtectedContent> protected_content(const fs::path& file) {
     case FileKind::journal: return ProtectedContent{"a journal of a sweep", OutputKind::journal};
     case FileKind::other: break;
   }
-  constexpr std::string_view kSearchState = R"({"conclave_search":)";
-  if (first_bytes(file, kSearchState.size()) == kSearchState)
+  if (first_bytes(file, 64).find(R"("conclave_search":)") != std::string::npos)
     return ProtectedContent{"the saved state of a search", OutputKind::search_state};
   if (holds_scenario(file)) return ProtectedContent{"a scenario", OutputKind::scenario};
   return std::nullopt;

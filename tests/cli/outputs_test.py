@@ -96,6 +96,8 @@ class Files(OutputsTest):
             for target, kind in targets.items():
                 with self.subTest(command=command, target=target):
                     self.refused(*command, target, says=f"is {kind}")
+        self.expect(OK, self.conclave("explore", "s.yaml", "--schedules", 2, "--state", "progress"))
+        self.refused("report", "out", "-o", "progress", says="is the saved state")
         self.refused("report", "data.db", "-o", "data.db", says="would be overwritten")
 
     def test_junit_does_not_replace_the_expectations(self):

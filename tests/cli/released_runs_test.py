@@ -1,0 +1,50 @@
+"""Files that the release 860f04e wrote still open. They are in `released_860f04e/` and are never regenerated:
+
+    conclave run tiny.yaml --compress --out run
+    conclave test --update tiny.yaml
+    conclave explore tiny.yaml --requests 1 --schedules 1000 --state search.state
+"""
+
+import json
+import pathlib
+import shutil
+import unittest
+
+from support import OK, USAGE, CliTest
+
+RELEASED = pathlib.Path(__file__).parent / "released_860f04e"
+EXPLORE = ("explore", "tiny.yaml", "--requests", 1)
+
+
+class ReleasedRuns(CliTest):
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(RELEASED, self.folder, dirs_exist_ok=True)
+
+    def test_a_search_resumes(self):
+        original = (self.folder / "search.state").read_text()
+        saved = json.loads(original)
+        result = self.expect(OK, self.conclave(*EXPLORE, "--state", "search.state", "--json",
+                                               "--schedules", saved["schedules"]))
+        report = json.loads(result.stdout)
+        self.assertEqual((saved["schedules"], len(saved["entries"]), saved["situations"]),
+                         (report["schedules"], report["kinds"], list(report["situations"].values())))
+        self.assertIn("version 0.1.0", result.stderr)
+        self.assertEqual([original], [path.read_text() for path in self.folder.glob("search.state.before-*")])
+        more = self.conclave(*EXPLORE, "--state", "search.state", "--json", "--schedules", saved["schedules"] + 100)
+        self.assertEqual(saved["schedules"] + 100, json.loads(self.expect(OK, more).stdout)["schedules"])
+
+    def test_a_state_of_another_seed_is_rejected(self):
+        result = self.conclave(*EXPLORE, "--state", "search.state", "--seed", 2)
+        self.assertIn("another search", self.expect(USAGE, result).stderr)
+
+    def test_a_run_folder_opens_and_is_reproduced(self):
+        self.expect(OK, self.conclave("test", "tiny.yaml"))
+        self.expect(OK, self.conclave("diff", "run", "run/scenario.yaml"))
+        self.expect(OK, self.conclave("report", "run"))
+        self.expect(OK, self.conclave("trace", "export", "run", "--format", "perfetto"))
+        self.expect(OK, self.conclave("run", "tiny.yaml", "--out", "run"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,4 @@
+# Inputs that arrive at the same instant are handled in descending order of their senders.
+set(source src/engine/event_queue.hpp)
+replace([[return source < other.source;]] [[return source > other.source;]])
+set(case "equal times are handled in the order of the senders")
