@@ -1,4 +1,4 @@
-// Scenarios that a search writes: the user's own document, changed, with what it shows under `expect`.
+// Builds the scenario file of a counterexample: the user's document, with faults added and the failure under `expect`.
 #pragma once
 
 #include <filesystem>

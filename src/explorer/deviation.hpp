@@ -1,6 +1,5 @@
-// What a search does to a run: a list of deviations from what would have happened by itself. Each names messages by
-// what they are for, never by number or time, so it means the same after others have been added or taken away, and can
-// be written as a fault of an ordinary scenario.
+// A schedule is a list of deviations from the fault-free execution. Each selects messages by their meaning, never by
+// number or time. So it stays valid when others are added or removed, and can be written as a fault of a scenario.
 #pragma once
 
 #include <cstdint>
@@ -38,13 +37,13 @@ struct Deviation {
     delay,     ///< they arrive later by `by`
     part,      ///< nothing passes between `others` and the rest
     restart,   ///< the agent is off for a time, and keeps what it knew
-    miss,      ///< a liar's second instance does not hear what `others` say
-    tell,      ///< a liar tells `others` what its second instance says
-    alter,     ///< a liar tells `others` something else in one field
-    withhold,  ///< a liar tells `others` nothing
+    miss,      ///< a Byzantine agent's twin does not hear what `others` say
+    tell,      ///< it sends `others` the messages of its twin
+    alter,     ///< it changes one field in its messages to `others`
+    withhold,  ///< it sends `others` nothing
   };
   Act act{};
-  AgentId agent = kNobody;           ///< the sender, kNobody for all senders and for `part`; of a lie the liar
+  AgentId agent = kNobody;           ///< the sender; kNobody for all senders and for `part`
   AgentSet others = 0;               ///< at the other end
   const RecordType* kind = nullptr;  ///< of the messages; nullptr for all
   NumberFilter view;
@@ -67,7 +66,7 @@ using Schedule = std::vector<Deviation>;
 
 AgentSet everybody(const Roster& roster);
 
-/// Those who lie in it.
+/// The agents that are Byzantine in it.
 AgentSet liars_of(const Schedule& schedule);
 
 /// The schedule as entries of a scenario's `faults`.

@@ -134,7 +134,8 @@ SearchName name_of_search(const ExplorationOptions& request, const Scenario& sce
 }
 
 /// A state of another version is copied first, because the search will replace it.
-std::optional<SearchState> saved_state(const ExplorationOptions& request, const SearchName& search, std::uint32_t agents) {
+std::optional<SearchState> saved_state(const ExplorationOptions& request, const SearchName& search,
+                                       std::uint32_t agents) {
   namespace fs = std::filesystem;
   if (request.state.empty() || !fs::exists(request.state)) return std::nullopt;
   try {
@@ -142,9 +143,11 @@ std::optional<SearchState> saved_state(const ExplorationOptions& request, const 
     if (saved.version != search.version) {
       const std::string copy = request.state + ".before-" + search.version;
       fs::copy_file(request.state, copy, fs::copy_options::skip_existing);
-      fmt::print(stderr,
-                 "warning: resuming from {}, which version {} wrote; that it belongs to this scenario cannot be checked. "
-                 "The original is kept as {}\n", request.state, saved.version, copy);
+      fmt::print(
+          stderr,
+          "warning: resuming from {}, which version {} wrote; that it belongs to this scenario cannot be checked. "
+          "The original is kept as {}\n",
+          request.state, saved.version, copy);
     }
     return std::move(saved.state);
   } catch (const std::runtime_error& error) {

@@ -1,4 +1,4 @@
-// Where deviations can be put, and which: all of the simplest kind, or drawn ones of any.
+// Generates schedules: every schedule with a single deviation, and random variations of known ones.
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
-// Executes a scenario under one schedule after the other, and looks at each execution: what failed, what was said
-// (which is where further deviations can be put), and what situation it came to.
+// Executes a scenario under one schedule after another. For each execution it reports the violation, if any, the
+// points at which further deviations can be injected, and the coverage.
 #pragma once
 
 #include <cstdint>

@@ -82,7 +82,8 @@ std::string write_state(const SearchState& state, const SearchName& search) {
 SavedSearch read_state(const std::string& text, const SearchName& search, std::uint32_t agents) try {
   const StateJson json = parse_json<StateJson>(text);
   const std::string name = json.at("search"), version = name.substr(0, name.find(' '));
-  if (!name.starts_with(version + " " + search.settings + ", ") || (version == search.version && !name.ends_with(search.hash)))
+  if (!name.starts_with(version + " " + search.settings + ", ") ||
+      (version == search.version && !name.ends_with(search.hash)))
     throw std::runtime_error("it belongs to another search");
   SearchState state{.schedules = json.at("schedules"),
                     .single = json.at("single"),
@@ -93,7 +94,9 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
   for (const StateJson& entry : json.at("entries")) {
     SearchState::Entry read{.schedule = {}, .kind = entry.at(0), .fitness = entry.at(1), .chosen = entry.at(2)};
     for (const StateJson& deviation : entry.at(3)) read.schedule.push_back(read_deviation(deviation));
-    const auto outside = [agents](const Deviation& each) { return each.agent != kNobody && index(each.agent) >= agents; };
+    const auto outside = [agents](const Deviation& each) {
+      return each.agent != kNobody && index(each.agent) >= agents;
+    };
     if (read.fitness > kFitnessMax || std::any_of(read.schedule.begin(), read.schedule.end(), outside))
       throw std::runtime_error("it belongs to another search");
     state.entries.push_back(std::move(read));

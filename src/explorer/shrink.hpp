@@ -1,5 +1,4 @@
-// Makes a failing schedule small without changing what it shows, and finds the moment from which it could not be
-// helped.
+// Minimises a failing schedule while keeping its violation, and finds its point of no return.
 #pragma once
 
 #include <cstdint>

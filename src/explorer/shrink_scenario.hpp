@@ -1,4 +1,4 @@
-// Makes a scenario small that shows something: fewer faults, of fewer agents, with fewer requests.
+// Generates smaller variants of a scenario: fewer faults, fewer faulty agents and fewer requests.
 #pragma once
 
 #include <functional>

@@ -1,6 +1,6 @@
-// Many short jobs, each in a process of its own. For each worker there is a fork server: a process that takes a number
-// from the queue that all share, forks that job, watches over it, and tells how it ended. So no core waits for whoever
-// stores the results. ForkServerPool are forked before their parent grows: little is copied for each job.
+// Runs many short jobs, each in its own process. Each worker is a fork server: it takes a job number from a shared
+// queue, forks the job, supervises it and reports the result. So no core waits while the parent stores results. The
+// servers are forked before the parent grows, which keeps each later fork cheap.
 #pragma once
 
 #include <sys/types.h>

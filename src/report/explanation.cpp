@@ -94,12 +94,12 @@ ExplanationStep step_of(const CausalTrace& trace, const Manner& manner, const Ha
     const std::string one = spoken(*happening.messages.begin());
     return {happening.first, fmt::format("{} from {} does not reach {}: {}{}", one, from, who, what, times), "lost"};
   }
-  if (kind == "stopped") return {happening.first, fmt::format("{}: switched off", who), "host off"};
-  if (kind == "phase_timed_out") return {happening.first, fmt::format("{} waited in vain: {}{}", who, what, times), {}};
+  if (kind == "stopped") return {happening.first, fmt::format("{}: host down", who), "host off"};
+  if (kind == "phase_timed_out") return {happening.first, fmt::format("{} timed out: {}{}", who, what, times), {}};
   if (kind == "dead_lettered")
-    return {happening.first, fmt::format("{} gave up a {}: {}{}", who, spoken(message), what, times), {}};
+    return {happening.first, fmt::format("{} dead-lettered a {}: {}{}", who, spoken(message), what, times), {}};
   if (kind == "proposal_refused")
-    return {happening.first, fmt::format("{} refused a proposal: {}{}", who, what, times), {}};
+    return {happening.first, fmt::format("{} rejected a proposal: {}{}", who, what, times), {}};
   const std::size_t colon = what.find(": ");
   const std::string about = message.empty() ? "" : " " + spoken(message);
   return {happening.first, fmt::format("{}: {}{}{}", who, what.substr(colon + 2), about, times), what.substr(0, colon)};

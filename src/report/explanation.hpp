@@ -1,5 +1,5 @@
-// A few events of a run, in words, and the messages between them: what a broken promise hangs on, or how one request
-// goes.
+// An explanation: the few events that a violation depends on, or the path of one request, with the messages between
+// them.
 #pragma once
 
 #include <cstddef>

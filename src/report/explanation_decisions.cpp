@@ -142,7 +142,7 @@ ExplanationStep step_of_both(const CausalTrace& trace, const Agents& both, const
     const CausalTraceRow& row = trace.rows()[i];
     if (!both.contains(row.agent) || row.kind != EventKind::emitted || trace.subject(row) != "fault_injected") continue;
     if (trace.text(row).find("state lost") == std::string_view::npos) continue;
-    return {i, fmt::format("{}: back without the memory of having voted", who), "crash_recover"};
+    return {i, fmt::format("{}: restarted without the record of its vote", who), "crash_recover"};
   }
   const std::string lie = lie_of(trace, *both.begin(), later);
   return {later, fmt::format("{} {} voted for both", who, both.size() > 1 ? "have" : "has"), lie};

@@ -132,11 +132,11 @@ std::optional<CausalTrace> trace_of(const fs::path& folder) {
 
 /// What held, when nothing was broken.
 std::string sentence_of_pass(const Json& checks) {
-  if (checks.empty()) return "Nothing was judged: the scenario has no checks.";
+  if (checks.empty()) return "The scenario has no checks.";
   std::uint64_t judged = 0;
   for (const Json& check : checks) judged += check.value("judged", std::uint64_t{0});
   const std::string all = checks.size() == 1 ? "The one check holds" : fmt::format("All {} checks hold", checks.size());
-  return judged == 0 ? all + "." : fmt::format("{}, in {} cases that were looked at.", all, rounded_count(judged));
+  return judged == 0 ? all + "." : fmt::format("{}, over {} examined cases.", all, rounded_count(judged));
 }
 
 /// The rows by which a check shows what it has found.
@@ -261,11 +261,11 @@ std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>
                             : story_of(read_json(run.folder / kVerdictFile), trace);
   if (story.arrows.size() > kPictureArrowsMax)
     throw UserError(
-        fmt::format("{} messages left in that time, and {} can be told apart\n      = choose less of it with "
+        fmt::format("{} messages were sent in that interval, and at most {} can be drawn\n      = narrow it with "
                     "--from and --until",
                     story.arrows.size(), kPictureArrowsMax));
   std::string picture = frame ? draw(trace, story) : draw_with_words(trace, story);
-  if (picture.empty()) throw UserError("there is nothing to draw: no message left in that time");
+  if (picture.empty()) throw UserError("there is nothing to draw: no message was sent in that interval");
   return picture;
 }
 
@@ -282,7 +282,7 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
     about["runs"].push_back(std::move(side));
   }
   const std::string sentence =
-      parting ? fmt::format("The runs part at event {}; the {} before are equal.", parting->number, parting->number)
+      parting ? fmt::format("The runs diverge at event {}; the {} before are equal.", parting->number, parting->number)
               : "The two runs are equal, event by event.";
   about["sentence"] = sentence;
   return {"two runs", sentence, Columns().pack(std::move(about))};

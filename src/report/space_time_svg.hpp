@@ -1,5 +1,4 @@
-// A story as a space-time picture: a line for each agent that has a part in it, time to the right, an arrow for each
-// message, and the numbers of the steps where they happened.
+// Draws an explanation as a space-time diagram: one line per agent, one arrow per message, and numbered steps.
 #pragma once
 
 #include <string>

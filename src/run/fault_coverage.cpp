@@ -32,20 +32,20 @@ std::string counterpart(const std::string& kind, const SentKinds& sent) {
   return alike.size() == 1 ? alike.front() : nearest(kind, alike.empty() ? names : alike);
 }
 
-/// Why a fault about these kinds of messages, or about all if there are none, has not struck.
+/// Why a fault about these kinds of messages, or about all if there are none, never triggered.
 std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent, std::string_view no_such_message) {
   std::string why;
   for (const std::string& kind : kinds) {
     if (sent.contains(kind)) return std::string(no_such_message);
     const std::string other = counterpart(kind, sent);
-    why += fmt::format("{}nobody sent `{}`{}", why.empty() ? "" : ", ", kind,
+    why += fmt::format("{}no agent sent `{}`{}", why.empty() ? "" : ", ", kind,
                        other.empty() ? "" : fmt::format(" (here that is `{}`)", other));
   }
   if (why.empty()) return std::string(no_such_message);
   if (why.find("(here") != std::string::npos) return why;
   std::string spoken;
   for (const auto& [name, count] : sent) spoken += fmt::format("{}`{}`", spoken.empty() ? "" : ", ", name);
-  return why + "; what was sent: " + spoken;
+  return why + "; kinds sent: " + spoken;
 }
 
 }  // namespace
@@ -70,19 +70,19 @@ std::vector<std::string> FaultCoverage::missed(const RunResult& result) const {
     std::vector<std::string> kinds;
     if (const Value* named = fault.behaviour.options.find("kinds"))
       for (const Value& kind : named->items) kinds.push_back(kind.text);
-    all.push_back(fmt::format("`behaviour: {}` of {} never struck: {}", fault.behaviour.name, fault.written,
+    all.push_back(fmt::format("`behaviour: {}` of {} never triggered: {}", fault.behaviour.name, fault.written,
                               reason(kinds, sent,
-                                     kinds.empty() ? "nothing that it is about happened in its time"
-                                                   : "no such message was sent by these agents in its time")));
+                                     kinds.empty() ? "nothing that it applies to happened while it was active"
+                                                   : "no such message was sent by these agents while it was active")));
   }
   for (std::size_t i = 0; i < scenario_.link_faults.size(); i++) {
     if (result.links_struck[i]) continue;
     const LinkFault& fault = scenario_.link_faults[i];
     std::vector<std::string> kinds;
     for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
-    all.push_back(fmt::format("`link: {}`{} never struck: {}", fault.rule.name,
+    all.push_back(fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
                               fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
-                              reason(kinds, sent, "no such message went over these links in its time")));
+                              reason(kinds, sent, "no such message crossed these links while it was active")));
   }
   return all;
 }

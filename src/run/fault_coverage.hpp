@@ -1,5 +1,5 @@
-// Whether the faults that a scenario asks for have struck: one that never did has tested nothing. Whom they find is
-// faulty from then on, so this observer comes before those that judge.
+// Finds the faults that never triggered, and therefore tested nothing. An agent that a fault selects at run time is
+// faulty from then on, so this observer must come before the checkers.
 #pragma once
 
 #include <string>
@@ -14,14 +14,14 @@ namespace conclave {
 
 class FaultCoverage final : public Observer {
  public:
-  /// The roster is the judges'.
+  /// `roster` is the one that the checkers read.
   FaultCoverage(const Scenario& scenario, Roster& roster)
       : scenario_(scenario), roster_(roster), struck_(scenario.faults.size()) {}
 
   EventKinds interests() const override { return {EventKind::emitted}; }
   void observe(const Event& event) override;
 
-  /// A sentence for each entry of `faults` that never struck, with what was sent instead of the kinds that it names.
+  /// A sentence for each entry of `faults` that never triggered. It suggests kinds of messages that were sent.
   std::vector<std::string> missed(const RunResult& result) const;
 
  private:

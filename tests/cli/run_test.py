@@ -121,11 +121,11 @@ class FaultsThatNeverStrike(CliTest):
 
     def test_a_link_fault_about_another_protocols_votes(self):
         [warning] = self.warnings("{ link: loss, kinds: [prepare] }", "tendermint")
-        self.assertIn("never struck: nobody sent `prepare` (here that is `tendermint_vote`)", warning)
+        self.assertIn("never triggered: no agent sent `prepare` (here that is `tendermint_vote`)", warning)
 
     def test_a_behaviour_whose_time_never_comes(self):
         [warning] = self.warnings("{ behaviour: silent, agents: 'replica[3]', from: 9s }")
-        self.assertIn("`behaviour: silent` of replica[3] never struck", warning)
+        self.assertIn("`behaviour: silent` of replica[3] never triggered", warning)
 
     def test_a_fault_that_strikes_is_not_named(self):
         self.assertEqual([], self.warnings("{ behaviour: silent, agents: 'replica[3]' }"))
