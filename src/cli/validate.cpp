@@ -22,7 +22,9 @@ bool is_valid(const std::string& file) {
     require_scenario(file);
     const Loaded loaded = GivenScenario(file).load();
     fmt::print(stderr, "{}", loaded.errors);
-    return loaded.scenario.has_value();
+    if (!loaded.scenario) return false;
+    for (const std::string& warning : loaded.scenario->warnings) fmt::print(stderr, "{}: warning: {}\n", file, warning);
+    return true;
   } catch (const UserError& error) {
     fmt::print(stderr, "conclave: error: {}\n", error.what());
     return false;

@@ -16,7 +16,6 @@
 #include "core/reporting.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/time_series.hpp"
-#include "scenario/auctions.hpp"
 #include "trace/ladder.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
@@ -54,7 +53,6 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   report.warnings = strikes.missed(report.result);
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
-  for (std::string& warning : auction_warnings(scenario)) report.warnings.push_back(std::move(warning));
   for (const auto& source : sources)
     for (std::string& warning : source->warnings(facts)) report.warnings.push_back(std::move(warning));
   report.checks = checkers.conclude(end);

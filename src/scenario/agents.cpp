@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <span>
 
-#include "scenario/auctions.hpp"
+#include "core/group_rules.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/job_file.hpp"
 #include "scenario/program_group.hpp"
@@ -182,6 +182,25 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   return true;
 }
 
+/// The place of an option in the scenario, or that of all groups.
+Location written_at(const Value& entries, const GroupSection& group, std::string_view key) {
+  const auto entry = std::find_if(entries.items.begin(), entries.items.end(), [&](const Value& each) {
+    const Value* name = each.is_map() ? each.find("group") : nullptr;
+    return name && name->text == group.name;
+  });
+  const Value* written = entry == entries.items.end() ? nullptr : entry->find(group.protocol.name);
+  return written && written->is_map() ? place_of(*written, key) : entries.at;
+}
+
+void check_groups(const Value& entries, Draft& draft) {
+  std::vector<ConfiguredGroup> groups;
+  for (const GroupSection& group : draft.scenario.groups)
+    groups.push_back({group.name, group.protocol.name, group.protocol.options,
+                      group.workload ? std::optional<std::uint64_t>(group.workload->requests) : std::nullopt,
+                      [&](std::string_view key) { return written_at(entries, group, key); }});
+  apply_group_rules(groups, draft.diagnostics, draft.scenario.warnings);
+}
+
 }  // namespace
 
 void read_agents(Draft& draft) {
@@ -192,7 +211,7 @@ void read_agents(Draft& draft) {
   bool complete = true;
   for (const Value& entry : written->items) complete = read_group(entry, draft, all_resolved) && complete;
   draft.roster_complete = complete;
-  check_auctions(*written, draft);
+  check_groups(*written, draft);
   draft.section.agents.written = std::move(all_resolved);
 }
 

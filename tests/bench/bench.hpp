@@ -84,5 +84,6 @@ std::vector<Row> scale_rows();
 std::vector<Row> program_rows();
 std::vector<Row> delivery_rows();
 std::vector<Row> sweep_rows();
+std::vector<Row> thousands_rows();
 
 }  // namespace conclave::bench

@@ -1,0 +1,26 @@
+#include "core/group_rules.hpp"
+
+#include <map>
+
+namespace conclave {
+
+namespace {
+
+std::multimap<std::string_view, GroupRule>& group_rules() {
+  static std::multimap<std::string_view, GroupRule> rules;
+  return rules;
+}
+
+}  // namespace
+
+bool add_group_rule(std::string_view name, GroupRule rule) {
+  group_rules().emplace(name, rule);
+  return true;
+}
+
+void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
+                       std::vector<std::string>& warnings) {
+  for (const auto& [name, rule] : group_rules()) rule(groups, diagnostics, warnings);
+}
+
+}  // namespace conclave

@@ -1,0 +1,34 @@
+// Load-time rules about several groups of agents, which no single component can check from its own options.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/diagnostics.hpp"
+#include "core/value.hpp"
+
+namespace conclave {
+
+struct ConfiguredGroup {
+  std::string name;
+  std::string protocol;
+  const Value& options;                                ///< of the protocol, with defaults
+  std::optional<std::uint64_t> requests;               ///< of its workload, per agent
+  std::function<Location(std::string_view)> place_of;  ///< where an option of the protocol is written
+};
+
+/// Reports errors to `diagnostics`, and appends warnings. Options may be invalid if `diagnostics` is not empty.
+using GroupRule = void (*)(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
+                           std::vector<std::string>& warnings);
+
+/// Rules run in the order of their names.
+bool add_group_rule(std::string_view name, GroupRule rule);
+void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
+                       std::vector<std::string>& warnings);
+
+}  // namespace conclave

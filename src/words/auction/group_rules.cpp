@@ -1,0 +1,134 @@
+// Checks the options of auctioneers against those of the bidders that they ask.
+
+#include "core/group_rules.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace conclave {
+
+namespace {
+
+bool is_one_of(const std::vector<std::string>& names, std::string_view name) {
+  return std::find(names.begin(), names.end(), name) != names.end();
+}
+
+std::string_view option(const Value& options, std::string_view key) {
+  const Value* value = options.is_map() ? options.find(key) : nullptr;
+  return value ? std::string_view(value->text) : std::string_view();
+}
+
+/// Whether the auctioneer asks that group for bids.
+bool asks(const Value& auctioneer, std::string_view group) {
+  const Value* asked = auctioneer.is_map() ? auctioneer.find("bidders") : nullptr;
+  return asked && (asked->text == group || std::any_of(asked->items.begin(), asked->items.end(),
+                                                       [&](const Value& each) { return each.text == group; }));
+}
+
+/// Whether a member has costs of its own, or a way to its tasks.
+bool differs(const Value& member) {
+  return std::any_of(member.entries.begin(), member.entries.end(), [](const Value::Entry& each) {
+    return each.value.kind != Value::Kind::null && is_one_of({"cost", "cost_least", "cost_most", "x", "y"}, each.key);
+  });
+}
+
+/// Why nobody knows what pays best for these bidders under these rules; empty if that is known. Of score auctions it is
+/// only where bidders choose their quality and its worth grows with the root (Che 1993).
+std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
+  const std::string_view mechanism = option(auctioneer, "mechanism");
+  if (is_one_of({"second_price", "second_score", "vcg"}, mechanism)) return {};  // it is to be honest
+  if (const Value* asked = auctioneer.find("bidders"); asked && asked->is_list())
+    return "bidders of several groups, which differ";
+  if (const Value* costs = bidder.find("costs"); costs && !costs->items.empty())
+    return "costs that are given and not drawn";
+  if (const Value* members = bidder.find("members");
+      members && std::any_of(members->items.begin(), members->items.end(), differs))
+    return "members whose costs are not drawn alike";
+  if (mechanism != "first_score") return {};
+  const Value* criteria = auctioneer.find("criteria");
+  const bool chosen =
+      criteria && std::any_of(criteria->items.begin(), criteria->items.end(), [](const Value& criterion) {
+        return option(criterion, "of") == "quality" && option(criterion, "curve") == "root" &&
+               option(criterion, "worth") != "0";
+      });
+  return chosen ? "" : "`first_score` without a quality whose worth grows with its root (`curve: root`)";
+}
+
+/// Tasks with names of their own need a column each among costs with names.
+void check_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, Diagnostics& diagnostics) {
+  const Value* costs = bidders.options.find("costs");
+  const Value* tasks = auctioneer.options.find("tasks");
+  if (!costs || !tasks || costs->items.empty() || !costs->items[0].is_list()) return;
+  std::vector<std::string> columns;
+  for (const Value& name : costs->items[0].items) columns.push_back(name.text);
+  for (const Value& task : tasks->items) {
+    const std::string name(option(task, "name"));
+    if (name == "task" || is_one_of(columns, name)) continue;
+    diagnostics.error(bidders.place_of("costs"),
+                      fmt::format("`costs` has no column for the task `{}` of `{}`", name, auctioneer.name),
+                      suggestion(name, columns));
+  }
+}
+
+/// Calls visit(auctioneer, bidders) for each group of bidders that is asked.
+template <class Visit>
+void each_asked(std::span<const ConfiguredGroup> groups, Visit&& visit) {
+  for (const ConfiguredGroup& bidders : groups)
+    for (const ConfiguredGroup& auctioneer : groups)
+      if (bidders.protocol == "bidder" && auctioneer.protocol == "auctioneer" && asks(auctioneer.options, bidders.name))
+        visit(auctioneer, bidders);
+}
+
+/// A first column of row labels under an unknown title is read as costs, which leaves a column over. Empty if the
+/// columns are used by name, or all of them are used.
+std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders) {
+  const Value* costs = bidders.options.find("costs");
+  const Value* tasks = auctioneer.options.find("tasks");
+  if (!costs || !tasks || costs->items.empty() || !auctioneer.requests) return {};
+  const auto named = [](const Value& task) { return option(task, "name") != "task"; };
+  if (costs->items[0].is_list() && std::any_of(tasks->items.begin(), tasks->items.end(), named)) return {};
+  const std::string& row = costs->items.back().text;
+  const auto columns = static_cast<std::uint64_t>(std::count(row.begin(), row.end(), ' ')) + 1;
+  const std::uint64_t used =
+      std::min(columns, *auctioneer.requests) * std::stoull(std::string(option(auctioneer.options, "lot")));
+  if (used == 0 || used >= columns) return {};
+  return fmt::format(
+      "`costs` of `{}` has {} columns for {} tasks, so the last ones are unused; if the first column "
+      "holds row labels, give it the title `id`",
+      bidders.name, columns, used);
+}
+
+bool in_equilibrium(const ConfiguredGroup& bidders) {
+  return option(bidders.options, "strategy") == "equilibrium";
+}
+
+void check_equilibrium(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, Diagnostics& diagnostics,
+                       std::vector<std::string>& warnings) {
+  const std::string why = why_no_equilibrium(auctioneer.options, bidders.options);
+  if (!why.empty())
+    diagnostics.error(bidders.place_of("strategy"),
+                      fmt::format("no equilibrium is known for the rules of `{}`: {}", auctioneer.name, why),
+                      "expected `strategy: truthful`");
+  const std::string_view mechanism = option(auctioneer.options, "mechanism");
+  if (is_one_of({"contract_net", "confirmed_contract_net", "bertsekas"}, mechanism))
+    warnings.push_back(fmt::format("no equilibrium is known for `{}`: `{}` bids as in a first-price auction", mechanism,
+                                   bidders.name));
+}
+
+void check_auction_groups(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
+                          std::vector<std::string>& warnings) {
+  each_asked(groups, [&](const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders) {
+    check_columns(auctioneer, bidders, diagnostics);
+    if (diagnostics.empty())
+      if (std::string unused = unused_columns(auctioneer, bidders); !unused.empty())
+        warnings.push_back(std::move(unused));
+    if (in_equilibrium(bidders)) check_equilibrium(auctioneer, bidders, diagnostics, warnings);
+  });
+}
+
+const bool registered = add_group_rule("auction", check_auction_groups);
+
+}  // namespace
+
+}  // namespace conclave
