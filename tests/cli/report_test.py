@@ -176,14 +176,14 @@ metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
         scenario = SMALL.replace("star: { hosts: 5, latency: 500us }", "regions: { file: rtt.csv, hosts: 3 }")
         self.open_sweep("scenario: a.yaml\nparameters: [{ grid: { stop_at: [10s, 1ms] } }]\n",
                         scenario.replace("seed: 7", f"seed: {seed}"))
-        passed, failed = self.rows("runs")
+        failed, passed = self.rows("runs")
         self.assertEqual(("10s", "pass", ""), (passed["stop_at"], passed["verdict"], passed["failures"]))
         self.assertIn("`1,280` is ambiguous", passed["warnings"])
         self.assertEqual(("1ms", str(seed), "fail"), (failed["stop_at"], failed["seed"], failed["verdict"]))
         self.assertIn(("progress", "1"), [(row["failed check or status"], row["runs"]) for row in self.rows("failures")])
         self.assertEqual(["2"], [row["runs"] for row in self.rows("warnings") if "ambiguous" in row["warning"]])
         # The command of the failed run reproduces exactly the failures that the page shows.
-        self.browser.run("document.querySelector('[aria-label=runs] tr:last-child td button').click()")
+        self.browser.run("document.querySelector('[aria-label=runs] td button').click()")
         self.expect(CHECK_FAILED, self.conclave(*shlex.split(self.text(".command code"))[1:], "--out", "again"))
         verdict = json.loads((self.folder / "again/verdict.json").read_text())
         self.assertEqual(seed, verdict["seed"])

@@ -150,6 +150,9 @@ function bundles(outcome, trace) {
     ], outcome.bundles, "bundles"));
 }
 
+/** A job's id holds its owner in the upper 32 bits and its number in the lower. */
+const jobName = (id, trace) => (trace ? `${id % 2 ** 32} of ${trace.nameOf(Math.floor(id / 2 ** 32))}` : String(id));
+
 function hierarchy(outcome, trace, faults) {
   const bars = [];
   const begun = new Map();
@@ -167,7 +170,7 @@ function hierarchy(outcome, trace, faults) {
     trace && gantt("Task execution", bars.sort((a, b) => a.from - b.from), faults),
     trace && bars.length > 1 && load(bars, trace, faults),
     table([
-      { name: "job", value: (job) => String(job.job) },
+      { name: "job", value: (job) => jobName(job.job, trace) },
       { name: "tasks completed", value: (job) => job.completed },
       { name: "tasks failed", value: (job) => job.failed },
       ms("predicted makespan", (job) => job.predicted?.makespan),

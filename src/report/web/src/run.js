@@ -1,9 +1,9 @@
 // The report of one run.
 import { commandLine } from "./command.js";
 import { h, section } from "./dom.js";
-import { criticalPath } from "./critical_path.js";
 import { families } from "./families.js";
 import { faultIntervals } from "./fault_intervals.js";
+import { latencyBreakdown } from "./latency_breakdown.js";
 import { legendOf, picture } from "./picture.js";
 import { SpaceTime } from "./space_time.js";
 import { table } from "./table.js";
@@ -128,7 +128,7 @@ export function runReport(about) {
     trace ? h("div", {}, view.view(about.rows.share), details.element)
       : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above without --no-trace."),
     families(about.outcome, trace, trace ? faultIntervals(trace) : []),
-    trace && criticalPath(trace),
+    trace && latencyBreakdown(trace),
     section("Metrics", numbers(about.metrics, verdict)),
     section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),
   ];

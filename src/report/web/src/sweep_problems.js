@@ -31,7 +31,9 @@ function summary(sweep, title, causes, name) {
 }
 
 function byRun(sweep) {
-  const runs = sweep.runs.filter(({ result }) => failuresOf(result).length || result.warnings.length);
+  // Failures come first, so that many warnings cannot push them off the table.
+  const failed = ({ result }) => failuresOf(result).length > 0;
+  const runs = [...sweep.runs.filter(failed), ...sweep.runs.filter((run) => !failed(run) && run.result.warnings.length)];
   const described = (run) => failuresOf(run.result).map(([cause, detail]) => (detail ? `${cause}: ${detail}` : cause));
   const list = (name, texts) => runs.some((run) => texts(run).length) && {
     name,

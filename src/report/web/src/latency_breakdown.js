@@ -50,7 +50,7 @@ export function waits(trace) {
   return { spent, results: ends.length };
 }
 
-export function criticalPath(trace) {
+export function latencyBreakdown(trace) {
   const found = waits(trace);
   const all = found && Object.values(found.spent).reduce((sum, time) => sum + time, 0);
   if (!all) return null;
@@ -62,7 +62,8 @@ export function criticalPath(trace) {
     x += width;
     return svg("rect", { x: x - width, y: 0, width, height: 22, fill }, svg("title", {}, name));
   });
-  return section("Latency breakdown along the critical path",
+  return section("Latency breakdown",
+    h("p", { class: "quiet" }, "An estimate: a timer or a computation is assumed to start at the previous input of its agent. With heartbeats, most work counts as timers."),
     svg("svg", { viewBox: "0 0 1000 22", class: "share", role: "img", preserveAspectRatio: "none", "aria-label": parts.map(([name]) => `${name} ${Math.round((spent[name] / all) * 100)}%`).join(", ") }, bars),
     h("dl", {}, parts.map(([name, about, colour]) => [
       h("dt", {}, h("i", { class: "dot", style: `background: ${colour}` }), name),
