@@ -138,14 +138,14 @@ def repeated_trials(table, program, messages):
     table.add("attempts until acknowledged", "1/((1-p)(1-q))", given, n, 1 / ((1 - p) * (1 - q)), mean, variance)
     # Copies received are geometric with success 1 - q: variance q / (1 - q)^2.
     received = outcome["delivered"] + outcome["duplicates"]
-    table.add("copies received of a message", "1/(1-q)", given, n, 1 / (1 - q), received / n, q / (1 - q) ** 2 / n)
+    table.add("copies received per message", "1/(1-q)", given, n, 1 / (1 - q), received / n, q / (1 - q) ** 2 / n)
     acks = metrics["messages_by_kind"]["delivery_ack"]
-    table.add("acknowledgements sent for a message", "1/(1-q)", given, n, 1 / (1 - q), acks / n, q / (1 - q) ** 2 / n)
+    table.add("acknowledgements per message", "1/(1-q)", given, n, 1 / (1 - q), acks / n, q / (1 - q) ** 2 / n)
     once = scenario("exactly_once", options, "{ to: sink, pattern: pair }", faults, pairs, "2s", each, f"{2 * each + 20}s")
     outcome, _ = run(program, once, 2)
     n = outcome["sent"]
     suppressed = outcome["violations"].get("duplicate", 0)
-    table.add("repetitions that are suppressed", "q/(1-q)", given, n, q / (1 - q), suppressed / n, q / (1 - q) ** 2 / n)
+    table.add("duplicates suppressed per message", "q/(1-q)", given, n, q / (1 - q), suppressed / n, q / (1 - q) ** 2 / n)
 
 
 def bounded_attempts(table, program, messages):
@@ -178,7 +178,7 @@ def waits(table, program, messages):
         outcome, _ = run(program, text, 4)
         mean, variance = moments(outcome["latency_ns"]["moments"])
         predicted = base * p / (1 - factor * p) * share_of_wait + 0.001
-        table.add(f"wait until the first arrival, {jitter} jitter", f"{share_of_wait:g} T p/(1-b p) + latency",
+        table.add(f"time to first arrival, jitter {jitter}", f"{share_of_wait:g} T p/(1-b p) + latency",
                   {"p": p, "b": factor, "T": base}, outcome["sent"], predicted, mean * 1e-9, variance * 1e-18)
 
 
@@ -208,7 +208,7 @@ def resequencing(table, program, messages):
         predicted = (ein(rho) + (1 - math.exp(-rho)) / rho) / mu + 0.001
         table.add_runs(f"time until in order, rho = {rho}", "(Ein(r)+(1-e^-r)/r)/m + latency", {"rho": rho, "mu": mu}, n,
                        predicted, [outcome["latency_ns"]["moments"]["mean"] * 1e-9 for outcome in outcomes])
-        table.add_runs(f"messages held, rho = {rho}", "1-(1-e^-r)/r", {"rho": rho}, n,
+        table.add_runs(f"share of messages buffered, rho = {rho}", "1-(1-e^-r)/r", {"rho": rho}, n,
                        1 - (1 - math.exp(-rho)) / rho, [outcome["held"] / outcome["delivered"] for outcome in outcomes])
 
 
@@ -270,7 +270,7 @@ checks: []
         predicted = sum(more)
         variance = sum((2 * k + 1) * share_left for k, share_left in enumerate(more)) - predicted ** 2
         complete = outcome["complete_ns"]
-        table.add(f"rounds until all {receivers} have it", "sum of 1-(1-p^k)^n", {"p": p, "n": receivers},
+        table.add(f"rounds until all {receivers} receivers have it", "sum of 1-(1-p^k)^n", {"p": p, "n": receivers},
                   complete["count"], predicted, 1 + (complete["mean"] * 1e-9 - latency) / wait, variance / complete["count"])
 
 

@@ -52,6 +52,12 @@ def add_faults(draft: Draft, model: FaultModel, busy_for: float) -> None:
             draft.faults.append(link_fault(draft, kind))
         elif others:
             add_interruption(draft, model, kind, others.pop(0), busy_for)
+    if "partition" in chosen and model.any_partition and draft.random.random() < 0.3:
+        add_partition(draft, model, victims[::-1], busy_for)
+    if "loss" in chosen and model.interruptions and draft.random.random() < 0.3:
+        start, end = period(draft, busy_for)
+        draft.faults.append({"link": "loss", "probability": "30%", "agents": f"{model.group}[{victims[0]}]",
+                             "from": start, "until": end})
 
 
 def link_fault(draft: Draft, kind: str) -> Json:
