@@ -58,8 +58,11 @@ class RetransmissionTest(DeliveryTest):
         self.assertLess(result["retransmissions"], 170)  # 150 messages were lost
 
     def test_a_dead_receiver_gets_each_message_once_and_then_probes(self):
-        result = self.simulate(pipe("500us", "100Mbps", (500, "20ms", "100kB"), outages=[{"host": "host-1", "at": "1s"}]))
-        self.assertLess(result["retransmissions"], 50)  # one per `cap` of 10 s, less jitter
+        # One probe per `cap` of 10 s, less jitter. Only small messages accompany it, 32 at most.
+        for payload, most in (("100kB", 50), ("100B", 50 + 32)):
+            with self.subTest(payload):
+                scenario = pipe("500us", "100Mbps", (500, "20ms", payload), outages=[{"host": "host-1", "at": "1s"}])
+                self.assertLess(self.simulate(scenario)["retransmissions"], most)
 
     def test_a_thousand_senders_wait_for_their_collector(self):
         scenario = pipe("5ms", "1Gbps", (20, "1s", "200B"), producers=1000, consumer={"handling": "500us"})

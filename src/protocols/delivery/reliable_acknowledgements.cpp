@@ -17,6 +17,7 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
   stream.granted = std::clamp(ack.credit, 1u, options_.window);
   stream.heard = view.now;
   stream.probe = 0;
+  stream.unanswered = 0;
   Pending* pending = stream.pending.contains(ack.sequence) ? &stream.pending[ack.sequence] : nullptr;
   if (pending && !pending->body) pending = nullptr;
   const bool latest = pending && ack.attempt == pending->attempts;

@@ -118,6 +118,7 @@ class ReliableLayer : public Layer {
     std::uint64_t probe = 0;  ///< the message that is retransmitted while the receiver is silent; 0 if it answers
     std::uint32_t probe_messages = 0;  ///< retransmitted beside the last attempt of the probe
     std::uint32_t probe_bytes = 0;
+    std::uint32_t unanswered = 0;  ///< retransmitted beside probes since the last acknowledgement
     std::uint32_t suspended = 0;
     std::uint64_t first_suspended = 0;  ///< no lower number is suspended
     SequenceBuffer<Pending> pending;

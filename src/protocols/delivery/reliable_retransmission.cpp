@@ -20,6 +20,8 @@ constexpr std::uint64_t kBudgetFloor = 10;
 /// Limits on the retransmissions that accompany one probe to a silent receiver.
 constexpr std::uint32_t kProbeMessages = 8;
 constexpr std::uint64_t kProbeBytes = 8192;
+/// After this many of them are unanswered, random loss is an unlikely cause, and only the probe is sent.
+constexpr std::uint32_t kUnansweredMax = 32;
 /// A send buffer shorter than this fraction of the timeout does not defer a retransmission.
 constexpr std::int64_t kBacklogPart = 8;
 /// Fast retransmission tolerates at least this much reordering.
@@ -93,7 +95,7 @@ bool ReliableLayer::defer(const View& view, AgentId to, Outgoing& stream, std::u
 }
 
 /// Decides whether a message is retransmitted to a silent receiver. One message is the probe and follows its own
-/// backoff. A few small ones may accompany each of its attempts.
+/// backoff. A few small ones may accompany its first attempts.
 bool ReliableLayer::may_probe(Outgoing& stream, std::uint64_t sequence) {
   const bool probing = stream.pending.contains(stream.probe) && stream.pending[stream.probe].body;
   if (!probing || stream.probe == sequence) {
@@ -103,9 +105,11 @@ bool ReliableLayer::may_probe(Outgoing& stream, std::uint64_t sequence) {
     return true;
   }
   const std::uint64_t bytes = stream.probe_bytes + stream.pending[sequence].bytes;
+  if (stream.unanswered >= kUnansweredMax) return false;
   if (stream.probe_messages >= kProbeMessages || bytes > kProbeBytes) return false;
   if (stream.pending[sequence].stage == Stage::suspended && stream.flying >= stream.granted) return false;
   stream.probe_messages++;
+  stream.unanswered++;
   stream.probe_bytes = static_cast<std::uint32_t>(bytes);
   return true;
 }
