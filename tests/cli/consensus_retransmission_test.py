@@ -18,6 +18,11 @@ class Raft(ConsensusTest):
     def test_a_dead_follower_costs_no_more_than_a_live_one(self):
         self.assertLess(self.complete(self.dead_follower({}))["bytes"], 3 * 3000 * 0.201 * MB)
 
+    def test_a_silent_follower_gets_empty_probes_even_if_the_link_could_carry_its_entries(self):
+        content = scenario("raft", 3, {"requests": 60, "every": "10ms", "payload": "100B", "start": "1s"}, seed=1,
+                           faults=[{"behaviour": "crash", "agents": "replica[2]", "at": "0s"}])
+        self.assertLess(self.complete(content)["bytes"], 1 * MB)  # 60 entries with each of 1,200 heartbeats are 14 MB
+
     def test_eager_retransmission_to_a_dead_follower_starves_the_live_one(self):
         result = self.simulate(self.dead_follower({**EAGER, "batch_bytes": "1GB"}))
         self.assertLess(result["consensus"]["requests_completed"], 1500)
@@ -41,6 +46,21 @@ class Tendermint(ConsensusTest):
             return self.complete(scenario("tendermint", 4, {"requests": 1, "payload": "1MB"}, options=options, faults=[cut],
                                           star={"bandwidth": "100Mbps"}, stop_at="80s"))["sent"]["tendermint_status"]
         self.assertLess(3 * gossip_during_partition({}), gossip_during_partition(EAGER))
+
+    def test_a_replica_that_lost_the_request_and_the_proposal_fetches_the_decision(self):
+        lost = {"link": "loss", "kinds": ["request", "tendermint_proposal"], "receivers": "replica[3]"}
+        result = self.complete(scenario("tendermint", 4, {"requests": 1}, faults=[lost]))
+        self.assertEqual(1, result["consensus"]["rounds"][0]["confidence"])
+
+    def test_retries_that_a_reliable_layer_held_back_are_answered_once(self):
+        # When it is cut off, replica 0 has the first request but not its decision, so it keeps asking.
+        cut = {"link": "partition", "between": ["replica[0]", ["replica[1..3]", "client"]], "from": "20ms", "until": "60s"}
+        content = scenario("tendermint", 4, {"requests": 10, "every": "100ms", "payload": "500kB"}, faults=[cut], stop_at="120s")
+        for group in content["agents"]:
+            group["stack"].insert(0, "exactly_once")
+        result = self.complete(content)
+        self.assertEqual(1, result["consensus"]["rounds"][-1]["confidence"])
+        self.assertLess(result["bytes"], 400 * MB)
 
     def test_recovery_from_a_partition_takes_a_few_gossip_periods_at_any_size(self):
         for n in (16, 100, 300):

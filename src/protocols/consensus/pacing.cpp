@@ -40,6 +40,17 @@ bool RetransmitPacing::relays(const View& view, std::uint64_t request_bytes) con
   return copies >= replicas_ || view.random.below(replicas_) < copies;
 }
 
+void RecentAnswers::note(const View& view, AgentId peer, std::uint64_t position, std::uint64_t bytes,
+                         const RetransmitPacing& pacing) {
+  if (!pacing.fits_packet(bytes))
+    answers_[peer] = {position, view.now + pacing.transmission(bytes) + pacing.period() / 2};
+}
+
+bool RecentAnswers::covers(const View& view, AgentId peer, std::uint64_t position) const {
+  const auto answer = answers_.find(peer);
+  return answer != answers_.end() && answer->second.position == position && view.now < answer->second.until;
+}
+
 PeerRotation::PeerRotation(std::uint32_t count) : count_(std::max<std::uint32_t>(count, 1)) {
   // Steps of the golden ratio spread any number of successive positions evenly.
   stride_ = std::max<std::uint64_t>(count_ * 618 / 1000, 1);

@@ -2,15 +2,17 @@
 //
 //   - A retry timer starts when the messages sent before it have left the link.
 //   - A replica whose link is congested does not answer requests for retransmission; the requester asks again.
-//   - An answer is limited in bytes.
+//   - An answer is limited in bytes, and is not repeated for requests that arrive together.
 //   - Small messages are repeated freely. Large ones come from few senders and back off.
 //
 // Every limit is a share of the protocol's own retry period. `retransmit: eager` switches all of them off.
 #pragma once
 
 #include <algorithm>
+#include <bit>
 #include <cstdint>
 #include <limits>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -40,11 +42,14 @@ class ByteBudget {
     if (!first_ && bytes > left_) return false;
     first_ = false;
     left_ -= std::min(left_, bytes);
+    taken_ += bytes;
     return true;
   }
+  std::uint64_t taken() const { return taken_; }
 
  private:
   std::uint64_t left_;
+  std::uint64_t taken_ = 0;
   bool first_ = true;
 };
 
@@ -54,6 +59,7 @@ class RetransmitPacing {
   RetransmitPacing(RetransmitMode mode, Duration period, const Deployment& deployment, const Group& replicas);
 
   bool paced() const { return paced_; }
+  Duration period() const { return period_; }
   /// Sets a retry timer, which starts when this agent's link has sent everything.
   void set_timer(TimerKey key, Duration after, Outbox& out) const;
   /// The time for which this many bytes occupy the link.
@@ -67,6 +73,13 @@ class RetransmitPacing {
   /// The wait after `attempts` unsuccessful retries that each cause `bytes` of traffic. It doubles with each attempt
   /// until retries take no more than 10% of the link.
   Duration backoff(std::uint64_t attempts, std::uint64_t bytes) const;
+  /// Whether the retry with this number, counted from 1, repeats a payload that is not essential to it. A payload above
+  /// one packet goes only with the 1st, 2nd, 4th and so on.
+  bool repeats(std::uint64_t attempt, std::uint64_t bytes) const {
+    return fits_packet(bytes) || std::has_single_bit(attempt);
+  }
+  /// True if repeating this many bytes costs no additional packet.
+  bool fits_packet(std::uint64_t bytes) const { return !paced_ || bytes <= kPacketBytes; }
   /// Whether this replica passes on a request that all replicas may have. True for all if their copies take at most 10%
   /// of the period; otherwise for a random share of them, at least two on average.
   bool relays(const View& view, std::uint64_t request_bytes) const;
@@ -74,6 +87,8 @@ class RetransmitPacing {
   std::uint64_t sessions() const { return sessions_; }
 
  private:
+  static constexpr std::uint64_t kPacketBytes = 1500;
+
   bool paced_;
   std::uint32_t replicas_;
   Duration period_;
@@ -81,6 +96,24 @@ class RetransmitPacing {
   std::uint64_t sessions_;
   std::uint64_t small_bytes_;
   std::uint64_t answer_bytes_;
+};
+
+/// The last answer above one packet that each peer was given. A reliable layer can hold back a peer's retries during a
+/// partition and deliver them all at once. Only the first of them is answered.
+class RecentAnswers {
+ public:
+  /// `position` is how far the peer says that it has come.
+  void note(const View& view, AgentId peer, std::uint64_t position, std::uint64_t bytes,
+            const RetransmitPacing& pacing);
+  /// True if the peer was given an answer for this position that left less than half a period ago.
+  bool covers(const View& view, AgentId peer, std::uint64_t position) const;
+
+ private:
+  struct Answer {
+    std::uint64_t position = 0;
+    Time until{};
+  };
+  std::map<AgentId, Answer> answers_;
 };
 
 /// An order of `count` peers in which successive ones are far apart. Neighbours in rank often share a region, a side of

@@ -59,11 +59,13 @@ def generate(draft: Draft) -> Case:
     blocked_for = 10 + draft.longest_fault if draft.faults or draft.outages else 0
     recovery = blocked_for * (votes + clients * outstanding * n * payload / 4)
     idle = stop_at * protocol.idle_messages * n * VOTE_BYTES
+    # A replica that falsifies some of the layer's messages and acknowledgements keeps both ends retransmitting to the end.
+    falsifiers = sum(fault.get("behaviour") in ("corrupt_bytes", "equivocate") for fault in draft.faults) if layers else 0
+    idle += stop_at * falsifiers * (n + clients) * (payload + 4 * VOTE_BYTES)
 
     def oracle(outcome: Json) -> Iterator[str]:
         yield from expect(outcome["consensus"]["requests_completed"], clients * REQUESTS, "requests completed")
 
-    checks = ["agreement", "validity", "integrity", "total_order", "accountability", "belief",
-              "certificates" if protocol.byzantine else {"certificates": {"quorum": "majority"}}]
+    checks = ["agreement", "validity", "integrity", "total_order", "accountability", "belief", "certificates"]
     title = f"{' '.join([*layers, protocol.name])}, {n} replicas, {clients} x {outstanding} clients, {payload} B"
     return draft.finish(title, stop_at, checks, oracle, 3 * (work + recovery) + idle)

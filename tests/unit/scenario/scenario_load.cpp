@@ -133,6 +133,9 @@ agents:
       window: 256
       view_timeout: 2s
       resend: 500ms
+      retransmit: paced
+      certificates: list
+      new_view: full
       state: 0B
       reply: 0B
       commits: signatures
@@ -150,6 +153,7 @@ agents:
     consensus_client:
       replicas: replica
       retry: 1s
+      retransmit: paced
       outstanding: 1
       read_only: 0%
       quorum_replies: false

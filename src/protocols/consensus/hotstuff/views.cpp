@@ -2,7 +2,6 @@
 // everybody; when a quorum has given up, the certificate of that brings all into the first view of the next reign.
 
 #include <algorithm>
-#include <bit>
 
 #include "core/quorum.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
@@ -39,14 +38,13 @@ void HotStuff::enter_after(const View& view, const HotStuffTimeoutCertificatePtr
   enter(view, pacemaker_.after_timeout(after->view), after, out);
 }
 
-/// The request that goes with a timeout, or nullptr. One that exceeds a packet goes only with the 1st, 2nd, 4th and so
-/// on of a view.
+/// The request that goes with a timeout, or nullptr.
 ClientRequestPtr HotStuff::request_to_attach(const View& view) {
-  constexpr std::uint64_t kPacketBytes = 1500;
-  const ClientRequestPtr request = service_.oldest();
-  const bool due = std::has_single_bit(++timeouts_sent_);
-  if (!request || !pacing_.paced()) return request;
-  return (due || request->bytes() <= kPacketBytes) && pacing_.relays(view, request->bytes()) ? request : nullptr;
+  ClientRequestPtr request = service_.oldest();
+  timeouts_sent_++;
+  if (request && pacing_.repeats(timeouts_sent_, request->bytes()) && pacing_.relays(view, request->bytes()))
+    return request;
+  return nullptr;
 }
 
 /// Tells all, again each time the timer fires: messages may have been lost.

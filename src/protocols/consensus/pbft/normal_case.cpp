@@ -47,14 +47,14 @@ void Pbft::propose_waiting(const View& view, Outbox& out) {
   while (proposed_ < executed_ + pipeline_ && proposed_ < low() + window_) {
     const std::size_t waiting = service_.waiting_since(cursor_, batch_most_);
     if (waiting == 0) return;
-    if (pacing_.congested(view, queued)) {  // its own votes would wait behind further proposals
-      link_busy_ = true;
-      return out.set_timer_after_send({kLinkTimer}, Duration::zero());
-    }
     if (waiting < batch_most_ && batch_delay_ > Duration::zero() && !batch_due_) {
       if (!batch_timer_) out.set_timer({kBatchTimer}, batch_delay_);
       batch_timer_ = true;
       return;
+    }
+    if (pacing_.congested(view, queued)) {  // its own votes would wait behind further proposals
+      link_busy_ = true;
+      return out.set_timer_after_send({kLinkTimer}, Duration::zero());
     }
     queued += propose(view, out) * (n_ - 1);
   }

@@ -60,7 +60,7 @@ void Pbft::resend(const View& view, Outbox& out) {
     give_up(view, out);
     progressed(view);
   } else if (view.now >= quiet_until_) {
-    if (!active_) out.broadcast(view.peers, view_change_again(view));
+    if (!active_) out.broadcast(view.peers, view_change_again(view, attempt_));
     tell_status(view, out);
     attempt_++;
   }
@@ -74,9 +74,10 @@ void Pbft::expect_transfer(const View& view, Duration transfer) {
 }
 
 /// Its own VIEW-CHANGE, or a notice of it. Requires that it has one.
-RecordPtr Pbft::view_change_again(const View& view) const {
+RecordPtr Pbft::view_change_again(const View& view, std::uint64_t attempt) const {
   const PbftViewChangePtr& own = changes_.of(view.peers.rank(view.self));
-  return pacing_.small(own->bytes()) ? RecordPtr(own) : share(PbftViewChangeNotice{.view = own->view});
+  const bool whole = pacing_.small(own->bytes()) && pacing_.repeats(attempt + 1, own->bytes());
+  return whole ? RecordPtr(own) : share(PbftViewChangeNotice{.view = own->view});
 }
 
 void Pbft::on_view_change_notice(AgentId from, const PbftViewChangeNotice& notice, Outbox& out) const {
@@ -127,11 +128,12 @@ Pbft::Turn Pbft::turn_of(const View& view, AgentId requester, std::uint64_t atte
 
 void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out) {
   note_heard(view.peers.rank(from), status.highest);
-  if (pacing_.congested(view)) return;
+  if (pacing_.congested(view) || answers_.covers(view, from, status.executed)) return;
   const Turn turn = turn_of(view, from, status.attempt);
   ByteBudget budget(pacing_.answer_bytes());
 
-  if (status.view < view_ || (status.view == view_ && !status.active)) send_view_again(view, from, turn, out);
+  if (status.view < view_ || (status.view == view_ && !status.active))
+    send_view_again(view, from, status.attempt, turn, budget, out);
   if (status.executed < low() && turn.small) out.send(from, stable_);
   for (const auto& [sequence, votes] : checkpoints_)
     if (const auto& own = votes.of(view.peers.rank(view.self)); own && sequence > status.stable) out.send(from, own);
@@ -144,14 +146,16 @@ void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, O
     if (batch && passes_on(turn, batch->bytes()) && budget.take(batch->bytes()))
       out.send(from, share(PbftContent{.sequence = missing.sequence, .batch = batch}));
   }
+  answers_.note(view, from, status.executed, budget.taken(), pacing_);
 }
 
 /// To a replica that waits for this view, or has not heard of it.
-void Pbft::send_view_again(const View& view, AgentId to, Turn turn, Outbox& out) const {
+void Pbft::send_view_again(const View& view, AgentId to, std::uint64_t attempt, Turn turn, ByteBudget& budget,
+                           Outbox& out) const {
   if (!active_) {
-    out.send(to, view_change_again(view));
+    out.send(to, view_change_again(view, attempt));
   } else if (new_view_ && (passes_on(turn, new_view_bytes()) || primary() == view.self)) {
-    out.send(to, new_view_sent());
+    if (budget.take(new_view_bytes())) out.send(to, new_view_sent());
   }
 }
 

@@ -167,7 +167,7 @@ class Pbft final : public Protocol, public Absorber {
   Turn turn_of(const View& view, AgentId requester, std::uint64_t attempt) const;
   bool passes_on(Turn turn, std::uint64_t bytes) const { return pacing_.small(bytes) ? turn.small : turn.large; }
   void expect_transfer(const View& view, Duration transfer);
-  RecordPtr view_change_again(const View& view) const;
+  RecordPtr view_change_again(const View& view, std::uint64_t attempt) const;
   void on_view_change_notice(AgentId from, const PbftViewChangeNotice& notice, Outbox& out) const;
   RecordPtr new_view_sent() const { return short_new_view_ ? RecordPtr(short_new_view_) : new_view_; }
   std::uint64_t new_view_bytes() const { return short_new_view_ ? short_new_view_->bytes() : new_view_->bytes(); }
@@ -176,7 +176,8 @@ class Pbft final : public Protocol, public Absorber {
   bool stuck() const;
   void tell_status(const View& view, Outbox& out);
   void on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out);
-  void send_view_again(const View& view, AgentId to, Turn turn, Outbox& out) const;
+  void send_view_again(const View& view, AgentId to, std::uint64_t attempt, Turn turn, ByteBudget& budget,
+                       Outbox& out) const;
   void send_slots_again(const View& view, AgentId to, const PbftStatus& status, Turn turn, ByteBudget& budget,
                         Outbox& out);
   void on_content(const View& view, const PbftContent& content, Outbox& out);
@@ -267,6 +268,7 @@ class Pbft final : public Protocol, public Absorber {
   Time progressed_at_{};                              ///< and the time since when they have been the same
   std::uint64_t attempt_ = 0;                         ///< resends in a row without progress
   Time quiet_until_{};                                ///< no STATUS before: a large transfer is under way
+  RecentAnswers answers_;
 
   std::set<std::pair<AgentId, Offence>> accused_;  ///< each is accused of each offence once
 };

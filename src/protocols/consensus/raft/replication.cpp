@@ -88,8 +88,9 @@ std::uint32_t Raft::entries_from(std::uint64_t next) const {
 std::uint32_t Raft::entries_for(const RaftFollower& follower, bool congested) const {
   if (congested || follower.full(options_.entries_in_flight)) return 0;
   const std::uint32_t count = entries_from(follower.next);
-  const bool repeated = follower.probing && !follower.answered;
-  return repeated && !pacing_.small(log_.bytes(follower.next, count)) ? 0 : count;
+  if (!follower.probing || follower.answered) return count;
+  const std::uint64_t bytes = log_.bytes(follower.next, count);
+  return pacing_.fits_packet(bytes) && pacing_.small(bytes) ? count : 0;
 }
 
 RecordPtr Raft::append_from(std::uint64_t next, std::uint32_t count) const {

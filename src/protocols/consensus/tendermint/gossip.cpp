@@ -60,15 +60,20 @@ void Tendermint::ask(const View& view, Outbox& out) {
 }
 
 RecordPtr Tendermint::status() {
-  return share(TendermintStatus{.height = height_, .held = held_of(rounds_), .request = service_.oldest()});
+  ClientRequestPtr request = service_.oldest();
+  if (request && !pacing_.repeats(gossip_attempts_, request->bytes())) request = nullptr;
+  return share(TendermintStatus{.height = height_, .held = held_of(rounds_), .request = std::move(request)});
 }
 
 void Tendermint::on_status(const View& view, AgentId from, const TendermintStatus& status, Outbox& out) {
   if (status.request) on_request(view, status.request, out);
   if (status.height > height_) return void(behind_ = true);
-  if (pacing_.congested(view)) return;
+  if (pacing_.congested(view) || answers_.covers(view, from, status.height)) return;
   if (status.height < height_) return send_decisions(view, from, status.height, out);
   TendermintGossip missing = missing_of(rounds_, status.held, view.peers);
+  std::uint64_t bytes = 0;
+  for (const TendermintProposalPtr& proposal : missing.proposals) bytes += proposal->value->batch->bytes();
+  answers_.note(view, from, status.height, bytes, pacing_);
   if (!missing.votes.empty() || !missing.proposals.empty()) out.send(from, share(std::move(missing)));
 }
 
@@ -81,6 +86,7 @@ void Tendermint::send_decisions(const View& view, AgentId to, std::uint64_t heig
     answer.decisions.push_back(proven(view, history_[at - first]));
     bytes += history_[at - first].value->batch->bytes();
   }
+  answers_.note(view, to, height, bytes, pacing_);
   out.send(to, share(std::move(answer)));
 }
 

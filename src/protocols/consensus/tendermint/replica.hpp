@@ -129,6 +129,7 @@ class Tendermint final : public Protocol, public Absorber {
   bool behind_ = false;  ///< somebody is at a later height
   std::uint64_t next_asked_ = 0;
   std::uint64_t gossip_attempts_ = 0;   ///< times that it has asked at this height
+  RecentAnswers answers_;
   std::deque<TendermintPast> history_;  ///< the last heights
   Accusations accusations_;
 };
