@@ -7,6 +7,18 @@ target_compile_options(conclave_test_options INTERFACE $<$<CONFIG:Release>:-O0>)
 target_include_directories(conclave_test_options INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(conclave_test_options INTERFACE doctest::doctest)
 
+# Tests are compiled one folder at a time, like the product. These files define a helper whose name another file of their
+# folder has too, so they are compiled separately.
+set(SEPARATE
+    unit/auction/auction_bidder unit/auction/auction_parts unit/behaviours/behaviours_moments
+    unit/checkers/checker_integrity unit/checkers/checker_memory unit/checkers/checker_progress unit/checkers/checker_subjects
+    unit/consensus/consensus_pbft unit/consensus/consensus_tendermint unit/core/core_quorum_proof unit/delivery/delivery_parts
+    unit/outcomes/outcomes unit/scenario/scenario_bad_input unit/scenario/scenario_load unit/scenario/scenario_override
+    unit/trace/trace_shiviz engine/behaviour_test engine/executors_test engine/link_faults_test engine/outage_test
+    engine/rehearsal_test engine/simgrid_traffic_test)
+list(TRANSFORM SEPARATE APPEND .cpp)
+set_source_files_properties(${SEPARATE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
 set_source_files_properties(source_dir.cpp PROPERTIES COMPILE_DEFINITIONS CONCLAVE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 # What programs of tests share: doctest's runner, the lab's world, and a precompiled header.
@@ -29,6 +41,7 @@ list(REMOVE_ITEM NOTEBOOK_SOURCES ${LAB_SOURCES})
 add_executable(conclave_unit ${UNIT_SOURCES} ${NOTEBOOK_SOURCES} fuzz/properties.cpp fuzz/import_properties.cpp)
 target_link_libraries(conclave_unit PRIVATE ${CONCLAVE_PARTS} conclave_lab conclave_test_main)
 target_precompile_headers(conclave_unit REUSE_FROM conclave_lab)
+conclave_unity_build(conclave_unit)
 add_test(NAME unit COMMAND conclave_unit)
 add_test(NAME "unit: an empty selection fails" COMMAND conclave_unit "--test-case=no such test")
 set_tests_properties("unit: an empty selection fails" PROPERTIES WILL_FAIL ON)
@@ -39,6 +52,7 @@ file(GLOB ENGINE_TEST_SOURCES CONFIGURE_DEPENDS engine/*.cpp)
 add_library(conclave_engine_test_cases OBJECT ${ENGINE_TEST_SOURCES})
 target_link_libraries(conclave_engine_test_cases PRIVATE ${CONCLAVE_PARTS} conclave_test_main)
 target_precompile_headers(conclave_engine_test_cases REUSE_FROM conclave_lab)
+conclave_unity_build(conclave_engine_test_cases)
 add_executable(conclave_engine_test $<TARGET_OBJECTS:conclave_engine_test_cases>)
 target_link_libraries(conclave_engine_test PRIVATE ${CONCLAVE_PARTS} conclave_test_main)
 doctest_discover_tests(conclave_engine_test TEST_PREFIX "engine: ")
