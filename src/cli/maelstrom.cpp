@@ -23,6 +23,7 @@
 #include "run/judged_run.hpp"
 #include "run/output_guard.hpp"
 #include "scenario/maelstrom_scenario.hpp"
+#include "scenario/shipped.hpp"
 
 namespace conclave {
 
@@ -115,12 +116,32 @@ std::string repeat_command(const MaelstromCommand& command, const MaelstromTest&
   return text;
 }
 
+/// An option is unused if the scenario is the same without it.
+void warn_about_unused_options(const MaelstromCommand& command, const MaelstromTest& test, const std::string& yaml) {
+  const auto check = [&](std::string_view option, auto member) {
+    MaelstromTest without = test;
+    without.*member = MaelstromTest().*member;
+    if (without.*member != test.*member && maelstrom_scenario(without) == yaml)
+      fmt::print(stderr, "conclave: warning: {} has no effect on this test\n", option);
+  };
+  check("--topology", &MaelstromTest::topology);
+  check("--consistency-models", &MaelstromTest::consistency);
+  check("--latency-dist", &MaelstromTest::latency_shape);
+  check("--nemesis-interval", &MaelstromTest::interval_s);
+  check("--key-count", &MaelstromTest::keys);
+  check("--max-txn-length", &MaelstromTest::operations_most);
+  check("--max-writes-per-key", &MaelstromTest::writes_per_key);
+  if (command.scenario && (!command.out.empty() || command.json || command.twice || command.no_trace))
+    fmt::print(stderr, "conclave: warning: --out, --json, --twice and --no-trace have no effect with --scenario\n");
+}
+
 int execute(MaelstromCommand command, const std::string& file, const std::vector<std::string>& arguments) {
-  command.test.program = {file};
+  command.test.program = {or_shipped(file).string()};
   command.test.program.insert(command.test.program.end(), arguments.begin(), arguments.end());
   MaelstromTest test = understood(command);
   test.seed = command.seed.value_or(1);
   const std::string yaml = maelstrom_scenario(test);
+  warn_about_unused_options(command, test, yaml);
   if (command.scenario) {
     fmt::print("{}", yaml);
     return kExitOk;

@@ -14,6 +14,7 @@
 #include "cli/commands.hpp"
 #include "cli/progress.hpp"
 #include "cli/run_seeds.hpp"
+#include "cli/run_sources.hpp"
 #include "cli/run_summary.hpp"
 #include "cli/style.hpp"
 #include "core/hash.hpp"
@@ -85,6 +86,9 @@ int run_and_print(const RunCommand& command, const Scenario& scenario) {
   if (command.twice && !(second = second_fingerprint(scenario))) return kExitInterrupted;
   const auto wall_start = std::chrono::steady_clock::now();
   Run run(scenario);
+  if (command.threads > 1 && run.plan().executor == "exact")
+    fmt::print(stderr, "conclave: warning: --threads has no effect, because the exact executor runs ({})\n",
+               run.plan().executor_reason);
   hear_interrupts();  // not earlier: SimGrid installs a handler too
   Progress progress(std::chrono::seconds(1));
   RunOptions options{.threads = command.threads};
@@ -137,6 +141,7 @@ int execute(const RunCommand& command) {
     fmt::print(stderr, "conclave: warning: --compress has no effect with --no-trace\n");
   if (command.seeds > 1 && (command.compress || command.threads > 1))
     fmt::print(stderr, "conclave: warning: --compress and --threads have no effect with --seeds\n");
+  if (command.seed) warn_about_set_seed(command.set, "--seed");
   const InputRecord inputs;
   require_scenario(command.file);
   const GivenScenario given(command.file);

@@ -8,6 +8,12 @@
 
 namespace conclave {
 
+void warn_about_set_seed(const std::vector<std::string>& set, std::string_view option) {
+  for (const std::string& change : set)
+    if (change.starts_with("seed="))
+      fmt::print(stderr, "conclave: warning: {} has no effect, because {} determines the seed\n", change, option);
+}
+
 void RunSourceOptions::declare(const Command& command) {
   command.changes("--set", set, "override one value in each scenario, as in agents.replica.count=7");
   command.changes("--set-b", set_second, "override one value in the second scenario only");
@@ -16,6 +22,8 @@ void RunSourceOptions::declare(const Command& command) {
 }
 
 std::vector<RunSource> RunSourceOptions::sources() const {
+  if (seed) warn_about_set_seed(set, "--seed");
+  if (seed) warn_about_set_seed(set_second, "--seed");
   std::vector<RunSource> all{{first, {.set = set, .seed = seed}}};
   if (!second.empty()) {
     all.push_back({second, all.front().overrides});

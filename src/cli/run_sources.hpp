@@ -11,6 +11,9 @@
 
 namespace conclave {
 
+/// Warns if an override sets the seed, which `option` determines instead.
+void warn_about_set_seed(const std::vector<std::string>& set, std::string_view option);
+
 struct RunSourceOptions {
   std::string first;
   std::string second;  ///< may be empty

@@ -2,11 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
 
 #include "cli/commands.hpp"
 #include "cli/progress.hpp"
+#include "cli/run_sources.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
 #include "explorer/failure_shrinker.hpp"
@@ -47,6 +49,7 @@ void print(const ShrinkCommand& command, const ShrunkScenario& small) {
 }
 
 int execute(const ShrinkCommand& command) {
+  if (command.overrides.seed) warn_about_set_seed(command.overrides.set, "--seed");
   const InputRecord inputs;
   require_scenario(command.file);
   const Loaded loaded = load_scenario(command.file, command.overrides);
@@ -54,7 +57,12 @@ int execute(const ShrinkCommand& command) {
     fmt::print(stderr, "{}", loaded.errors);
     return kExitUsage;
   }
-  check_output(command.out, OutputKind::scenario, scenario_inputs(*loaded.scenario, inputs), "--out");
+  check_output_of(*loaded.scenario, inputs, command.out, OutputKind::scenario, "--out");
+  std::vector<std::string> checks;
+  for (const auto& check : loaded.scenario->checks) checks.push_back(check.name);
+  if (!command.check.empty() && std::find(checks.begin(), checks.end(), command.check) == checks.end())
+    throw UserError(fmt::format("--check: {} has no check `{}`\n      = {}", command.file, command.check,
+                                suggestion(command.check, checks)));
   hear_interrupts();
   Progress progress(std::chrono::seconds(1));
   const std::optional<ShrunkScenario> small = shrink_failure(*loaded.scenario, command, [&](std::uint64_t runs) {

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "cli/commands.hpp"
+#include "cli/run_sources.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
@@ -94,6 +95,7 @@ class Swarm {
 };
 
 int execute(const SwarmCommand& command) {
+  warn_about_set_seed(command.set, "--first");
   const InputRecord inputs;  // all runs see the files as they are now
   check_output_of({command.files.begin(), command.files.end()}, {.set = command.set}, command.junit, "--junit");
   // A scenario that is refused is refused once, not once for each seed.

@@ -80,7 +80,7 @@ int run_tests(const TestCommand& command) {
   const ScenarioSelection selection = select_scenarios(command.paths);
   check_output_of(selection.scenarios, {}, command.junit, "--junit");
   for (const fs::path& folder : selection.folders())
-    check_output(command.junit, OutputKind::other, {folder / kExpectedFile}, "--junit");
+    check_output(command.junit, OutputKind::other, {folder / kExpectedFile, command.against}, "--junit");
   std::optional<Output> junit;
   if (!command.junit.empty()) junit.emplace(command.junit);  // now: it would be a pity to find out at the end
 
@@ -112,6 +112,8 @@ int execute(const TestCommand& command) {
   if (command.json && command.tap) fmt::print(stderr, "conclave: warning: --tap has no effect with --json\n");
   if (command.update && (command.decisions || !command.against.empty()))
     fmt::print(stderr, "conclave: warning: --decisions and --against have no effect with --update\n");
+  if (command.against.find('/') != std::string::npos && !fs::exists(command.against))
+    fmt::print(stderr, "conclave: warning: --against: there is no program {}\n", command.against);
   hear_interrupts();
   return run_tests(command);
 }

@@ -251,15 +251,15 @@ bool confirm(const std::string& file, Json& found) {
   return true;
 }
 
-void check_outputs(const ExplorationOptions& request, const InputPaths& inputs) {
+void check_outputs(const ExplorationOptions& request, const Scenario& scenario, const InputRecord& inputs) {
   namespace fs = std::filesystem;
   for (const std::string& out : {request.out, good_file(request.out)}) {
-    check_output(out, OutputKind::scenario, inputs, "--out");
+    check_output_of(scenario, inputs, out, OutputKind::scenario, "--out");
     if (!request.state.empty() &&
         fs::weakly_canonical(fs::absolute(out)) == fs::weakly_canonical(fs::absolute(request.state)))
       throw UserError(out + " would hold both the counterexample and the saved state: change --out or --state");
   }
-  check_output(request.state, OutputKind::search_state, inputs, "--state");
+  check_output_of(scenario, inputs, request.state, OutputKind::search_state, "--state");
 }
 
 }  // namespace
@@ -268,7 +268,7 @@ std::optional<Json> explore(const ExplorationOptions& request, const Exploration
   const InputRecord inputs;
   require_scenario(request.file);
   const Searched searched = prepare(request);
-  check_outputs(request, scenario_inputs(*searched.quick, inputs));
+  check_outputs(request, *searched.quick, inputs);
   hear_interrupts();
   const Scenario& scenario = *searched.quick;
   SearchOptions options{.liars = byzantine_count(request, scenario), .seed = request.seed, .jobs = request.jobs};

@@ -84,6 +84,10 @@ bool write_expectations(const std::filesystem::path& folder, const Expectations&
   std::string present = read_all(file);
   std::erase(present, '\r');
   if (text == present) return false;
+  std::vector<std::string> problems;
+  if (present.find("`conclave test") == std::string::npos && read_expectations(folder, problems).empty() &&
+      !problems.empty())
+    throw OutputError(file, "holds no expected results of `conclave test` and would be overwritten; move it first");
   Output out(file);
   out.write(text);
   out.close();

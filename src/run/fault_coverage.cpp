@@ -82,7 +82,7 @@ std::vector<std::string> FaultCoverage::missed(const RunResult& result) const {
     for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
     all.push_back(fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
                               fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
-                              reason(kinds, sent, "no such message crossed these links while it was active")));
+                              reason(kinds, sent, "it selected no message while it was active")));
   }
   return all;
 }

@@ -108,21 +108,32 @@ InputPaths scenario_inputs(const Scenario& scenario, const InputRecord& record) 
   return paths;
 }
 
-InputPaths scenario_inputs(const fs::path& file, const Overrides& overrides) {
-  const InputRecord record;
-  const Loaded loaded = load_scenario(file, overrides);
-  InputPaths paths = loaded.scenario ? scenario_inputs(*loaded.scenario, record) : paths_of(record);
-  paths.push_back(file);
-  return paths;
+void check_output_of(const Scenario& scenario, const InputRecord& record, const fs::path& target, OutputKind kind,
+                     std::string_view option) {
+  check_output(target, kind, scenario_inputs(scenario, record), option);
+  const auto is_program = [](const GroupSection& group) { return group.protocol.options.find("program") != nullptr; };
+  std::error_code ignored;
+  if (std::none_of(scenario.groups.begin(), scenario.groups.end(), is_program) || !fs::is_regular_file(target, ignored))
+    return;
+  const std::string start = first_bytes(target, 1);
+  if (start.empty() ||
+      (kind == OutputKind::other ? start == "<" : protected_content(fs::canonical(target)).has_value()))
+    return;
+  throw OutputError(target, fmt::format("may be read by the scenario's programs and would be overwritten\n"
+                                        "      = remove it, or name another file with {}",
+                                        option));
 }
 
 void check_output_of(const std::vector<fs::path>& scenarios, const Overrides& overrides, const fs::path& target,
                      std::string_view option) {
   if (std::error_code ignored; !fs::is_regular_file(target, ignored)) return;
-  InputPaths inputs;
-  for (const fs::path& scenario : scenarios)
-    for (fs::path& input : scenario_inputs(scenario, overrides)) inputs.push_back(std::move(input));
-  check_output(target, OutputKind::other, inputs, option);
+  check_output(target, OutputKind::other, scenarios, option);
+  for (const fs::path& file : scenarios) {
+    const InputRecord record;
+    const Loaded loaded = load_scenario(file, overrides);
+    loaded.scenario ? check_output_of(*loaded.scenario, record, target, OutputKind::other, option)
+                    : check_output(target, OutputKind::other, paths_of(record), option);
+  }
 }
 
 }  // namespace conclave

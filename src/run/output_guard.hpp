@@ -27,10 +27,12 @@ InputPaths paths_of(const InputRecord& record);
 
 /// The files that a scenario needs: those that were recorded while it was loaded, its platform's, and its programs.
 InputPaths scenario_inputs(const Scenario& scenario, const InputRecord& record);
-/// Loads the scenario to find them. For an invalid one, returns the files that were read until then.
-InputPaths scenario_inputs(const std::filesystem::path& file, const Overrides& overrides = {});
 
-/// check_output() of a file of kind `other`, against the inputs of scenarios. Loads them only if `target` exists.
+/// check_output() against the inputs of a scenario. External programs may read any file, so with those it also refuses
+/// to replace a file that is not an earlier output: markup for `other`, or a file of the same kind.
+void check_output_of(const Scenario& scenario, const InputRecord& record, const std::filesystem::path& target,
+                     OutputKind kind, std::string_view option);
+/// The same for a target of kind `other` and scenario files, which are loaded only if `target` exists.
 void check_output_of(const std::vector<std::filesystem::path>& scenarios, const Overrides& overrides,
                      const std::filesystem::path& target, std::string_view option);
 

@@ -99,11 +99,14 @@ void write_file(const std::filesystem::path& path, std::string_view text) {
 }
 
 void write_results(const Report& report, const Value& resolved, const RunFolder& folder) {
-  write_file(folder.path() / "scenario.yaml", write_yaml(resolved));
+  const std::string scenario = write_yaml(resolved);
+  write_file(folder.path() / "scenario.yaml", scenario);
   write_file(folder.path() / "metrics.json", json_line(report.result.metrics.value()));
   write_file(folder.path() / "outcome.json", json_line(outcome_value(report)));
   if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
-  write_file(folder.path() / kVerdictFile, json_line(verdict_value(report)));
+  Json verdict = verdict_value(report);
+  verdict["scenario_hash"] = scenario_hash(scenario + "\n");
+  write_file(folder.path() / kVerdictFile, json_line(verdict));
 }
 
 }  // namespace conclave

@@ -12,6 +12,7 @@
 #include <nlohmann/json.hpp>
 #include <system_error>
 
+#include "core/hash.hpp"
 #include "core/json.hpp"
 #include "trace/output.hpp"
 
@@ -47,6 +48,24 @@ bool rename_path(const fs::path& from, const fs::path& to) {
 
 /// The former verdict while a run's files are replaced. If that is cut short, it shows whose folder this is.
 constexpr std::string_view kReplacedVerdict = ".verdict.json.replaced";
+
+nlohmann::json verdict_in(const fs::path& folder) {
+  std::error_code error;
+  if (!fs::is_regular_file(folder / kVerdictFile, error)) return nullptr;
+  std::ifstream stream(folder / kVerdictFile);
+  return parse_json<nlohmann::json>(stream, BadJson::discarded);
+}
+
+/// People edit scenario.yaml to run it again, so its hash is compared where the verdict has one. The other files are
+/// JSON objects, or compressed.
+bool written_by_run(const fs::path& folder, std::string_view name) {
+  if (std::error_code error; !fs::is_regular_file(folder / name, error)) return false;
+  std::ifstream stream(folder / name, std::ios::binary);
+  if (name != "scenario.yaml") return name.ends_with(".zst") || stream.peek() == '{' || stream.peek() == EOF;
+  const nlohmann::json verdict = verdict_in(folder);
+  if (!verdict.is_object() || !verdict.contains("scenario_hash")) return true;
+  return verdict["scenario_hash"] == scenario_hash({std::istreambuf_iterator<char>(stream), {}});
+}
 
 /// Keeps two runs from replacing the files of one folder at the same time, where the file system has locks.
 class FolderLock {
@@ -120,9 +139,10 @@ void RunFolder::check_target() const {
     throw OutputError(target_, fmt::format("holds something else than a run's results (it has no {} of a run); {}",
                                            kVerdictFile, kElsewhere));
   for (const std::string_view name : kRunFiles)
-    if (fs::is_directory(fs::symlink_status(target_ / name, error)))
-      throw OutputError(target_ / name,
-                        fmt::format("is a folder, and a run writes a file of that name; {}", kElsewhere));
+    if (fs::exists(target_ / name, error) && !written_by_run(target_, name))
+      throw OutputError(
+          target_ / name,
+          fmt::format("was edited or not written by a run, and would be replaced; move it, or {}", kElsewhere));
 }
 
 /// The verdict goes first and comes last, so a folder that has one never mixes the files of two runs.
@@ -141,11 +161,13 @@ void RunFolder::replace_run_files() {
   ::rmdir(partial_.c_str());
 }
 
+std::string scenario_hash(std::string text) {
+  std::erase(text, '\r');
+  return hash128(text).text();
+}
+
 bool is_run_folder(const fs::path& folder) {
-  std::error_code error;
-  if (!fs::is_regular_file(folder / kVerdictFile, error)) return false;
-  std::ifstream stream(folder / kVerdictFile);
-  const auto verdict = parse_json<nlohmann::json>(stream, BadJson::discarded);
+  const nlohmann::json verdict = verdict_in(folder);
   return verdict.is_object() && verdict.contains("fingerprint") && verdict.contains("checks");
 }
 

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <filesystem>
+#include <string>
 #include <string_view>
 
 namespace conclave {
@@ -14,6 +15,9 @@ inline constexpr std::string_view kVerdictFile = "verdict.json";
 inline constexpr std::array<std::string_view, 8> kRunFiles{"scenario.yaml",  "metrics.json", "outcome.json",
                                                            "over_time.json", "trace.jsonl",  "trace.jsonl.zst",
                                                            "ladder.json",    kVerdictFile};
+
+/// The value of `scenario_hash` in verdict.json, from the text of scenario.yaml. Line endings do not count.
+std::string scenario_hash(std::string text);
 
 /// Whether the folder's verdict.json was written by a run.
 bool is_run_folder(const std::filesystem::path& folder);

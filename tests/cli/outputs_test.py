@@ -52,6 +52,13 @@ class RunFolders(OutputsTest):
         self.write("top.yaml", "include: out/scenario.yaml\n")
         self.refused("run", "top.yaml", "--out", "out", says="is an input")
 
+    def test_a_file_with_the_name_of_a_result_is_not_replaced(self):
+        self.write("s.yaml")
+        for number, name in enumerate(("scenario.yaml", "metrics.json", "over_time.json")):
+            self.run_json("s.yaml", "--out", f"out{number}")
+            self.write(f"out{number}/{name}")
+            self.refused("run", "s.yaml", "--out", f"out{number}", says=f"{name}: was edited or not written by a run")
+
     def test_concurrent_runs_leave_the_files_of_one(self):
         self.write("s.yaml")
         with concurrent.futures.ThreadPoolExecutor(6) as pool:
@@ -104,6 +111,18 @@ class Files(OutputsTest):
         self.expect(OK, self.conclave("test", "--update", "s.yaml"))
         self.refused("test", "s.yaml", "--junit", "expected.txt", says="is an input")
 
+    def test_other_files_that_a_test_may_need_stay(self):
+        self.write("old", "#!/bin/sh\n")
+        self.refused("test", "s.yaml", "--against", "./old", "--junit", "old", says="is an input")
+        self.write("expected.txt", "mine\n")
+        self.refused("test", "--update", "s.yaml", says="holds no expected results")
+        node = PROJECT / "tests/programs/node.py"
+        scenario = self.expect(OK, self.conclave("maelstrom", "test", "-w", "echo", "--bin", node, "--scenario")).stdout
+        self.write("programs.yaml", scenario)
+        self.write("helper.py", "VALUE = 1\n")
+        for command, option in (("report", "-o"), ("test", "--junit"), ("shrink", "-o"), ("explore", "-o")):
+            self.refused(command, "programs.yaml", option, "helper.py", says="may be read by the scenario's programs")
+
     def test_earlier_output_is_replaced(self):
         self.write("fails.yaml", SMALL + SILENT)
         for _ in range(2):
@@ -146,6 +165,16 @@ class FirstSteps(OutputsTest):
         self.refused("report", "s.yaml", "--set-b", "stop_at=1s", says="needs a second scenario")
         self.refused("report", "a", "a", "-o", "two.svg", says="shows one run")
         self.expect(CHECK_FAILED, self.conclave("diff", "a", "s.yaml", "--set", "agents.client.workload.requests=1"))
+
+    def test_an_option_without_effect_gets_a_warning(self):
+        echo = ("maelstrom", "test", "-w", "echo", "--bin", "tests/programs/node.py", "--scenario")
+        self.assertEqual("", self.expect(OK, self.conclave(*echo)).stderr)
+        for arguments, option in ((("run", "s.yaml", "--seed", 3, "--set", "seed=4"), "seed=4"),
+                                  (("run", "s.yaml", "--threads", 2), "--threads"),
+                                  (("run", "s.yaml", "--no-trace", "--compress"), "--compress"),
+                                  ((*echo, "--key-count", 3), "--key-count"), ((*echo, "--json"), "--json")):
+            self.assertRegex(self.expect(OK, self.conclave(*arguments)).stderr, f"warning: .*{option}.* no effect")
+        self.refused("shrink", "s.yaml", "--check", "progres", says="did you mean `progress`")
 
     def test_a_scenario_name_may_begin_like_a_comment(self):
         self.write("#1.yaml")
