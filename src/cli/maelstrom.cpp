@@ -116,21 +116,19 @@ std::string repeat_command(const MaelstromCommand& command, const MaelstromTest&
   return text;
 }
 
-/// An option is unused if the scenario is the same without it.
-void warn_about_unused_options(const MaelstromCommand& command, const MaelstromTest& test, const std::string& yaml) {
-  const auto check = [&](std::string_view option, auto member) {
-    MaelstromTest without = test;
-    without.*member = MaelstromTest().*member;
-    if (without.*member != test.*member && maelstrom_scenario(without) == yaml)
+void warn_about_unused_options(const MaelstromCommand& command, const MaelstromTest& test) {
+  const auto check = [&](std::string_view option, auto member, bool used) {
+    if (!used && test.*member != MaelstromTest().*member)
       fmt::print(stderr, "conclave: warning: {} has no effect on this test\n", option);
   };
-  check("--topology", &MaelstromTest::topology);
-  check("--consistency-models", &MaelstromTest::consistency);
-  check("--latency-dist", &MaelstromTest::latency_shape);
-  check("--nemesis-interval", &MaelstromTest::interval_s);
-  check("--key-count", &MaelstromTest::keys);
-  check("--max-txn-length", &MaelstromTest::operations_most);
-  check("--max-writes-per-key", &MaelstromTest::writes_per_key);
+  const bool transactions = test.workload.starts_with("txn-");
+  check("--topology", &MaelstromTest::topology, test.workload == "broadcast");
+  check("--consistency-models", &MaelstromTest::consistency, transactions);
+  check("--latency-dist", &MaelstromTest::latency_shape, test.latency_ms > 0);
+  check("--nemesis-interval", &MaelstromTest::interval_s, !test.faults.empty());
+  check("--key-count", &MaelstromTest::keys, transactions || test.workload == "kafka");
+  check("--max-txn-length", &MaelstromTest::operations_most, transactions);
+  check("--max-writes-per-key", &MaelstromTest::writes_per_key, transactions);
   if (command.scenario && (!command.out.empty() || command.json || command.twice || command.no_trace))
     fmt::print(stderr, "conclave: warning: --out, --json, --twice and --no-trace have no effect with --scenario\n");
 }
@@ -141,7 +139,7 @@ int execute(MaelstromCommand command, const std::string& file, const std::vector
   MaelstromTest test = understood(command);
   test.seed = command.seed.value_or(1);
   const std::string yaml = maelstrom_scenario(test);
-  warn_about_unused_options(command, test, yaml);
+  warn_about_unused_options(command, test);
   if (command.scenario) {
     fmt::print("{}", yaml);
     return kExitOk;

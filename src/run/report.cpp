@@ -58,6 +58,7 @@ Json verdict_value(const Report& report) {
           {"verdict", report.verdict()},
           {"checks", std::move(checks)},
           {"warnings", report.warnings},
+          {"scenario_hash", report.scenario_hash},
           {"sim_time_s", seconds(report.result.last_event)}};
 }
 
@@ -98,15 +99,14 @@ void write_file(const std::filesystem::path& path, std::string_view text) {
   out.close();
 }
 
-void write_results(const Report& report, const Value& resolved, const RunFolder& folder) {
+void write_results(Report& report, const Value& resolved, const RunFolder& folder) {
   const std::string scenario = write_yaml(resolved);
   write_file(folder.path() / "scenario.yaml", scenario);
+  report.scenario_hash = scenario_hash(scenario + "\n");
   write_file(folder.path() / "metrics.json", json_line(report.result.metrics.value()));
   write_file(folder.path() / "outcome.json", json_line(outcome_value(report)));
   if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
-  Json verdict = verdict_value(report);
-  verdict["scenario_hash"] = scenario_hash(scenario + "\n");
-  write_file(folder.path() / kVerdictFile, json_line(verdict));
+  write_file(folder.path() / kVerdictFile, json_line(verdict_value(report)));
 }
 
 }  // namespace conclave

@@ -28,8 +28,9 @@ struct Report {
   nlohmann::ordered_json over_time{};   ///< null unless the scenario asks for it
   std::vector<std::string> warnings{};  ///< what makes the verdict say less than it seems to
   double wall_time_s = 0;
-  std::string folder;   ///< where the results are
-  std::string command;  ///< that repeats the run
+  std::string folder;         ///< where the results are
+  std::string command;        ///< that repeats the run
+  std::string scenario_hash;  ///< of scenario.yaml; set by write_results()
 
   bool passed() const;
   /// "pass", "fail" or "interrupted".
@@ -44,7 +45,7 @@ std::string trace_header(const Scenario& scenario, const RunPlan& plan);
 
 /// Writes scenario.yaml, metrics.json, outcome.json and verdict.json. They hold nothing that differs between equal
 /// runs. Throws OutputError.
-void write_results(const Report& report, const Value& resolved, const RunFolder& folder);
+void write_results(Report& report, const Value& resolved, const RunFolder& folder);
 
 /// Writes a text and the end of its last line. Throws OutputError.
 void write_file(const std::filesystem::path& path, std::string_view text);
