@@ -54,7 +54,7 @@ struct Alteration : Part {
             .add("agents", &Alteration::agents, "the receivers of the altered message; all if not given")
             .add("kinds", &Alteration::kinds, "kinds of messages; all if not given")
             .add("when", &Alteration::when, "only messages of this protocol step")
-            .require("field", &Alteration::field, "the field, as `conclave trace` shows it")
+            .require("field", &Alteration::field, "the field, as it is named in trace.jsonl")
             .add(
                 "says", &Alteration::says,
                 "`nothing`: zero, or left out; `one`: the number, or a list with one empty entry; `next`: a number one "

@@ -29,9 +29,9 @@ class Twins final : public TwoInstances {
     TwinSplit split = TwinSplit::alternate;
     TimeWindow window() const { return {}; }
     static const ParamTable& params() {
-      static const auto table = Params<Options>().add(
-          "split", &Options::split,
-          "who deals with which: every other agent of a group, its lower and upper half, or drawn once for each");
+      static const auto table =
+          Params<Options>().add("split", &Options::split,
+                                "how peers are split between the two instances: alternating, in halves, or at random");
       return table;
     }
   };

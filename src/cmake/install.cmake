@@ -25,6 +25,10 @@ install(PROGRAMS tests/programs/node.py DESTINATION share/conclave/tests/program
 install(FILES ${TOLD}/scenario.schema.json DESTINATION share/conclave)
 install(DIRECTORY docs DESTINATION share/doc/conclave PATTERN templates EXCLUDE)
 install(FILES README.md CHANGELOG.md CONTRIBUTING.md LICENSE THIRD_PARTY_NOTICES.md DESTINATION share/doc/conclave)
+# The manual links to ../scenarios.
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/links)
+file(CREATE_LINK ../../conclave/scenarios ${PROJECT_BINARY_DIR}/links/scenarios SYMBOLIC)
+install(FILES ${PROJECT_BINARY_DIR}/links/scenarios DESTINATION share/doc/conclave)
 install(FILES platforms/README.md DESTINATION share/doc/conclave/platforms)
 install(FILES LICENSE DESTINATION share/doc/conclave RENAME copyright)
 install(FILES ${TOLD}/conclave.1 DESTINATION share/man/man1)

@@ -146,7 +146,7 @@ std::optional<UnitError> parse(std::string_view text, Probability& value) {
   } else {
     return failed(rest.empty() ? "lacks its unit" : "is not a probability");
   }
-  if (p > 1) return failed("is more than certain");
+  if (p > 1) return failed("exceeds 100%");
   value = Probability::of(p);
   return std::nullopt;
 }

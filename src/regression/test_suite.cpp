@@ -40,7 +40,7 @@ std::string judge(const fs::path& scenario, const Trial& trial, const Expectatio
   const std::string parting = first_difference(scenario, wanted.fingerprint, options.against, options.time_limit);
   const bool same = !wanted.decisions.empty() && wanted.is_met_by(*trial.found, true);
   return fmt::format("the result is not the expected one{}\n  expected  {}\n  found     {}{}{}{}{}",
-                     same ? ", though all decisions are: when or how they are taken has changed" : "", wanted.text(),
+                     same ? ": the fingerprint changed, but the decisions did not" : "", wanted.text(),
                      trial.found->text(), trial.failed_checks, parting, hint, repeat);
 }
 

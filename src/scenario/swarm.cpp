@@ -171,7 +171,7 @@ void draw(const SwarmSection& swarm, const std::vector<AgentRange>& among, Draft
 
 void read_swarm(Draft& draft, bool wanted) {
   if (!draft.section.swarm) {
-    if (wanted) draft.diagnostics.error({}, "there is no section `swarm` to draw from", "see `conclave explain swarm`");
+    if (wanted) draft.diagnostics.error({}, "there is no section `swarm`", "see `conclave explain swarm`");
     return;
   }
   const SwarmSection swarm = *draft.section.swarm;

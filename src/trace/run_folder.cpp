@@ -136,7 +136,7 @@ void RunFolder::check_target() const {
   if (::access(target_.c_str(), R_OK | W_OK | X_OK) != 0)
     throw OutputError(target_, fmt::format("cannot be replaced; {}", kElsewhere), errno);
   if (!fs::is_empty(target_, error) && !is_run_folder(target_) && !fs::exists(target_ / kReplacedVerdict, error))
-    throw OutputError(target_, fmt::format("holds something else than a run's results (it has no {} of a run); {}",
+    throw OutputError(target_, fmt::format("is not empty and is not a run folder (it has no {} of a run); {}",
                                            kVerdictFile, kElsewhere));
   for (const std::string_view name : kRunFiles)
     if (fs::exists(target_ / name, error) && !written_by_run(target_, name))

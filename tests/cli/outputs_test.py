@@ -41,7 +41,7 @@ class RunFolders(OutputsTest):
         self.write("s.yaml")
         self.write("court/verdict.json", '{"verdict": "guilty"}')
         self.write("court/metrics.json", "{}")
-        self.refused("run", "s.yaml", "--out", "court", says="holds something else")
+        self.refused("run", "s.yaml", "--out", "court", says="is not a run folder")
 
     def test_an_edited_scenario_in_a_run_folder_is_an_input(self):
         self.write("s.yaml")

@@ -130,12 +130,12 @@ class Expectation(Regression):
         self.update()
         self.write("scenarios/a.yaml", TINY.replace("latency: 500us", "latency: 510us"))
         result = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml"))
-        self.assertIn("though all decisions are", result.stdout)
+        self.assertIn("the decisions did not", result.stdout)
         self.expect(OK, self.run_tests("scenarios/a.yaml", "--decisions"))
         self.write("scenarios/a.yaml", SMALL)
         for options in ([], ["--decisions"]):
             result = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml", *options))
-            self.assertNotIn("though all decisions are", result.stdout)
+            self.assertNotIn("the decisions did not", result.stdout)
 
     def test_failure_has_the_command_that_repeats_it(self):
         self.write("scenarios/it's a scenario.yaml", TINY)

@@ -108,7 +108,7 @@ TEST_CASE("bad input and crashes and timeouts are exceptions") {
   CHECK(contains(error_of(Experiment::from_file("missing.yaml")), "missing.yaml"));
   CHECK(contains(error_of(Experiment::from_text(kShop).set("agents.shop.workload.requests", "100")), "signal 6"));
   const Experiment endless = pbft().set("agents.client.workload.requests", "1000000000").set("stop_at", "2000h");
-  CHECK(contains(error_of(endless.time_limit(100ms)), "takes longer than"));
+  CHECK(contains(error_of(endless.time_limit(100ms)), "exceeded its time limit"));
 }
 
 TEST_CASE("a user's events get time series and warnings") {

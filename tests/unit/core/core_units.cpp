@@ -120,8 +120,8 @@ TEST_CASE("probabilities are percentages or ratios") {
   CHECK(problem<Probability>("") == "`` is not a probability");
   CHECK(problem<Probability>("-1%") == "`-1%` is not a probability");
   CHECK(problem<Probability>("0.5") == "`0.5` lacks its unit");
-  CHECK(problem<Probability>("101%") == "`101%` is more than certain");
-  CHECK(problem<Probability>("3/2") == "`3/2` is more than certain");
+  CHECK(problem<Probability>("101%") == "`101%` exceeds 100%");
+  CHECK(problem<Probability>("3/2") == "`3/2` exceeds 100%");
   CHECK(problem<Probability>("1/0") == "`1/0` is not a ratio");
   CHECK(problem<Probability>("1/2.5") == "`1/2.5` is not a ratio");
   CHECK(problem<Probability>("1/2%") == "`1/2%` is not a ratio");

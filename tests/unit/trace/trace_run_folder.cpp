@@ -95,7 +95,7 @@ TEST_CASE("run folder: refuses what is not a run's, before anything is run") {
   fs::create_symlink("nowhere", scratch / "dangling");
 
   const std::string thesis = refusal(scratch / "thesis");
-  CHECK(has(thesis, "holds something else than a run's results"));
+  CHECK(has(thesis, "is not a run folder"));
   CHECK(has(thesis, "choose another folder with --out"));
   CHECK(has(refusal(scratch / "file"), "is there and is not a folder"));
   CHECK(has(refusal(scratch / "dangling"), "is there and is not a folder"));
