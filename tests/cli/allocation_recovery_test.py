@@ -1,8 +1,10 @@
 """Auctions and hierarchies recover from lost messages and partitions."""
 
+import subprocess
+import sys
 import unittest
 
-from support import CHECK_FAILED, OK, CliTest
+from support import CHECK_FAILED, OK, PROGRAM, PROJECT, TIME_LIMIT_S, CliTest
 
 
 def hierarchy(members, job, faults, workload="requests: 1", options="", seed=1, stop_at="30s"):
@@ -75,6 +77,11 @@ class Hierarchies(CliTest):
                 scenario = scenario.replace("stack: [", "stack: [exactly_once, ").replace("hosts: 21", "hosts: 21, latency: 50ms")
                 self.assertEqual([], self.simulate(scenario)["accusations"])
 
+    def test_a_root_that_restarts_without_state_gets_a_new_term(self):
+        crash = '{ behaviour: crash_recover, agents: "member[0]", at: 1s, until: 1100ms, state: lost }'
+        outcome = self.simulate(hierarchy(9, "tasks: 40, work: 500Mf", crash, options="span: 3"))
+        self.assertEqual((1, 9), (outcome["leaders_elected"], outcome["assigned"]))
+
     def test_the_outcome_describes_the_final_tree(self):
         for victim in (0, 8):
             with self.subTest(victim=victim):
@@ -83,6 +90,20 @@ class Hierarchies(CliTest):
                 self.assertEqual(8, outcome["assigned"])
                 self.assertNotIn(f"member[{victim}]", [each["agent"] for each in outcome["assignments"]])
                 self.assertEqual(0.875, outcome["assignment_efficiency"])  # 7 of 8 workers
+
+
+class GeneratedCases(CliTest):
+    """Cases of the scenario generator that once failed."""
+
+    def generated(self, name):
+        generator = [sys.executable, "-B", PROJECT / "tests/envelope/envelope.py", PROGRAM, "--only", name]
+        self.assertEqual(0, subprocess.run(generator, capture_output=True, timeout=TIME_LIMIT_S).returncode)
+
+    def test_a_task_that_two_peers_lent_reaches_both(self):
+        self.generated("hierarchy:427")
+
+    def test_awards_outlast_a_leader_change_on_the_board(self):
+        self.generated("pipeline:225")
 
 
 class Auctions(CliTest):

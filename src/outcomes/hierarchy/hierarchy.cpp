@@ -287,16 +287,9 @@ class HierarchyOutcome final : public Outcome {
   void on_reorganised(const Event& event, const Reorganised& change) {
     changes_ += std::exchange(last_change_, change.epoch) != change.epoch;  // one change may remove several members
     down_since_ = down_since_.value_or(event.time);
-    last_suspension_[change.about] = change.epoch;
-    suspend_roles(change.about, event.time);
-  }
-
-  /// The member holds no role until it is given another one, or takes the same place again.
-  void suspend_roles(AgentId member, Time now) {
-    auto held = roles_.extract(member);
-    if (!held) return;
-    suspended_[member] = std::move(held.mapped());
-    attendance_.go(member, now);
+    // A member that is placed anew may keep its place, and then no role is announced again.
+    if (change.reason == "somebody has come" || change.reason == "somebody cannot do what it works at") return;
+    if (roles_.erase(change.about) > 0) attendance_.go(change.about, event.time);
   }
 
   void on_ready(const Event& event) {
@@ -346,11 +339,6 @@ class HierarchyOutcome final : public Outcome {
   void on_joined(const Event& event, const MemberJoined& joined) {
     joins_++;
     placeless_.erase(event.agent);
-    const auto held = suspended_.find(event.agent);
-    if (held != suspended_.end() && !(joined.epoch < last_suspension_[event.agent])) {
-      roles_.insert(suspended_.extract(held));
-      come_back(event.agent, event.time);
-    }
     if (roster_.honest(event.agent)) places_.take(event.agent, joined.position, event.time);
   }
 
@@ -365,7 +353,7 @@ class HierarchyOutcome final : public Outcome {
   void on_designed(const Event& event, const StructureDesigned& designed) {
     designed_ = event.record;
     designs_++;
-    roles_.clear(), suspended_.clear(), unassigned_.clear(), weights_.clear(), designed_roles_.clear();
+    roles_.clear(), unassigned_.clear(), weights_.clear(), designed_roles_.clear();
     attendance_.all_go(event.time);
     design_ = designed.epoch;
   }
@@ -375,7 +363,6 @@ class HierarchyOutcome final : public Outcome {
     if (!own.empty() && own.front()->as<RoleAssigned>()->epoch != role.epoch) own.clear();
     own.push_back(event.record);
     is_at_work(role) ? attendance_.come(role.holder, event.time) : attendance_.go(role.holder, event.time);
-    suspended_.erase(role.holder);
     if (role.epoch == design_) designed_roles_[role.position] = role.role;
   }
 
@@ -549,8 +536,6 @@ class HierarchyOutcome final : public Outcome {
   std::map<AgentId, std::vector<RecordPtr>> roles_;
   std::vector<RecordPtr> unassigned_;
   std::map<AgentId, Duration> busy_;
-  std::map<AgentId, std::vector<RecordPtr>> suspended_;  ///< roles of members that were removed or moved
-  std::map<AgentId, Epoch> last_suspension_;
   std::set<AgentId> placeless_;  ///< members that have left a place and taken no other
   Epoch last_change_;
   Epoch design_;                                         ///< the last one that was made anew

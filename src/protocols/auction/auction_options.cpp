@@ -112,7 +112,7 @@ const ParamTable& AuctioneerOptions::params() {
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
           .add("answer_within", &Self::answer_within,
                "timeout for the winner's answer. By default at least twice the round trip, including queueing behind "
-               "another auction and consensus on the award",
+               "another auction, and for a committed award consensus and 2s for a leader change",
                {.least = Duration(1)})
           .add("reawards", &Self::reawards,
                "further attempts at a task after the first: awards to the next bidder, or new calls for bids")

@@ -59,10 +59,22 @@ Duration queueing_time(const PathEstimate& path, MessageEstimate call, MessageEs
   return path.senders.requests == 1 ? Duration() : polling_time(path, call, bid) - path.round_trip(call, bid);
 }
 
+bool any_task_has_due(const AuctioneerOptions& options) {
+  return std::any_of(options.tasks.begin(), options.tasks.end(),
+                     [](const TaskOptions& task) { return task.due.has_value(); });
+}
+
 /// The longest delay that a `committed` layer adds between an award and the start of its work.
 Duration contract_commit_delay(const Deployment& deployment) {
   return commit_delay(deployment, Award::kName) + commit_delay(deployment, AwardAnswer::kName) +
          commit_delay(deployment, ContractStart::kName);
+}
+
+/// An award that waits for replicas is also late while they replace a faulty leader. The next bidder's award would wait
+/// just as long, so giving up sooner gains nothing. Tasks with `due` cannot afford this allowance.
+Duration leader_change_allowance(const AuctioneerOptions& options, const Deployment& deployment) {
+  constexpr Duration kLeaderChange = std::chrono::seconds(2);  // the longest plain default of the consensus protocols
+  return contract_commit_delay(deployment) > Duration() && !any_task_has_due(options) ? kLeaderChange : Duration();
 }
 
 void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Derivation& derivation) {
@@ -84,8 +96,8 @@ void derive_contracts(AuctioneerOptions& options, const Deployment& deployment, 
   const Duration queueing = queueing_time(path, call_size(options), bid_size(options.lot));
   const Duration round_trip = path.round_trip(kContractMessage, kContractMessage);
   const Duration all_awards = path.broadcast(kContractMessage, options.lot) + path.reversed().message(kContractMessage);
-  derivation.at_least("answer_within", options.answer_within,
-                      2 * (all_awards + queueing + contract_commit_delay(deployment)),
+  const Duration consensus = contract_commit_delay(deployment) + leader_change_allowance(options, deployment);
+  derivation.at_least("answer_within", options.answer_within, 2 * (all_awards + queueing + consensus),
                       options.acknowledge ? round_trip : Duration(), "an award and its answer take that long");
   const Duration results = path.reversed().fan_in(kContractMessage, options.lot);
   derivation.at_least("grace", options.grace,
@@ -102,10 +114,7 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
                      Derivation& derivation) {
   const auto mechanism = make_by_name<MechanismCatalog>(options.mechanism.name);
   const AgentsEstimate& own = path.senders;
-  const auto has_due = [](const TaskOptions& task) { return task.due.has_value(); };
-  if (mechanism->confirms() || mechanism->in_rounds() || own.every == Duration() ||
-      std::any_of(options.tasks.begin(), options.tasks.end(), has_due))
-    return;
+  if (mechanism->confirms() || mechanism->in_rounds() || own.every == Duration() || any_task_has_due(options)) return;
   const Duration reserved = options.bidding_most() + (options.acknowledge ? path.round_trip() : Duration());
   const std::uint64_t open = std::min(own.requests / own.count, static_cast<std::uint64_t>(reserved / own.every) + 1);
   for (const std::string& group : options.bidders.names) {

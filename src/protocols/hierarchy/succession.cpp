@@ -118,6 +118,7 @@ std::optional<Epoch> Succession::hear(const View& view, const Message& message, 
   } else if (const auto* answer = message.body->as<ElectionAnswer>()) {
     if (!calling_ || answer->epoch != candidacy_) return std::nullopt;
     if (rules_.kind == ElectionKind::lease) {
+      if (candidacy_ < granted_) return std::nullopt;  // it has since granted a later term to another candidate
       grants_.insert(message.from);
       if (grants_.size() >= majority()) return win(view, out);
     } else if (!std::exchange(answered_, true)) {

@@ -175,6 +175,14 @@ TEST_CASE("hierarchy: a lease takes a majority, and none is granted while anothe
   CHECK(electors.sent("election_call") == 4);
 }
 
+TEST_CASE("hierarchy: of two simultaneous candidates for a lease only the later term wins") {
+  Electors electors(ElectionKind::lease, 3);
+  electors.call(1), electors.call(2);
+  electors.deliver_all();
+  CHECK(electors.wins().size() == 1);
+  CHECK(electors.wins().contains(2));
+}
+
 TEST_CASE("hierarchy: a root's lease ends with its majority, before the others may elect") {
   Electors electors(ElectionKind::lease, 5);
   const Succession& root = electors.at(0);

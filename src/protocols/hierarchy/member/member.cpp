@@ -100,8 +100,12 @@ void HierarchyMember::start(const View& view, Outbox& out) {
     out.set_timer({.name = kRegister}, options_.register_for);
   }
   declare(out);
-  homeless_ = view.now > kStartOfRun;  // after a restart without state, the root may believe that it has had a place
-  if (view.self == root_) {
+  const bool lost_state = view.now > kStartOfRun;
+  homeless_ = lost_state;  // the root may believe that it has had a place
+  if (view.self == root_ && lost_state && succession_.kind() == ElectionKind::lease) {
+    root_ = kNobody;  // it has used the first term already, so it needs a majority for a new one
+    call_election(view, out);
+  } else if (view.self == root_) {
     leads_ = true;
     known_ = root_epoch_ = {succession_.electors().size(), 1};  // round 1 of the elector of rank 0
     for (const AgentId each : succession_.electors())

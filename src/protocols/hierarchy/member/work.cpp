@@ -24,8 +24,11 @@ void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& o
   if (peer) {
     const auto is_on_its_way = [&](const auto& sent) { return sent.second == order->name; };
     if (std::any_of(results_sent_.begin(), results_sent_.end(), is_on_its_way)) return;
-    if (!exchange_.borrow(from, order->name)) return;
-    out.emit(WorkTaken{.from = from, .job = order->name.job, .task = order->name.task});
+    if (exchange_.borrow(from, order->name)) {
+      out.emit(WorkTaken{.from = from, .job = order->name.job, .task = order->name.task});
+    } else if (const std::vector<TaskName> own = held(); std::binary_search(own.begin(), own.end(), order->name)) {
+      return;  // otherwise two peers lent the same task, and its result went to the other one
+    }
   }
   if (team_.empty()) return do_myself(view, order, out);
   team_.enqueue(order);
