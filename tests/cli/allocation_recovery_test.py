@@ -49,6 +49,14 @@ class Hierarchies(CliTest):
         self.assertEqual((21, []), (outcome["assigned"], outcome["unassigned_agents"]))
         self.assertLess(outcome["jobs"][0]["measured"]["makespan_ns"], 10e9)
 
+    def test_a_root_that_began_alone_shares_its_tasks_with_late_members(self):
+        outcome = self.simulate(hierarchy(21, "tasks: 100, work: 1Gf", "{ link: loss, kinds: [hierarchy_profile], until: 200ms }"))
+        self.assertLess(outcome["jobs"][0]["measured"]["makespan_ns"], 10e9)
+
+    def test_a_root_that_is_elected_again_keeps_its_role(self):
+        scenario = hierarchy(9, "tasks: 40, work: 500Mf", "") + "outages: [{ host: host-0, at: 1401ms, until: 1701ms }]"
+        self.assertEqual(9, self.simulate(scenario)["assigned"])
+
     def test_a_lost_charter_is_retransmitted(self):
         outcome = self.simulate(hierarchy(9, "tasks: 8, work: 2Gf", '{ link: loss, receivers: "member[8]", until: 100ms }',
                                           "requests: 3, every: 10s"))
@@ -79,7 +87,8 @@ class Hierarchies(CliTest):
 
     def test_a_root_that_restarts_without_state_gets_a_new_term(self):
         crash = '{ behaviour: crash_recover, agents: "member[0]", at: 1s, until: 1100ms, state: lost }'
-        outcome = self.simulate(hierarchy(9, "tasks: 40, work: 500Mf", crash, options="span: 3"))
+        scenario = hierarchy(9, "tasks: 40, work: 500Mf", crash, options="span: 3")
+        outcome = self.simulate(scenario.replace("[tree, ", "[").replace("capacity, ", ""))  # these two ignore a faulty root
         self.assertEqual((1, 9), (outcome["leaders_elected"], outcome["assigned"]))
 
     def test_the_outcome_describes_the_final_tree(self):

@@ -30,11 +30,15 @@ def too_few_peers_count_as_honest(result: Result) -> bool:
     return "traffic" in result.case.features and honest < needed <= honest + len(with_behaviour(result, "pause", "crash_recover"))
 
 
+def an_elector_counts_as_faulty(result: Result) -> bool:
+    return any(f"member[{rank}]" in with_behaviour(result) for rank in range(3))
+
+
 KNOWN_DEFECTS: tuple[KnownDefect, ...] = (
     KnownDefect("delivery checkers exclude agents that only pause or restart, and then have nothing to check",
                 r"\w+: (nothing was judged|no message was (submitted|received by two agents))", too_few_peers_count_as_honest),
     KnownDefect("`capacity` ignores a root that only pauses, restarts or crashes later, and then has nothing to check",
-                r"capacity: no role has been given", lambda result: "member[0]" in with_behaviour(result)),
+                r"capacity: no role has been given", an_elector_counts_as_faulty),
 )
 
 

@@ -287,8 +287,9 @@ class HierarchyOutcome final : public Outcome {
   void on_reorganised(const Event& event, const Reorganised& change) {
     changes_ += std::exchange(last_change_, change.epoch) != change.epoch;  // one change may remove several members
     down_since_ = down_since_.value_or(event.time);
-    // A member that is placed anew may keep its place, and then no role is announced again.
-    if (change.reason == "somebody has come" || change.reason == "somebody cannot do what it works at") return;
+    // Only a removal ends a role. A member that is placed or elected anew may keep its role, which is not announced
+    // again.
+    if (!change.reason.starts_with("somebody is ") && change.reason != "somebody has lied") return;
     if (roles_.erase(change.about) > 0) attendance_.go(change.about, event.time);
   }
 

@@ -1,6 +1,7 @@
 #include "protocols/hierarchy/labour.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace conclave {
 
@@ -86,6 +87,15 @@ ResultPtr Labour::drop(const View& view, TaskName name, Outbox& out) {
   effort.worker = view.self;
   effort.flops = flops_of(*order);
   return view.crypto.sign(std::move(effort));
+}
+
+std::vector<OrderPtr> Labour::shed(std::size_t kept) {
+  std::vector<OrderPtr> orders;
+  for (const Item& item : std::exchange(queue_, {})) {
+    const bool stays = queue_.size() < kept || item.order->kind == OrderKind::by_manager;
+    stays ? queue_.push_back(item) : orders.push_back(item.order);
+  }
+  return orders;
 }
 
 void Labour::renew(AgentId manager, Epoch epoch) {

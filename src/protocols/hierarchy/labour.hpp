@@ -28,6 +28,9 @@ class Labour {
   /// Forgets a task; the computation may go on, but nobody waits for it. If it was under way, returns how much work it
   /// would have been; otherwise null.
   ResultPtr drop(const View& view, TaskName name, Outbox& out);
+  /// Removes and returns the queued tasks after the first `kept`, except those that fall to it as a manager.
+  /// Requires kept >= 1.
+  std::vector<OrderPtr> shed(std::size_t kept);
   /// What it has is its by the order of this epoch now.
   void renew(AgentId manager, Epoch epoch);
   /// What it did, if it did that.

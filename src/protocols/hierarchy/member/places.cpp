@@ -77,6 +77,8 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   std::sort(peers.begin(), peers.end());
   for (const OrderPtr& order : exchange_.reset(std::move(peers))) team_.enqueue(order);
   if (team_.empty() && manager != kNobody) keep_one_window();
+  if (!team_.empty())  // a root that began a job alone has taken all of it
+    for (const OrderPtr& order : labour_.shed(options_.window)) team_.enqueue(order);
   labour_.renew(manager, epoch);
   out.emit(MemberJoined{.epoch = epoch,
                         .position = nodes_[0].position,
