@@ -56,8 +56,8 @@ std::optional<TimeFrame> frame_of(const ReportCommand& command) {
   return frame;
 }
 
-/// The database that the command names, directly or by its sweep file. Throws UserError.
-std::optional<fs::path> database_named(const ReportCommand& command) {
+/// The sweep that the command names, by its file or its database. Throws UserError.
+std::optional<SweepSource> sweep_named(const ReportCommand& command) {
   const RunSourceOptions& runs = command.runs;
   const FileKind kind = file_kind(runs.first);
   const bool named_like_one = kind == FileKind::other && fs::path(runs.first).extension() == ".sqlite";
@@ -67,10 +67,19 @@ std::optional<fs::path> database_named(const ReportCommand& command) {
     throw UserError(fmt::format("--set, --set-b and --seed apply to scenarios, and {} is a sweep", runs.first));
   if (is_drawing(command))
     throw UserError(fmt::format("only a run can be drawn as SVG, and {} is a sweep; name an HTML file", runs.first));
-  if (kind != FileKind::sweep) return runs.first;
-  const SweepSource sweep = open_source(runs.first, "");
-  sweep.plan(Store(sweep.database, Store::Access::read));  // refuses the results of another version of the file
-  return sweep.database;
+  return open_source(runs.first, "");
+}
+
+void check_report_target(const ReportCommand& command, const std::optional<SweepSource>& sweep,
+                         const std::vector<RunSource>& sources) {
+  const bool to_file = command.output != "-";
+  if (sweep) {
+    const Store store(sweep->database, Store::Access::read);
+    const SweepPlan plan = sweep->plan(store);  // rejects the results of another version of the sweep file
+    if (to_file) check_sweep_output(command.output, *sweep, store, plan, "-o");
+  } else if (to_file) {
+    for (const RunSource& source : sources) check_output_of({source.path}, source.overrides, command.output, "-o");
+  }
 }
 
 void write_runs(const ReportCommand& command, const std::vector<RunSource>& sources, Output& out) {
@@ -88,13 +97,15 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
 }
 
 int execute(const ReportCommand& command) {
-  const std::optional<fs::path> database = database_named(command);
+  const std::optional<SweepSource> sweep = sweep_named(command);
   const std::vector<RunSource> sources = command.runs.sources();
   const bool to_file = command.output != "-";
-  if (to_file)
-    for (const RunSource& source : sources) check_output_of({source.path}, source.overrides, command.output, "-o");
+  check_report_target(command, sweep, sources);
   Output out = to_file ? Output(command.output) : Output::to_standard_output();
-  database ? write_page(report_of_sweep(*database), out) : write_runs(command, sources, out);
+  sweep ? write_page(report_of_sweep(sweep->database), out) : write_runs(command, sources, out);
+  if (to_file && is_drawing(command) && fs::path(command.output).extension() != ".svg")
+    fmt::print(stderr, "conclave: warning: {} holds SVG, because --from and --until draw a diagram; use -o FILE.svg\n",
+               command.output);
   if (to_file) fmt::print("{}\n", command.output);
   return kExitOk;
 }

@@ -14,6 +14,8 @@ std::filesystem::path find_named_file(const std::filesystem::path& folder, const
   std::string problem;
   if (failed) {
     problem = fmt::format("cannot find `{}`: {}", file, failed.message());
+    if (std::filesystem::path(file).is_relative())
+      problem += fmt::format(" (looked in `{}`, the folder of the scenario)", folder.empty() ? "." : folder.string());
   } else if (!std::filesystem::is_regular_file(path, failed)) {
     problem = fmt::format("`{}` is not a file", file);
   } else {

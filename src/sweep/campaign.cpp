@@ -104,7 +104,7 @@ class PointSurvey {
     for (const std::string& text : option_texts(scenario)) {
       if (!texts_.insert(text).second) continue;
       const std::filesystem::path file = file_named(text, campaign_.sweep.scenario.parent_path());
-      if (!file.empty()) campaign_.option_files[text] = hash_input(file, file.filename().string()).hash;
+      if (!file.empty()) campaign_.option_files[text] = hash_within_limit(file, file.filename().string());
     }
   }
 

@@ -215,6 +215,15 @@ void read_points(const SweepSection& section, Sweep& sweep, Diagnostics& diagnos
   sweep.points = std::move(set.points);
 }
 
+/// A scenario may consist of `include` alone, which lists files there and points in a sweep.
+bool is_scenario_document(const Value& document) {
+  if (!document.is_map() || document.find("scenario")) return false;
+  for (const char* key : {"agents", "platform", "faults", "checks", "stop_at"})
+    if (document.find(key)) return true;
+  const Value* include = document.find("include");
+  return include && (include->is_scalar() || (!include->items.empty() && include->items.front().is_scalar()));
+}
+
 std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::path& file, Diagnostics& diagnostics) {
   SweepSection section;
   sweep_params().read(document, &section, diagnostics);
@@ -273,9 +282,10 @@ LoadedSweep load_sweep_text(std::string_view text, const std::filesystem::path& 
   LoadedSweep loaded{.source = std::string(text)};
   Diagnostics diagnostics;
   if (const std::optional<Value> document = parse_yaml(text, diagnostics)) {
-    if (document->is_map() && document->find("agents") && !document->find("scenario")) {
-      diagnostics.error(document->at, "this is a scenario, not a sweep",
-                        "a sweep file names it: `scenario: FILE`; see `conclave explain sweep`");
+    if (is_scenario_document(*document)) {
+      diagnostics.error(
+          document->at, "this is a scenario, not a sweep",
+          "use `conclave run`, or name it in a sweep file: `scenario: FILE`; see `conclave explain sweep`");
     } else if (document->is_map()) {
       loaded.sweep = read_sweep(*document, file, diagnostics);
     } else {

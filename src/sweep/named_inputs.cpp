@@ -32,12 +32,37 @@ void list_inputs(const fs::path& base, const fs::path& name, std::set<fs::path>&
   if (failed) throw InputError(base / name, fmt::format("cannot list this folder: {}", failed.message()));
 }
 
+/// 0 for a file that cannot be read, which hash_input() reports.
+std::uint64_t size_to_hash(const fs::path& file) {
+  std::error_code failed;
+  const std::uint64_t size = fs::file_size(file, failed);
+  return failed ? 0 : size;
+}
+
 }  // namespace
+
+bool is_too_large_to_hash(const fs::path& file) {
+  return size_to_hash(file) > kHashedBytesMax;
+}
+
+std::string hash_within_limit(const fs::path& file, const std::string& name) {
+  if (is_too_large_to_hash(file))
+    throw InputError(file, fmt::format("larger than {} GiB, the limit for a file of a sweep", kHashedBytesMax >> 30));
+  return hash_input(file, name).hash;
+}
 
 std::string hash_declared_inputs(const Sweep& sweep) {
   const fs::path base = sweep.file.parent_path();
   std::set<fs::path> names;
   for (const std::string& name : sweep.inputs) list_inputs(base, name, names);
+  std::uint64_t bytes = 0;
+  for (const fs::path& name : names) {
+    bytes += size_to_hash(base / name);
+    if (bytes > kHashedBytesMax)
+      throw InputError(base / name, fmt::format("with this file, `inputs` is larger than {} GiB, the limit for all of "
+                                                "them; list a file with its checksum instead",
+                                                kHashedBytesMax >> 30));
+  }
   std::string lines;
   for (const fs::path& name : names)
     lines += fmt::format("{} {}\n", name.string(), hash_input(base / name, name.string()).hash);

@@ -2,6 +2,7 @@
 // of a program, and files in the options of a user's own component.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <set>
 #include <string>
@@ -14,6 +15,14 @@ namespace conclave {
 
 /// Files that the `inputs` of a sweep may contain.
 inline constexpr std::size_t kDeclaredInputsMax = 10'000;
+
+/// Size limit of a file that a sweep only hashes, such as a program, and of all `inputs` together.
+inline constexpr std::uint64_t kHashedBytesMax = std::uint64_t{2} << 30;
+
+bool is_too_large_to_hash(const std::filesystem::path& file);
+
+/// The hash of hash_input(). Throws InputError, without reading, above kHashedBytesMax.
+std::string hash_within_limit(const std::filesystem::path& file, const std::string& name = {});
 
 /// Hashes the sweep's `inputs` with hash_input(), and returns a line for each file. Hidden entries, `__pycache__` and
 /// `results` within folders are skipped. Throws InputError.

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "programs/opened_files.hpp"
+#include "sweep/named_inputs.hpp"
 
 namespace conclave {
 
@@ -63,15 +64,22 @@ bool ProgramFiles::belongs_to_user(const fs::path& file) const {
                       [&](std::string_view system) { return file.native().starts_with(system); });
 }
 
+std::vector<fs::path> ProgramFiles::too_large() const {
+  std::vector<fs::path> files;
+  for (const auto& [file, stamp] : traced_ ? read_ : arguments_)
+    if (!written_.contains(file) && is_too_large_to_hash(file)) files.push_back(file);
+  return files;
+}
+
 std::map<fs::path, std::string> ProgramFiles::hashes() const {
   std::map<fs::path, std::string> hashes;
   for (const auto& [file, stamp] : traced_ ? read_ : arguments_) {
     if (written_.contains(file)) continue;
     try {
-      const std::string hash = hash_input(file).hash;
+      const std::string hash = hash_within_limit(file);
       hashes[file] = file_stamp(file) == stamp ? hash : "changed";
     } catch (const InputError&) {
-      continue;  // a temporary file of the program, or one that it could not read either
+      continue;  // a temporary file of the program, one that it could not read either, or one of too_large()
     }
   }
   return hashes;

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <map>
 #include <set>
+#include <vector>
 
 #include "scenario/input_files.hpp"
 #include "scenario/scenario.hpp"
@@ -22,6 +23,8 @@ class ProgramFiles {
 
   /// Hashes the files by canonical path. A file that changed after it was opened gets a hash that matches no content.
   std::map<std::filesystem::path, std::string> hashes() const;
+  /// The files that hashes() omits because they exceed kHashedBytesMax.
+  std::vector<std::filesystem::path> too_large() const;
 
  private:
   void note(const std::filesystem::path& opened, bool for_writing);

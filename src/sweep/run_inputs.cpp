@@ -1,6 +1,7 @@
 #include "sweep/run_inputs.hpp"
 
 #include "scenario/input_files.hpp"
+#include "sweep/named_inputs.hpp"
 #include "sweep/store.hpp"
 
 namespace conclave {
@@ -24,7 +25,7 @@ fs::path RunInputs::path_of(const RunInput& input) const {
 bool RunInputs::is_current(const RunInput& input) {
   const auto [known, added] = hashes_.try_emplace(input.path);
   try {
-    if (added) known->second = hash_input(path_of(input)).hash;
+    if (added) known->second = hash_within_limit(path_of(input));
   } catch (const InputError&) {
     return false;
   }

@@ -105,6 +105,10 @@ RunReport simulate_point(const Campaign& campaign, const Scenario& scenario, con
     keep_verdict(results, report.run);
     keep_metrics(campaign.sweep.metrics, results, report);
     used = program_files.hashes();
+    for (const std::filesystem::path& file : program_files.too_large())
+      report.run.warnings.push_back(fmt::format(
+          "a program read `{}`, which is larger than {} GiB and is not hashed; use --force after changing it",
+          RunInputs(campaign.plan).relative_path(file), kHashedBytesMax >> 30));
     return report;
   } catch (const PlatformError& error) {
     return refusal(fmt::format("platform: {}", error.what()));

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sweep/design.hpp"
+#include "sweep/plan.hpp"
 #include "sweep/run_record.hpp"
 
 namespace conclave {
@@ -15,17 +16,22 @@ class Where {
  public:
   Where() = default;  ///< everything
   /// Conditions `NAME OPERATOR VALUE` joined by `and`; operators are = != < <= > >=. A name is a parameter, or the end
-  /// of one after a dot if no other ends so, or one of `point`, `seed`, `status`, `verdict`, `failed_check`. What is
-  /// wrong goes to `problem`.
+  /// of one after a dot if no other ends so, or one of `point`, `first_seed`, `seed`, `status`, `verdict`,
+  /// `failed_check`. What is wrong goes to `problem`.
   static std::optional<Where> parse(std::string_view text, const std::vector<std::string>& paths, std::string& problem);
 
   /// Whether the point may have runs that are meant: what is said about runs counts as true.
   bool has(const Point& point, std::size_t number) const;
   bool has(const Point& point, const RunRecord& run) const;
 
-  /// For commands that select points: a condition on `seed` then applies to the parameter of that name, if `paths` has
-  /// it. Returns the names in the remaining conditions on runs, which select no points.
-  std::vector<std::string> apply_to_points(const std::vector<std::string>& paths);
+  /// For commands that select points. If `seed` is a parameter, conditions on `seed` then select the points that have
+  /// such a repetition. Returns warnings about conditions on runs.
+  std::vector<std::string> apply_to_points(const SweepPlan& plan);
+
+  /// The names that `failed_check` is compared with.
+  std::vector<std::string> check_names() const;
+  /// A warning for each parameter that must equal a value that no point has.
+  std::vector<std::string> absent_values(const std::vector<Point>& points) const;
 
  private:
   enum class Operator { equal, unequal, less, at_most, greater, at_least };
@@ -36,8 +42,11 @@ class Where {
     bool of_run = false;  ///< about a run, not a point
   };
   static bool holds(const Condition& condition, const std::string& found);
+  static std::string impossible_value(const Condition& condition);
+  bool has_seed_among(std::uint64_t first, std::uint64_t count) const;
 
   std::vector<Condition> all_;
+  std::vector<bool> has_seed_;  ///< by point, after apply_to_points(); empty if seeds select no points
 };
 
 }  // namespace conclave

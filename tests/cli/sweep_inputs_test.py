@@ -146,6 +146,12 @@ class Programs(RaftSweeps):
         self.write("logic.py", GOOD)
         self.assertEqual(("pass", False), self.verdict())
 
+    def test_a_huge_file_that_the_program_opens_gives_a_warning(self):
+        with open(self.folder / "huge", "wb") as file:
+            file.truncate(50 << 30)
+        self.write("logic.py", f"open({str(self.folder / 'huge')!r}).close()\n{GOOD}")
+        self.assertIn("a program read `huge`, which is larger than 2 GiB", self.run_sweep().stdout)
+
     def test_journals_with_an_old_module_are_not_reused(self):
         shard = ("--shard", "1/1", "--journals", "shards")
         self.run_sweep(*shard)
@@ -217,6 +223,18 @@ class Limits(RaftSweeps):
                 self.assertRegex(result.stderr, r"big\.yaml.*larger than \d+ bytes")
         merge = self.conclave("sweep", "merge", "x.sqlite", "big.yaml", preexec_fn=limit)
         self.assertIn("big.yaml:1: this is not a journal", self.expect(USAGE, merge).stderr)
+
+    def test_files_above_the_limit_are_not_hashed(self):
+        for name, size in (("huge", 50 << 30), ("half1", 3 << 29), ("half2", 3 << 29)):
+            with open(self.folder / name, "wb") as file:
+                file.truncate(size)
+        (self.folder / "huge").chmod(0o755)
+        self.write("echo.yaml", RAFT.split("agents")[0] + "agents: [{ group: n, count: 1, program: [./huge] }]\nstop_at: 1s")
+        for text, scenario in (("inputs: [huge]", "raft.yaml"), ("inputs: [half1, half2]", "raft.yaml"), ("", "echo.yaml")):
+            self.design(text, scenario)
+            result = self.conclave("sweep", "plan", "sweep.yaml",
+                                   preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (2, 2)))
+            self.assertIn("larger than 2 GiB", self.expect(USAGE, result).stderr)
 
     def test_a_workflow_of_100000_tasks_is_accepted(self):
         self.write("tasks.dot", "digraph {\n" + "".join(f"t{i};\n" for i in range(100_000)) + "}\n")

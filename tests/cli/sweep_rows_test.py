@@ -26,6 +26,15 @@ class Parameters(RaftSweeps):
         self.expect(OK, self.conclave("sweep", "merge", "merged.sqlite", "shards"))
         self.assertEqual(self.export(), self.export("merged.sqlite"))
 
+    def test_seed_and_first_seed_select_the_same_points_in_every_command(self):
+        self.design("parameters: [grid: { seed: [10, 20] }]\nrepetitions: 2")
+        self.assertIn("1 points: 2 runs done", self.run_sweep("--where", "seed = 11").stdout)
+        for where, points in (("first_seed = 20", 1), ("seed > 10", 2), ("seed > 11 and seed < 20", 0), ("seed != 10", 2)):
+            result = self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml", "--json", "--where", where))
+            self.assertEqual(points, len(json.loads(result.stdout)["points"]), where)
+        self.run_sweep()
+        self.assertEqual(["10", "11"], [row["seed"] for row in self.rows("--where", "first_seed = 10")])
+
     def test_seed_in_set(self):
         self.design("set: { seed: 9 }")
         self.run_sweep()
@@ -134,6 +143,48 @@ class Commands(RaftSweeps):
                 result = self.conclave("sweep", arguments[0], "sweep.yaml", *arguments[1:])
                 self.assertIn(message, self.expect(OK, result).stderr)
         self.assertIn("1 points", self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml", "--where", "count = 3")).stdout)
+
+    def test_name_the_nearest_value_of_a_condition(self):
+        self.design("parameters: [grid: { agents.replica.count: [3, 5] }]")
+        self.run_sweep()
+        for where, code, message in (("verdict = failed", USAGE, "`fail`"), ("failed_check = progres", USAGE, "`progress`"),
+                                     ("count = 40", OK, "no point has `agents.replica.count=40`")):
+            for command in ("export", "status", "run"):
+                self.assertIn(message, self.expect(code, self.conclave("sweep", command, "sweep.yaml", "--where", where)).stderr)
+        self.assertEqual([], self.rows("--where", "failed_check = agreement"))
+
+    def test_recognise_a_scenario_that_only_includes_another(self):
+        for text in ("include: raft.yaml", "include: [raft.yaml]\nseed: 2"):
+            self.write("short.yaml", text)
+            self.assertIn("this is a scenario", self.expect(USAGE, self.conclave("sweep", "run", "short.yaml")).stderr)
+
+    def test_say_where_a_missing_file_was_looked_for(self):
+        (self.folder / "sub").mkdir()
+        (self.folder / "raft.yaml").rename(self.folder / "sub/raft.yaml")
+        self.write("rtt.csv", ",a,b\na,1,20\n")
+        self.design("parameters: [grid: { platform: [{ regions: { file: rtt.csv } }] }]", scenario="sub/raft.yaml")
+        self.assertIn("looked in `sub`", self.run_sweep(code=USAGE).stderr)
+
+    def test_report_and_export_protect_inputs_and_the_files_of_the_database(self):
+        tables = {name: ",a,b\na,1,20\n" for name in ("first.csv", "second.csv", "notes.txt")}
+        for name, text in tables.items():
+            self.write(name, text)
+        self.design("set: { platform: { regions: { file: first.csv, hosts: 3 } } }\ninputs: [notes.txt]\n"
+                    "parameters: [grid: { platform.regions.file: [first.csv, second.csv] }]")
+        self.run_sweep()
+        beside = [f"results/sweep.sqlite{end}" for end in ("-wal", "-shm", "-journal")] + ["results/.sweep.sqlite.lock"]
+        for command in (["report"], ["sweep", "export"]):
+            for source, files in (("sweep.yaml", [*tables, *beside]), ("results/sweep.sqlite", ["second.csv", *beside])):
+                for file in files:
+                    with self.subTest(command=command, source=source, file=file):
+                        self.assertIn("name another file", self.expect(USAGE, self.conclave(*command, source, "-o", file)).stderr)
+            self.expect(OK, self.conclave(*command, "sweep.yaml", "-o", "new-journal"))
+        self.assertEqual(tables, {name: (self.folder / name).read_text() for name in tables})
+
+    def test_report_warns_of_svg_under_another_name(self):
+        for file, warns in (("x.html", True), ("x.svg", False)):
+            result = self.expect(OK, self.conclave("report", "tiny.yaml", "--until", "900ms", "-o", file))
+            self.assertEqual(warns, "holds SVG" in result.stderr)
 
     def test_overwrite_no_input_and_no_file_of_another_kind(self):
         self.write("rtt.csv", ",a,b\na,1,20\nb,20,1\n")

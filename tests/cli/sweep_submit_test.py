@@ -117,6 +117,16 @@ class Submit(RaftSweeps):
                 self.assertEqual(["--array=1-2%1"], [word for word in array.split() if word.startswith(("--array", "-a"))])
                 self.assertNotIn("--array", merge)
 
+    def test_conflicting_throttles_are_reported(self):
+        result = self.command("submit", "--jobs", 2, "--dry-run", "--max-running", 1, "--", "--array=%3")
+        self.assertIn("`--max-running 1` overrides the limit `%3`", result.stderr)
+        self.assertIn("--array=1-2%1", result.stdout)
+
+    def test_a_rejected_merge_job_leaves_the_array_queued(self):
+        result = self.command("submit", "--jobs", 2, code=USAGE, MAX_SUBMIT_JOBS="1")
+        self.assertIn("the array 101 is queued and will run, but the merge job was not submitted", result.stderr)
+        self.assertIn("job 102 merges", self.command("submit").stdout)
+
     def test_more_parts_than_an_array_may_have(self):
         self.design("repetitions: 7")
         said = self.command("submit", "--jobs", 7, "--max-running", 2, MAX_ARRAY_SIZE="4").stdout

@@ -5,8 +5,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "cli/commands.hpp"
+#include "core/component.hpp"
 #include "core/user_error.hpp"
 #include "sweep/status.hpp"
 
@@ -17,6 +19,20 @@ namespace {
 /// A sweep of more runs must be confirmed.
 constexpr std::uint64_t kRunsUnconfirmed = 10'000;
 constexpr std::size_t kSweepWarningsShown = 5;
+
+void require_checker(const std::string& name, const Store* store) {
+  std::set<std::string> known;
+  for (const ComponentInfo& component : all_components())
+    if (component.kind == CheckerKind::kName) known.emplace(component.name);
+  if (store && !known.contains(name))
+    store->each_run([&](const RunRecord& run) {
+      for (const FailedCheck& check : run.failed_checks) known.insert(check.name);
+    });
+  if (known.contains(name)) return;
+  const std::string hint = suggestion(name, {known.begin(), known.end()});
+  throw UserError(
+      fmt::format("--where: `{}` is not a checker; {}", name, hint.empty() ? "`conclave list` shows them" : hint));
+}
 
 }  // namespace
 
@@ -69,19 +85,19 @@ SweepSource open_source(const std::string& given, const std::string& database) {
   return source;
 }
 
-Where chosen_by(const std::string& written, const std::vector<std::string>& paths) {
+Where chosen_by(const std::string& written, const SweepPlan& plan, const Store* store) {
   if (written.empty()) return {};
   std::string problem;
-  std::optional<Where> where = Where::parse(written, paths, problem);
+  std::optional<Where> where = Where::parse(written, plan.paths, problem);
   if (!where) throw UserError("--where: " + problem);
+  for (const std::string& name : where->check_names()) require_checker(name, store);
+  for (const std::string& warning : where->absent_values(plan.points)) print_sweep_warning("--where: " + warning);
   return *std::move(where);
 }
 
-Where points_chosen_by(const std::string& written, const std::vector<std::string>& paths) {
-  Where where = chosen_by(written, paths);
-  for (const std::string& name : where.apply_to_points(paths))
-    print_sweep_warning(
-        fmt::format("--where: the condition on `{}` is ignored: this command selects points, not runs", name));
+Where points_chosen_by(const std::string& written, const SweepPlan& plan) {
+  Where where = chosen_by(written, plan);
+  for (const std::string& warning : where.apply_to_points(plan)) print_sweep_warning("--where: " + warning);
   return where;
 }
 

@@ -38,10 +38,15 @@ struct SweepSource {
 std::filesystem::path source_database(const std::string& given, const std::string& database);
 SweepSource open_source(const std::string& given, const std::string& database);
 
-/// The `--where` of a command, which may be empty. Throws UserError.
-Where chosen_by(const std::string& written, const std::vector<std::string>& paths);
+/// Throws OutputError if `target` is an input of the sweep or belongs to a database. The message recommends `option`.
+void check_sweep_output(const std::filesystem::path& target, const SweepSource& source, const Store& store,
+                        const SweepPlan& plan, std::string_view option);
+
+/// The `--where` of a command, which may be empty. The runs in `store` may name checkers that this program does not
+/// have. Throws UserError.
+Where chosen_by(const std::string& written, const SweepPlan& plan, const Store* store = nullptr);
 /// The same for commands that select points. Warns of conditions on runs.
-Where points_chosen_by(const std::string& written, const std::vector<std::string>& paths);
+Where points_chosen_by(const std::string& written, const SweepPlan& plan);
 
 /// A very large sweep must be confirmed by its number of runs, because a grid grows quickly. Returns false after
 /// printing that.

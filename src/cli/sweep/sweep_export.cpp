@@ -4,10 +4,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
-#include "run/output_guard.hpp"
-#include "sweep/cluster/submission.hpp"
 #include "sweep/export.hpp"
-#include "sweep/run_inputs.hpp"
 
 namespace conclave {
 
@@ -23,21 +20,11 @@ struct SweepExportCommand {
   bool times = false;
 };
 
-void check_export_target(const std::string& target, const SweepSource& source, const Store& store,
-                         const SweepPlan& plan) {
-  InputPaths inputs = source.campaign ? paths_of(*source.campaign->inputs) : InputPaths();
-  inputs.insert(inputs.end(), {source.database, submission_file(source.database)});
-  for (const RunInput& input : store.run_inputs()) inputs.push_back(RunInputs(plan).path_of(input));
-  check_output(target, OutputKind::other, inputs, "--output");
-  if (!source.campaign && !plan.points.empty())
-    check_output_of({plan.provenance.scenario}, {.set = plan.settings(plan.points.front())}, target, "--output");
-}
-
 int execute(const SweepExportCommand& command) {
   const SweepSource source = open_source(command.source, command.database);
   const Store store(source.database, Store::Access::read);
   const SweepPlan plan = source.plan(store);
-  const ExportOptions options{chosen_by(command.where, plan.paths), command.wide, command.times};
+  const ExportOptions options{chosen_by(command.where, plan, &store), command.wide, command.times};
   if (command.wide && command.format != "csv")
     print_sweep_warning("--wide has no effect with --format jsonl, which always has one line per run");
   const auto write = [&](Output& out) {
@@ -50,7 +37,7 @@ int execute(const SweepExportCommand& command) {
     Output out = Output::to_standard_output();
     write(out);
   } else {
-    check_export_target(command.output, source, store, plan);
+    check_sweep_output(command.output, source, store, plan, "--output");
     Output out(command.output);
     const std::size_t rows = write(out);
     fmt::print("{}: {} rows\n", command.output, rows);

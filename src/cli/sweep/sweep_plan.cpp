@@ -48,7 +48,7 @@ void print_json(const Campaign& campaign, const Where& where) {
 int execute(const SweepPlanCommand& command) {
   const auto campaign = open_campaign(command.file);
   if (!campaign) return kExitUsage;
-  const Where where = points_chosen_by(command.where, campaign->sweep.paths);
+  const Where where = points_chosen_by(command.where, campaign->plan);
   if (command.json) return print_json(*campaign, where), kExitOk;
   const Sweep& sweep = campaign->sweep;
   std::size_t points = 0;

@@ -113,7 +113,7 @@ int execute(const SweepRunCommand& command) {
         command.file, command.campaign));
   SweepRunOptions options{.database = command.database,
                           .journals = command.journals,
-                          .where = points_chosen_by(command.where, campaign->sweep.paths),
+                          .where = points_chosen_by(command.where, campaign->plan),
                           .retry = command.retry,
                           .force = command.force,
                           .jobs = command.jobs};

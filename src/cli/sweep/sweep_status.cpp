@@ -78,7 +78,7 @@ int execute(const SweepStatusCommand& command) {
   const SweepSource source = open_source(command.source, command.database);
   if (const auto submission = read_submission(source.database); submission && source.campaign) {
     const SweepPlan& plan = source.campaign->plan;
-    const Where where = chosen_by(command.where, plan.paths);
+    const Where where = chosen_by(command.where, plan);
     if (const auto status = status_of_submission(*source.campaign, source.database, *submission, where)) {
       print_status(*status, plan, command);
       return kExitOk;
@@ -86,7 +86,7 @@ int execute(const SweepStatusCommand& command) {
   }
   const Store store(source.database, Store::Access::read);
   const SweepPlan plan = source.plan(store);
-  print_status(status_of_database(store, plan, chosen_by(command.where, plan.paths)), plan, command);
+  print_status(status_of_database(store, plan, chosen_by(command.where, plan, &store)), plan, command);
   return kExitOk;
 }
 

@@ -34,10 +34,7 @@ void regroup_or_library(Sheet& sheet) {
 
 /// Whether the brackets of a title hold a unit, and not a part of a task's name.
 bool is_cost_unit(const std::string& unit) {
-  const std::string lower = folded(unit);
-  for (const std::string_view currency : {"eur", "usd", "gbp", "chf", "jpy", "cny", "inr", "€", "$", "£"})
-    if (lower == currency) return true;
-  return standard_unit(QuantityKind::duration, unit).has_value();
+  return is_currency(unit) || standard_unit(QuantityKind::duration, unit).has_value();
 }
 
 class CostRows {

@@ -24,6 +24,17 @@ std::string key_of_title(const std::string& title) {
   return key;
 }
 
+/// Empty for a kind that needs no unit.
+std::string_view example_unit(QuantityKind kind) {
+  switch (kind) {
+    case QuantityKind::duration: return "s";
+    case QuantityKind::size: return "B";
+    case QuantityKind::bandwidth: return "bps";
+    case QuantityKind::speed: return "f";
+    default: return {};
+  }
+}
+
 class RecordTable {
  public:
   RecordTable(std::string_view text, const ParamTable& keys, const TableMessages& messages)
@@ -174,6 +185,13 @@ class RecordTable {
       texts += column.text;
       try {
         const std::string text = column.text ? cell : numbers_.quantity(cell, row.line, column.kind, column.unit);
+        if (const std::string_view unit = example_unit(column.kind); !unit.empty() && text != "0" && is_number(text)) {
+          messages_.diagnostics.error(
+              at, fmt::format("`{}` lacks its unit", cell),
+              fmt::format("give the unit in the column header, as in `{} ({})`, or in each cell", column.key->name,
+                          unit));
+          return map;
+        }
         map.entries.push_back({column.key->name, at, Value::scalar(text, column.text, at)});
       } catch (const TableError& error) {
         messages_.diagnostics.error(at, error.what());

@@ -10,6 +10,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/units.hpp"
+#include "scenario/import/sheet_caption.hpp"
 #include "scenario/import/sheet_matrix.hpp"
 #include "scenario/import/sheet_numbers.hpp"
 
@@ -20,11 +21,7 @@ namespace {
 /// The unit of time in brackets in a title, or the empty string. `US` is the country unless the title mentions a time.
 std::string bracketed_time_unit(const std::string& title) {
   const ColumnTitle parts = split_title(title);
-  const std::string name = folded(parts.name);
-  bool about_time = false;
-  for (const char* word : {"rtt", "round", "latenc", "delay", "time", "ping"})
-    about_time = about_time || name.find(word) != name.npos;
-  if (parts.unit == "US" && !about_time) return "";
+  if (parts.unit == "US" && !is_about_time(parts.name)) return "";
   return standard_unit(QuantityKind::duration, parts.unit).value_or("");
 }
 
@@ -79,22 +76,36 @@ class RoundTripReader {
                                     columns_.begin());
   }
 
-  /// The unit in the corner cell or in a title above the table; milliseconds if there is none.
+  /// The unit in the corner cell or in the text around the table; milliseconds if there is none.
   std::string table_unit() {
-    if (matrix_.label_column)
-      if (std::string unit = corner_time_unit(matrix_.header.cell(*matrix_.label_column)); !unit.empty()) return unit;
+    const std::string corner = matrix_.label_column ? matrix_.header.cell(*matrix_.label_column) : "";
+    if (std::string unit = corner_time_unit(corner); !unit.empty()) return unit;
     for (auto row = matrix_.preamble.rbegin(); row != matrix_.preamble.rend(); ++row) {
-      const std::string line = fmt::format("{}", fmt::join(row->cells, " "));
-      if (std::string unit = bracketed_time_unit(line); !unit.empty() && unit != "min" && unit != "h") return unit;
-      for (const char* phrase : {"in nanoseconds", "in microseconds", "in seconds"}) {
-        if (folded(line).find(phrase) == line.npos) continue;
-        out_.warnings.push_back(
-            fmt::format("line {}: the text says `{}`, but numbers are read as milliseconds; write the "
-                        "unit in brackets, as in `RTT (us)`",
-                        row->line, phrase));
-        return "ms";
+      std::string unit = bracketed_time_unit(caption_text(*row));
+      if (!unit.empty() && unit != "min" && unit != "h") return unit;
+    }
+    std::vector<SheetRow> texts = matrix_.preamble;
+    texts.push_back({matrix_.header.line, {corner}});
+    texts.insert(texts.end(), matrix_.notes.begin(), matrix_.notes.end());
+    return unit_in_prose(texts);
+  }
+
+  /// Warns if the texts state several units, or mention one without stating any.
+  std::string unit_in_prose(const std::vector<SheetRow>& texts) {
+    std::set<std::string> stated;
+    std::string doubt;
+    for (const SheetRow& row : texts) {
+      for (const CaptionUnit& found : caption_units(caption_text(row))) {
+        if (found.stated) stated.insert(found.unit);
+        if (found.unit != "ms" && doubt.empty())
+          doubt = fmt::format(
+              "line {}: the text mentions `{}`, but numbers are read as milliseconds; write the unit in brackets "
+              "above the table, as in `RTT ({})` or `RTT (ms)`",
+              row.line, found.written, found.unit == "s" || found.unit == "ns" ? found.unit : "us");
       }
     }
+    if (stated.size() == 1) return *stated.begin();
+    if (!doubt.empty()) out_.warnings.push_back(std::move(doubt));
     return "ms";
   }
 

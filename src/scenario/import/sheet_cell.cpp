@@ -114,6 +114,26 @@ bool is_spreadsheet_error(std::string_view cell) {
   return is_one_of(cell, {"#N/A", "#DIV/0!", "#VALUE!", "#REF!", "#NAME?", "#NUM!", "#NULL!"});
 }
 
+bool is_currency(std::string_view text) {
+  return is_one_of(folded(text), {"eur", "usd", "gbp", "chf", "jpy", "cny", "inr", "€", "$", "£", "¥", "₹"});
+}
+
+bool is_currency_amount(std::string_view cell) {
+  const std::size_t digit = cell.find_first_of("0123456789");
+  if (digit == cell.npos) return false;
+  const std::optional<WrittenNumber> number = scan_number(cell.substr(digit));
+  if (!number) return false;
+  if (digit == 0) return is_currency(number->suffix);
+  // `EUR1` may be a name.
+  return number->suffix.empty() && !is_letter(cell[digit - 1]) && is_currency(trimmed(cell.substr(0, digit)));
+}
+
+bool is_timedelta(std::string_view cell) {
+  const std::size_t days = leading_digits(cell);
+  cell.remove_prefix(days);
+  return days > 0 && take_prefix(cell, " days") && cell.find_first_not_of(" 0123456789:.") == cell.npos;
+}
+
 ColumnTitle split_title(std::string_view title) {
   std::string text;
   while (!title.empty()) {  // East Asian input methods give full-width brackets

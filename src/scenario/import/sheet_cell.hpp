@@ -35,6 +35,12 @@ bool is_missing(std::string_view cell);
 bool is_infinite(std::string_view cell);
 /// Whether the cell is the result of a failed formula: `#N/A`, `#DIV/0!`.
 bool is_spreadsheet_error(std::string_view cell);
+/// Whether the text is a common currency sign or code: `€`, `USD`.
+bool is_currency(std::string_view text);
+/// Whether the cell is a number with a currency: `7,00 €`, `$12`.
+bool is_currency_amount(std::string_view cell);
+/// Whether the cell is a duration as pandas writes it: `0 days 00:00:00.020500`.
+bool is_timedelta(std::string_view cell);
 
 struct ColumnTitle {
   std::string name;

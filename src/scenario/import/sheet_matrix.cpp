@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/utf8.hpp"
+#include "scenario/import/sheet_caption.hpp"
 #include "scenario/import/sheet_cell.hpp"
 #include "scenario/import/sheet_units.hpp"
 
@@ -36,6 +37,26 @@ bool resembles_number(std::string_view cell) {
   for (const std::string_view currency : {"$", "€", "£"})
     if (cell.starts_with(currency)) return true;
   return is_digit(cell[0]) || is_spreadsheet_error(cell);
+}
+
+bool is_time_with_unit(const std::string& cell) {
+  const std::optional<WrittenNumber> number = scan_number(cell);
+  return number && standard_unit(QuantityKind::duration, number->suffix);
+}
+
+/// `# RTT in seconds` above three columns is a caption, although it has a word for each of them.
+bool is_caption_with_unit(const SheetRow& comment, const SheetRow& first_row) {
+  const std::vector<std::string>& cells = comment.cells;
+  const auto has_unit = [](const std::string& cell) { return !split_title(cell).unit.empty(); };
+  if (std::count(cells.begin(), cells.end(), first_row.cell(0)) > 0 ||
+      std::all_of(cells.begin(), cells.end(), has_unit))
+    return false;
+  const std::string text = caption_text(comment);
+  const std::vector<CaptionUnit> units = caption_units(text);
+  // Two letters may well be the code of a region.
+  return std::any_of(units.begin(), units.end(), [&](const CaptionUnit& unit) {
+    return unit.stated || unit.written.size() > 2 || is_about_time(text);
+  });
 }
 
 class MatrixLayout {
@@ -68,7 +89,9 @@ class MatrixLayout {
 
   // Cells.
 
+  /// Includes values that SheetNumbers rejects with their position, so that they are not mistaken for titles.
   bool is_numeric(const std::string& cell) const {
+    if (is_currency_amount(cell) || is_timedelta(cell)) return true;
     const std::optional<WrittenNumber> number = scan_number(cell);
     return number &&
            (number->suffix.empty() || (shape_.square && standard_unit(QuantityKind::duration, number->suffix)));
@@ -115,6 +138,8 @@ class MatrixLayout {
         out_.rows.push_back(std::move(row));
       else if (out_.rows.empty())
         out_.preamble.push_back(std::move(row));
+      else
+        out_.notes.push_back(std::move(row));
     }
   }
 
@@ -143,7 +168,8 @@ class MatrixLayout {
       const SheetRow& row = out_.rows[i];
       const bool wider = row.width() > widest;
       const bool below_groups = i > 0 && header == i - 1 && row.filled() > out_.rows[i - 1].filled();
-      const bool titles = i > 0 && (wider || below_groups) && has_mostly_titles(row) && !has_number(row, 0);
+      const bool times = header && std::any_of(row.cells.begin(), row.cells.end(), is_time_with_unit);
+      const bool titles = i > 0 && (wider || below_groups) && has_mostly_titles(row) && !has_number(row, 0) && !times;
       const bool default_titles = i > 0 && wider && row.cells[0].empty() && counts_up(cells_of(row, 1));
       if (i == 0 ? is_header(0) : titles || default_titles) header = i;
       widest = std::max(widest, row.width());
@@ -158,6 +184,7 @@ class MatrixLayout {
     if (row.filled() == 0 || row.cells.size() != out_.rows[0].cells.size() ||
         std::any_of(row.cells.begin(), row.cells.end(), is_unit))
       return std::nullopt;
+    if (shape_.square && is_caption_with_unit(row, out_.rows[0])) return std::nullopt;
     out_.rows.insert(out_.rows.begin(), std::move(row));
     if (is_header(0)) {
       out_.preamble.pop_back();

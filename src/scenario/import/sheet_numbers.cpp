@@ -66,6 +66,12 @@ char SheetNumbers::assumed_mark(const WrittenNumber& number, const std::string& 
 std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, QuantityKind kind,
                                    const std::string& title_unit) {
   if (is_spreadsheet_error(cell)) throw TableError(fmt::format("`{}` is the error of a spreadsheet formula", cell));
+  if (kind != QuantityKind::other && is_currency_amount(cell))
+    throw TableError(fmt::format("`{}` has a currency; format the cells as plain numbers", cell));
+  if (kind != QuantityKind::other && is_timedelta(cell))
+    throw TableError(fmt::format(
+        "`{}` is a pandas timedelta; save numbers instead: dividing by `pandas.Timedelta('1ms')` gives milliseconds",
+        cell));
   if (kind != QuantityKind::other && is_infinite(cell))
     throw TableError(
         fmt::format("`{}` is infinite; write a finite value, or leave the cell empty for the default", cell));

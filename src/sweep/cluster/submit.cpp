@@ -106,7 +106,11 @@ class SweepSubmitter {
     if (const auto array = given.take("array")) {
       if (!array->starts_with('%'))
         note_("`--jobs` sets the range of the array; of `--array`, only a limit `%N` is used");
-      if (const std::uint32_t limit = throttle_of(*array)) next_.max_running = limit;
+      if (const std::uint32_t limit = throttle_of(*array)) {
+        next_.max_running = limit;
+        if (options_.max_running > 0 && options_.max_running != limit)
+          note_(fmt::format("`--max-running {}` overrides the limit `%{}` of `--array`", options_.max_running, limit));
+      }
     }
     if (options_.max_running > 0) next_.max_running = options_.max_running;
     if (given.take("wrap")) note_("`--wrap` is not used: the jobs run the sweep");
@@ -244,7 +248,7 @@ class SweepSubmitter {
     if (!cluster_.empty()) placement.push_back("--clusters=" + cluster_);
     const SlurmJob submitted = options_.dry_run ? add_to_script(words, placement, job.merge) : [&] {
       words.insert(words.end() - 1, placement.begin(), placement.end());
-      return submit_job(words);
+      return submit_or_explain(words, job.merge);
     }();
     job.id = submitted.id;
     job.cluster = cluster_ = submitted.cluster;
@@ -252,6 +256,23 @@ class SweepSubmitter {
     next_.jobs.push_back(job);
     if (!options_.dry_run) write_submission(options_.database, next_);  // after each job, because the next may fail
     return job.id;
+  }
+
+  /// A failure must not hide that earlier jobs were accepted.
+  SlurmJob submit_or_explain(const std::vector<std::string>& words, bool merge) const {
+    try {
+      return submit_job(words);
+    } catch (const SlurmError& error) {
+      if (result_.arrays.empty()) throw;
+      throw SlurmError(fmt::format(
+          "{}\n      = {} {} queued and will run, but {} not submitted\n"
+          "      = repeat `sweep submit` to add only what is missing, or run `{} sweep cancel {}`",
+          error.what(),
+          fmt::format("the array{} {}", result_.arrays.size() > 1 ? "s" : "", fmt::join(result_.arrays, ", ")),
+          result_.arrays.size() > 1 ? "are" : "is",
+          merge ? "the merge job was" : "the other parts and the merge job were", program_name(),
+          shell_word(options_.database.string())));
+    }
   }
 
   SlurmJob add_to_script(const std::vector<std::string>& words, const std::vector<std::string>& placement, bool merge) {

@@ -96,13 +96,40 @@ TEST_CASE("round trips: a number that stays ambiguous gets a warning") {
   CHECK(pair_times("\ta\tb\na\t1\t12.345\n").starts_with("a b: 12345us | line 2: `12.345` is ambiguous"));
 }
 
+TEST_CASE("round trips: prose around the table can give the unit") {
+  const std::string table = ";a;b\na;1;9\nb;9;1\n";
+  for (const char* text : {"Round trips in µs;;\n", "# unit: us\n", "# rtt_us\n", "RTT in microseconds between sites\n",
+                           "# Latency (us), May (2024)\n", "# values in us, every 10 s\n"}) {
+    CAPTURE(text);
+    CHECK(pair_times(text + table) == "a b: 9us");
+    CHECK(pair_times(table + text) == "a b: 9us");
+  }
+  CHECK(pair_times("# unit: s\n" + table) == "a b: 9s");
+  for (const char* text : {"# RTT in us-east\n", "# us and eu\n", "# min RTT over 10 seconds\n", "# RTT in ms\n"})
+    CHECK(pair_times(text + table) == "a b: 9ms");
+  for (const char* text : {"# RTT in US\n", "# RTT in ms, timestamps in seconds\n", "# microseconds\n"})
+    CHECK(pair_times(text + table).starts_with("a b: 9ms | line 1: the text mentions"));
+}
+
+TEST_CASE("round trips: a caption with a word for each column is not the header") {
+  const std::string rows = "1 2 3\n2 1 4\n3 4 1\n";
+  CHECK(pair_times("# RTT in seconds\n" + rows).starts_with("0 1 2: 2s 3s 4s | the table has no names"));
+  CHECK(pair_times("# eu in us\n" + rows) == "eu in us: 2ms 3ms 4ms");
+  CHECK(pair_times("# a(s) b(s) c(s)\n" + rows) == "a b c: 2s 3s 4s");
+}
+
+TEST_CASE("round trips: pandas timedeltas are named as the cause") {
+  CHECK(problem(",a,b\na,0 days 00:00:00.001000,0 days 00:00:00.020500\nb,0 days 00:00:00.020500,0 days\n")
+            .starts_with("line 2: round-trip time from `a` to `a`: `0 days 00:00:00.001000` is a pandas timedelta"));
+}
+
 TEST_CASE("round trips: a title can give the unit") {
   for (const char* corner : {"RTT (us)", "RTT [µs]", "RTT (US)", "rtt_us", "us", "Latency in microseconds"})
     CHECK(pair_times(fmt::format("{},a,b\na,100,900\nb,900,100\n", corner)) == "a b: 900us");
   CHECK(pair_times("Round trips (us)\n,a,b\na,100,900\n") == "a b: 900us");
   CHECK(pair_times(",a (us),b (s)\na,100,2\n") == "a b: 2s");
   CHECK(pair_times("RTT (us),a,b\na,100,9ms\n") == "a b: 9ms");
-  CHECK(pair_times("# times in seconds\n,a,b\na,1,9\n").starts_with("a b: 9ms | line 1: the text says `in seconds`"));
+  CHECK(pair_times("# times in seconds\n,a,b\na,1,9\n") == "a b: 9s");
   CHECK(pair_times("from,a,b\n,us,us\na,100,900\n") == "a b: 900us");
   // These only look like units.
   CHECK(pair_times("Region (US),a,b\na,1,900\n") == "a b: 900ms");

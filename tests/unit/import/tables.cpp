@@ -78,6 +78,17 @@ TEST_CASE("tables: a list of maps is one list however it was saved") {
                 "# not yet:\nBergen\t0,75\t2min\t\t\n") == expected);
 }
 
+TEST_CASE("tables: cells with a currency or an unexpected unit are values, not titles") {
+  CHECK(contains(matrix(";p;q\nA;1.234,50 €;7,00 €\nB;-;3,00 €\n", 2), "2:2: error: `1.234,50 €` has a currency"));
+  CHECK(contains(matrix("$5,$7\n$6,$3\n", 2), "1:1: error: `$5` has a currency"));
+  CHECK(contains(matrix(",p,q\nA,5 min,7 min\nB,6 min,3 min\n", 2), "2:2: error: `5 min`"));
+  CHECK(contains(records("name,price\nOslo,12 USD\n"), "2:2: error: `12 USD` has a currency"));
+}
+
+TEST_CASE("tables: a column without its unit is told where the unit goes") {
+  CHECK(contains(records("name,within\nOslo,5.0\n"), "in the column header, as in `within (s)`"));
+}
+
 TEST_CASE("tables: a list of maps that cannot be read says which cell is wrong") {
   CHECK(contains(records("a,b\n1,2\n"), "some of the titles name, price, within, count"));
   CHECK(contains(records("name,prise\nOslo,2\n"), "parcels.csv:1:2: error: unknown column `prise`"));
@@ -263,7 +274,7 @@ TEST_CASE("tables: a guess about the layout of costs is reported") {
   CHECK(
       contains(matrix("a,b\n1,no\n2,no\n4,5\n"), "| line 2: column 2 is ignored, because most of its cells are text"));
   CHECK(contains(matrix("A,1,2\nB,3,4\n", 2), "[1 2, 3 4] | line 1: the row `A` is read as data"));
-  CHECK(contains(matrix("a,b\n1,$5\n2,$6\n"), "2:2: error: `$5` is not a number"));
+  CHECK(contains(matrix("a,b\n1,$5\n2,$6\n"), "2:2: error: `$5` has a currency"));
   CHECK(contains(matrix("a,b\n1,-5\n"), "2:2: error: `-5` is negative"));
 }
 

@@ -37,6 +37,17 @@ TEST_CASE("a parameter that a point does not have fulfils no condition") {
   CHECK_FALSE(holds("crypto.latency != 1ms"));
 }
 
+TEST_CASE("a value that no run can have is an error") {
+  CHECK(problem("verdict = failed").find("`fail`") != std::string::npos);
+  CHECK(problem("status != timed_out").find("did you mean `timed out`?") != std::string::npos);
+  CHECK(problem("seed = x").find("expected a number") != std::string::npos);
+}
+
+TEST_CASE("large seeds are compared exactly") {
+  CHECK(holds("seed = 9007199254740993", {.seed = 9007199254740993}));
+  CHECK_FALSE(holds("seed = 9007199254740993", {.seed = 9007199254740992}));
+}
+
 TEST_CASE("a condition that cannot be understood is told") {
   for (const char* text : {"count", "count >", "count > 4 and", ""})
     CHECK_MESSAGE(problem(text).find("no condition") != std::string::npos, text);

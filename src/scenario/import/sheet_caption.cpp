@@ -1,0 +1,64 @@
+#include "scenario/import/sheet_caption.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "core/utf8.hpp"
+#include "scenario/import/sheet_units.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Hyphens and apostrophes are part of a word, so `us-east` and `May's` hold no unit.
+constexpr std::string_view kCaptionBreaks = " \t\n#,;:.=_/()[]\"";
+
+bool introduces_unit(const std::string& word) {
+  return word == "in" || word == "unit" || word == "units" || is_about_time(word);
+}
+
+/// `previous` is the preceding word in lower case, and `rest` the text after `word`.
+std::optional<CaptionUnit> caption_unit(const std::string& previous, std::string_view word, std::string_view rest,
+                                        bool about_values) {
+  const std::optional<std::string> unit = standard_unit(QuantityKind::duration, word);
+  if (!unit || (!previous.empty() && is_digit(previous[0]))) return std::nullopt;
+  const std::string lower = folded(word);
+  if (lower == "min" || lower == "h" || (lower == "us" && !about_values)) return std::nullopt;
+  const std::size_t next = rest.find_first_not_of(' ');
+  const bool ends_clause = next == rest.npos || kCaptionBreaks.find(rest[next]) != rest.npos;
+  const bool only_a_unit = lower.ends_with("seconds") || lower == "ms" || (*unit == "us" && lower != "us");
+  const bool possible = word != "US" && *unit != "min" && *unit != "h";
+  return CaptionUnit{std::string(word), *unit, possible && introduces_unit(previous) && (ends_clause || only_a_unit)};
+}
+
+}  // namespace
+
+bool is_about_time(std::string_view text) {
+  const std::string lower = folded(text);
+  return std::ranges::any_of(std::initializer_list<const char*>{"rtt", "round", "latenc", "delay", "time", "ping"},
+                             [&](const char* word) { return lower.find(word) != lower.npos; });
+}
+
+std::string caption_text(const SheetRow& row) {
+  std::string text;
+  for (const std::string& cell : row.cells) text += (text.empty() ? "" : " ") + cell;
+  return text;
+}
+
+std::vector<CaptionUnit> caption_units(std::string_view text) {
+  const std::string lower = folded(text);
+  const bool about_values = is_about_time(text) || lower.find("unit") != lower.npos ||
+                            lower.find("value") != lower.npos || lower.ends_with("# in us");
+  std::vector<CaptionUnit> units;
+  std::string previous;
+  for (std::size_t at = text.find_first_not_of(kCaptionBreaks); at != text.npos;) {
+    const std::size_t end = std::min(text.find_first_of(kCaptionBreaks, at), text.size());
+    const std::string_view word = text.substr(at, end - at);
+    if (auto unit = caption_unit(previous, word, text.substr(end), about_values)) units.push_back(*std::move(unit));
+    previous = folded(word);
+    at = text.find_first_not_of(kCaptionBreaks, end);
+  }
+  return units;
+}
+
+}  // namespace conclave
