@@ -131,7 +131,7 @@ TEST_CASE("a stop rule is about a metric that is kept") {
   CHECK(loaded.sweep->metrics.at(0).unit == "ns");
   CHECK(loaded.sweep->repetitions_max() == 200);
   refused(metrics + "until: { metric: latenyc, rel_ci: 0.05, max: 200 }\n", "did you mean `latency`?");
-  refused(metrics + "repetitions: 9\nuntil: { metric: latency, rel_ci: 0.05, max: 5 }\n", "below the 9 repetitions");
+  refused(metrics + "repetitions: 9\nuntil: { metric: latency, rel_ci: 0.05, max: 5 }\n", "than the 9 repetitions");
 }
 
 }  // namespace conclave
