@@ -80,7 +80,7 @@ void check_order(const Value& entry, const Value& stack, Diagnostics& diagnostic
   if (inside != order.end()) {
     const Location at = stack.items[static_cast<std::size_t>(inside - order.begin())].at;
     const std::string what =
-        fmt::format("`{}` cannot bring back what is lost of `{}`, which is outside of it", *inside, *outside);
+        fmt::format("`{}` must come before `{}`, because only messages that arrive can be ordered", *inside, *outside);
     std::rotate(outside, inside, inside + 1);
     return diagnostics.error(at, what, fmt::format("reliability outside, order inside: [{}]", fmt::join(order, ", ")));
   }

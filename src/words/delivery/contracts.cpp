@@ -24,18 +24,19 @@ constexpr auto impossible = ContractStatus::impossible;
 constexpr auto not_offered = ContractStatus::not_offered;
 
 constexpr std::string_view kNoDetector =
-    "a message may be lost with its sender, and its receiver cannot tell that from a slow one: it must hold back what "
-    "depends on it for ever, or hand that over too early if it was only slow";
+    "A message may be lost when its sender crashes, and a receiver cannot distinguish that from a delay. It must "
+    "either buffer dependent messages for ever or risk delivering them too early.";
 constexpr std::string_view kInflation =
-    "strong safety and liveness of causal order cannot both be had with one liar in an asynchronous network (Misra, "
-    "Kshemkalyani, TPDS 2024): who is told of messages that never were passes it on, and honest messages wait for ever";
-constexpr std::string_view kHiding = "a liar that passes messages on can hide what they depend on";
+    "In an asynchronous network with one Byzantine agent, causal order cannot have both strong safety and liveness "
+    "(Misra and Kshemkalyani, TPDS 2024). Honest agents propagate forged dependencies, which block their own messages "
+    "for ever.";
+constexpr std::string_view kHiding = "A Byzantine agent can omit the dependencies of the messages that it sends.";
 constexpr std::string_view kVacuous =
-    "safety only: what depends on a message that was lost with its sender is never handed over";
+    "Safety only: a message is never delivered if it depends on one that was lost when its sender crashed.";
 constexpr std::string_view kConsensus =
-    "total order that survives any of its members is consensus: from heal_at on, in partial synchrony";
-constexpr std::string_view kStopped = "of those that go on";
-constexpr std::string_view kHonest = "between honest agents: a liar harms what it sends itself";
+    "Fault-tolerant total order is consensus. It is live under partial synchrony, from `heal_at` on.";
+constexpr std::string_view kStopped = "Between agents that do not crash.";
+constexpr std::string_view kHonest = "Between honest agents. A Byzantine agent can affect only its own messages.";
 
 constexpr std::array<Cell, kFaults> between(std::string_view stack) {
   return {Cell{holds, stack}, Cell{holds, stack, kStopped}, Cell{holds, stack}, Cell{holds, stack, kHonest}};
@@ -45,7 +46,7 @@ constexpr std::array<Cell, kFaults> between(std::string_view stack) {
 
 constexpr std::array<Cell, kFaults> kTotal = {
     Cell{holds, "exactly_once, sequencer"}, Cell{holds, "exactly_once, fifo, atomic_broadcast", kConsensus},
-    Cell{holds, "exactly_once, sequencer", "while the sequencer is off everybody waits"},
+    Cell{holds, "exactly_once, sequencer", "Delivery stalls while the sequencer is down."},
     Cell{holds, "pbft", kConsensus}};
 
 constexpr std::array<Cell, kFaults> kCausal = {Cell{holds, "exactly_once, causal"}, Cell{impossible, "", kNoDetector},
@@ -140,10 +141,11 @@ std::vector<std::string> checks_of(const DeliveryContract& contract) {
 
 std::string contracts_text() {
   std::string text =
-      "contracts: what delivery layers promise of messages, in which order, against which faults\n\n"
-      "  Links may lose, double, delay and reorder messages, but let some of what is repeated through. Promises are\n"
-      "  between agents that do not lie. Crash-recovery: agents come back with what they knew; one that has lost its\n"
-      "  memory may be handed a message again whose acknowledgement was lost.\n";
+      "contracts: the delivery and ordering guarantees of the layers under each fault model\n\n"
+      "  Links may lose, duplicate, delay and reorder messages, but a message that is retransmitted often enough\n"
+      "  arrives. Guarantees hold between honest agents. Under crash-recovery, agents restart with their state. An\n"
+      "  agent that has lost its state may receive a message twice if the acknowledgement was lost.\n"
+      "  Cells: holds, imposs. (impossible) or no (not offered). Numbers refer to the notes below the tables.\n";
   std::vector<std::string> remarks;
   const auto mark = [&](const DeliveryContract& contract) {
     if (contract.reason.empty()) return std::string(name(contract.status));
@@ -164,7 +166,9 @@ std::string contracts_text() {
   }
   text += "\n";
   for (std::size_t i = 0; i < remarks.size(); i++) text += fmt::format("  {}  {}\n", i + 1, remarks[i]);
-  text += "\n  by these stacks (around any protocol; pbft is a protocol itself, and orders what its clients ask)\n";
+  text +=
+      "\n  Stacks that provide these guarantees (they wrap any protocol; pbft is itself a protocol, and orders client "
+      "requests)\n";
   std::string_view without_crash;
   for (const DeliveryContract& contract : contracts()) {
     if (contract.faults == FaultModel::no_crash) without_crash = contract.stack;
