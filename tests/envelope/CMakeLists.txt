@@ -1,0 +1,11 @@
+# Random scenarios with default timers, run through the engine. `make envelope` runs many more of them.
+set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1)
+add_test(NAME "envelope: generator" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generator_test.py)
+set(count 700)
+if(CONCLAVE_SANITIZE)
+  set(count 35)
+endif()
+add_test(NAME "envelope: scenarios"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count ${count} --jobs 1)
+set_tests_properties("envelope: generator" "envelope: scenarios" PROPERTIES ENVIRONMENT "${environment}")
+set_tests_properties("envelope: scenarios" PROPERTIES COST 60)
