@@ -249,7 +249,7 @@ agents:
       criteria:
         - { of: cost, unit: EUR, better: lower, most: 100, weight: 0.5 }
         - { of: performance, unit: Mf, least: 1500, most: 2500, weight: 0.5 }
-    workload: { requests: 3 }
+    workload: { requests: 3, every: 1s }
   - { group: bidder, count: 4, stack: [bidder], bidder: { strategy: equilibrium } }
 stop_at: 1min
 checks: [auction_progress]

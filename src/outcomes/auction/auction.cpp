@@ -136,7 +136,7 @@ class AuctionOutcome final : public Outcome {
       text += share ? fmt::format(", {:.2f} % below the optimum", 100 * *share)
                     : fmt::format(", {:.6g} below the optimum, 0", static_cast<double>(-totals.welfare) / 1e6);
     }
-    if (totals.missed > 0) text += fmt::format(" · {} not done that somebody could have done", totals.missed);
+    if (totals.missed > 0) text += fmt::format(" · {} feasible tasks not done", totals.missed);
     if (totals.awards > 0) text += fmt::format(" · awarded after {} median", rounded(totals.time_to_award));
     if (cut_off_ > 0) text += fmt::format(" · {} cut off before prices were agreed", cut_off_);
     if (totals.phantoms > 0) text += fmt::format(" · {} executed but believed failed", totals.phantoms);

@@ -177,15 +177,15 @@ class HierarchyOutcome final : public Outcome {
     std::uint64_t accepted = 0;
     for (const auto& [id, job] : jobs_) accepted += job.accepted != nullptr;
     std::string text = fmt::format("{} of {} jobs done", accepted, jobs_.size());
-    if (changes_ > 0) text += fmt::format(", {} reorganisations in {}", changes_, rounded(down_));
     if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr)
       text += fmt::format(" by a {} of {} members, span {}, {} levels", s->structure, s->members, s->span, s->levels);
+    if (changes_ > 0) text += fmt::format(" · {} reorganisations took {}", changes_, rounded(down_));
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan)
       text += fmt::format(" · makespan {} predicted, {} measured",
                           rounded(first.predicted->as<PerformancePredicted>()->makespan), rounded(*first.makespan));
     if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr; s && !s->quicker.empty())
-      text += fmt::format(" · quicker by a structure {}", s->quicker);
+      text += fmt::format(" · a faster structure is {}", s->quicker);
     return text;
   }
 
