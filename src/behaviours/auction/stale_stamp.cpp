@@ -11,8 +11,8 @@ class StaleStamp final : public Behaviour {
   struct Options : MessageOptions {
     std::uint32_t keep = 2;
     static const ParamTable& params() {
-      static const auto table = message_params<Options>().add(
-          "keep", &Options::keep, "the table of which round it keeps telling", {.least = 1});
+      static const auto table =
+          message_params<Options>().add("keep", &Options::keep, "the round whose table it keeps sending", {.least = 1});
       return table;
     }
   };

@@ -136,7 +136,7 @@ class AssignmentCertificate final : public Checker {
 const bool registered = CheckerCatalog::add<AssignmentCertificate>(
     {.name = "assignment_certificate",
      .family = "hierarchy",
-     .summary = "assignments cost what is said, and optimal ones are proven so"});
+     .summary = "reported assignment costs are correct, and a dual certificate proves optimality"});
 
 }  // namespace
 }  // namespace conclave

@@ -116,7 +116,7 @@ class Capacity final : public Checker {
 };
 
 const bool registered = CheckerCatalog::add<Capacity>(
-    {.name = "capacity", .family = "hierarchy", .summary = "roles within what their holders have and may hold"});
+    {.name = "capacity", .family = "hierarchy", .summary = "no member holds more roles or resources than it declared"});
 
 }  // namespace
 }  // namespace conclave

@@ -42,8 +42,8 @@ const ParamTable& BidderOptions::params() {
                "queueing behind another auction and consensus on the award")
           .add("thinking", &BidderOptions::thinking, "maximum of the random delay before each bid")
           .add("patience", &BidderOptions::patience,
-               "time for which it keeps room after accepting an award. By default at least twice the round trip, "
-               "including the same delays as `margin`")
+               "time for which it reserves capacity after accepting an award. By default at least twice the round "
+               "trip, including the same delays as `margin`")
           .add("strategy", &BidderOptions::strategy,
                "truthful bids its cost; equilibrium bids the best response to rivals like itself");
   return table;

@@ -150,7 +150,7 @@ class JobOwner final : public Protocol {
 };
 
 const bool registered = ProtocolCatalog::add<JobOwner>(
-    {.name = "job_owner", .family = "hierarchy", .summary = "has jobs done by a hierarchy, and checks their results"});
+    {.name = "job_owner", .family = "hierarchy", .summary = "submits jobs to a hierarchy and verifies their results"});
 
 }  // namespace
 }  // namespace conclave

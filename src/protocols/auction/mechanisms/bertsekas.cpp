@@ -30,7 +30,7 @@ class Bertsekas final : public Mechanism {
 const bool registered = MechanismCatalog::add<Bertsekas>(
     {.name = "bertsekas",
      .family = "auction",
-     .summary = "prices fall in rounds until nobody undercuts; within n epsilon of the best assignment"});
+     .summary = "prices fall in rounds until no bid lowers one; within n epsilon of the optimal assignment"});
 
 }  // namespace
 }  // namespace conclave

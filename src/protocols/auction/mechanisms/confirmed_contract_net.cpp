@@ -20,7 +20,7 @@ class ConfirmedContractNet final : public Mechanism {
 const bool registered = MechanismCatalog::add<ConfirmedContractNet>(
     {.name = "confirmed_contract_net",
      .family = "auction",
-     .summary = "bids promise nothing; the best score is asked first, and paid what it asked for"});
+     .summary = "bids reserve no capacity; the best score that confirms wins and is paid its price"});
 
 }  // namespace
 }  // namespace conclave

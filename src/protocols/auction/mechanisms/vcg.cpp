@@ -67,7 +67,7 @@ class Vcg final : public Mechanism {
 const bool registered = MechanismCatalog::add<Vcg>(
     {.name = "vcg",
      .family = "auction",
-     .summary = "all tasks at once, exactly; each winner is paid what its presence is worth"});
+     .summary = "optimal assignment of a lot; each winner is paid its price plus its marginal contribution"});
 
 }  // namespace
 }  // namespace conclave
