@@ -138,7 +138,7 @@ class Quantity(BadScenario):
 class Meaning(BadScenario):
     def test_more_faulty_replicas_than_bearable(self):
         self.refuse(SMALL.replace("stack: [pbft] }", "stack: [pbft], pbft: { f: 2 } }"), "bad.yaml:5:",
-                    "4 replicas cannot bear f = 2", "n >= 3f + 1")
+                    "4 replicas cannot tolerate f = 2", "n >= 3f + 1")
 
     def test_unknown_names_have_suggestions(self):
         for written, bad, suggestion in [("stack: [pbft] }", "stack: [pbtf] }", "`pbft`"),

@@ -109,6 +109,9 @@ class Client(ConsensusTest):
         self.assertLess(self.requests_sent("100kB", {}), 4 * 100 / 3.2 + 20)  # 4 copies take 0.32 s
         self.assertGreater(self.requests_sent("100kB", EAGER), 4 * 99)
 
+    def test_retries_of_a_request_above_one_packet_slow_down_even_if_the_link_could_carry_them(self):
+        self.assertLess(self.requests_sent("2kB", {}), 4 * 30)
+
     def test_retries_of_a_small_request_keep_their_rate(self):
         self.assertGreater(self.requests_sent("100B", {}), 4 * 99)
 

@@ -13,6 +13,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/estimate.hpp"
 #include "core/quorum.hpp"
 #include "words/consensus/events.hpp"
 
@@ -38,12 +39,22 @@ class Certificates final : public Checker {
               .add("quorum", &Options::quorum,
                    "`byzantine`: any two quorums share an honest replica. `majority`: any two share a replica. By "
                    "default `majority` for protocols that tolerate only crashes, otherwise `byzantine`")
-              .add("f", &Options::f, "number of Byzantine replicas that the group tolerates; by default the maximum");
+              .add("f", &Options::f,
+                   "number of Byzantine replicas that the group tolerates; by default the `f` of its protocol, or else "
+                   "the maximum");
       return table;
     }
   };
 
-  Certificates(const Options& options, const RunFacts& facts) : roster_(facts.roster), options_(options) {}
+  Certificates(const Options& options, const RunFacts& facts) : roster_(facts.roster), options_(options) {
+    for (const Group& group : roster_.groups()) {
+      const Value* configured = facts.estimate.options(group.name, group.protocol);
+      const Value* f = configured ? configured->find("f") : nullptr;
+      Diagnostics already_checked;
+      if (const auto read = f && f->is_scalar() ? ParamType<std::uint32_t>::read(*f, already_checked) : std::nullopt)
+        configured_f_[group.agents.first] = *read;
+    }
+  }
 
   void observe(const Event& event) override {
     if (!roster_.honest(event.agent) || violation_) return;
@@ -107,7 +118,9 @@ class Certificates final : public Checker {
   /// The fewest votes that the group's protocol takes for enough: not every one takes the least that is safe.
   std::uint32_t quorum_of(const Group& group) const {
     const std::uint32_t n = group.agents.count;
-    const std::uint32_t f = options_.f.value_or(most_faulty(n));
+    const auto configured = configured_f_.find(group.agents.first);
+    const std::uint32_t f =
+        options_.f.value_or(configured == configured_f_.end() ? most_faulty(n) : configured->second);
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
     const QuorumKind usual = protocol && protocol->crash_faults_only ? QuorumKind::majority : QuorumKind::byzantine;
     if (options_.quorum.value_or(usual) == QuorumKind::majority) return crash_quorum(n);
@@ -153,6 +166,7 @@ class Certificates final : public Checker {
 
   const Roster& roster_;
   const Options options_;
+  std::map<AgentId, std::uint32_t> configured_f_;        ///< by the first agent of each group whose protocol sets `f`
   std::map<std::pair<Place, AgentId>, Digest> ballots_;  ///< what each honest replica has voted for
   std::map<Statement, Words> cast_;                      ///< who has voted for it
   std::map<Statement, Claim> claimed_;

@@ -106,11 +106,11 @@ class ConsensusOutcome final : public Outcome {
                           rounded(*std::max_element(latencies.begin(), latencies.end())));
     }
     if (const std::size_t split = split_rounds(); split > 0)
-      text += fmt::format(" · {} slots decided in two ways", split);
+      text += fmt::format(" · {} slots with conflicting decisions", split);
     if (views_ > 0) text += fmt::format(" · reached view {}", views_);
     text += overload();
     if (!caught_.empty())
-      text += fmt::format(" · caught lying: {}", fmt::join(ranges({caught_.begin(), caught_.end()}), ", "));
+      text += fmt::format(" · detected as Byzantine: {}", fmt::join(ranges({caught_.begin(), caught_.end()}), ", "));
     return text;
   }
 
@@ -272,8 +272,8 @@ class ConsensusOutcome final : public Outcome {
       const auto faulty =
           std::count_if(group.agents.begin(), group.agents.end(), [&](AgentId id) { return !roster_.honest(id); });
       if (faulty > borne)
-        text +=
-            fmt::format(" · {} of {} `{}` are faulty, and {} bears {}", faulty, n, group.name, group.protocol, borne);
+        text += fmt::format(" · {} of {} `{}` are faulty, and {} tolerates {}", faulty, n, group.name, group.protocol,
+                            borne);
     }
     return text;
   }

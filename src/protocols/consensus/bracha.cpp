@@ -68,7 +68,7 @@ class Bracha final : public Protocol {
     if (!options.f || *options.f <= most_faulty(n)) return;
     const Value* f = written.find("f");
     diagnostics.error(
-        f ? f->at : written.at, fmt::format("{} agents cannot bear f = {} Byzantine ones", n, *options.f),
+        f ? f->at : written.at, fmt::format("{} agents cannot tolerate f = {} Byzantine ones", n, *options.f),
         fmt::format("n >= 3f + 1: use count {} or more, or f {} or less", least_replicas(*options.f), most_faulty(n)));
   }
 

@@ -91,7 +91,8 @@ class ConsensusClient final : public Protocol {
                    {.least = std::chrono::nanoseconds(1)})
               .add("retransmit", &Options::retransmit,
                    "`paced`: `retry` starts when the request has left the link, and doubles until retries take at most "
-                   "10% of a link. `eager`: retries at a fixed rate, which can cause a retry storm")
+                   "10% of a link; for a request above 1,500 bytes it also grows slowly to 8 times. `eager`: retries "
+                   "at a fixed rate, which can cause a retry storm")
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link",
                    {.least = 1, .most = kSessionsMax})
@@ -130,7 +131,7 @@ class ConsensusClient final : public Protocol {
     } else if (options.f && *options.f > most_faulty(group->agents.count)) {
       const Value* f = written.find("f");
       diagnostics.error(f ? f->at : written.at,
-                        fmt::format("{} replicas cannot bear f = {}", group->agents.count, *options.f),
+                        fmt::format("{} replicas cannot tolerate f = {}", group->agents.count, *options.f),
                         fmt::format("n >= 3f + 1: at least {} replicas are needed", least_replicas(*options.f)));
     }
   }
@@ -186,6 +187,9 @@ class ConsensusClient final : public Protocol {
   /// A question has another number than the request that may follow it, so that late answers to it mean nothing then.
   static constexpr std::uint64_t kQuestion = std::uint64_t{1} << 47;
 
+  /// The wait between retries of a request above one packet grows to this many times `retry`, whatever they cost.
+  static constexpr std::uint64_t kPeriodsMax = 8;
+
   static constexpr TimerKey retry_of(std::uint32_t rank) { return {.id = rank}; }
 
   void issue_waiting(const View& view, Outbox& out) {
@@ -238,7 +242,12 @@ class ConsensusClient final : public Protocol {
     Session& session = sessions_[rank];
     const std::uint64_t copies = std::max(replicas_.count * (sessions_.size() - idle_.size()), pacing_.sessions());
     out.broadcast(replicas_, session.request);
-    pacing_.set_timer(retry_of(rank), pacing_.backoff(++session.retries, copies * session.request->bytes()), out);
+    const std::uint64_t bytes = session.request->bytes();
+    Duration wait = pacing_.backoff(++session.retries, copies * bytes);
+    // Even on a fast link: a reliable layer below keeps every retry during a long fault, and sends it afterwards.
+    if (!pacing_.fits_packet(bytes))
+      wait = std::max(wait, repeated(retry_, std::min(session.retries / 2, kPeriodsMax)));
+    pacing_.set_timer(retry_of(rank), wait, out);
   }
 
   void on_reply(const View& view, AgentId from, const ClientReply& reply, Outbox& out) {

@@ -21,7 +21,7 @@ inline void check_resilience(const std::optional<std::uint32_t>& f, const Deploy
   if (!f || *f <= most_faulty(n)) return;
   const Value* key = written.find("f");
   diagnostics.error(
-      key ? key->at : written.at, fmt::format("{} replicas cannot bear f = {} Byzantine ones", n, *f),
+      key ? key->at : written.at, fmt::format("{} replicas cannot tolerate f = {} Byzantine ones", n, *f),
       fmt::format("n >= 3f + 1: use count {} or more, or f {} or less", least_replicas(*f), most_faulty(n)));
 }
 

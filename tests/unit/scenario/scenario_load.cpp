@@ -260,7 +260,7 @@ TEST_CASE("an agent may have two behaviours, but none of them twice at one time"
 
 TEST_CASE("components judge their place, and their errors point at their options") {
   const std::string no_f = errors(replaced(kGoodScenario, "f: 1", "f: 2"));
-  CHECK(contains(no_f, "bad.yaml:5:98: error: 4 replicas cannot bear f = 2"));
+  CHECK(contains(no_f, "bad.yaml:5:98: error: 4 replicas cannot tolerate f = 2"));
   CHECK(error_count(no_f) == 1);
   const std::string liar = errors(replaced(kGoodScenario, "agents: replica[3]", "agents: [client, \"replica[0]\"]"));
   CHECK(contains(liar, "bad.yaml:11:5: error: there is nothing to lie about in `client`"));

@@ -90,7 +90,7 @@ TEST_CASE("each of several overrides is blamed for its own error, and the file f
   CHECK(found.find("--set stop_at") == std::string::npos);
   CHECK(found.find("--set agents.client.count=0: error: ") != std::string::npos);
   const std::string few = errors({"agents.replica.count=3"});
-  CHECK(few.find("good.yaml:5:98: error: 3 replicas cannot bear f = 1") == 0);
+  CHECK(few.find("good.yaml:5:98: error: 3 replicas cannot tolerate f = 1") == 0);
 }
 
 TEST_CASE("a path as deep as it likes is refused or judged, not a crash") {

@@ -53,7 +53,7 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
     return key ? key->at : written.at;
   };
   if (options.f && *options.f > most_crashed(n)) {
-    diagnostics.error(where("f"), fmt::format("{} replicas cannot bear f = {} crashed ones", n, *options.f),
+    diagnostics.error(where("f"), fmt::format("{} replicas cannot tolerate f = {} crashed ones", n, *options.f),
                       fmt::format("n >= 2f + 1: use count {} or more, or f {} or less",
                                   least_crash_replicas(*options.f), most_crashed(n)));
   }
