@@ -85,9 +85,7 @@ if(CONCLAVE_BUILD_MUTANTS)
 endif()
 add_subdirectory(bugs)
 add_subdirectory(installed)
-if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/envelope/CMakeLists.txt)
-  add_subdirectory(envelope)
-endif()
+add_subdirectory(envelope)
 add_test(NAME scenarios COMMAND conclave test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 add_test(NAME "closed forms of delivery"
          COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/analysis/closed_forms.py --program $<TARGET_FILE:conclave>
