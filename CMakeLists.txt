@@ -124,7 +124,7 @@ file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/cli/*.cpp)
 add_executable(conclave ${SOURCES})
 target_link_libraries(conclave PRIVATE ${CONCLAVE_PARTS} CLI11::CLI11)
 # The allocator is on the path of every message, and the parser's headers take longer to compile than all commands.
-set_source_files_properties(src/cli/allocator.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
+set_source_files_properties(src/cli/allocator.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2> SKIP_PRECOMPILE_HEADERS ON)
 set_source_files_properties(src/cli/allocator.cpp src/cli/main.cpp src/cli/command.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 conclave_unity_build(conclave)
 
