@@ -47,19 +47,22 @@ add_test(NAME "unit: an empty selection fails" COMMAND conclave_unit "--test-cas
 set_tests_properties("unit: an empty selection fails" PROPERTIES WILL_FAIL ON)
 set_tests_properties(unit PROPERTIES COST 100)  # those that take long begin first: nobody waits for them at the end
 
+# The binary's operator new, which is not part of the library.
+set(ALLOCATOR ${PROJECT_SOURCE_DIR}/src/cli/allocator.cpp)
+
 # The engine: SimGrid runs once per process, so each test case is a process.
 file(GLOB ENGINE_TEST_SOURCES CONFIGURE_DEPENDS engine/*.cpp)
 add_library(conclave_engine_test_cases OBJECT ${ENGINE_TEST_SOURCES})
 target_link_libraries(conclave_engine_test_cases PRIVATE ${CONCLAVE_PARTS} conclave_test_main)
 target_precompile_headers(conclave_engine_test_cases REUSE_FROM conclave_lab)
 conclave_unity_build(conclave_engine_test_cases)
-add_executable(conclave_engine_test $<TARGET_OBJECTS:conclave_engine_test_cases>)
+add_executable(conclave_engine_test $<TARGET_OBJECTS:conclave_engine_test_cases> ${ALLOCATOR})
 target_link_libraries(conclave_engine_test PRIVATE ${CONCLAVE_PARTS} conclave_test_main)
 doctest_discover_tests(conclave_engine_test TEST_PREFIX "engine: ")
 
 # The benchmark: compiled like the program itself. `make bench` builds and runs it.
 file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS bench/*.cpp)
-add_executable(conclave_bench EXCLUDE_FROM_ALL ${BENCH_SOURCES})
+add_executable(conclave_bench EXCLUDE_FROM_ALL ${BENCH_SOURCES} ${ALLOCATOR})
 add_executable(conclave_bench_empty EXCLUDE_FROM_ALL bench/empty/main.cpp)
 target_link_libraries(conclave_bench_empty PRIVATE -Wl,--no-as-needed PkgConfig::SIMGRID)
 add_dependencies(conclave_bench conclave conclave_bench_empty)

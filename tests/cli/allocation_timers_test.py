@@ -140,6 +140,10 @@ class Hierarchies(TimerTest):
         self.assertEqual("120ms", self.resolved("latency"))
         self.assertAlmostEqual(1, job["predicted"]["makespan"] / job["measured"]["makespan_ns"], delta=0.25)
 
+    def test_the_default_heartbeat_adapts_to_a_short_timeout(self):
+        self.simulate(hierarchy("{ star: { hosts: 7, latency: 500us } }", 6, "tasks: 12", "timeout: 80ms"))
+        self.assertEqual(("80ms", "20ms"), (self.resolved("timeout"), self.resolved("heartbeat")))
+
     def test_a_given_timer_is_kept_with_a_warning(self):
         for option in ("timeout", "lease"):
             with self.subTest(option):

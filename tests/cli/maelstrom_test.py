@@ -106,7 +106,7 @@ for line in sys.stdin:
 """)
         counting.chmod(0o755)
         result, _ = self.run_test("echo", "--twice", node=counting)
-        self.assertIn("this cannot be repeated", self.expect(CHECK_FAILED, result).stderr)
+        self.assertIn("the run is not deterministic", self.expect(CHECK_FAILED, result).stderr)
 
     def test_timers_under_faults(self):
         """What is lost is sent again after half a second, each time at the same instant."""

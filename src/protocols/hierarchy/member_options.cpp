@@ -54,7 +54,7 @@ void add_care(Params<MemberOptions>& table) {
       .add("heartbeat", &O::heartbeat,
            "interval of heartbeats; 0s disables failure detection and retransmission. By default at least the largest "
            "latency and four times a manager's time for one message per subordinate, but not raised above a quarter "
-           "of a given `timeout` or `lease`")
+           "of a given `timeout` or `lease`, and lowered to that quarter if it would exceed them")
       .add("detector", &O::detector, "failure detector: a fixed timeout, or phi accrual")
       .add("timeout", &O::timeout,
            "silence after which the detector `timeout` suspects a member. By default at least 3.5 heartbeats, and one "
@@ -174,10 +174,11 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
   if (options.electors > members && written.find("electors"))
     complain("electors", fmt::format("{} electors in a group of {}", options.electors, members));
   if (options.roles.size() > 31) complain("roles", "more than 31 roles");
-  if (members > 1 && written.find("timeout") && options.timeout <= options.heartbeat)
+  if (members > 1 && is_given(written, "timeout") && is_given(written, "heartbeat") &&
+      options.timeout <= options.heartbeat)
     complain("timeout", "`timeout` expires before a heartbeat can arrive", "expected more than `heartbeat`");
-  if (members > 1 && written.find("lease") && options.election == ElectionKind::lease &&
-      options.lease <= options.heartbeat)
+  if (members > 1 && is_given(written, "lease") && is_given(written, "heartbeat") &&
+      options.election == ElectionKind::lease && options.lease <= options.heartbeat)
     complain("lease", "`lease` expires before a heartbeat can renew it", "expected more than `heartbeat`");
   const std::string resources = "`resources` says how many there are";
   for (const RoleSection& role : options.roles)

@@ -83,6 +83,12 @@ void derive_heartbeat(MemberOptions& options, const PathEstimate& path, std::uin
   Duration wanted = std::max(path.worst, repeated(assumed, kHeartbeatHeadroom * span));
   if (derivation.given("timeout")) wanted = std::min(wanted, options.timeout / 4);
   if (derivation.given("lease")) wanted = std::min(wanted, options.lease / 4);
+  if (!derivation.given("heartbeat")) {  // the default would be too slow for a short timer that the user set
+    if (derivation.given("timeout") && options.timeout <= options.heartbeat)
+      options.heartbeat = std::max(options.timeout / 4, Duration(1));
+    if (derivation.given("lease") && options.election == ElectionKind::lease && options.lease <= options.heartbeat)
+      options.heartbeat = std::max(options.lease / 4, Duration(1));
+  }
   derivation.at_least("heartbeat", options.heartbeat, wanted, repeated(cost, span),
                       fmt::format("a manager needs that long for the heartbeats of {} subordinates", span));
 }

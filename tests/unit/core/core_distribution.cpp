@@ -30,7 +30,8 @@ TEST_CASE("logarithm and exponential are those of the mathematics library") {
     CHECK(natural_log(x) == doctest::Approx(std::log(x)).scale(0).epsilon(1e-14));
     CHECK(exponential_of(natural_log(x)) == doctest::Approx(x).scale(0).epsilon(1e-13));
   }
-  for (double x = -600; x < 600; x += 7.3) CHECK(exponential_of(x) == doctest::Approx(std::exp(x)).scale(0).epsilon(1e-13));
+  for (double x = -600; x < 600; x += 7.3)
+    CHECK(exponential_of(x) == doctest::Approx(std::exp(x)).scale(0).epsilon(1e-13));
   CHECK(natural_log(1) == 0);
   CHECK(exponential_of(0) == 1);
 }

@@ -99,7 +99,7 @@ TEST_CASE("causal_trace: what led to what") {
   for (const std::size_t row : {1, 2, 3}) CHECK(trace.rows()[row].cause == row - 1);
   CHECK(trace.rows()[4].cause == 3);
   CHECK(trace.text(trace.rows()[2]) == R"({"name":"ping"})");
-  CHECK(in_words(trace, trace.rows()[4]) == "pong from replica[1] does not reach replica[0]: lost on the way");
+  CHECK(in_words(trace, trace.rows()[4]) == "pong from replica[1] does not reach replica[0]: lost in transit");
   CHECK(trace.find(3, 1, 1) == 3);
   CHECK(trace.find(3, 1, 2) == CausalTrace::kNone);
 }
@@ -152,8 +152,8 @@ TEST_CASE("story: what became of a request that nobody answered") {
   const Explanation story = tell(trace, {1}, "request 1 never completed");
   CHECK(story.sentence == "request 1 never completed.");
   REQUIRE(story.steps.size() == 2);  // the lost vote has nothing to do with it
-  CHECK(story.steps[0].text == "client[0] asks for request 1");
-  CHECK(story.steps[1].text == "request from client[0] does not reach replica[1]: its host is off");
+  CHECK(story.steps[0].text == "client[0] issues request 1");
+  CHECK(story.steps[1].text == "request from client[0] does not reach replica[1]: its host is down");
   CHECK(story.steps[1].fault == "lost");
 }
 
@@ -171,8 +171,8 @@ TEST_CASE("story: of a run in which nothing failed, the first message that came 
   const CausalTrace trace(file.path());
   const Explanation story = tell_of_first(trace);
   REQUIRE(story.steps.size() == 2);
-  CHECK(story.steps[0].text == "replica[1] hands message 2 to its layers");
-  CHECK(story.steps[1].text == "replica[2] is handed message 2 of replica[1]");
+  CHECK(story.steps[0].text == "replica[1] submits message 2");
+  CHECK(story.steps[1].text == "replica[2] delivers message 2 of replica[1]");
   CHECK(story.arrows.size() == 1);
   CHECK(story.sides == std::vector<std::string>{"data"});
 
@@ -193,10 +193,10 @@ TEST_CASE("causal_trace: messages of programs are called by their type") {
                R"(äb","problem":"")"));
   const CausalTrace trace(file.path());
   REQUIRE(trace.rows().size() == 4);
-  CHECK(in_words(trace, trace.rows()[0]) == "client[0] asks for read");
+  CHECK(in_words(trace, trace.rows()[0]) == "client[0] invokes read");
   CHECK(in_words(trace, trace.rows()[1]) == "client[0] sends read all to replica[1]");
-  CHECK(in_words(trace, trace.rows()[2]) == "replica[1] takes up read all from client[0]");
-  CHECK(in_words(trace, trace.rows()[3]) == "replica[1] has the answer to read: ok, " + std::string(79, 'a') + "…");
+  CHECK(in_words(trace, trace.rows()[2]) == "replica[1] processes read all from client[0]");
+  CHECK(in_words(trace, trace.rows()[3]) == "replica[1] completes read: ok, " + std::string(79, 'a') + "…");
 }
 
 TEST_CASE("phrases: each field that is named is one of the record") {

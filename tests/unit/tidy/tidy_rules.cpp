@@ -43,11 +43,11 @@ const std::map<std::string, std::set<std::string>> kArrows{
 
 /// Libraries that only some modules may include.
 const std::map<std::string, std::set<std::string>> kLibraries{
-    {"simgrid", {"engine"}},    {"xbt", {"engine"}},
-    {"yaml-cpp", {"scenario"}}, {"CLI", {"cli"}},
-    {"SQLiteCpp", {"sweep"}},   {"sqlite3.h", {"sweep"}},
-    {"zstd.h", {"trace"}},      {"sodium.h", {"core"}},
-    {"xxhash.h", {"core"}},     {"boost", {"scenario", "sweep"}}};
+    {"simgrid", {"engine"}},         {"xbt", {"engine"}},
+    {"yaml-cpp", {"scenario"}},      {"CLI", {"cli"}},
+    {"SQLiteCpp", {"sweep"}},        {"sqlite3.h", {"sweep"}},
+    {"zstd.h", {"trace", "report"}}, {"sodium.h", {"core"}},
+    {"xxhash.h", {"core"}},          {"boost", {"scenario", "sweep"}}};
 
 /// The folder under src, or an empty string.
 std::string module_of(const std::string& path) {
@@ -157,7 +157,9 @@ const std::vector<Ban> kBans{
     {"gettimeofday", "View::now"},
     {"clock_gettime", "View::now"},
     {"sleep_for", "a timer"},
-    {"getenv", "an option of the scenario or of the command line", {"src/cli/", "src/process/", "src/sweep/cluster/"}},
+    {"getenv",
+     "an option of the scenario or of the command line",
+     {"src/cli/", "src/regression/test_tap", "src/process/", "src/sweep/cluster/"}},
 };
 
 Findings ban_rule(const Source& file) {
@@ -249,8 +251,8 @@ Findings header_rule(const Source& file) {
 }
 
 const std::vector<Rule> kRules{
-    {"arrows", arrow_rule},       {"bans", ban_rule},         {"skipped tests", skip_rule},
-    {"leftovers", leftover_rule}, {"line length", line_rule}, {"function length", function_rule},
+    {"arrows", arrow_rule},       {"bans", ban_rule},          {"skipped tests", skip_rule},
+    {"leftovers", leftover_rule}, {"line length", line_rule},  {"function length", function_rule},
     {"headers", header_rule},     {"tolerances", approx_rule},
 };
 
