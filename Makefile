@@ -150,7 +150,7 @@ check: lint test ## lint and test
 
 # Files that are new since the last release; moved and copied ones are not.
 RELEASED := fdddf99
-NEW := git diff --name-only --find-copies-harder -C50% --diff-filter=A $(RELEASED) --
+NEW := /usr/bin/python3 tests/new_files.py $(RELEASED)
 lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new since the last release
 	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so new files cannot be identified: git fetch --unshallow"; exit 1; }
 	@$(NEW) '*.cpp' '*.hpp' | xargs -r clang-format --dry-run --Werror

@@ -98,8 +98,7 @@ class Includer {
     const std::string text = text_of_file(path, InputKind::yaml);
     Diagnostics found;
     std::optional<Value> document = parse_yaml(text, found);
-    if (document && !document->is_map())
-      found.error(document->at, "this is no scenario", "expected a map of sections");
+    if (document && !document->is_map()) found.error(document->at, "this is no scenario", "expected a map of sections");
     for (const Diagnostic& each : found.all())
       diagnostics_.error({each.at.line + *lines_before, each.at.column}, each.message, each.hint);
     if (!found.empty()) return nothing;

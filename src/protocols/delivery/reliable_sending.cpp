@@ -1,5 +1,6 @@
 // The reliable layer's send path: buffering, numbering and flow control.
 
+#include "protocols/delivery/label.hpp"
 #include "protocols/delivery/reliable_layer.hpp"
 
 namespace conclave {
