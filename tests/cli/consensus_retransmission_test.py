@@ -35,6 +35,28 @@ class Raft(ConsensusTest):
         self.assertEqual({1}, {each["confidence"] for each in result["consensus"]["rounds"]})
 
 
+class HotStuff(ConsensusTest):
+    SLOW = {"latency": "150ms", "bandwidth": "2Mbps"}
+
+    def test_requests_complete_under_message_loss_after_a_leader_crash(self):
+        faults = [{"behaviour": "crash", "agents": "replica[leader]", "at": "31s"}, {"link": "loss", "probability": "10%"}]
+        for n, options in ((4, {}), (7, {}), (4, {"proposals": "digests"})):
+            for seed in (1, 2, 3):
+                with self.subTest(n=n, options=options, seed=seed):
+                    self.complete(scenario("hotstuff", n, {"requests": 100, "every": "3s", "payload": "100B"}, options=options,
+                                           star=self.SLOW, faults=faults, seed=seed, stop_at="1000s"))
+
+    def test_a_lost_proposal_or_vote_costs_no_view_change(self):
+        """Three of four replicas run, so every message is needed. The outage moves across the views of one request."""
+        for start in range(1400, 3000, 300):
+            with self.subTest(start=start):
+                faults = [{"behaviour": "crash", "agents": "replica[3]", "at": "0s"},
+                          {"link": "loss", "probability": "100%", "from": f"{start - 150}ms", "until": f"{start + 100}ms"}]
+                result = self.complete(scenario("hotstuff", 4, {"requests": 1, "start": "1s"}, star=self.SLOW, faults=faults))
+                self.assertIn("hotstuff_status", result["sent"])
+                self.assertLessEqual(result["consensus"]["highest_view"], 5)  # a view change would commit in view 8
+
+
 class Tendermint(ConsensusTest):
     def test_a_burst_of_large_requests_causes_no_gossip_storm(self):
         result = self.complete(scenario("tendermint", 4, {"requests": 1, "payload": "1MB"}, clients=100, stop_at="12s"))

@@ -1,6 +1,7 @@
 """Timers of the consensus protocols that are not set follow the deployment; those that are set stay."""
 
 import json
+import re
 import unittest
 
 from consensus_support import COSTS, ConsensusTest, scenario
@@ -10,7 +11,7 @@ DEFAULTS = {"pbft": {"view_timeout": 2, "resend": 0.5},
             "hotstuff": {"timeout": 1, "timeout_max": 60},
             "tendermint": {"timeout": 1, "timeout_step": 0.5, "timeout_max": 60, "gossip": 0.5},
             "raft": {"election_timeout": 0.15, "election_spread": 0.15, "heartbeat": 0.05}}
-RETRANSMISSIONS = {"status", "view_change", "hotstuff_new_view", "hotstuff_fetch", "tendermint_status"}
+RETRANSMISSIONS = {"status", "view_change", "hotstuff_new_view", "hotstuff_fetch", "hotstuff_status", "tendermint_status"}
 FEW = {"requests": 3, "every": "100ms"}
 
 
@@ -48,6 +49,15 @@ class Derived(ConsensusTest):
         result = self.complete(scenario("raft", 1000, {"requests": 2}, platform=world, stop_at="10s"))
         self.assertLessEqual(result["consensus"]["highest_view"], 5)
 
+    def test_the_election_spread_grows_with_a_derived_election_timeout(self):
+        workload = {"requests": 2, "every": "40s", "payload": "500kB"}
+        for seed in range(1, 6):
+            with self.subTest(seed=seed):
+                result = self.complete(scenario("raft", 4, workload, star={"latency": "50ms", "bandwidth": "2Mbps"}, seed=seed,
+                                                stop_at="200s"))
+                self.assertEqual(1, result["consensus"]["highest_view"])
+                self.assertGreaterEqual(self.recorded("election_spread"), self.recorded("election_timeout"))
+
 
 class Given(ConsensusTest):
     def test_the_default_limit_does_not_shorten_a_timeout(self):
@@ -72,7 +82,7 @@ class Given(ConsensusTest):
     def test_a_timer_that_cannot_work_is_kept_and_named(self):
         for protocol, option, others in (("pbft", "view_timeout", {}), ("hotstuff", "timeout", {}),
                                          ("tendermint", "timeout", {"timeout_step": "0s"}), ("raft", "election_spread", {}),
-                                         ("raft", "election_timeout", {"election_spread": "400ms"})):
+                                         ("raft", "election_timeout", {"election_spread": "2s"})):
             with self.subTest(protocol, option=option):
                 content = scenario(protocol, 4, FEW, options={option: "60ms", **others}, star={"latency": "300ms"}, stop_at="1s",
                                    checks=[])
@@ -80,6 +90,32 @@ class Given(ConsensusTest):
                 self.assertEqual(0.06, self.recorded(option))
                 self.assertEqual(1, len(warnings), warnings)
                 self.assertIn(f"{protocol}.{option}", warnings[0])
+
+    def test_the_value_that_a_warning_names_completes_the_work(self):
+        timers = (("pbft", "view_timeout", {}), ("hotstuff", "timeout", {}), ("hotstuff", "timeout_max", {}),
+                  ("tendermint", "timeout", {"timeout_step": "0s"}), ("tendermint", "timeout_max", {}),
+                  ("raft", "election_timeout", {}), ("raft", "election_spread", {}), ("raft", "heartbeat", {}))
+        deployments = ((7, 1, "1kB", {"latency": "150ms", "bandwidth": "2Mbps"}), (4, 1, "100B", {"latency": "500ms"}),
+                       (10, 8, "10kB", {"latency": "20ms", "bandwidth": "5Mbps"}))
+        for protocol, option, others in timers:
+            for n, clients, payload, star in deployments:
+                if option == "heartbeat" and "bandwidth" not in star:
+                    continue  # heartbeats cost too little here
+
+                def content(value, **sections):
+                    return scenario(protocol, n, {"requests": 5, "every": "3s", "payload": payload}, clients=clients, star=star,
+                                    options={option: value, **others}, **sections)
+
+                with self.subTest(protocol, option=option, n=n):
+                    warning, = self.simulate(content("100us", stop_at="1ms", checks=[]))["warnings"]
+                    needed = re.search(r"needs at least ([0-9.]+[a-z]+)", warning).group(1)
+                    self.assertEqual([], self.complete(content(needed))["warnings"])
+
+    def test_an_election_timeout_below_the_round_trip_is_named_whatever_the_spread(self):
+        content = scenario("raft", 7, FEW, options={"election_timeout": "150ms"}, star={"latency": "150ms"}, stop_at="1s",
+                           checks=[])
+        warning, = self.simulate(content)["warnings"]
+        self.assertIn("raft.election_timeout` is 150ms, but it needs at least 610ms", warning)
 
 
 if __name__ == "__main__":

@@ -74,6 +74,10 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
   batch_bytes = ByteCount{two_digits_down(std::clamp<std::uint64_t>(bytes, 1, kLargest))};
 }
 
+Duration with_derived_batch(Duration time, const ClientLoad& load, const std::optional<ByteCount>& batch_bytes) {
+  return batch_bytes || load.sessions == 1 ? time : repeated(time / 3, 4);
+}
+
 void derive_timeout_max(Duration& timeout_max, Duration timeout, Derivation& derivation) {
   derivation.at_least("timeout_max", timeout_max, repeated(timeout, 4),
                       derivation.given("timeout") ? timeout : Duration::zero(), "it would shorten `timeout`");

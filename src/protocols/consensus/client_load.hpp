@@ -32,6 +32,10 @@ std::uint64_t bytes_within(Bandwidth bandwidth, Duration time);
 /// Sets an absent `batch_bytes` to the size that a leader can send to all replicas in `time`.
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time);
 
+/// The timeout that covers `time`, which was estimated with ClientLoad::batch. A derived `batch_bytes` lets several
+/// sessions fill a batch that takes up to a quarter of the timeout, so that quarter is added.
+Duration with_derived_batch(Duration time, const ClientLoad& load, const std::optional<ByteCount>& batch_bytes);
+
 /// Keeps a default `timeout_max` above `timeout`, and warns if the user's own limit cuts the user's `timeout`.
 void derive_timeout_max(Duration& timeout_max, Duration timeout, Derivation& derivation);
 

@@ -44,6 +44,9 @@ class HotStuffForker final : public Layer {
       after_ = proposal->after;
       return propose(view, proposal->block->view, proposal->block->batch, out);
     }
+    // The replica inside retransmits the proposal that this layer has replaced.
+    if (const auto* proposal = send->body->as<HotStuffProposal>(); proposal && proposal->block->view <= block_->view)
+      return;
     if (const auto* news = send->body->as<HotStuffNewView>(); news && last_ && news->view >= options_.reveal) {
       HotStuffNewView revealing = *news;
       revealing.high = last_;

@@ -159,7 +159,7 @@ TEST_CASE("authenticators per decision grow as in HotStuff's table 1: leader fai
   };
   const std::string pbft = "pbft{view_timeout=1s, resend=1000h}";
   const std::string tendermint = "tendermint{gossip=1000h}";
-  const std::string hotstuff = "hotstuff";
+  const std::string hotstuff = "hotstuff{resend=1000h}";
   check(pbft, Leaders::one_fails, 3);
   check(tendermint, Leaders::one_fails, 2);
   check(hotstuff, Leaders::one_fails, 1);

@@ -28,6 +28,7 @@
 //   options.cpp    the options, and the defaults that follow from the deployment
 //   views.cpp      who waits for a view and who gives it up: algorithm 5, with pacemaker.hpp
 //   recovery.cpp   requests and blocks that a replica lacks
+//   retransmission.cpp   proposals and votes that the network has lost
 //   evidence.cpp   what proves that somebody lies
 //
 // Here as in DiemBFT, a block's parent is the block that it certifies, so parent links are certificate links, and the
@@ -69,6 +70,8 @@ HotStuff::HotStuff(const Options& options, const Deployment& deployment)
       context_(options.context.make(deployment)),
       batch_budget_(proposals_short_ ? ByteBudget() : ByteBudget(options.batch_bytes)),
       pacing_(options.retransmit, options.timeout, deployment, deployment.group),
+      round_trip_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).round_trip()),
+      resend_(options.resend.value_or(std::max({options.timeout / 2, round_trip_, Duration(1)}))),
       tree_(options.history),
       pacemaker_({options.reign, options.leaders}, n_, options.timeout, options.timeout_max),
       votes_(n_),
@@ -79,6 +82,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
       input, [&](const Start&) { announce_view(view, out); }, [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) {
         if (timer.key.name == kFetchTimer) return ask_next(view, out);
+        if (timer.key.name == kResendTimer) return resend(view, out);
         if (timer.key.name == kAwaitTimer)
           return awaited_ ? fetch(awaited_->proposal().name(), awaited_->from(), out) : void();
         timer_running_ = false;
@@ -101,7 +105,8 @@ void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
   }
   const AgentId from = message.from;
   if (!view.peers.contains(from)) return;
-  dispatch<HotStuffVote, HotStuffProposal, HotStuffShortProposal, HotStuffNewView, HotStuffFetch, HotStuffBlocks>(
+  dispatch<HotStuffVote, HotStuffProposal, HotStuffShortProposal, HotStuffNewView, HotStuffFetch, HotStuffBlocks,
+           HotStuffStatus>(
       *message.body, Overload{
                          [&](const HotStuffVote&) {
                            on_vote(view, from, std::static_pointer_cast<const HotStuffVote>(message.body), out);
@@ -114,6 +119,7 @@ void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
                          [&](const HotStuffNewView& news) { on_new_view(view, from, news, out); },
                          [&](const HotStuffFetch& fetch) { on_fetch(view, from, fetch, out); },
                          [&](const HotStuffBlocks& answer) { on_blocks(view, from, answer, out); },
+                         [&](const HotStuffStatus& status) { on_status(view, from, status, out); },
                      });
 }
 
@@ -141,8 +147,7 @@ void HotStuff::propose(const View& view, Outbox& out) {
       .view = proposed_, .height = high_->block.height + 1, .justify = high_, .batch = share(std::move(batch))});
   const BlockName name = block->name();
   out.emit(Proposed{.view = block->view, .sequence = name.height, .digest = name.digest});
-  out.broadcast(view.peers, proposals_short_ ? RecordPtr(shortened(*block, pacemaker_.after()))
-                                             : share(HotStuffProposal{.block = block, .after = pacemaker_.after()}));
+  broadcast_proposal(view, block, out);
   accept(view, name, block, out);
 }
 
@@ -175,6 +180,7 @@ void HotStuff::accept(const View& view, const BlockName& name, const HotStuffBlo
   voted_ = block->view;
   out.put(Emit{block->voted()});
   const auto vote = view.crypto.sign(HotStuffVote{.view = voted_, .block = name});
+  sent_vote_ = vote;
   const AgentId collector = leader(view, voted_ + 1);
   collector == view.self ? on_vote(view, view.self, vote, out) : out.send(collector, vote);
 }

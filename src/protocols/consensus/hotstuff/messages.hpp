@@ -247,6 +247,17 @@ struct HotStuffNewView : RecordOf<HotStuffNewView> {
   Meaning meaning() const { return {MessageRole::new_view, "new-view", view}; }
 };
 
+/// The sender has waited too long for the proposal of this view and asks its leader to retransmit it.
+struct HotStuffStatus : RecordOf<HotStuffStatus> {
+  static constexpr std::string_view kName = "hotstuff_status";
+  std::uint64_t view = 0;
+  HotStuffTimeoutCertificatePtr after;  ///< that started the view, in case the leader lacks it
+  static void fields(auto& self, auto& field) {
+    field("view", self.view);
+    field("after", self.after);
+  }
+};
+
 /// The sender lacks a block, and its ancestors above a height.
 struct HotStuffFetch : RecordOf<HotStuffFetch> {
   static constexpr std::string_view kName = "hotstuff_fetch";

@@ -22,6 +22,10 @@ const ParamTable& HotStuffOptions::params() {
                {.least = kLeast})
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
+          .add("resend", &Options::resend,
+               "time in a view after which a replica repeats its vote and asks for the next proposal. If not set, half "
+               "of `timeout` and at least a round trip; a value above `timeout_max` turns this retransmission off",
+               {.least = kLeast})
           .add("reign", &Options::reign,
                "number of consecutive views per leader; at least 4 are needed to commit if a replica is silent",
                {.least = 1})
@@ -70,13 +74,14 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   // A view starts when the request arrives, or while the timeouts of the view before are still being processed.
   const Duration timeouts = without_latency(peers).all_to_all({.bytes = 2 * certificate_bytes, .signatures = 2});
   const Duration start = std::max(load.request_broadcast + load.burst, timeouts);
+  const Duration needed = with_derived_batch(std::max(view, start + peers.broadcast(block)), load, options.batch_bytes);
 
-  derivation.at_least("timeout", options.timeout, repeated(start + view, 2), view / 2,
+  derivation.at_least("timeout", options.timeout, repeated(start + view, 2), needed,
                       "in less time a leader cannot send its proposal and collect the votes");
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
-  derivation.at_least("timeout_max", options.timeout_max, {}, view / 2,
+  derivation.at_least("timeout_max", options.timeout_max, {}, needed,
                       "in less time a leader cannot send its proposal and collect the votes");
-  derive_batch_bytes(options.batch_bytes, peers, options.timeout / 4);
+  derive_batch_bytes(options.batch_bytes, peers, std::min(options.timeout, options.timeout_max) / 4);
 }
 
 }  // namespace conclave

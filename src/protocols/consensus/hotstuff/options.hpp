@@ -40,6 +40,7 @@ struct HotStuffOptions {
   ByteCount reply;
   std::optional<ByteCount> batch_bytes;
   RetransmitMode retransmit = RetransmitMode::paced;
+  std::optional<Duration> resend;
   static const ParamTable& params();
 };
 

@@ -34,7 +34,7 @@ class HotStuff final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
-  enum Timer : std::uint32_t { kViewTimer, kFetchTimer, kAwaitTimer };
+  enum Timer : std::uint32_t { kViewTimer, kFetchTimer, kAwaitTimer, kResendTimer };
 
   /// A block that is being asked for.
   struct Fetch {
@@ -42,6 +42,13 @@ class HotStuff final : public Protocol {
     AgentId asked;
     std::uint32_t asked_count;
     std::uint64_t received = 0;  ///< height up to which `asked` has sent blocks in answers cut short by the byte limit
+  };
+
+  /// This replica's latest proposal, kept for retransmission.
+  struct SentProposal {
+    RecordPtr message;
+    std::uint64_t bytes = 0;
+    Time in_flight_until{};  ///< a status that arrives earlier may have been sent before the proposal arrived
   };
 
   // hotstuff.cpp
@@ -74,6 +81,12 @@ class HotStuff final : public Protocol {
   void count_timeout(const View& view, AgentId from, const std::shared_ptr<const HotStuffTimeout>& timeout,
                      Outbox& out);
 
+  // retransmission.cpp
+  void broadcast_proposal(const View& view, const HotStuffBlockPtr& block, Outbox& out);
+  bool has_proposal(std::uint64_t number) const;
+  void resend(const View& view, Outbox& out);
+  void on_status(const View& view, AgentId from, const HotStuffStatus& status, Outbox& out);
+
   // recovery.cpp
   void on_short_proposal(const View& view, AgentId from, const std::shared_ptr<const HotStuffShortProposal>& proposal,
                          Outbox& out);
@@ -94,6 +107,8 @@ class HotStuff final : public Protocol {
   const std::shared_ptr<const DataContext> context_;
   const ByteBudget batch_budget_;
   const RetransmitPacing pacing_;
+  const Duration round_trip_;  ///< between the two most distant replicas
+  const Duration resend_;      ///< time in a view until the first retransmission
 
   // Safety.
   HotStuffTree tree_;
@@ -113,6 +128,11 @@ class HotStuff final : public Protocol {
   bool timer_running_ = false;
   Service service_;
   Outbox answers_;  ///< what the execution of this step wants
+
+  // Retransmission within a view.
+  SentProposal sent_proposal_;
+  std::shared_ptr<const HotStuffVote> sent_vote_;  ///< the latest
+  RecentAnswers recent_answers_;
 
   // Those who are behind, and those who lie.
   std::optional<Fetch> fetch_;

@@ -11,7 +11,11 @@ namespace conclave {
 void HotStuff::keep_time(Outbox& out) {
   if (service_.waiting() == timer_running_) return;
   timer_running_ = !timer_running_;
-  if (!timer_running_) return out.cancel_timer({kViewTimer});
+  if (!timer_running_) {
+    out.cancel_timer({kResendTimer});
+    return out.cancel_timer({kViewTimer});
+  }
+  if (!timeout_said_) out.set_timer({kResendTimer}, resend_);
   // After a timeout the timer only repeats the NEW-VIEW message.
   timeout_said_ ? pacing_.set_timer({kViewTimer}, pacemaker_.patience(), out)
                 : out.set_timer({kViewTimer}, pacemaker_.patience());
@@ -20,7 +24,10 @@ void HotStuff::keep_time(Outbox& out) {
 void HotStuff::enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out) {
   if (!pacemaker_.enter(number, after)) return;
   timeout_said_.reset();
-  if (timer_running_) out.set_timer({kViewTimer}, pacemaker_.patience());
+  if (timer_running_) {
+    out.set_timer({kResendTimer}, resend_);
+    out.set_timer({kViewTimer}, pacemaker_.patience());
+  }
   announce_view(view, out);
 }
 

@@ -79,8 +79,10 @@ void Pbft::check(const Options& options, const Deployment& deployment, const Val
 
 namespace {
 
-/// Warns if a fixed view timeout, which doubles for the first view change, cannot cover one with a full log.
-void warn_of_slow_view_change(const Pbft::Options& options, const Deployment& deployment, Derivation& derivation) {
+/// Warns if a fixed view timeout, which doubles for the first view change, cannot cover one with a full log. Returns
+/// false without a warning if `ordering`, the timeout that the normal case needs, is the stricter limit.
+bool warn_of_slow_view_change(const Pbft::Options& options, const Deployment& deployment, Duration ordering,
+                              Derivation& derivation) {
   const std::uint32_t n = deployment.group.agents.count;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const std::uint32_t quorum = byzantine_quorum(n, options.f.value_or(most_faulty(n)));
@@ -88,12 +90,13 @@ void warn_of_slow_view_change(const Pbft::Options& options, const Deployment& de
       std::min<std::uint64_t>(options.checkpoint, deployment.estimate.of(everyone(deployment)).requests);
   const auto cost = PbftViewChangeCost::predicted(slots, options.certificates == ProofForm::list ? quorum : 1, n);
   const Duration needed = cost.new_view(peers, quorum, options.new_view == NewViewForm::digests) / 2;
-  if (options.view_timeout >= needed) return;
+  if (options.view_timeout >= needed || ordering >= needed) return false;
   derivation.warn("view_timeout",
                   fmt::format("is {}, but a view change with {} slots in the log needs at least {}. Set "
                               "`extend_view_timeout: true`, or shorten the messages with `certificates: combined` and "
                               "`new_view: digests`",
                               text(options.view_timeout), slots, text(rounded_up(needed))));
+  return true;
 }
 
 }  // namespace
@@ -110,11 +113,12 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration slot = load.burst + proposal + prepares + commits;
 
   derivation.at_least("resend", options.resend, slot + slot / 2);
-  derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6), slot / 2,
-                      "backups would start a view change before a batch can be ordered");
+  derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6));
   if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
-  if (!*options.extend_view_timeout && options.view_timeout >= slot / 2)
-    warn_of_slow_view_change(options, deployment, derivation);
+  const Duration ordering = with_derived_batch(options.batch_delay + slot, load, options.batch_bytes);
+  if (*options.extend_view_timeout || !warn_of_slow_view_change(options, deployment, ordering, derivation))
+    derivation.at_least("view_timeout", options.view_timeout, {}, ordering,
+                        "backups would start a view change before a batch can be ordered");
   derive_batch_bytes(options.batch_bytes, peers, std::min(options.resend / 2, options.view_timeout / 8));
 }
 

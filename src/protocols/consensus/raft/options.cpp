@@ -21,7 +21,8 @@ const ParamTable& Raft::Options::params() {
                {.least = kLeast})
           .add("election_spread", &Options::election_spread,
                "maximum random time added to each election timeout. If not set, at least (n - 1) / 2 times the time in "
-               "which a request for votes reaches all replicas, so that few candidates compete")
+               "which a request for votes reaches all replicas, so that few candidates compete, and at least a derived "
+               "`election_timeout`")
           .add("heartbeat", &Options::heartbeat,
                "time between two heartbeats of the leader. If not set, long enough that heartbeats take at most 10% of "
                "the leader's link and processor, and shorter than `election_timeout`",
@@ -72,8 +73,8 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
 
   const Duration plain_heartbeat = options.heartbeat;
   const Duration heartbeat_cost = std::max(local.broadcast(kControl), local.fan_in(kControl));
-  derivation.at_least("heartbeat", options.heartbeat, repeated(heartbeat_cost, 10), heartbeat_cost,
-                      "the leader takes that long to exchange one heartbeat with all followers");
+  derivation.at_least("heartbeat", options.heartbeat, repeated(heartbeat_cost, 10), repeated(heartbeat_cost, 2),
+                      "heartbeats would take more than half of the leader's link or processor");
   if (derivation.given("election_timeout") && !derivation.given("heartbeat")) {
     const Duration shortest = plain_heartbeat < options.election_timeout ? plain_heartbeat : Duration(1);
     options.heartbeat = std::clamp(options.election_timeout / 3, shortest, options.heartbeat);
@@ -85,14 +86,22 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration wanted = std::max({repeated(election, 2), options.heartbeat + repeated(append, 3),
                                     slow_heartbeat ? repeated(options.heartbeat, 3) : Duration::zero()});
 
+  // A voter hears from the new leader one round trip after its vote. The random spread does not help: it can be zero.
+  const Duration silence = derivation.given("heartbeat") ? options.heartbeat + append : append + append / 2;
+  const Duration plain_timeout = options.election_timeout;
+  derivation.at_least("election_timeout", options.election_timeout, wanted, std::max(election, silence),
+                      election >= silence ? "replicas would time out before an election can finish"
+                                          : "followers would time out while the leader sends an entry");
+
   // The first of n timeouts expires about spread / n before the second, which must leave time to ask for votes.
   const std::uint32_t rivals = group.count - 1;
   const Duration typical_request = peers.typical + local.broadcast(kControl) / 2;
   derivation.at_least("election_spread", options.election_spread, repeated(peers.broadcast(kControl), rivals) / 2,
-                      repeated(typical_request, rivals) / 8,
+                      repeated(typical_request, rivals > 0 ? std::max(rivals, 4U) : 0) / 2,
                       "with less, many replicas become candidates at once and split the vote");
-  derivation.at_least("election_timeout", options.election_timeout, wanted, election - options.election_spread,
-                      "a candidate would time out before the votes can arrive");
+  // A split vote costs a whole timeout, so a timeout that is raised keeps Raft's range of [T, 2T].
+  if (options.election_timeout > plain_timeout)
+    derivation.at_least("election_spread", options.election_spread, options.election_timeout);
   derive_batch_bytes(options.batch_bytes, peers, (options.election_timeout - options.heartbeat) / 4);
 }
 

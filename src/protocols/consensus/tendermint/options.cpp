@@ -73,10 +73,14 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   // A short first timeout only costs rounds, as long as it grows far enough.
   const bool grows = options.timeout_step > Duration::zero() && options.timeout < options.timeout_max;
   const bool capped = grows || options.timeout_max < options.timeout;
+  // Replicas start a round at different times, as they finish processing the votes of the previous one.
+  const Duration skew = without_latency(peers).all_to_all({.bytes = 120, .signatures = 1});
   derivation.at_least(capped ? "timeout_max" : "timeout", capped ? options.timeout_max : options.timeout, {},
-                      proposal / 2, "a proposal takes that long to reach half of the replicas");
+                      with_derived_batch(proposal + skew, load, options.batch_bytes),
+                      "a proposal takes that long to reach the replicas");
   derivation.at_least("gossip", options.gossip, height + height / 2);
-  derive_batch_bytes(options.batch_bytes, peers, std::min(options.timeout / 4, options.gossip / 2));
+  derive_batch_bytes(options.batch_bytes, peers,
+                     std::min({options.timeout / 4, options.timeout_max / 4, options.gossip / 2}));
 }
 
 }  // namespace conclave

@@ -1,0 +1,53 @@
+// Retransmission within a view. The paper assumes reliable links. With f replicas down, a commit needs every proposal
+// and every vote of several consecutive views, so view changes alone do not overcome even moderate message loss.
+//
+// A replica that has waited for `resend` repeats its vote and asks for the proposal that it expects next.
+// Only messages that were already signed are sent again, so safety is not affected.
+
+#include <algorithm>
+
+#include "protocols/consensus/hotstuff/replica.hpp"
+
+namespace conclave {
+
+void HotStuff::broadcast_proposal(const View& view, const HotStuffBlockPtr& block, Outbox& out) {
+  const std::uint64_t bytes = proposals_short_ ? block->batch->requests.size() * sizeof(Digest) : block->batch->bytes();
+  const Duration sending = view.backlog() + repeated(pacing_.transmission(bytes), n_ - 1);
+  sent_proposal_ = {.message = proposals_short_ ? RecordPtr(shortened(*block, pacemaker_.after()))
+                                                : share(HotStuffProposal{.block = block, .after = pacemaker_.after()}),
+                    .bytes = bytes,
+                    .in_flight_until = view.now + sending + round_trip_};
+  out.broadcast(view.peers, sent_proposal_.message);
+}
+
+/// True if the proposal of this view has arrived, whether or not the replica could vote for it.
+bool HotStuff::has_proposal(std::uint64_t number) const {
+  return (awaited_ && awaited_->proposal().view == number) ||
+         std::any_of(proposals_.rbegin(), proposals_.rend(),
+                     [&](const HotStuffBlockPtr& block) { return block->view == number; });
+}
+
+void HotStuff::resend(const View& view, Outbox& out) {
+  if (timeout_said_) return;  // the view timer repeats the NEW-VIEW message instead
+  const std::uint64_t number = pacemaker_.view();
+  const bool voted = sent_vote_ && sent_vote_->view == number;
+  const std::uint64_t wanted = voted ? number + 1 : number;
+  const AgentId proposer = leader(view, wanted);
+  if (proposer != view.self && !has_proposal(wanted) && !pacing_.congested(view)) {
+    if (voted) out.send(proposer, sent_vote_);
+    out.send(proposer, share(HotStuffStatus{.view = wanted, .after = voted ? nullptr : pacemaker_.after()}));
+  }
+  // The interval grows with the timeout, which limits a view to 8 attempts.
+  pacing_.set_timer({kResendTimer}, std::max({resend_ / 2, pacemaker_.patience() / 8, Duration(1)}), out);
+}
+
+void HotStuff::on_status(const View& view, AgentId from, const HotStuffStatus& status, Outbox& out) {
+  enter_after(view, status.after, out);
+  if (!sent_proposal_.message || proposed_ < status.view) return;
+  if (pacing_.paced() && view.now < sent_proposal_.in_flight_until) return;
+  if (pacing_.congested(view) || recent_answers_.covers(view, from, proposed_)) return;
+  out.send(from, sent_proposal_.message);
+  recent_answers_.note(view, from, proposed_, sent_proposal_.bytes, pacing_);
+}
+
+}  // namespace conclave
