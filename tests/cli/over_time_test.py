@@ -33,7 +33,8 @@ class OverTime(CliTest):
         self.assertAlmostEqual(5e6, latency, delta=1e5)
         self.assertAlmostEqual(10 * latency / 1e9, requests["open"], places=6)
         text = self.expect(OK, self.conclave("run", "steady.yaml", "--no-trace")).stdout
-        self.assertRegex(text, r"requests +10 completed per second, 0\.0\d+ open on average, \d\.\d+ ms mean latency, measured from 2 s")
+        self.assertRegex(text, r"requests +10 completed per second, 0\.0\d+ open on average, "
+                         r"\d\.\d+ ms mean latency, measured from 2 s")
 
     def test_tells_what_is_never_done(self):
         self.write("steady.yaml", STEADY + "faults: [ { behaviour: crash, agents: 'replica[2..3]', at: 4s } ]\n")

@@ -39,7 +39,7 @@ void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
   std::erase_if(chartered_, [&](const auto& each) { return !team_.has(each.first); });
   for (const std::vector<OrgNode>& branch : branches_) {
     const AgentId report = branch[0].holder;
-    if (team_.joined(report) || oversight_.suspects(report)) continue;
+    if (team_.joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;
     const Time sent = chartered_[report];
     const bool overdue = view.now - sent >= options_.answer_within + send_queue_.recent_delay();
     if (overdue && oversight_.last_heard(report) <= sent) send_charter(view, branch, out);
