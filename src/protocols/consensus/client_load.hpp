@@ -6,6 +6,7 @@
 
 #include "core/component.hpp"
 #include "core/derivation.hpp"
+#include "core/roster.hpp"
 
 namespace conclave {
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "core/derivation.hpp"
+#include "core/roster.hpp"
 
 namespace conclave {
 
