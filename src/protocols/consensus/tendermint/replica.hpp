@@ -63,6 +63,7 @@ class Tendermint final : public Protocol, public Absorber {
   }
   TendermintRound& current() { return rounds_[round_]; }
   template <class Statement>
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): `evidence` is moved
   void accuse(AgentId accused, Offence offence, const Statement& statement, std::vector<RecordPtr> evidence,
               bool transferable, Outbox& out) {
     accusations_.accuse(accused, offence, statement.round, statement.height, std::move(evidence), transferable, out);
