@@ -96,7 +96,7 @@ test: build ## build and run all tests
 
 quick: build ## build and run the tests without mutants and without those labelled slow (R=regex selects tests)
 	$(call install,$(ANALYSIS) $(BROWSER))
-	@cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error $(if $(R),-R '$(R)',-LE slow)
+	@cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error $(if $(R),-R '$(value R)',-LE slow)
 
 bench: TARGET := --target conclave_bench
 bench: build ## measure against SimGrid's actors and bare event loops; writes build/bench.json
