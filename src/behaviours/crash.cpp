@@ -2,9 +2,6 @@
 // all, its own timers included. The step that it is in at that moment is still finished.
 //
 // With `when` it crashes as it is about to say something of that moment of the protocol, which is not said any more.
-//
-// A crashed agent counts as faulty for the whole run, also for what it said before: a checker must not hold it to
-// anything that it could not do any more, and agreement among those that live is what the others can rely on.
 
 #include "core/behaviour.hpp"
 
@@ -65,6 +62,7 @@ const bool registered = BehaviourCatalog::add<Crash>(
      .family = "any",
      .summary = "stops permanently at a given time or protocol step",
      .silences = true,
+     .benign = true,
      .about = "The crash-stop fault: the agent is honest until `at`, and then ignores all messages and timers. With"
               " `when` it stops just before it would send a message of that protocol step. Crash-tolerant protocols"
               " tolerate a minority of these. With `agents: GROUP[leader]` and `at`, the agent that leads at that "

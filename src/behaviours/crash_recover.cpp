@@ -57,7 +57,9 @@ class CrashRecover final : public Behaviour {
         tied_(options.when),
         lasts_(options.lasts.value_or(Duration::zero())),
         down_from_(options.at ? Time(*options.at) : kNever),
-        down_until_(options.until ? Time(*options.until) : options.at ? down_from_ + lasts_ : kNever) {}
+        down_until_(options.until ? Time(*options.until)
+                    : options.at  ? down_from_ + lasts_
+                                  : kNever) {}
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
     if (options.at.has_value() == options.when.has_value())
@@ -156,6 +158,7 @@ const bool registered = BehaviourCatalog::add<CrashRecover>(
      .family = "any",
      .summary = "crashes and restarts later, with or without its state",
      .silences = true,
+     .benign = true,
      .about = "The agent is down from `at` until `until`, or from a protocol step for the time in `lasts`. Messages"
               " that arrive meanwhile are lost, as are pending timers and work. With `state: kept` the protocol "
               "continues from its state, as if read from disk, and gets Restarted. With `state: lost` a new "

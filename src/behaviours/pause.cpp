@@ -84,6 +84,7 @@ const bool registered = BehaviourCatalog::add<Pause>(
     {.name = "pause",
      .family = "any",
      .summary = "stops for a while, then works through the inputs that arrived meanwhile",
+     .benign = true,
      .about =
          "From `from` until `until` the agent processes nothing; messages and timers wait. Afterwards it processes "
          "them in order, each at its usual cost in `handling` and signatures, and new inputs queue behind them. "

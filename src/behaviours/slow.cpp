@@ -38,6 +38,7 @@ const bool registered = BehaviourCatalog::add<Slow>(
     {.name = "slow",
      .family = "any",
      .summary = "takes longer to process each input",
+     .benign = true,
      .about = "Each affected input takes `by` longer: its effects happen that much later, and inputs that arrive "
               "meanwhile wait. This models stragglers, which a quorum protocol should not wait for. With a small "
               "`probability` and a large `by` it models garbage-collection pauses. With `kinds` only those messages"

@@ -49,6 +49,7 @@ struct RunCommand {
   bool swarm = false;
   bool any_memory = false;
   bool twice = false;
+  bool strict = false;
   unsigned threads = 1;
   std::uint64_t seeds = 1;
   unsigned jobs = 1;
@@ -181,6 +182,8 @@ void add_run(const Command& app) {
   run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   run.flag("--json", command->json, "print one JSON object instead of the summary");
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
+  run.flag("--strict", command->strict,
+           "fail on any warning, such as for unfinished work; short for --set strict=true");
   run.flag("--swarm", command->swarm, "generate random faults for this seed from the scenario's `swarm` section");
   run.flag("--compress", command->compress, "compress the trace with zstd");
   run.option("--threads", command->threads, "threads for the windowed executor; the result does not depend on it")
@@ -195,7 +198,10 @@ void add_run(const Command& app) {
   run.examples(R"(conclave run scenarios/consensus/pbft_4.yaml
 conclave run FILE --seed 8 --set stop_at=10s      with another seed and an override
 conclave run FILE --seeds 20                      means and confidence intervals over 20 seeds)");
-  run.runs([command] { return execute(*command); });
+  run.runs([command] {
+    if (command->strict) command->set.emplace_back("strict=true");
+    return execute(*command);
+  });
 }
 
 }  // namespace conclave

@@ -8,6 +8,7 @@
 
 #include "cli/style.hpp"
 #include "core/units.hpp"
+#include "run/work_summary.hpp"
 
 namespace conclave {
 
@@ -71,10 +72,12 @@ std::string report_text(const Report& report, bool colour) {
   }
   if (report.checks.empty()) out += "  no checks: the scenario lists none\n";
   for (const std::string& warning : report.warnings) out += fmt::format("  {} warning: {}\n", style.red("!"), warning);
+  for (const std::string& cause : report.causes) out += fmt::format("    cause: {}\n", cause);
   out += '\n';
   const auto line = [&](std::string_view name, std::string_view text) {
     out += fmt::format("    {:<{}}  {}\n", name, width, text);
   };
+  for (const WorkCount& work : report.work) line(&work == &report.work.front() ? "work" : "", work_text(work));
   for (const OutcomeResult& outcome : report.outcomes)
     if (!outcome.summary.empty()) line(outcome.family, outcome.summary);
   for (const auto& [work, series] : report.over_time.items()) {
@@ -101,6 +104,8 @@ std::string report_text(const Report& report, bool colour) {
   out += fmt::format("\n{}", verdict == "pass"   ? style.green("PASS")
                              : verdict == "fail" ? style.red("FAIL")
                                                  : style.red("INTERRUPTED"));
+  if (const std::size_t count = report.warnings.size() + report.result.warnings.size(); count > 0)
+    out += fmt::format(" with {} warning{}", count, count == 1 ? "" : "s");
   out += fmt::format("   {}\n", style.dim("reproduce: " + report.command));
   return out;
 }

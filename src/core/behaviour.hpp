@@ -20,6 +20,8 @@ struct MessageKinds {
   std::vector<const RecordType*> types;
 
   bool contains(const RecordType* type) const;
+  /// True if the message, or one that it encloses, is of one of the kinds.
+  bool matches(const Record& message) const { return is_or_encloses(message, types); }
 };
 
 template <>
@@ -77,9 +79,7 @@ class Behaviour : public Layer {
   TimeWindow window() const { return window_; }
   bool acts(const View& view) const { return window_.contains(view.now); }
   /// Whether this message is of the kinds, and of the moment, that it is limited to.
-  bool selects(const Record& message) const {
-    return kinds_.contains(message.type) && (!when_ || when_->covers(message.meaning()));
-  }
+  bool selects(const Record& message) const { return kinds_.matches(message) && (!when_ || when_->matches(message)); }
   /// Whether the fault strikes this message: within its window, selected, and by chance.
   bool strikes(const View& view, const Record& message);
   /// The same for an input that is no message: never when it is limited to some messages.

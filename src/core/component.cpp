@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/roster.hpp"
+
 namespace conclave {
 
 namespace {
@@ -37,6 +39,11 @@ const ComponentInfo* find_component(std::string_view kind, std::string_view name
   for (const ComponentInfo& component : components())
     if (component.kind == kind && component.name == name) return &component;
   return nullptr;
+}
+
+FaultClass fault_class_of(std::string_view behaviour) {
+  const ComponentInfo* info = find_component(BehaviourKind::kName, behaviour);
+  return info && info->benign ? FaultClass::benign : FaultClass::byzantine;
 }
 
 template class Catalog<ProtocolKind>;

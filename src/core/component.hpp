@@ -27,6 +27,7 @@ class LinkRule;
 class Outcome;
 class Protocol;
 class Roster;
+enum class FaultClass : std::uint8_t;
 struct Group;
 struct LinkContext;
 struct RunFacts;
@@ -47,6 +48,8 @@ struct ComponentInfo {
   bool uses_host = false;    ///< a protocol that computes or transfers: SimGrid must be asked at its instant
   /// A behaviour while which nothing of the agent can be seen: others of the same agent have no effect.
   bool silences = false;
+  /// A behaviour that only stops or slows its agent, which therefore is not Byzantine. See core/fault_timeline.hpp.
+  bool benign = false;
   std::string_view about{};    ///< a few sentences: what it does, and what it is for
   std::string_view example{};  ///< a line of a scenario that uses it
   /// A consensus protocol whose replicas never lie: its clients believe one answer.
@@ -60,6 +63,8 @@ const std::vector<ComponentInfo>& all_components();
 void note_component(const ComponentInfo& info);
 /// The component of that kind and name, or nullptr.
 const ComponentInfo* find_component(std::string_view kind, std::string_view name);
+/// The class of an agent that has this behaviour; Byzantine if the name is unknown.
+FaultClass fault_class_of(std::string_view behaviour);
 
 template <class T>
 struct OptionsOf {

@@ -85,6 +85,19 @@ bool Moment::covers(const Meaning& meaning) const {
          (!slot || (meaning.slot && slot->contains(*meaning.slot)));
 }
 
+bool Moment::matches(const Record& message) const {
+  for (const Record* part = &message; part; part = part->enclosed())
+    if (covers(part->meaning())) return true;
+  return false;
+}
+
+bool is_or_encloses(const Record& message, const std::vector<const RecordType*>& kinds) {
+  if (kinds.empty()) return true;
+  for (const Record* part = &message; part; part = part->enclosed())
+    if (std::find(kinds.begin(), kinds.end(), part->type) != kinds.end()) return true;
+  return false;
+}
+
 bool Moment::overlaps(const Moment& other) const {
   return (!role || !other.role || *role == *other.role) &&
          (!phase || !other.phase || same_phase(*phase, *other.phase)) &&

@@ -47,10 +47,15 @@ struct Moment {
   std::optional<NumberRanges> nth;
 
   bool covers(const Meaning& meaning) const;
+  /// True if it covers the meaning of the message, or of one that the message encloses.
+  bool matches(const Record& message) const;
   /// False if no message can be of both.
   bool overlaps(const Moment& other) const;
   static const ParamTable& params();
 };
 extern template struct ParamKindOf<std::optional<Moment>>;
+
+/// True if `kinds` is empty, or lists the kind of the message or of one that it encloses.
+bool is_or_encloses(const Record& message, const std::vector<const RecordType*>& kinds);
 
 }  // namespace conclave

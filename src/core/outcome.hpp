@@ -2,12 +2,25 @@
 // for.
 #pragma once
 
+#include <cstdint>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
+#include <vector>
 
 #include "core/checker.hpp"
 
 namespace conclave {
+
+/// Units of work of one kind, each counted once from the moment the workload offers it.
+struct WorkCount {
+  std::string kind;  ///< in the plural, and a key in the results: `requests`
+  std::uint64_t offered = 0;
+  std::uint64_t completed = 0;
+  std::uint64_t failed = 0;  ///< given up, rejected or ended with an error
+
+  /// Neither completed nor failed when the run ended.
+  std::uint64_t open() const { return offered > completed + failed ? offered - completed - failed : 0; }
+};
 
 class Outcome : public Observer {
  public:
@@ -16,6 +29,11 @@ class Outcome : public Observer {
   virtual nlohmann::ordered_json value(const RunEnd& end) const = 0;
   /// A few lines for the console; empty likewise.
   virtual std::string summary(const RunEnd& end) const = 0;
+  /// The family's work. A run warns about work that failed or is still open.
+  virtual std::vector<WorkCount> work(const RunEnd&) const { return {}; }
+  /// Evidence of why work is undone or late, one clause each, with the option concerned: "160 of 199 bids arrived after
+  /// `bid_window`". Asked for if any family has undone work or a check fails. Empty if there is no such evidence.
+  virtual std::vector<std::string> causes(const RunEnd&) const { return {}; }
 };
 
 }  // namespace conclave

@@ -67,6 +67,7 @@ struct RecordType {
   void (*show)(Record&, codec::FieldVisitor&);          ///< shows each field to the visitor, in order
   std::shared_ptr<Record> (*make)(const Record* like);  ///< a copy, or a new one when there is nothing to copy
   Meaning (*meaning)(const Record&);
+  const Record* (*enclosed)(const Record&) = nullptr;  ///< set for envelopes; see Record::enclosed()
 };
 
 /// Base of every record. Not polymorphic: the type pointer stands in for a virtual table, which leaves derived records
@@ -96,6 +97,13 @@ struct Record {
 
   /// What it is for, as its kind declares it.
   Meaning meaning() const { return type->meaning(*this); }
+  /// The message inside this envelope, or nullptr. A kind is an envelope if it has a member `RecordPtr body`.
+  const Record* enclosed() const { return type->enclosed ? type->enclosed(*this) : nullptr; }
+  /// The message inside all envelopes; this record if it is no envelope.
+  const Record& innermost() const {
+    const Record* inner = enclosed();
+    return inner ? inner->innermost() : *this;
+  }
   /// Canonical bytes, the tag first. Equal bytes if and only if equal records.
   Encoding encode() const;
   /// One JSON object: {"name":"prepare","view":0,…}.
@@ -138,6 +146,12 @@ Meaning meaning(const Record& record) {
   else
     return {};
 }
+template <class Kind>
+constexpr auto enclosed() -> const Record* (*)(const Record&) {
+  if constexpr (requires(const Kind& kind) { requires std::is_same_v<decltype(kind.body), RecordPtr>; })
+    return [](const Record& record) { return static_cast<const Kind&>(record).body.get(); };
+  return nullptr;
+}
 }  // namespace codec
 
 template <class Kind>
@@ -155,7 +169,7 @@ constexpr bool is_decision() {
 template <class Kind>
 inline constexpr RecordType kRecordType{
     Kind::kName,        kRecordTag<Kind>,   is_decision<Kind>(),   &codec::write<Kind>,
-    &codec::show<Kind>, &codec::make<Kind>, &codec::meaning<Kind>,
+    &codec::show<Kind>, &codec::make<Kind>, &codec::meaning<Kind>, codec::enclosed<Kind>(),
 };
 
 /// Derive records from RecordOf<Self>.

@@ -10,12 +10,21 @@ namespace conclave {
 AgentRange Roster::add(std::string name, std::uint32_t count, std::string protocol) {
   const AgentRange agents{agent(size()), count};
   groups_.push_back({std::move(name), agents, std::move(protocol)});
-  faulty_.resize(faulty_.size() + count, false);
+  faulty_.resize(faulty_.size() + count, FaultClass::none);
   return agents;
 }
 
 void Roster::mark_faulty(AgentId id) {
-  faulty_.at(index(id)) = true;
+  mark(id, FaultClass::byzantine);
+}
+
+void Roster::mark(AgentId id, FaultClass fault) {
+  faulty_.at(index(id)) = std::max(faulty_.at(index(id)), fault);
+}
+
+std::span<const PlannedFault> Roster::planned_faults(AgentId id) const {
+  const auto found = planned_.find(id);
+  return found == planned_.end() ? std::span<const PlannedFault>() : found->second;
 }
 
 const Group* Roster::find(std::string_view name) const {

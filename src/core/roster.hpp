@@ -1,12 +1,16 @@
 // Who takes part in a run: groups of agents, as the scenario declares them. Read-only during a run, shared by all.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/ids.hpp"
+#include "core/time_window.hpp"
 
 namespace conclave {
 
@@ -16,16 +20,34 @@ struct Group {
   std::string protocol;  ///< name of the innermost protocol of its stack
 };
 
+/// The worst behaviour of an agent. A benign agent crashes, pauses, slows down or restarts, but follows its protocol.
+enum class FaultClass : std::uint8_t { none, benign, byzantine };
+
+/// A behaviour that the scenario gives an agent, and when it may act. FaultTimeline records what happened.
+struct PlannedFault {
+  std::string behaviour;
+  TimeWindow window;
+};
+
 class Roster {
  public:
   /// Appends a group of `count` agents after those already there and returns their numbers.
   AgentRange add(std::string name, std::uint32_t count, std::string protocol);
-  /// Declares that the scenario has corrupted this agent: checkers hold only honest agents to their promises.
+  /// Declares the agent Byzantine.
   void mark_faulty(AgentId id);
+  /// Raises the agent's class to at least this one.
+  void mark(AgentId id, FaultClass fault);
+  void plan_fault(AgentId id, PlannedFault fault) { planned_[id].push_back(std::move(fault)); }
 
   std::uint32_t size() const { return static_cast<std::uint32_t>(faulty_.size()); }
   const std::vector<Group>& groups() const { return groups_; }
-  bool honest(AgentId id) const { return index(id) < size() && !faulty_[index(id)]; }
+  /// Neither Byzantine nor benignly faulty. Checkers should use truthful() and a FaultTimeline.
+  bool honest(AgentId id) const { return index(id) < size() && faulty_[index(id)] == FaultClass::none; }
+  /// Not Byzantine: all that it does follows its protocol, so safety properties apply to it.
+  bool truthful(AgentId id) const { return index(id) < size() && faulty_[index(id)] != FaultClass::byzantine; }
+  /// Requires a valid id.
+  FaultClass fault_class(AgentId id) const { return faulty_[index(id)]; }
+  std::span<const PlannedFault> planned_faults(AgentId id) const;
   /// The group of that name, or nullptr.
   const Group* find(std::string_view name) const;
   /// The group of an agent. Requires a valid id.
@@ -37,7 +59,8 @@ class Roster {
 
  private:
   std::vector<Group> groups_;
-  std::vector<char> faulty_;
+  std::vector<FaultClass> faulty_;
+  std::map<AgentId, std::vector<PlannedFault>> planned_;
 };
 
 }  // namespace conclave

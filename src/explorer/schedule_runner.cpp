@@ -262,7 +262,7 @@ void ScheduleRunner::restart(const Deviation& deviation) {
   Diagnostics none;
   BehaviourCatalog::Chosen behaviour = BehaviourCatalog::configure("crash_recover", options, none);
   if (!stays_honest(behaviour, scenario_.roster.group_of(deviation.agent)))
-    variant_.roster.mark_faulty(deviation.agent);
+    variant_.roster.mark(deviation.agent, FaultClass::benign);
   variant_.faults.push_back({std::move(behaviour), {deviation.agent}, {}});
 }
 

@@ -53,7 +53,7 @@ std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent,
 void FaultCoverage::observe(const Event& event) {
   const auto* injected = event.record->as<FaultInjected>();
   if (!injected) return;
-  if (scenario_.suspects.contains(event.agent)) roster_.mark_faulty(event.agent);
+  if (scenario_.suspects.contains(event.agent)) roster_.mark(event.agent, fault_class_of(injected->behaviour));
   for (std::size_t i = 0; i < struck_.size(); i++) {
     const BehaviourFault& fault = scenario_.faults[i];
     if (struck_[i] || fault.behaviour.name != injected->behaviour || event.time < fault.behaviour.window.from) continue;

@@ -16,12 +16,26 @@
 #include "core/reporting.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/time_series.hpp"
+#include "run/work_summary.hpp"
 #include "trace/ladder.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
 #include "trace/trace_writer.hpp"
 
 namespace conclave {
+
+namespace {
+
+/// Warnings fail as a check, so that every command that lists failed checks reports them.
+CheckResult strict_check(const Report& report) {
+  std::vector<std::string> all = report.result.warnings;
+  all.insert(all.end(), report.warnings.begin(), report.warnings.end());
+  if (all.empty()) return {"strict", {.detail = "no warnings"}};
+  const std::string count = all.size() == 1 ? "1 warning" : fmt::format("{} warnings, the first", all.size());
+  return {"strict", {.holds = false, .detail = fmt::format("{}: {}", count, all.front())}};
+}
+
+}  // namespace
 
 Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   Roster roster = scenario.roster;
@@ -60,8 +74,13 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
     if (check.vacuity == Vacuity::family_absent)
       report.warnings.push_back(fmt::format("`{}` judged nothing: no agent runs a protocol of the {} family",
                                             check.name, find_component(CheckerKind::kName, check.name)->family));
-  for (const auto& [name, outcome] : outcomes)
+  std::vector<const Outcome*> observed;
+  for (const auto& [name, outcome] : outcomes) {
     report.outcomes.push_back({name, outcome->value(end), outcome->summary(end)});
+    observed.push_back(outcome.get());
+  }
+  summarise_work(observed, report);
+  if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/json.hpp"
 #include "core/units.hpp"
+#include "run/work_summary.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/output.hpp"
 
@@ -58,6 +59,8 @@ Json verdict_value(const Report& report) {
           {"verdict", report.verdict()},
           {"checks", std::move(checks)},
           {"warnings", report.warnings},
+          {"work", work_value(report.work)},
+          {"causes", report.causes},
           {"scenario_hash", report.scenario_hash},
           {"sim_time_s", seconds(report.result.last_event)}};
 }

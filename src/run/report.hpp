@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/outcome.hpp"
 #include "engine/run.hpp"
 #include "run/checker_set.hpp"
 #include "scenario/scenario.hpp"
@@ -27,6 +28,8 @@ struct Report {
   std::vector<OutcomeResult> outcomes;
   nlohmann::ordered_json over_time{};   ///< null unless the scenario asks for it
   std::vector<std::string> warnings{};  ///< what makes the verdict say less than it seems to
+  std::vector<WorkCount> work{};
+  std::vector<std::string> causes{};  ///< evidence of why work is undone or late
   double wall_time_s = 0;
   std::string folder;         ///< where the results are
   std::string command;        ///< that repeats the run

@@ -187,17 +187,19 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
   if (!leaders && !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at}, claims, draft))
     return;
   if (!check_height(chosen, claims, at, draft)) return;
+  const FaultClass fault_class = fault_class_of(section.behaviour);
   for (const AgentRange range : chosen) {
     const bool may_be_found = range.count > 0 && (leaders || (fault.behaviour.silences && moment) ||
                                                   finds_elected(moment, range.first, draft));
     for (const AgentId id : range) {
       fault.agents.push_back(id);
       Roster& roster = draft.scenario.roster;
+      roster.plan_fault(id, {section.behaviour, fault.behaviour.window});
       if (stays_honest(fault.behaviour, roster.group_of(id))) continue;
       if (may_be_found) {
         draft.scenario.suspects.insert(id);
       } else {
-        roster.mark_faulty(id);
+        roster.mark(id, fault_class);
       }
     }
   }

@@ -37,6 +37,7 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
   scenario.executor = section.executor;
   scenario.outages = section.outages;
   scenario.heal_at = section.heal_at;
+  scenario.strict = section.strict.value_or(false);
   scenario.over_time = section.over_time;
   scenario.stop_at = section.stop_at;
   scenario.resolved = ScenarioSection::params().write(&section);

@@ -183,6 +183,7 @@ struct Scenario {
   std::vector<OutageSection> outages;
   Duration heal_at{};
   Duration stop_at{};
+  bool strict = false;  ///< a warning fails the run
   std::optional<OverTimeSection> over_time;
   std::vector<CheckerCatalog::Chosen> checks;
   std::vector<std::string> expected_to_pass;  ///< checkers that `expect` names so, even if they find nothing to judge

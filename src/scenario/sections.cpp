@@ -242,6 +242,7 @@ const ParamTable& ScenarioSection::params() {
           .add("heal_at", &ScenarioSection::heal_at,
                "global stabilisation time (GST): message loss ends, and liveness bounds start to apply")
           .require("stop_at", &ScenarioSection::stop_at, "simulated time limit of the run", {.least = Duration{1}})
+          .add("strict", &ScenarioSection::strict, "fail the run if it has any warning, such as for unfinished work")
           .add("over_time", &ScenarioSection::over_time,
                "time series to record: work started, completed and open per interval, and its latency")
           .add("checks", &ScenarioSection::checks, "checkers to run; write `name: {…}` to set options")

@@ -135,6 +135,7 @@ struct ScenarioSection {
   Duration stop_at{};
   std::optional<OverTimeSection> over_time;
   OpenList<CheckEntry> checks;
+  std::optional<bool> strict;
   std::optional<ExpectSection> expect;
   static const ParamTable& params();
 };

@@ -32,6 +32,14 @@ void AgentHost::build(std::size_t instances) {
   for (std::size_t i = 0; i < instances; i++) instances_.push_back(make_stack(plan, deployment));
 }
 
+void mark_behaviour(Roster& roster, AgentId id, const Component& behaviour) {
+  roster.mark(id, fault_class_of(behaviour.name));
+  if (!BehaviourCatalog::has(behaviour.name)) return;
+  Diagnostics reported_by_build;
+  const TimeWindow window = BehaviourCatalog::configure(behaviour.name, behaviour.options, reported_by_build).window;
+  roster.plan_fault(id, {behaviour.name, window});
+}
+
 void AgentHost::step(Instance instance, Time now, const Input& input, Driver& driver) {
   Outbox out;
   instances_.at(instance)->step({id_, now, roster_.group_of(id_).agents, roster_, random_, crypto_}, input, out);

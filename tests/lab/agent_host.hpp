@@ -14,6 +14,9 @@
 
 namespace conclave::lab {
 
+/// Records a behaviour of an agent in the roster, as the scenario loader does.
+void mark_behaviour(Roster& roster, AgentId id, const Component& behaviour);
+
 class AgentHost {
  public:
   /// Twins are two instances of one agent.

@@ -35,9 +35,8 @@ AgentRange Rehearsal::add(const std::string& group, std::uint32_t count, std::st
   const AgentRange added = roster_.add(group, count, components.back().name);
   for (const AgentId id : added) {
     agents_.push_back(std::make_unique<Agent>(roster_, *keys_, seed_, id, components));
-    if (std::any_of(components.begin(), std::prev(components.end()),
-                    [](const Component& part) { return BehaviourCatalog::has(part.name); }))
-      roster_.mark_faulty(id);
+    for (auto part = components.begin(); part != std::prev(components.end()); ++part)
+      if (BehaviourCatalog::has(part->name)) mark_behaviour(roster_, id, *part);
   }
   return added;
 }
@@ -47,7 +46,7 @@ void Rehearsal::misbehave(AgentId id, std::string_view behaviours) {
   for (const std::string& part : split(behaviours, ',')) around.push_back(parse_component(part));
   std::vector<Component>& stack = agents_.at(index(id))->stack;
   stack.insert(stack.begin(), around.begin(), around.end());
-  roster_.mark_faulty(id);
+  for (const Component& behaviour : around) mark_behaviour(roster_, id, behaviour);
 }
 
 void Rehearsal::make_twins(AgentId id, Duration period) {

@@ -48,8 +48,8 @@ void World::add_group(const std::string& name, std::uint32_t count, std::vector<
 
 void World::add_behaviour(AgentId id, Component behaviour) {
   std::vector<Component>& behaviours = at(id).behaviours;
+  mark_behaviour(roster_, id, behaviour);
   behaviours.insert(behaviours.begin(), std::move(behaviour));
-  roster_.mark_faulty(id);
 }
 
 void World::start() {

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "core/field_editor.hpp"
+#include "core/record.hpp"
 
 namespace conclave {
 

@@ -70,14 +70,10 @@ LinkScope::LinkScope(const LinkFault& fault, bool interrupts, std::uint32_t agen
   }
 }
 
-bool LinkScope::covers(const RecordType& kind) const {
-  return kinds_.empty() || std::find(kinds_.begin(), kinds_.end(), &kind) != kinds_.end();
-}
-
 bool LinkScope::covers(const Record& message, const Envelope& envelope) const {
-  if (!covers(*message.type)) return false;
+  if (!covers_kind(message)) return false;
   if (!when_) return true;
-  if (!when_->covers(message.meaning())) return false;
+  if (!when_->matches(message)) return false;
   if (!when_->nth) return true;
   const auto [known, fresh] = ordinals_.try_emplace(envelope.identity, 1);
   if (fresh && known != ordinals_.begin()) {
@@ -169,10 +165,10 @@ bool LinkFaults::steady(AgentId id, Time from, Time until) const {
   return next == cuts_[index(id)]->end() || (next->from <= from ? next->until : next->from) >= until;
 }
 
-void LinkFaults::judge(const RecordType& kind, CopyBatch& copies) const {
+void LinkFaults::judge(const Record& sample, CopyBatch& copies) const {
   std::fill_n(copies.lost.begin(), copies.count, std::uint8_t{0});
   for (const Rule& rule : rules_) {
-    if (!rule.scope.covers(kind)) continue;
+    if (!rule.scope.covers_kind(sample)) continue;
     const bool plainly = rule.plain && rule.scope.covers_all(copies.first_departs, copies.last_departs);
     plainly ? befall_plainly(rule, copies) : befall(rule, copies);
   }

@@ -45,7 +45,7 @@ class LinkScope {
   LinkScope(const LinkFault& fault, bool interrupts, std::uint32_t agents, const std::vector<std::string>& hosts,
             std::shared_ptr<const std::vector<std::uint32_t>> placed);
 
-  bool covers(const RecordType& kind) const;
+  bool covers_kind(const Record& message) const { return is_or_encloses(message, kinds_); }
   /// Also asks what the message is for, where the fault is tied to that. Where it counts them, requires that
   /// messages of one sender are first asked about in their order.
   bool covers(const Record& message, const Envelope& envelope) const;
@@ -116,7 +116,7 @@ class LinkFaults {
 
   /// Decides when the copies arrive and which are lost; how often each is doubled it leaves out. Requires that no fault
   /// is tied to a moment of the protocol.
-  void judge(const RecordType& kind, CopyBatch& copies) const;
+  void judge(const Record& sample, CopyBatch& copies) const;
   Fate judge(const Record& message, const Envelope& envelope) const;
   /// Why a flow that is on its way during the envelope's times is lost, by the rules that interrupt a message.
   std::optional<DropReason> interruption(const Record& message, const Envelope& envelope) const;

@@ -132,7 +132,7 @@ void Arrivals::collect(const Audience::Member& member, std::span<const Lane::Ent
       judged_.count = count;
       for (std::size_t i = 0; timed && i < count; i++)
         judged_.leaves[i] = state_.leaves(state_.broadcasts[slots_judged_[i]], to, member.lane.serialisation);
-      simulation_.link_faults.judge(*member.lane.kind, judged_);
+      simulation_.link_faults.judge(*member.lane.sample, judged_);
       sentence();
     }
     return;

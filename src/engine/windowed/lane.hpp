@@ -50,7 +50,7 @@ struct Lane {
   };
 
   AgentRange to;
-  const RecordType* kind = nullptr;
+  RecordPtr sample;  ///< all messages of the lane have its kind, and so do those that they enclose
   std::uint64_t bytes = 0;
   Duration serialisation{};    ///< of one copy on the sender's link
   std::vector<Entry> entries;  ///< ascending by head

@@ -7,6 +7,15 @@
 
 namespace conclave {
 
+namespace {
+
+/// True if two messages are of one kind, and so are the messages that they enclose.
+bool same_kinds(const Record* a, const Record* b) {
+  return a && b ? a->type == b->type && same_kinds(a->enclosed(), b->enclosed()) : a == b;
+}
+
+}  // namespace
+
 std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulation) {
   const Scenario& scenario = simulation.scenario;
   if (scenario.network.model == NetworkModel::flow || scenario.network.flow_above)
@@ -189,14 +198,17 @@ void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once
 }
 
 Lane& WindowedExecutor::lane_of(const Broadcast& broadcast, Duration turn) {
-  const RecordType* kind = broadcast.body->type;
   for (Lane& lane : state_.lanes) {
-    if (lane.to == broadcast.to && lane.kind == kind && lane.bytes == broadcast.bytes && lane.serialisation == turn) {
+    if (lane.to == broadcast.to && lane.bytes == broadcast.bytes && lane.serialisation == turn &&
+        same_kinds(lane.sample.get(), broadcast.body.get())) {
       return lane;
     }
   }
-  Lane lane{
-      .to = broadcast.to, .kind = kind, .bytes = broadcast.bytes, .serialisation = turn, .soonest = Duration::max()};
+  Lane lane{.to = broadcast.to,
+            .sample = broadcast.body,
+            .bytes = broadcast.bytes,
+            .serialisation = turn,
+            .soonest = Duration::max()};
   const RouteTable& routes = state_.simulation.routes;
   Duration core_least = Duration::max(), core_most{};
   for (const RouteTable::Core& core : routes.core) {

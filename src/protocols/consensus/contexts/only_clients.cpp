@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/roster.hpp"
 #include "words/consensus/data_context.hpp"
 
 namespace conclave {

@@ -1,0 +1,105 @@
+#include "run/work_summary.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <string_view>
+#include <vector>
+
+#include "core/units.hpp"
+#include "run/report.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The share of the run from which a resource counts as saturated.
+constexpr double kSaturated = 0.9;
+
+std::string kind_in_words(std::string kind) {
+  std::replace(kind.begin(), kind.end(), '_', ' ');
+  return kind;
+}
+
+std::string incomplete_warning(const WorkCount& work) {
+  std::vector<std::string> parts;
+  if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));
+  if (work.open() > 0) parts.push_back(fmt::format("{} still open at the end", work.open()));
+  return fmt::format("only {} of {} {} completed: {}", work.completed, work.offered, kind_in_words(work.kind),
+                     fmt::join(parts, ", "));
+}
+
+/// Names the busiest saturated resource. The agents of a host have one link each, so their shares add up.
+void add_saturation(const Metrics& metrics, std::vector<std::string>& causes) {
+  double highest = 0;
+  std::string cause;
+  for (const HostUse& host : metrics.hosts) {
+    const double agents = std::max(host.agents, 1u);
+    const auto consider = [&](double share, std::string_view resource, std::string_view option) {
+      if (share < kSaturated || share <= highest) return;
+      highest = share;
+      cause = fmt::format("{}'s {} was saturated, busy for {:.0f}% of the run ({})", host.host, resource,
+                          std::min(share, 1.0) * 100, option);
+    };
+    consider(host.sending / agents, "uplink", "`bandwidth`");
+    consider(host.receiving / agents, "downlink", "`bandwidth`");
+    consider(host.handling / agents, "message handling", "`handling`, `crypto`");
+    consider(host.computing, "CPU", "`speed`, `cores`");
+  }
+  if (!cause.empty()) causes.push_back(std::move(cause));
+}
+
+void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
+  static constexpr std::string_view kReasons[kDropReasons] = {"at a host that was off", "on a link that was off",
+                                                              "by loss", "by a partition", "as undecodable"};
+  std::vector<std::string> parts;
+  for (std::size_t reason = 0; reason < metrics.messages_dropped.size(); reason++)
+    if (const std::uint64_t count = metrics.messages_dropped[reason]; count > 0)
+      parts.push_back(fmt::format("{} {}", count, kReasons[reason]));
+  if (!parts.empty())
+    causes.push_back(fmt::format("{} of {} messages were dropped: {}", metrics.dropped(),
+                                 metrics.messages_sent + metrics.messages_duplicated, fmt::join(parts, ", ")));
+}
+
+}  // namespace
+
+void summarise_work(std::span<const Outcome* const> outcomes, Report& report) {
+  const RunEnd& end = report.result.end;
+  for (const Outcome* outcome : outcomes)
+    for (WorkCount& work : outcome->work(end))
+      if (work.offered > 0) report.work.push_back(std::move(work));
+  if (end.interrupted) return;
+
+  bool incomplete = false, open = false;
+  for (const WorkCount& work : report.work) {
+    if (work.failed == 0 && work.open() == 0) continue;
+    report.warnings.push_back(incomplete_warning(work));
+    incomplete = true;
+    open = open || work.open() > 0;
+  }
+  const auto violated = [](const CheckResult& check) { return !check.verdict.holds; };
+  if (!incomplete && std::none_of(report.checks.begin(), report.checks.end(), violated)) return;
+
+  for (const Outcome* outcome : outcomes)
+    for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
+  add_saturation(report.result.metrics, report.causes);
+  if (incomplete) add_drops(report.result.metrics, report.causes);
+  if (open && report.causes.empty() && end.at >= Time(report.scenario.stop_at))
+    report.causes.push_back(fmt::format("the run ended at {} (`stop_at`)", text(report.scenario.stop_at)));
+}
+
+nlohmann::ordered_json work_value(std::span<const WorkCount> work) {
+  auto value = nlohmann::ordered_json::object();
+  for (const WorkCount& count : work)
+    value[count.kind] = {
+        {"offered", count.offered}, {"completed", count.completed}, {"failed", count.failed}, {"open", count.open()}};
+  return value;
+}
+
+std::string work_text(const WorkCount& work) {
+  return fmt::format("{}: {} offered, {} completed, {} failed, {} open", kind_in_words(work.kind), work.offered,
+                     work.completed, work.failed, work.open());
+}
+
+}  // namespace conclave

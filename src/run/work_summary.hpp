@@ -1,0 +1,22 @@
+// The work of a run across its families: the counts, a warning for work that is not completed, and the evidence of why.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <span>
+#include <string>
+
+#include "core/outcome.hpp"
+
+namespace conclave {
+
+struct Report;
+
+/// Sets `work` and `causes`, and adds the warnings. Requires the report's result and checks.
+void summarise_work(std::span<const Outcome* const> outcomes, Report& report);
+
+/// The object `work` of the results.
+nlohmann::ordered_json work_value(std::span<const WorkCount> work);
+/// One line for the console.
+std::string work_text(const WorkCount& work);
+
+}  // namespace conclave
