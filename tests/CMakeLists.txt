@@ -89,6 +89,7 @@ endif()
 add_subdirectory(bugs)
 add_subdirectory(installed)
 add_subdirectory(envelope)
+add_subdirectory(recovery)
 add_test(NAME scenarios COMMAND conclave test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 add_test(NAME "closed forms of delivery"
          COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/analysis/closed_forms.py --program $<TARGET_FILE:conclave>

@@ -81,9 +81,10 @@ std::string report_text(const Report& report, bool colour) {
   for (const OutcomeResult& outcome : report.outcomes)
     if (!outcome.summary.empty()) line(outcome.family, outcome.summary);
   for (const auto& [work, series] : report.over_time.items()) {
-    const auto mean = series["latency_ns"]["mean"].get<std::int64_t>();
+    const auto& mean = series["latency_ns"]["mean"];
     line(work, fmt::format("{:.4g} completed per second, {:.4g} open on average, {} mean latency, measured from {}",
-                           series["done_per_s"].get<double>(), series["open"].get<double>(), rounded(Duration(mean)),
+                           series["done_per_s"].get<double>(), series["open"].get<double>(),
+                           mean.is_null() ? "no" : rounded(Duration(mean.get<std::int64_t>())),
                            rounded(scenario.over_time->after)));
   }
   line("messages", fmt::format("{} sent, {} delivered, {} dropped · {}", rounded_count(metrics.messages_sent),

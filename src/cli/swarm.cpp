@@ -33,6 +33,7 @@ constexpr std::uint64_t kFindingsShown = 20;
 struct SwarmCommand : SwarmOptions {
   std::string junit;
   bool json = false;
+  bool strict = false;
 };
 
 class Swarm {
@@ -123,10 +124,14 @@ void add_swarm(const Command& app) {
   swarm.time_limit(command->time_limit);
   swarm.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   swarm.option("--junit", command->junit, "also write the results to this file as JUnit XML").of("FILE");
+  swarm.flag("--strict", command->strict, "fail on any warning, such as for unfinished work");
   swarm.flag("--json", command->json, "print one JSON object");
   swarm.examples(R"(conclave swarm scenarios/swarm/pbft.yaml --seeds 1000      look for crashes and violations
 conclave shrink FILE --swarm --seed 17                     minimise the faults of a failing seed)");
-  swarm.runs([command] { return execute(*command); });
+  swarm.runs([command] {
+    if (command->strict) command->set.emplace_back("strict=true");
+    return execute(*command);
+  });
 }
 
 }  // namespace conclave

@@ -126,6 +126,7 @@ void add_test(const Command& app) {
   test.option("PATH", command->paths, "scenarios, or folders of scenarios (default: scenarios)").shipped();
   test.flag("--update", command->update, "record the current results in expected.txt");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");
+  test.flag("--strict", command->strict, "give a run with any warning the verdict `fail`");
   test.option("--against", command->against, "another build of conclave, run to find the first event that differs")
       .of("PROGRAM");
   test.flag("--json", command->json, "print one JSON object");

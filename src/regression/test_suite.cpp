@@ -102,7 +102,7 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
          .failure = judge(scenario, trial, folder.expected, options)},
         trial.found);
   };
-  if (!run_trials(selection.scenarios, options.jobs, options.time_limit, compare)) return std::nullopt;
+  if (!run_trials(selection.scenarios, options.strict, options.jobs, options.time_limit, compare)) return std::nullopt;
   if (options.update) {
     result.updated = write_folders(folders, selection);
   } else {

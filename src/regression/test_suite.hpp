@@ -18,6 +18,7 @@ namespace conclave {
 struct SuiteOptions {
   bool update = false;     ///< record the results in expected.txt instead of comparing
   bool decisions = false;  ///< compare decisions instead of all events
+  bool strict = false;     ///< warnings fail a run
   std::string against;     ///< another build of Conclave, used to find the first event that differs
   unsigned jobs = 1;
   Duration time_limit = std::chrono::minutes(5);  ///< of each run

@@ -20,8 +20,10 @@ namespace {
 using SortedJson = nlohmann::json;
 
 /// In the child: what the parent wants to know of a run.
-std::string run_once(const fs::path& scenario, const Recording& recording) {
-  const SortedJson result = run_file(scenario, {}, recording);
+std::string run_once(const fs::path& scenario, bool strict, const Recording& recording) {
+  Overrides overrides;
+  if (strict) overrides.set.emplace_back("strict=true");
+  const SortedJson result = run_file(scenario, overrides, recording);
   std::string failed_checks, problems;
   for (const SortedJson& check : result.at("checks"))
     if (check.at("verdict") == "fail")
@@ -78,15 +80,15 @@ std::string indented(std::string_view text, std::size_t columns) {
   return out;
 }
 
-bool run_trials(const std::vector<fs::path>& scenarios, unsigned jobs, Duration limit,
+bool run_trials(const std::vector<fs::path>& scenarios, bool strict, unsigned jobs, Duration limit,
                 const std::function<void(const fs::path&, const Trial&)>& report) {
   const Scratch scratch;
   const auto job = [&](std::size_t number) {
     const fs::path& scenario = scenarios[number / 2];
-    if (number % 2 == 1) return run_once(scenario, {});
+    if (number % 2 == 1) return run_once(scenario, strict, {});
     // Compressed, because the trace of a large scenario is hundreds of megabytes.
     const Recording recording{scratch.path() / fmt::format("{}", number), Recording::Trace::compressed};
-    std::string found = run_once(scenario, recording);
+    std::string found = run_once(scenario, strict, recording);
     fs::remove_all(recording.folder);
     return found;
   };

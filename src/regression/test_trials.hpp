@@ -26,7 +26,7 @@ std::string indented(std::string_view text, std::size_t columns);
 
 /// Runs `jobs` at a time, each killed at the limit, and reports the trials in the order of the scenarios. Returns false
 /// if it was interrupted. Throws OutputError.
-bool run_trials(const std::vector<std::filesystem::path>& scenarios, unsigned jobs, Duration limit,
+bool run_trials(const std::vector<std::filesystem::path>& scenarios, bool strict, unsigned jobs, Duration limit,
                 const std::function<void(const std::filesystem::path&, const Trial&)>& report);
 
 }  // namespace conclave

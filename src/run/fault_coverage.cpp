@@ -34,6 +34,9 @@ std::string counterpart(const std::string& kind, const SentKinds& sent) {
 
 /// Why a fault about these kinds of messages, or about all if there are none, never triggered.
 std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent, std::string_view no_such_message) {
+  // The kinds inside envelopes are not counted, so any of them may have been sent.
+  if (std::any_of(sent.begin(), sent.end(), [](const auto& kind) { return find_record_type(kind.first)->enclosed; }))
+    return std::string(no_such_message);
   std::string why;
   for (const std::string& kind : kinds) {
     if (sent.contains(kind)) return std::string(no_such_message);

@@ -79,17 +79,20 @@ OrderedJson WorkSeries::value(Time until) const {
                      step.timed ? OrderedJson(step.took_ns / static_cast<std::int64_t>(step.timed)) : OrderedJson()}});
   }
   const Duration all = std::max(until - after_, Duration{1});
+  const auto measured = [this](Duration time) {
+    return latency_.count() > 0 ? OrderedJson(time.count()) : OrderedJson();
+  };
   return {{"begun", begun},
           {"done", done_},
           {"failed", failed_},
           {"done_per_s", static_cast<double>(done_) / seconds(all)},
           {"open", static_cast<double>(open_ns) / static_cast<double>(all.count())},
           {"latency_ns",
-           {{"mean", latency_.mean().count()},
-            {"p50", latency_.percentile(50).count()},
-            {"p90", latency_.percentile(90).count()},
-            {"p99", latency_.percentile(99).count()},
-            {"max", latency_.most().count()}}},
+           {{"mean", measured(latency_.mean())},
+            {"p50", measured(latency_.percentile(50))},
+            {"p90", measured(latency_.percentile(90))},
+            {"p99", measured(latency_.percentile(99))},
+            {"max", measured(latency_.most())}}},
           {"steps", std::move(list)}};
 }
 

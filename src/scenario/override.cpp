@@ -20,11 +20,16 @@ struct Step {
   std::optional<std::size_t> position{};
 };
 
+/// The position `[+]`, which adds an entry at the end of a list.
+constexpr std::size_t kAppend = std::string::npos;
+
 /// Reads `[n]` off the front of `path`.
 std::optional<std::size_t> take_position(std::string_view& path) {
+  if (path.starts_with("[+]")) return path.remove_prefix(3), kAppend;
   std::size_t position = 0;
   const auto [end, failed] = std::from_chars(path.data() + 1, path.data() + path.size(), position);
-  if (failed != std::errc() || end == path.data() + path.size() || *end != ']') return std::nullopt;
+  if (failed != std::errc() || end == path.data() + path.size() || *end != ']' || position == kAppend)
+    return std::nullopt;
   path.remove_prefix(static_cast<std::size_t>(end + 1 - path.data()));
   return position;
 }
@@ -86,9 +91,12 @@ Value* find_group(Value& list, std::string_view name, Location at, Diagnostics& 
 /// Where one step leads from `from`, or nullptr after reporting why it leads nowhere.
 Value* walk(Value& from, const Step& step, Location at, Diagnostics& diagnostics) {
   if (step.position) {
+    if (step.position == kAppend && from.kind == Value::Kind::null) from = Value::list({}, at);
+    if (step.position == kAppend && from.is_list()) return &from.items.emplace_back();
     if (from.is_list() && *step.position < from.items.size()) return &from.items[*step.position];
     const std::string found = from.is_list() ? fmt::format("a list of {}", from.items.size()) : from.describe();
-    diagnostics.error(at, fmt::format("`[{}]` leads nowhere: there is {}", *step.position, found));
+    const std::string position = step.position == kAppend ? "+" : std::to_string(*step.position);
+    diagnostics.error(at, fmt::format("`[{}]` leads nowhere: there is {}", position, found));
     return nullptr;
   }
   if (from.is_list()) return find_group(from, step.key, at, diagnostics);

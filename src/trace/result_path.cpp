@@ -113,7 +113,7 @@ std::vector<std::optional<double>> find_series(const Json& results, std::string_
 
 std::vector<std::string> number_paths(const Json& results) {
   std::vector<std::string> paths;
-  for (const char* part : {"metrics", "outcome", "over_time", "sim_time_s"})
+  for (const char* part : {"metrics", "outcome", "over_time", "sim_time_s", "work"})
     if (const auto entry = results.find(part); entry != results.end()) collect(*entry, part, paths);
   std::sort(paths.begin(), paths.end());
   return paths;

@@ -1,0 +1,49 @@
+"""The scenarios of each release, unedited, get the verdict that they got in that release."""
+
+import io
+import subprocess
+import sys
+import tarfile
+import unittest
+
+from support import PROJECT, CliTest
+
+RELEASES = ("fdddf99", "860f04e")
+SKIPPED = 77
+
+
+def git(*arguments):
+    return subprocess.run(["git", "-C", PROJECT, *arguments], capture_output=True, check=True).stdout
+
+
+class ReleasedScenarios(CliTest):
+    def verdicts(self, release):
+        """Unpacks a release's scenarios, and yields each file with its recorded verdict."""
+        root = self.folder / release
+        with tarfile.open(fileobj=io.BytesIO(git("archive", release))) as archive:
+            archive.extractall(root)
+        for expected in sorted((root / "scenarios").rglob("expected.txt")):
+            for line in expected.read_text().splitlines():
+                if line and not line.startswith("#"):
+                    name, verdict = line.split()[:2]
+                    yield expected.parent / name, verdict
+
+    def test_verdicts_are_those_of_the_release(self):
+        seen = set()
+        for release in RELEASES:
+            for file, verdict in self.verdicts(release):
+                if (file.read_bytes(), verdict) in seen:
+                    continue
+                seen.add((file.read_bytes(), verdict))
+                with self.subTest(file=str(file.relative_to(self.folder))):
+                    self.expect({"pass": 0, "fail": 1}[verdict], self.conclave("run", file, "--no-trace", "--out", "out"))
+        self.assertGreater(len(seen), 200)
+
+
+if __name__ == "__main__":
+    try:
+        git("cat-file", "-e", f"{RELEASES[0]}^{{commit}}")
+    except (OSError, subprocess.CalledProcessError):
+        print("the released scenarios are read from the git history, which this copy does not have")
+        sys.exit(SKIPPED)
+    unittest.main()

@@ -1,0 +1,73 @@
+"""Every run counts its work, warns about work that is not completed, and fails on warnings with --strict."""
+
+import json
+import unittest
+
+from support import CHECK_FAILED, OK, SMALL, CliTest
+
+SAFETY_ONLY = SMALL.replace("validity, integrity, { progress: { within: 1s } }", "integrity")
+# The first of three requests completes; then there is no quorum.
+STALLS = SAFETY_ONLY + 'faults: [{ link: partition, between: ["replica[0..1]", "replica[2..3]"], from: 50ms }]\n'
+# Each request needs 3 x 80 ms of the primary's uplink, and one is offered every 100 ms.
+OVERLOADED = """\
+seed: 1
+platform: { star: { hosts: 5, latency: 500us, bandwidth: 10Mbps } }
+agents:
+  - { group: replica, count: 4, stack: [pbft] }
+  - group: client
+    count: 1
+    stack: [consensus_client]
+    consensus_client: { outstanding: 4, retry: 30s }
+    workload: { requests: 100, every: 100ms, payload: 100kB }
+stop_at: 10s
+checks: [agreement]
+"""
+
+
+class Work(CliTest):
+    def test_completed_work_has_no_warning(self):
+        report = self.run_json(self.write("s.yaml", SAFETY_ONLY), "--strict")
+        self.assertEqual({"requests": {"offered": 3, "completed": 3, "failed": 0, "open": 0}}, report["work"])
+        self.assertEqual(([], []), (report["warnings"], report["causes"]))
+
+    def test_open_work_is_a_warning_beside_pass(self):
+        report = self.run_json(self.write("s.yaml", STALLS))
+        self.assertEqual({"offered": 3, "completed": 1, "failed": 0, "open": 2}, report["work"]["requests"])
+        self.assertEqual(["only 1 of 3 requests completed: 2 still open at the end"], report["warnings"])
+        self.assertTrue(any("by a partition" in cause for cause in report["causes"]), report["causes"])
+        text = self.expect(OK, self.conclave("run", "s.yaml")).stdout
+        self.assertIn("requests: 3 offered, 1 completed, 0 failed, 2 open", text)
+        self.assertIn("PASS with 1 warning", text)
+
+    def test_a_saturated_link_is_named(self):
+        report = self.run_json(self.write("s.yaml", OVERLOADED))
+        self.assertGreater(report["work"]["requests"]["open"], 50)
+        self.assertTrue(any("host-0's uplink was saturated" in cause for cause in report["causes"]), report["causes"])
+
+    def test_strict_fails_on_a_warning_in_every_command(self):
+        self.write("s.yaml", STALLS + "swarm: { of: replica, draw: [{ link: jitter, mean: 1ms..2ms }] }\n")
+        report = self.run_json("s.yaml", "--strict", code=CHECK_FAILED)
+        self.assertEqual(("strict", "fail"), (report["checks"][-1]["name"], report["checks"][-1]["verdict"]))
+        self.assertIn("only 1 of 3 requests", report["checks"][-1]["detail"])
+        self.expect(OK, self.conclave("test", "--update", "s.yaml"))
+        for command in (["run", "s.yaml", "--seeds", "2"], ["swarm", "s.yaml", "--seeds", "2"], ["test", "s.yaml"]):
+            with self.subTest(command=command):
+                self.expect(OK, self.conclave(*command))
+                self.assertIn("only 1 of 3 requests", self.expect(CHECK_FAILED, self.conclave(*command, "--strict")).stdout)
+
+    def test_a_sweep_can_be_strict_and_measure_work(self):
+        self.write("s.yaml", STALLS)
+        self.write("sweep.yaml", "scenario: s.yaml\nparameters: [{ grid: { strict: [false, true] } }]\n"
+                                 "metrics: { open: work.requests.open }\n")
+        self.conclave("sweep", "run", "sweep.yaml")
+        rows = self.expect(OK, self.conclave("sweep", "export", "sweep.yaml", "--format", "jsonl")).stdout.splitlines()
+        self.assertEqual([("pass", 2), ("fail", 2)], [(row["verdict"], row["metrics"]["open"]) for row in map(json.loads, rows)])
+
+    def test_a_series_without_completed_work_has_no_latency(self):
+        self.write("s.yaml", STALLS.replace("integrity", "") + "over_time: { every: 1s, after: 1s }\n")
+        self.assertIsNone(self.run_json("s.yaml")["over_time"]["requests"]["latency_ns"]["mean"])
+        self.expect(OK, self.conclave("run", "s.yaml"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,12 @@
+# One test for each scenario in subjects/: see recovery.cpp.
+add_executable(conclave_recovery recovery.cpp)
+target_link_libraries(conclave_recovery PRIVATE ${CONCLAVE_PARTS} conclave_test_options)
+file(GLOB SUBJECTS CONFIGURE_DEPENDS subjects/*.yaml)
+foreach(file ${SUBJECTS})
+  get_filename_component(name ${file} NAME_WE)
+  add_test(NAME "recovery: ${name}" COMMAND conclave_recovery ${file})
+endforeach()
+
+# The test must notice a stall that no checker reports.
+add_test(NAME "recovery: detects a stall" COMMAND conclave_recovery ${CMAKE_CURRENT_SOURCE_DIR}/unrecoverable.yaml)
+set_tests_properties("recovery: detects a stall" PROPERTIES PASS_REGULAR_EXPRESSION "new `[a-z_]+` completed")
