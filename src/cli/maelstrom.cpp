@@ -151,8 +151,9 @@ int execute(MaelstromCommand command, const std::string& file, const std::vector
     return kExitUsage;
   }
   const Scenario& scenario = *loaded.scenario;
+  if (const std::optional<SecondRun> task = SecondRun::requested()) return task->perform(scenario), kExitOk;
   std::optional<std::string> second;
-  if (command.twice && !(second = second_fingerprint(scenario))) return kExitInterrupted;
+  if (command.twice && !(second = second_fingerprint(test.seed))) return kExitInterrupted;
   Run run(scenario);
   hear_interrupts();
   Progress progress(std::chrono::seconds(1));

@@ -82,11 +82,15 @@ void print_or_throw(const std::string& text) {
 }
 
 /// Runs a valid scenario on a valid platform. Throws PlatformError and OutputError.
-int run_and_print(const RunCommand& command, const Scenario& scenario) {
-  std::optional<std::string> second;
-  if (command.twice && !(second = second_fingerprint(scenario))) return kExitInterrupted;
-  const auto wall_start = std::chrono::steady_clock::now();
+int run_and_print(const RunCommand& command, const GivenScenario& given, const Scenario& scenario) {
+  auto wall_start = std::chrono::steady_clock::now();
   Run run(scenario);
+  std::optional<std::string> second;
+  if (command.twice) {
+    second = second_fingerprint(scenario.seed, given.input());
+    if (!second) return kExitInterrupted;
+    wall_start = std::chrono::steady_clock::now();
+  }
   if (command.threads > 1 && run.plan().executor == "exact")
     fmt::print(stderr, "conclave: warning: --threads has no effect, because the exact executor runs ({})\n",
                run.plan().executor_reason);
@@ -143,6 +147,7 @@ int execute(const RunCommand& command) {
   if (command.seeds > 1 && (command.compress || command.threads > 1))
     fmt::print(stderr, "conclave: warning: --compress and --threads have no effect with --seeds\n");
   if (command.seed) warn_about_set_seed(command.set, "--seed");
+  const std::optional<SecondRun> second = command.twice ? SecondRun::requested() : std::nullopt;
   const InputRecord inputs;
   require_scenario(command.file);
   const GivenScenario given(command.file);
@@ -151,6 +156,7 @@ int execute(const RunCommand& command) {
     fmt::print(stderr, "{}", loaded.errors);
     return kExitUsage;
   }
+  if (second) return second->perform(*loaded.scenario), kExitOk;
   if (!fits_memory(command, given, *loaded.scenario)) return kExitUsage;
   if (command.seeds > 1)
     return run_seeds({.file = command.file,
@@ -164,7 +170,7 @@ int execute(const RunCommand& command) {
   check_run_folder(results_folder(command, *loaded.scenario), *loaded.scenario,
                    scenario_inputs(*loaded.scenario, inputs));
   try {
-    return run_and_print(command, *loaded.scenario);
+    return run_and_print(command, given, *loaded.scenario);
   } catch (const PlatformError& error) {
     fmt::print(stderr, "{}: error: platform: {}\n", command.file, error.what());
     return kExitUsage;
@@ -188,7 +194,7 @@ void add_run(const Command& app) {
   run.flag("--compress", command->compress, "compress the trace with zstd");
   run.option("--threads", command->threads, "threads for the windowed executor; the result does not depend on it")
       .between(1, kThreadsMax);
-  run.flag("--twice", command->twice, "check determinism: run twice, and fail if the fingerprints differ");
+  run.flag("--twice", command->twice, "check determinism: run again in a new process, and fail if the fingerprints differ");
   run.flag("--any-memory", command->any_memory, "run even if the memory estimate exceeds the free memory");
   const Option seeds =
       run.option("--seeds", command->seeds,

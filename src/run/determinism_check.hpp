@@ -1,20 +1,37 @@
-// Whether a run can be repeated, found out by a second one. Ours always can; programs as agents may have chance or
-// clocks that nobody rules.
+// `--twice`: checks that a run is reproducible by comparing it with a second one. The second run takes place in a newly
+// loaded process, because a fork shares addresses and hash seeds and would hide a dependence on them.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "core/hash.hpp"
+#include "process/reexec.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
 
-/// The fingerprint of a run in a process of its own, which writes nothing; nothing if it was interrupted. Requires that
-/// this process has no engine yet. Throws std::runtime_error.
-std::optional<std::string> second_fingerprint(const Scenario& scenario);
+/// Runs this process's command line again, which must lead to SecondRun::perform(), and returns the fingerprint.
+/// `input` is what this process has read from standard input. Returns nothing after an interrupt. Throws
+/// std::runtime_error.
+std::optional<std::string> second_fingerprint(std::uint64_t seed, std::string_view input = {});
 
-/// Says whether the first run had the same, in the results if it had.
+/// The task of the process that second_fingerprint() has started.
+class SecondRun {
+ public:
+  /// Empty in any other process.
+  static std::optional<SecondRun> requested();
+  std::uint64_t seed() const { return std::stoull(process_.request); }
+  /// Runs the scenario without writing results, and reports its fingerprint.
+  void perform(const Scenario& scenario) const;
+
+ private:
+  Reexecution process_;
+};
+
+/// Compares the fingerprints. Prints an error if they differ, and otherwise a confirmation unless `quiet`.
 bool is_repeated(const Hash128& first, const std::string& second, bool quiet);
 
 }  // namespace conclave

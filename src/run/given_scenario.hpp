@@ -26,6 +26,8 @@ class GivenScenario {
   Loaded load(const Overrides& overrides = {}) const {
     return file_ == "-" ? load_scenario_text(text_, "stdin", overrides) : load_scenario(file_, overrides);
   }
+  /// What was read from the standard input; empty for a file.
+  const std::string& input() const { return text_; }
 
  private:
   const std::string file_;

@@ -1,0 +1,46 @@
+"""`--twice` compares a run with one in a newly loaded process."""
+
+import unittest
+
+from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest
+
+# Its answers depend on where the parent process was loaded. A fork of that process has the same addresses.
+ADDRESS_NODE = """#!/usr/bin/python3 -S
+import json, os, sys
+parent = open("/proc/self/stat").read().rsplit(") ", 1)[1].split()[1]
+stack = [line for line in open(f"/proc/{parent}/maps") if "[stack]" in line][0].split("-")[0]
+for line in sys.stdin:
+    message = json.loads(line)
+    body = {"type": message["body"]["type"] + "_ok", "in_reply_to": message["body"]["msg_id"]}
+    if body["type"] == "generate_ok":
+        body["id"] = [stack, message["body"]["msg_id"]]
+    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
+"""
+SAME = "a second run had the same fingerprint"
+
+
+class Twice(CliTest):
+    def test_file_with_overrides(self):
+        self.write("small.yaml")
+        result = self.conclave("run", "small.yaml", "--twice", "--seed", 9, "--set", "agents.replica.count=7")
+        self.assertIn(SAME, self.expect(OK, result).stdout)
+        self.assertEqual(len(list((self.folder / "results").iterdir())), 1)
+
+    def test_standard_input(self):
+        self.assertIn(SAME, self.expect(OK, self.conclave("run", "-", "--twice", input=SMALL)).stdout)
+
+    def test_platform_error_is_a_usage_error(self):
+        self.write("small.yaml", SMALL.replace("stack: [pbft]", "stack: [pbft], hosts: [nowhere]"))
+        self.assertIn("nowhere", self.expect(USAGE, self.conclave("run", "small.yaml", "--twice")).stderr)
+
+    def test_dependence_on_addresses_is_found(self):
+        node = self.write("node", ADDRESS_NODE)
+        node.chmod(0o755)
+        command = ("maelstrom", "test", "-w", "unique-ids", "--bin", node, "--node-count", 1, "--time-limit", 2)
+        scenario = self.expect(OK, self.conclave(*command, "--scenario")).stdout
+        for result in (self.conclave(*command, "--twice"), self.conclave("run", "-", "--twice", input=scenario)):
+            self.assertIn("not deterministic", self.expect(CHECK_FAILED, result).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
