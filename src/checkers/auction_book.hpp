@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/auction/events.hpp"
 
 namespace conclave {
@@ -17,6 +18,14 @@ namespace conclave {
 using AuctionName = std::pair<AgentId, std::uint64_t>;
 /// A task likewise.
 using TaskName = std::pair<AgentId, std::uint64_t>;
+
+/// True if the agent can follow all rounds of bidding in this period, which the guarantees of rounds assume.
+inline bool bids_in_every_round(const Roster& roster, const FaultTimeline& faults, AgentId agent, TimeWindow period) {
+  const auto planned = roster.planned_faults(agent);
+  const auto slows = [&](const PlannedFault& one) { return one.behaviour == "slow" && one.window.overlaps(period); };
+  return roster.truthful(agent) && !faults.was_down(agent, period) &&
+         std::none_of(planned.begin(), planned.end(), slows);
+}
 
 struct AuctionBook {
   struct Award {

@@ -34,7 +34,7 @@ class AuctionAwards final : public Checker {
   AuctionAwards(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
   void observe(const Event& event) override {
-    if (roster_.honest(event.agent)) book_.observe(event);
+    if (roster_.truthful(event.agent)) book_.observe(event);
   }
 
   Verdict conclude(const RunEnd&) override {

@@ -21,14 +21,24 @@ class AuctionBids final : public Checker {
  public:
   AuctionBids(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
+  EventKinds interests() const override {
+    for (const AgentId agent : AgentRange{AgentId{0}, roster_.size()})
+      if (is_slow(agent)) return {EventKind::emitted, EventKind::delivered};
+    return {EventKind::emitted};
+  }
+
   void observe(const Event& event) override {
+    if (event.kind == EventKind::delivered) {
+      if (is_slow(event.agent)) step_began_[event.agent] = event.time;
+      return;
+    }
     if (const auto* placed = event.record->as<BidPlaced>())
       return void(placed_[{placed->auctioneer, placed->auction, placed->task, event.agent}].insert(placed->price));
-    if (!roster_.honest(event.agent)) return;
+    if (!roster_.truthful(event.agent)) return;
     dispatch<AuctionOpened, BidTaken, BidRefused, BidScored>(
         *event.record, Overload{
                            [&](const AuctionOpened& opened) {
-                             deadlines_[{event.agent, opened.auction}] = opened.deadline;
+                             deadlines_[{event.agent, opened.auction}] = {opened.deadline, event};
                            },
                            [&](const BidTaken& taken) { on_taken(event, taken); },
                            [&](const BidRefused& refused) {
@@ -55,16 +65,26 @@ class AuctionBids final : public Checker {
     EventPlace at;
   };
 
+  bool is_slow(AgentId agent) const {
+    const auto faults = roster_.planned_faults(agent);
+    return std::any_of(faults.begin(), faults.end(), [](const PlannedFault& one) { return one.behaviour == "slow"; });
+  }
+
   void on_taken(const Event& event, const BidTaken& taken) {
     const auto deadline = deadlines_.find({event.agent, taken.auction});
-    if (deadline == deadlines_.end() || event.time > deadline->second)
+    const bool opened = deadline != deadlines_.end();
+    // A slow auctioneer reports a bid later than it takes it.
+    const auto step = step_began_.find(event.agent);
+    if (!opened || (step == step_began_.end() ? event.time : step->second) > deadline->second.first)
       fail(fmt::format("at {:.6f} s {} took a bid of {} in auction {}, after its deadline", seconds(event.time),
                        roster_.name(event.agent), name_of(taken.bidder), taken.auction),
-           {{event.agent, taken.bidder}, {{"auction", taken.auction}}, {event}});
-    if (!taken_.insert({event.agent, taken.auction, taken.bidder}).second)
+           {{event.agent, taken.bidder},
+            {{"auction", taken.auction}},
+            {opened ? deadline->second.second : event, event}});
+    if (const auto [earlier, first] = taken_.try_emplace({event.agent, taken.auction, taken.bidder}, event); !first)
       fail(fmt::format("at {:.6f} s {} took a second bid of {} in auction {}", seconds(event.time),
                        roster_.name(event.agent), name_of(taken.bidder), taken.auction),
-           {{event.agent, taken.bidder}, {{"auction", taken.auction}}, {event}});
+           {{event.agent, taken.bidder}, {{"auction", taken.auction}}, {earlier->second, event}});
   }
 
   void on_scored(const Event& event, const BidScored& scored) {
@@ -77,7 +97,7 @@ class AuctionBids final : public Checker {
 
   void judge(const Scored& each) {
     const auto& [auctioneer, auction, task, bidder] = each.name;
-    if (!roster_.honest(bidder)) return;
+    if (!roster_.truthful(bidder)) return;
     const auto placed = placed_.find(each.name);
     if (placed == placed_.end() || !placed->second.contains(each.price))
       fail(fmt::format("at {:.6f} s {} scored a bid of {} for task {} at {}, which it has {}", seconds(each.at.time),
@@ -90,9 +110,10 @@ class AuctionBids final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
-  std::map<AuctionName, Time> deadlines_;
+  std::map<AuctionName, std::pair<Time, EventPlace>> deadlines_;  ///< and the call that set each
   std::map<BidName, std::set<Millionths>> placed_;  ///< several prices where bidding goes on in rounds
-  std::set<std::tuple<AgentId, std::uint64_t, AgentId>> taken_;
+  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, EventPlace> taken_;
+  std::map<AgentId, Time> step_began_;  ///< of the latest message, at slow agents
   std::vector<Scored> scored_;
   Violation violation_;
 };

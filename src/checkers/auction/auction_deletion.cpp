@@ -31,7 +31,7 @@ class AuctionDeletion final : public Checker {
   AuctionDeletion(const Options& options, const RunFacts& facts) : roster_(facts.roster), all_(options.all) {}
 
   void observe(const Event& event) override {
-    if (roster_.honest(event.agent)) book_.observe(event);
+    if (roster_.truthful(event.agent)) book_.observe(event);
   }
 
   Verdict conclude(const RunEnd&) override {

@@ -3,6 +3,11 @@
 // reserve, the price at which its score meets another's, its own payment. So prices just below, at and just above each
 // of these are probed and nothing between; a coarse grid would walk past the one that pays. For mechanisms that do not
 // claim it, `all` shows the lie that pays.
+//
+// In a large lot each probe solves an assignment problem. There the prices are bisected: if two prices give the bidder
+// the same task and payment, those between them are not tried. That loses nothing for a mechanism whose allocation is
+// monotone in the price and whose payment is constant or monotone for each task. The verdict says so, and `exhaustive`
+// tries all prices.
 
 #include <fmt/core.h>
 
@@ -22,65 +27,115 @@ namespace {
 /// Bids that are probed in one auction, evenly chosen, and rivals of each that make its breakpoints, the best first.
 constexpr std::size_t kProbedMax = 32;
 constexpr std::size_t kRivalsMax = 16;
+/// A lot with more bids than this is probed by bisection.
+constexpr std::size_t kExhaustiveBidsMax = 200;
 
 class AuctionDominance final : public Checker {
  public:
   struct Options {
     bool all = false;
+    bool exhaustive = false;
     static const ParamTable& params() {
       static const auto table =
-          Params<Options>().add("all", &Options::all, "also check mechanisms that do not claim to be truthful");
+          Params<Options>()
+              .add("all", &Options::all, "also check mechanisms that do not claim to be truthful")
+              .add("exhaustive", &Options::exhaustive,
+                   "in lots with more than 200 bids, also try the prices between two that give the same result");
       return table;
     }
   };
-  AuctionDominance(const Options& options, const RunFacts& facts) : roster_(facts.roster), all_(options.all) {}
+  AuctionDominance(const Options& options, const RunFacts& facts) : roster_(facts.roster), options_(options) {}
 
   void observe(const Event& event) override {
     if (const auto* placed = event.record->as<BidPlaced>())
       costs_[{placed->auctioneer, placed->auction, placed->task, event.agent}] = placed->cost;
-    if (roster_.honest(event.agent)) book_.observe(event);
+    if (roster_.truthful(event.agent)) book_.observe(event);
   }
 
   Verdict conclude(const RunEnd&) override {
     for (const auto& [name, auction] : book_.auctions) judge(name, auction);
     if (violation_) return violation_.verdict(probes_);
     if (probes_ == 0) return {false, "no bid to probe under a mechanism that claims that honesty is best", 0};
-    return {true, fmt::format("{} other prices for {} bids, none earns more than the true cost", probes_, probed_),
-            probes_};
+    std::string detail =
+        fmt::format("{} other prices for {} bids, none earns more than the true cost", probes_, probed_);
+    if (skipped_ > 0)
+      detail += fmt::format("; {} more lie between equal results and were not tried (`exhaustive`)", skipped_);
+    return {true, std::move(detail), probes_};
   }
 
  private:
+  /// The position of the task that a bidder gets, and its payment.
+  using Won = std::optional<std::pair<std::size_t, Millionths>>;
+
+  /// An auction with the bids as they were.
+  struct Original {
+    const AuctionName& name;
+    const AuctionBook::Auction& auction;
+    const AuctionReplay& replay;
+    std::vector<ScoredBid> scored;  ///< ascending by task
+    AuctionReplay::Result result;
+  };
+  /// One bid of it, whose price is varied.
+  struct Probe {
+    const Original& original;
+    const BidScored& bid;
+    Millionths cost = 0;
+    std::vector<ConsideredBid> of_task{};
+    Millionths honest = 0;  ///< what the true cost earns
+    std::vector<Millionths> prices{};
+  };
+
   void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
     const AuctionReplay replay(auction);
     const std::vector<ConsideredBid>& bids = replay.considered();
-    if (!replay.mechanism().truthful() && !all_) return;
+    if (!replay.mechanism().truthful() && !options_.all) return;
+    Original original{name, auction, replay, replay.score(bids), {}};
+    original.result = replay.settle(original.scored);
     const std::size_t every = bids.size() / kProbedMax + 1;
-    for (std::size_t i = 0; i < bids.size(); i += every) {
+    for (std::size_t i = 0; i < bids.size() && !violation_; i += every) {
       const auto cost = costs_.find({name.first, name.second, bids[i]->task, bids[i]->bidder});
       if (cost == costs_.end()) continue;
       probed_++;
-      probe(name, auction, replay, *bids[i], cost->second);
+      probe({original, *bids[i], cost->second});
     }
   }
 
-  /// What the bidder earns when it asks for `price` for this task, all else as it was.
-  Millionths utility(const AuctionName& name, const AuctionReplay& replay, const BidScored& probed,
-                     Millionths price) const {
-    const auto result = replay.settle(
-        replay.score(replay.considered(), [&](const BidScored& bid) { return &bid == &probed ? price : bid.price; }));
-    for (const auto& [task, won] : result) {
-      if (won.first != probed.bidder) continue;
-      const auto cost = costs_.find({name.first, name.second, replay.tasks()[task].number, probed.bidder});
-      return won.second - (cost == costs_.end() ? 0 : cost->second);
-    }
-    return 0;
+  static Won won_by(AgentId bidder, const AuctionReplay::Result& result) {
+    for (const auto& [task, won] : result)
+      if (won.first == bidder) return std::pair(task, won.second);
+    return std::nullopt;
   }
 
-  std::set<Millionths> breakpoints(const AuctionReplay& replay, const BidScored& probed, Millionths cost) const {
-    std::vector<ScoredBid> scored = replay.score(replay.considered());
-    std::erase_if(scored, [&](const ScoredBid& bid) { return bid.task != replay.position(probed); });
+  /// What the bidder gets when it asks for `price` for this task, all else as it was.
+  static Won result_at(const Probe& probe, Millionths price) {
+    const Original& original = probe.original;
+    if (price == probe.bid.price) return won_by(probe.bid.bidder, original.result);
+    const std::size_t task = original.replay.position(probe.bid);
+    const std::vector<ScoredBid> changed = original.replay.score(
+        probe.of_task, [&](const BidScored& bid) { return &bid == &probe.bid ? price : bid.price; });
+    std::vector<ScoredBid> bids = original.scored;
+    const auto first = std::partition_point(bids.begin(), bids.end(), [&](const auto& bid) { return bid.task < task; });
+    const auto last = std::partition_point(first, bids.end(), [&](const auto& bid) { return bid.task == task; });
+    bids.insert(bids.erase(first, last), changed.begin(), changed.end());
+    return won_by(probe.bid.bidder, original.replay.settle(std::move(bids)));
+  }
+
+  Millionths utility(const Probe& probe, const Won& won) const {
+    if (!won) return 0;
+    const AuctionName& name = probe.original.name;
+    const std::uint64_t task = probe.original.replay.tasks()[won->first].number;
+    const auto cost = costs_.find({name.first, name.second, task, probe.bid.bidder});
+    return won->second - (cost == costs_.end() ? 0 : cost->second);
+  }
+
+  /// Ascending, from 0 to the reserve.
+  static std::vector<Millionths> breakpoints(const Probe& probe) {
+    const AuctionReplay& replay = probe.original.replay;
+    const BidScored& probed = probe.bid;
+    std::vector<ScoredBid> scored = replay.score(probe.of_task);
     std::sort(scored.begin(), scored.end(), replay.mechanism().by_score() ? better_score : better_price);
-    std::set<Millionths> points{cost, replay.tasks()[replay.position(probed)].reserve};
+    const Millionths reserve = replay.tasks()[replay.position(probed)].reserve;
+    std::set<Millionths> points{probe.cost, reserve};
     std::size_t rivals = 0;
     for (const ScoredBid& rival : scored) {
       if (rival.bidder == probed.bidder) continue;
@@ -88,41 +143,67 @@ class AuctionDominance final : public Checker {
       points.insert(probed.price + probed.score - rival.score);  // there the scores meet, if they are in money
       if (++rivals == kRivalsMax) break;
     }
-    for (const auto& [task, won] : replay.settle(scored_all(replay)))
-      if (won.first == probed.bidder) points.insert(won.second);
+    if (const Won won = won_by(probed.bidder, probe.original.result)) points.insert(won->second);
     std::set<Millionths> around;
     for (const Millionths point : points)
-      for (const Millionths step : {-1, 0, 1}) around.insert(point + step);
-    return around;
+      for (const Millionths step : {-1, 0, 1})
+        if (point + step >= 0 && point + step <= reserve) around.insert(point + step);
+    return {around.begin(), around.end()};
   }
-  static std::vector<ScoredBid> scored_all(const AuctionReplay& replay) { return replay.score(replay.considered()); }
 
-  void probe(const AuctionName& name, const AuctionBook::Auction& auction, const AuctionReplay& replay,
-             const BidScored& probed, Millionths cost) {
-    const Millionths honest = utility(name, replay, probed, cost);
-    const Millionths reserve = replay.tasks()[replay.position(probed)].reserve;
-    for (const Millionths price : breakpoints(replay, probed, cost)) {
-      if (price < 0 || price > reserve) continue;
-      probes_++;
-      const Millionths earned = utility(name, replay, probed, price);
-      if (earned <= honest) continue;
-      violation_.note(
-          fmt::format("auction {} of {}: {}, whose cost for task {} is {}, earns {} by asking for that and {} by "
-                      "asking for {}",
-                      name.second, roster_.name(name.first), roster_.name(probed.bidder), probed.task, units(cost),
-                      units(honest), units(earned), units(price)),
-          {{probed.bidder, name.first},
-           {{"auction", name.second}, {"task", probed.task}},
-           auction.shown_by(probed.task, {probed.bidder})});
+  void probe(Probe probe) {
+    const AuctionReplay& replay = probe.original.replay;
+    for (const ConsideredBid& bid : replay.considered())
+      if (bid->task == probe.bid.task) probe.of_task.push_back(bid);
+    probe.honest = utility(probe, result_at(probe, probe.cost));
+    probe.prices = breakpoints(probe);
+    const std::size_t last = probe.prices.size() - 1;
+    if (options_.exhaustive || replay.tasks().size() == 1 || replay.considered().size() <= kExhaustiveBidsMax) {
+      for (const Millionths price : probe.prices) try_price(probe, price);
+    } else {
+      const Won lowest = try_price(probe, probe.prices[0]);
+      bisect(probe, {0, lowest}, {last, try_price(probe, probe.prices[last])});
     }
   }
 
+  /// Probes between two positions in `probe.prices`, which are given with their results.
+  void bisect(const Probe& probe, const std::pair<std::size_t, Won>& low, const std::pair<std::size_t, Won>& high) {
+    if (high.first - low.first < 2 || violation_) return;
+    if (low.second == high.second) {
+      skipped_ += high.first - low.first - 1;
+      return;
+    }
+    const std::size_t at = (low.first + high.first) / 2;
+    const std::pair middle(at, try_price(probe, probe.prices[at]));
+    bisect(probe, low, middle);
+    bisect(probe, middle, high);
+  }
+
+  Won try_price(const Probe& probe, Millionths price) {
+    probes_++;
+    const Won won = result_at(probe, price);
+    const Millionths earned = utility(probe, won);
+    if (earned <= probe.honest) return won;
+    const AuctionName& name = probe.original.name;
+    const BidScored& probed = probe.bid;
+    violation_.note(
+        fmt::format("auction {} of {}: {}, whose cost for task {} is {}, earns {} by asking for that and {} by "
+                    "asking for {}",
+                    name.second, roster_.name(name.first), roster_.name(probed.bidder), probed.task, units(probe.cost),
+                    units(probe.honest), units(earned), units(price)),
+        {{probed.bidder, name.first},
+         {{"auction", name.second}, {"task", probed.task}},
+         probe.original.auction.shown_by(probed.task, {probed.bidder})});
+    return won;
+  }
+
   const Roster& roster_;
-  const bool all_;
+  const Options options_;
   AuctionBook book_;
   std::map<std::tuple<AgentId, std::uint64_t, std::uint64_t, AgentId>, Millionths> costs_;
   std::uint64_t probed_ = 0;
   std::uint64_t probes_ = 0;
+  std::uint64_t skipped_ = 0;
   Violation violation_;
 };
 

@@ -20,15 +20,19 @@ namespace {
 
 class AuctionEpsilon final : public Checker {
  public:
-  AuctionEpsilon(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  AuctionEpsilon(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
+    if (faults_.observe(event)) return;
     if (const auto* placed = event.record->as<BidPlaced>())
       return void(costs_[{placed->auctioneer, placed->auction}][event.agent][placed->task] = placed->cost);
-    if (!roster_.honest(event.agent)) return;
+    if (!roster_.truthful(event.agent)) return;
     book_.observe(event);
     if (const auto* cut = event.record->as<PricesCutOff>()) {
       const AuctionBook::Auction* auction = book_.find(event.agent, cut->auction);
+      if (auction && faults_.was_down(event.agent, {auction->opened_in.time, event.time})) return;
       fail(fmt::format("auction {} of {}: the deadline ended bidding after {} rounds, before prices were agreed",
                        cut->auction, roster_.name(event.agent), cut->rounds),
            {{event.agent}, {{"auction", cut->auction}}, {auction ? auction->opened_in : EventPlace(event), event}});
@@ -55,10 +59,12 @@ class AuctionEpsilon final : public Checker {
         fail(fmt::format("auction {} of {}: nobody holds task {}, but its price is {}", agreed.auction,
                          roster_.name(auctioneer), tasks[at].number, units(agreed.prices[at])),
              {{auctioneer}, {{"auction", agreed.auction}, {"task", tasks[at].number}}, {said}});
+    const TimeWindow bidding{auction.opened_in.time, said.time};
+    if (!bids_in_every_round(roster_, faults_, auctioneer, bidding)) return;
     const auto known = costs_.find({auctioneer, agreed.auction});
     if (known == costs_.end()) return;
     for (const auto& [bidder, costs] : known->second) {
-      if (!roster_.honest(bidder)) continue;
+      if (!bids_in_every_round(roster_, faults_, bidder, bidding)) continue;
       judged_++;
       Millionths best = 0, own = 0;
       for (std::size_t at = 0; at < tasks.size(); at++) {
@@ -76,6 +82,7 @@ class AuctionEpsilon final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
+  FaultTimeline faults_;
   AuctionBook book_;
   std::map<AuctionName, std::map<AgentId, std::map<std::uint64_t, Millionths>>> costs_;
   std::vector<std::pair<EventPlace, std::shared_ptr<const PricesAgreed>>> agreed_;  ///< and where it was said

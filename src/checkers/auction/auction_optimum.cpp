@@ -25,13 +25,16 @@ constexpr std::size_t kTasksMax = 12;
 
 class AuctionOptimum final : public Checker {
  public:
-  AuctionOptimum(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  AuctionOptimum(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
+    if (faults_.observe(event)) return;
     if (event.record->as<BidPlaced>()) {
       const auto placed = std::static_pointer_cast<const BidPlaced>(event.record);
       placed_[{placed->auctioneer, placed->auction}].emplace_back(event.agent, placed);
-    } else if (roster_.honest(event.agent)) {
+    } else if (roster_.truthful(event.agent)) {
       book_.observe(event);
     }
   }
@@ -103,9 +106,11 @@ class AuctionOptimum final : public Checker {
   void judge_within(const AuctionName& name, const AuctionBook::Auction& auction) {
     const auto placed = placed_.find(name);
     if (placed == placed_.end()) return;
+    const TimeWindow bidding{auction.opened_in.time, auction.awarded.begin()->second.front().said.time};
+    if (!bids_in_every_round(roster_, faults_, name.first, bidding)) return;
     Savings savings;
     for (const auto& [bidder, bid] : placed->second) {
-      if (!roster_.honest(bidder)) return;
+      if (!bids_in_every_round(roster_, faults_, bidder, bidding)) return;
       if (const AuctionTask* task = auction.task(bid->task))
         at(savings, bidder, auction, bid->task) = task->reserve - bid->cost;
     }
@@ -127,6 +132,7 @@ class AuctionOptimum final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
+  FaultTimeline faults_;
   AuctionBook book_;
   std::map<AuctionName, std::vector<std::pair<AgentId, std::shared_ptr<const BidPlaced>>>> placed_;
   std::uint64_t judged_ = 0;

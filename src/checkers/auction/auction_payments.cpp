@@ -22,8 +22,8 @@ class AuctionPayments final : public Checker {
 
   void observe(const Event& event) override {
     if (const auto* placed = event.record->as<BidPlaced>())
-      return void(costs_[{placed->auctioneer, placed->task, event.agent}] = placed->cost);
-    if (!roster_.honest(event.agent)) return;
+      return void(costs_[{placed->auctioneer, placed->task, event.agent}] = std::min(placed->cost, placed->price));
+    if (!roster_.truthful(event.agent)) return;
     book_.observe(event);
     dispatch<ContractEnded, BidderPaid>(
         *event.record, Overload{
@@ -57,7 +57,8 @@ class AuctionPayments final : public Checker {
                     units(paid.amount), roster_.name(paid.bidder), paid.task);
     const Subject about{{event.agent, paid.bidder}, {{"auction", paid.auction}, {"task", paid.task}}, {event}};
     const TaskName task{event.agent, paid.task};
-    if (!paid_.emplace(task, paid.amount).second) return fail(what + ", for the second time", about);
+    if (const auto [earlier, first] = paid_.emplace(task, event); !first)
+      return fail(what + ", for the second time", {about.agents, about.things, {earlier->second, event}});
     total_ += paid.amount;
     const auto fulfilled = fulfilled_.find(task);
     if (fulfilled == fulfilled_.end() || fulfilled->second.bidder != paid.bidder)
@@ -67,14 +68,15 @@ class AuctionPayments final : public Checker {
     if (paid.amount > auction->task(paid.task)->reserve) fail(what + ", more than the reserve", about);
     judge_award(about, what, *auction, paid);
     const auto cost = costs_.find({event.agent, paid.task, paid.bidder});
-    if (roster_.honest(paid.bidder) && cost != costs_.end() && paid.amount < cost->second)
+    if (roster_.truthful(paid.bidder) && cost != costs_.end() && paid.amount < cost->second)
       fail(fmt::format("{}, whose cost is {}", what, units(cost->second)), about);
   }
 
-  void judge_award(const Subject& about, const std::string& what, const AuctionBook::Auction& auction,
+  void judge_award(Subject about, const std::string& what, const AuctionBook::Auction& auction,
                    const BidderPaid& paid) {
     const auto awards = auction.awarded.find(paid.task);
     if (awards == auction.awarded.end()) return fail(what + ", without an award", about);
+    about.events.insert(about.events.begin(), awards->second.back().said);
     const TaskAwarded& award = *awards->second.back().award;
     if (award.bidder != paid.bidder) return fail(what + ", who has not been awarded it", about);
     if (award.payment != paid.amount) fail(fmt::format("{}, but the award said {}", what, units(award.payment)), about);
@@ -94,9 +96,9 @@ class AuctionPayments final : public Checker {
 
   const Roster& roster_;
   AuctionBook book_;
-  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Millionths> costs_;
+  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Millionths> costs_;  ///< or the price, if it bid below cost
   std::map<TaskName, Contract> fulfilled_;
-  std::map<TaskName, Millionths> paid_;
+  std::map<TaskName, EventPlace> paid_;
   Millionths total_ = 0;
   Violation violation_;
 };

@@ -18,7 +18,7 @@ class AuctionPermutation final : public Checker {
   AuctionPermutation(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
   void observe(const Event& event) override {
-    if (roster_.honest(event.agent)) book_.observe(event);
+    if (roster_.truthful(event.agent)) book_.observe(event);
   }
 
   Verdict conclude(const RunEnd&) override {

@@ -5,9 +5,9 @@
 //   considered   every bid of an honest bidder that reached it before the deadline was scored, at its price
 //   paid         the first award of a task promises what the mechanism makes of the prices that arrived
 //
-// What the auctioneer expects of a bidder beyond its price is its own opinion, and taken from its books. A delivery
-// layer may hold a bid back until it is late, so only bids that come without one are judged; bidding in rounds is
-// judged by auction_epsilon.
+// What the auctioneer expects of a bidder beyond its price is its own opinion, and taken from its books. Bids count
+// inside the envelopes of any layer. A bid that a layer holds back or rejects, or that reaches an auctioneer that is
+// down, counts from when the auctioneer takes it. Bidding in rounds is judged by auction_epsilon.
 
 #include <fmt/core.h>
 
@@ -18,23 +18,32 @@
 #include "checkers/violation.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/messages.hpp"
+#include "words/auction/missed.hpp"
+#include "words/consensus/commitment.hpp"
+#include "words/delivery/events.hpp"
 
 namespace conclave {
 namespace {
 
 class AuctionTrust final : public Checker {
  public:
-  AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
 
-  EventKinds interests() const override { return {EventKind::emitted, EventKind::sent, EventKind::delivered}; }
+  EventKinds interests() const override {
+    return FaultTimeline::kInterests | EventKinds{EventKind::sent, EventKind::delivered};
+  }
 
   void observe(const Event& event) override {
-    if (event.kind == EventKind::emitted) {
-      book_.observe(event);
-      if (const auto* closed = event.record->as<TaskClosed>()) closed_.insert({event.agent, closed->auction});
-    } else if (event.type && event.type->tag == kRecordTag<Bid>) {
-      event.kind == EventKind::sent ? on_sent(event) : on_delivered(event);
-    }
+    if (event.kind == EventKind::sent) return on_sent(event);
+    if (event.kind == EventKind::delivered) return on_delivered(event);
+    if (faults_.observe(event)) return;
+    book_.observe(event);
+    const auto ended = [&](const auto& task) { closed_.insert({event.agent, task.auction}); };
+    dispatch<TaskClosed, TaskPutOff>(*event.record, ended);
+    const auto withheld = [&](const auto& message) { on_withheld(event.agent, message.from); };
+    dispatch<MessageHeld, DeliveryRefused, SequenceViolation, MessageRefused>(*event.record, withheld);
+    if (const auto* placed = event.record->as<BidPlaced>()) on_placed(event, *placed);
+    if (const auto* taken = event.record->as<BidTaken>()) on_taken(event, *taken);
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -53,28 +62,67 @@ class AuctionTrust final : public Checker {
  private:
   struct Arrival {
     EventPlace in;
-    BidPtr bid;
+    bool withheld = false;  ///< a layer has not passed it on
+    bool taken = false;
   };
+  /// The prices of one bid, by task.
+  using Prices = std::map<std::uint64_t, Millionths>;
 
+  void on_placed(const Event& event, const BidPlaced& placed) {
+    if (roster_.truthful(event.agent))
+      placed_[{{placed.auctioneer, placed.auction}, event.agent}].try_emplace(placed.task, placed.price);
+  }
   void on_sent(const Event& event) {
-    if (roster_.honest(event.agent))
-      under_way_[{event.agent, event.message}] = std::static_pointer_cast<const Bid>(event.record);
+    const Bid* bid = event.record ? event.record->innermost().as<Bid>() : nullptr;
+    if (bid && bid->bidder == event.agent && roster_.truthful(event.agent))
+      under_way_[{event.agent, event.message}] = {bid->auctioneer, bid->auction};
   }
   void on_delivered(const Event& event) {
+    in_process_.erase(event.agent);
     const auto sent = under_way_.find({event.peer, event.message});
-    if (sent == under_way_.end() || sent->second->auctioneer != event.agent) return;
-    arrived_[{event.agent, sent->second->auction}].try_emplace(event.peer, Arrival{event, sent->second});
+    if (sent == under_way_.end() || sent->second.first != event.agent) return;
+    const auto [arrival, first] = arrived_[sent->second].try_emplace(event.peer, Arrival{.in = event});
+    if (first) in_process_[event.agent] = {event.peer, &arrival->second};
+  }
+  void on_withheld(AgentId auctioneer, AgentId from) {
+    const auto found = in_process_.find(auctioneer);
+    if (found != in_process_.end() && found->second.first == from) found->second.second->withheld = true;
+  }
+  /// The bid may have come through other agents, or in a form that the checker cannot open.
+  void on_taken(const Event& event, const BidTaken& taken) {
+    const AuctionName name{event.agent, taken.auction};
+    if (placed_.contains({name, taken.bidder}))
+      arrived_[name].try_emplace(taken.bidder, Arrival{.in = event}).first->second.taken = true;
   }
 
-  /// What the bidder has asked for the task in the envelope that arrived, or what the books say if none is known.
+  const Prices& prices_of(const AuctionName& name, AgentId bidder) const {
+    static const Prices kNone;
+    const auto found = placed_.find({name, bidder});
+    return found == placed_.end() ? kNone : found->second;
+  }
+  /// What a truthful bidder has asked for the task, or what the books say of another.
   Millionths price(const AuctionName& name, const BidScored& scored) const {
-    const auto bids = arrived_.find(name);
-    if (bids == arrived_.end()) return scored.price;
-    const auto bid = bids->second.find(scored.bidder);
-    if (bid == bids->second.end()) return scored.price;
-    for (const TaskOffer& offer : bid->second.bid->offers)
-      if (offer.task == scored.task) return offer.price;
-    return scored.price;
+    const Prices& prices = prices_of(name, scored.bidder);
+    const auto found = prices.find(scored.task);
+    return found == prices.end() ? scored.price : found->second;
+  }
+
+  bool must_count(const Arrival& arrival, Time deadline) const {
+    if (arrival.in.time >= deadline) return false;
+    return arrival.taken || (!arrival.withheld && !faults_.down(arrival.in.agent, arrival.in.time));
+  }
+
+  /// The arrivals of the two lowest bids for the task, then the award.
+  std::vector<EventPlace> evidence(const AuctionName& name, std::uint64_t task, const EventPlace& award) const {
+    std::multimap<Millionths, EventPlace> by_price;
+    if (const auto bids = arrived_.find(name); bids != arrived_.end())
+      for (const auto& [bidder, arrival] : bids->second)
+        if (const Prices& prices = prices_of(name, bidder); prices.contains(task))
+          by_price.emplace(prices.at(task), arrival.in);
+    std::vector<EventPlace> events;
+    for (auto at = by_price.begin(); at != by_price.end() && events.size() < 2; ++at) events.push_back(at->second);
+    events.push_back(award);
+    return events;
   }
 
   void judge_considered(const AuctionName& name, const AuctionBook::Auction& auction) {
@@ -84,16 +132,19 @@ class AuctionTrust final : public Checker {
     for (const auto& [task, all] : auction.scored)
       for (const auto& scored : all) considered[{scored->bidder, task}] = scored->price;
     for (const auto& [bidder, arrival] : bids->second) {
-      if (arrival.in.time >= auction.opened->deadline) continue;
+      if (!must_count(arrival, auction.opened->deadline)) continue;
       judged_++;
-      for (const TaskOffer& offer : arrival.bid->offers) {
-        const auto found = considered.find({bidder, offer.task});
-        if (found != considered.end() && found->second == offer.price) continue;
+      for (const auto& [task, asked] : prices_of(name, bidder)) {
+        const auto found = considered.find({bidder, task});
+        if (found != considered.end() && found->second == asked) continue;
+        Subject about{{name.first, bidder}, {{"auction", name.second}, {"task", task}}, {arrival.in}};
+        if (const auto awards = auction.awarded.find(task); awards != auction.awarded.end())
+          about.events.push_back(awards->second.front().said);
         fail(fmt::format("the bid of {} for task {} reached {} at {:.6f} s, {} before the deadline, and was {}",
-                         roster_.name(bidder), offer.task, roster_.name(name.first), seconds(arrival.in.time),
+                         roster_.name(bidder), task, roster_.name(name.first), seconds(arrival.in.time),
                          rounded(auction.opened->deadline - arrival.in.time),
                          found == considered.end() ? "not considered" : "considered at another price"),
-             {{name.first, bidder}, {{"auction", name.second}, {"task", offer.task}}, {arrival.in}});
+             std::move(about));
       }
     }
   }
@@ -110,17 +161,20 @@ class AuctionTrust final : public Checker {
       fail(fmt::format("at {:.6f} s {} awarded task {} to {} for {}; by the bids that reached it {} has won it for {}",
                        seconds(said.time), roster_.name(name.first), task, roster_.name(award->bidder),
                        units(award->payment), roster_.name(expected->second.first), units(expected->second.second)),
-           {{name.first, award->bidder}, {{"auction", name.second}, {"task", task}}, {said}});
+           {{name.first, award->bidder}, {{"auction", name.second}, {"task", task}}, evidence(name, task, said)});
     }
   }
 
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
+  FaultTimeline faults_;
   AuctionBook book_;
-  std::set<AuctionName> closed_;                                   ///< auctions of which a task has ended
-  std::map<std::pair<AgentId, std::uint64_t>, BidPtr> under_way_;  ///< by sender and its number for the message
-  std::map<AuctionName, std::map<AgentId, Arrival>> arrived_;      ///< the first bid of each honest bidder
+  std::set<AuctionName> closed_;                                        ///< auctions of which a task has ended
+  std::map<std::pair<AuctionName, AgentId>, Prices> placed_;            ///< of truthful bidders
+  std::map<std::pair<AgentId, std::uint64_t>, AuctionName> under_way_;  ///< by sender and its number for the message
+  std::map<AuctionName, std::map<AgentId, Arrival>> arrived_;           ///< the first bid of each truthful bidder
+  std::map<AgentId, std::pair<AgentId, Arrival*>> in_process_;  ///< by auctioneer, if its last message was a new bid
   std::uint64_t judged_ = 0;
   std::uint64_t paid_ = 0;
   Violation violation_;

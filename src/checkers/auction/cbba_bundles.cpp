@@ -7,6 +7,9 @@
 //              often a task is taken and how many an agent takes (Fisher, Nemhauser, Wolsey 1978)
 //   nothing    where a task can be worth more to a larger bundle (tours)
 //
+// The bounds on rounds and worth assume that all agents take part, so they do not apply if one was down before the last
+// agreement. An agent that is down at the end need not have agreed, and may have claimed tasks that stay untaken.
+//
 // The optimum is exact; for more tasks on journeys than can be gone through it is not judged
 // (words/auction/best_bundles.hpp).
 
@@ -19,6 +22,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/auction/best_bundles.hpp"
 #include "words/auction/events.hpp"
 
@@ -27,16 +31,20 @@ namespace {
 
 class CbbaBundles final : public Checker {
  public:
-  CbbaBundles(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  CbbaBundles(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent)) {
+    if (faults_.observe(event)) return;
+    if (!roster_.truthful(event.agent)) {
       // What a liar takes is its own affair, but nobody else need want it.
       if (const auto* agreed = event.record->as<BundleAgreed>())
         elsewhere_[roster_.group_of(event.agent).agents.first].insert(agreed->tasks.begin(), agreed->tasks.end());
     } else if (event.record->as<BundlesBegun>()) {
       Member& member = groups_[roster_.group_of(event.agent).agents.first][event.agent];
       member.begun = std::static_pointer_cast<const BundlesBegun>(event.record);
+      member.agreed = nullptr;  // it may have restarted without its state
       member.said = event;
     } else if (event.record->as<BundleAgreed>()) {
       Member& member = groups_[roster_.group_of(event.agent).agents.first][event.agent];
@@ -45,7 +53,8 @@ class CbbaBundles final : public Checker {
     }
   }
 
-  Verdict conclude(const RunEnd&) override {
+  Verdict conclude(const RunEnd& end) override {
+    end_ = end.at;
     std::string story;
     for (const auto& [first, members] : groups_) story += (story.empty() ? "" : "; ") + judge(members);
     if (violation_) return violation_.verdict(groups_.size());
@@ -66,13 +75,15 @@ class CbbaBundles final : public Checker {
     std::vector<std::shared_ptr<const BundlesBegun>> agents;
     Millionths value = 0;
     std::uint64_t rounds = 0, places = 0;
-    bool room = true;
+    bool room = true, all_agreed = true;
     for (const auto& [id, member] : members) {
       if (!member.begun) continue;
       agents.push_back(member.begun);
       places += member.begun->capacity;
       if (!member.agreed) {
-        fail(fmt::format("{} has not agreed on a bundle", roster_.name(id)), {{id}, {}, {member.said}});
+        all_agreed = false;
+        if (!faults_.down(id, end_))
+          fail(fmt::format("{} has not agreed on a bundle", roster_.name(id)), {{id}, {}, {member.said}});
         continue;
       }
       rounds = std::max(rounds, member.agreed->rounds);
@@ -85,13 +96,24 @@ class CbbaBundles final : public Checker {
                {{holder->second, id}, {{"task", task}}, {members.at(holder->second).said, member.said}});
     }
     if (agents.empty()) return {};
-    judge_unassigned(members, holders);
+    if (all_agreed) judge_unassigned(members, holders);
     const std::uint64_t tasks = agents.front()->worth.scores.size();
+    if (!all_agreed || interrupted(members))
+      return fmt::format("{} of {} tasks taken although agents were down", holders.size(), tasks);
     const std::uint64_t bound = std::min(tasks, places) * agents.front()->diameter;
     if (rounds > bound)
       fail(fmt::format("settled only after {} rounds, {} are allowed", rounds, bound), {{}, {}, agreements(members)});
     return fmt::format("{} of {} tasks taken after {} of {} rounds, {}", holders.size(), tasks, rounds, bound,
                        judge_worth(members, agents, value, room));
+  }
+
+  /// True if an agent of the group was down before all had agreed.
+  bool interrupted(const Members& members) const {
+    Time agreed = kStartOfRun;
+    for (const auto& [id, member] : members) agreed = std::max(agreed, member.said.time);
+    for (const AgentId id : roster_.group_of(members.begin()->first).agents)
+      if (roster_.truthful(id) && faults_.was_down(id, {kStartOfRun, agreed})) return true;
+    return false;
   }
 
   std::string judge_worth(const Members& members, const std::vector<std::shared_ptr<const BundlesBegun>>& agents,
@@ -140,6 +162,8 @@ class CbbaBundles final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
+  FaultTimeline faults_;
+  Time end_;
   std::map<AgentId, Members> groups_;                     ///< by the first agent of the group
   std::map<AgentId, std::set<std::uint64_t>> elsewhere_;  ///< tasks that liars have taken, likewise
   Violation violation_;

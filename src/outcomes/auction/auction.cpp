@@ -25,6 +25,7 @@
 #include "core/median.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
+#include "outcomes/auction/auction_ledger.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/ability.hpp"
 #include "words/auction/amounts.hpp"
@@ -45,9 +46,15 @@ using Name = std::pair<AgentId, std::uint64_t>;
 
 class AuctionOutcome final : public Outcome {
  public:
-  AuctionOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), seed_(facts.seed) {}
+  AuctionOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), seed_(facts.seed), ledger_(facts) {}
+
+  EventKinds interests() const override { return AuctionLedger::kInterests; }
+  std::vector<WorkCount> work(const RunEnd& end) const override { return {ledger_.work(end)}; }
+  std::vector<std::string> causes(const RunEnd& end) const override { return ledger_.causes(end); }
 
   void observe(const Event& event) override {
+    ledger_.observe(event);
+    if (event.kind != EventKind::emitted) return;
     const auto record = [&]<class Kind>(const Kind&) { return std::static_pointer_cast<const Kind>(event.record); };
     dispatch<AuctionOpened, BidPlaced, BidTaken, CapabilityAssessed, BidScored, TaskAwarded>(
         *event.record, Overload{
@@ -112,6 +119,7 @@ class AuctionOutcome final : public Outcome {
     if (totals.optimum_known) add_benchmark(out, totals.welfare, totals.optimum);
     out["missed"] = totals.missed;
     out["cut_off"] = cut_off_;
+    out["bids_late"] = ledger_.late_bids();
     out["earned"] = earned(totals);
     OrderedJson& ends = out["contract_ends"] = OrderedJson::object();
     for (const auto& [end, count] : ends_) ends[std::string(name(end))] = count;
@@ -138,6 +146,7 @@ class AuctionOutcome final : public Outcome {
     }
     if (totals.missed > 0) text += fmt::format(" · {} feasible tasks not done", totals.missed);
     if (totals.awards > 0) text += fmt::format(" · awarded after {} median", rounded(totals.time_to_award));
+    if (ledger_.late_bids() > 0) text += fmt::format(" · {} late bids", ledger_.late_bids());
     if (cut_off_ > 0) text += fmt::format(" · {} cut off before prices were agreed", cut_off_);
     if (totals.phantoms > 0) text += fmt::format(" · {} executed but believed failed", totals.phantoms);
     return text;
@@ -447,6 +456,7 @@ class AuctionOutcome final : public Outcome {
                     {"asked", auction.opened->asked},
                     {"weights", std::move(weights)},
                     {"bids_taken", auction.bids},
+                    {"bids_late", ledger_.late_bids(name.first, name.second)},
                     {"cost", units(reached.cost)},
                     {"kept", units(reached.kept)},
                     {"welfare", units(reached.welfare)}};
@@ -496,12 +506,21 @@ class AuctionOutcome final : public Outcome {
     }
     out["work"] = value_of_work({name.first, task.number}, auction, end);
     out["status"] = end.put_off ? "put off" : !end.closed ? "open" : end.closed->done ? "done" : "failed";
-    if (end.put_off) out["why"] = end.put_off->reason;
+    if (end.put_off) out["why"] = why(name, end.put_off->reason);
     if (!end.closed) return out;
     out["paid"] = units(end.paid);
     out["closed_at_ns"] = nanoseconds(end.closed_at);
-    if (!end.closed->reason.empty()) out["why"] = end.closed->reason;
+    if (!end.closed->reason.empty()) out["why"] = why(name, end.closed->reason);
     return out;
+  }
+
+  /// At its deadline an auctioneer cannot tell a late bid from a missing one.
+  std::string why(const Name& auction, std::string reason) const {
+    constexpr std::string_view kSilent = "did not answer";
+    const std::uint64_t late = ledger_.late_bids(auction.first, auction.second);
+    if (const std::size_t at = reason.find(kSilent); late > 0 && at != std::string::npos)
+      reason.insert(at + kSilent.size(), fmt::format(" in time ({} bids arrived after `bid_window`)", late));
+    return reason;
   }
 
   /// What speaks against the winner, by experience: its chance of failing, and how far it stays behind its promises.
@@ -545,6 +564,7 @@ class AuctionOutcome final : public Outcome {
 
   const Roster& roster_;
   const std::uint64_t seed_;
+  AuctionLedger ledger_;
   std::map<Name, Auction> auctions_;
   std::map<AgentId, std::shared_ptr<const BidderAbility>> bidders_;
   std::map<Name, std::map<std::pair<std::uint64_t, AgentId>, Ability>> abilities_;  ///< by auction, task and bidder

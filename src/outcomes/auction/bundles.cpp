@@ -10,6 +10,7 @@
 #include <set>
 
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
 #include "outcomes/values.hpp"
@@ -22,9 +23,12 @@ namespace {
 
 class Bundles final : public Outcome {
  public:
-  Bundles(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  Bundles(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
+    if (faults_.observe(event)) return;
     if (event.record->as<BundlesBegun>()) {
       members_[event.agent].begun = std::static_pointer_cast<const BundlesBegun>(event.record);
     } else if (event.record->as<BundleAgreed>()) {
@@ -83,7 +87,34 @@ class Bundles final : public Outcome {
     return text;
   }
 
+  std::vector<WorkCount> work(const RunEnd& end) const override {
+    WorkCount count{.kind = "bundle_tasks"};
+    for (const auto& [fate, tasks] : fates(end.at)) {
+      count.offered += tasks;
+      if (fate == Fate::done) count.completed += tasks;
+      if (fate == Fate::failed || fate == Fate::unwanted || fate == Fate::no_room) count.failed += tasks;
+    }
+    return {count};
+  }
+
+  std::vector<std::string> causes(const RunEnd& end) const override {
+    static const std::map<Fate, std::string_view> kCauses{
+        {Fate::failed, "ended with a failed computation"},
+        {Fate::holder_down, "stayed with an agent that is down"},
+        {Fate::undecided, "had no holder because agents were still bidding (`round`, `quiet`)"},
+        {Fate::no_room, "found no agent with free `capacity`"},
+        {Fate::unwanted, "had no holder although agents had room (`value`, `costs`, or a claim of a faulty agent)"}};
+    std::vector<std::string> all;
+    for (const auto& [fate, tasks] : fates(end.at))
+      if (const auto cause = kCauses.find(fate); cause != kCauses.end())
+        all.push_back(fmt::format("{} {} {}", tasks, tasks == 1 ? "task" : "tasks", cause->second));
+    return all;
+  }
+
  private:
+  /// If several agents hold a task, the first of their fates in this order counts.
+  enum class Fate { done, in_progress, holder_down, failed, undecided, no_room, unwanted };
+
   struct Work {
     std::uint64_t task = 0;
     Time from;
@@ -96,6 +127,43 @@ class Bundles final : public Outcome {
     std::set<std::size_t> done;  ///< positions of the tasks that it has executed
     std::vector<Work> work;      ///< in order
   };
+
+  /// The number of tasks with each fate. Each group has its own tasks.
+  std::map<Fate, std::uint64_t> fates(Time end) const {
+    std::map<Fate, std::uint64_t> all;
+    for (const Group& group : roster_.groups())
+      for (const Fate fate : fates_in(group, end)) all[fate]++;
+    return all;
+  }
+
+  std::vector<Fate> fates_in(const Group& group, Time end) const {
+    std::size_t tasks = 0;
+    bool bidding = false, room = false;
+    std::map<std::size_t, Fate> held;
+    const auto note = [&](std::size_t task, Fate fate) {
+      Fate& known = held.try_emplace(task, fate).first->second;
+      known = std::min(known, fate);
+    };
+    for (auto at = members_.lower_bound(group.agents.first); at != members_.end(); ++at) {
+      const auto& [id, member] = *at;
+      if (!group.agents.contains(id)) break;
+      if (!member.begun) continue;
+      tasks = std::max(tasks, member.begun->worth.scores.size());
+      for (const std::size_t task : member.done) note(task, Fate::done);
+      bidding = bidding || (!member.agreed && faults_.live(id, end));
+      if (!member.agreed) continue;
+      room = room || member.agreed->tasks.size() < member.begun->capacity;
+      std::set<std::size_t> left;
+      for (const Work& work : member.work)
+        if (work.to) left.insert(work.task - 1);
+      for (const std::size_t task : member.agreed->route())
+        note(task, left.contains(task) ? Fate::failed : faults_.down(id, end) ? Fate::holder_down : Fate::in_progress);
+    }
+    std::vector<Fate> all(tasks, bidding ? Fate::undecided : room ? Fate::unwanted : Fate::no_room);
+    for (const auto& [task, fate] : held)
+      if (task < tasks) all[task] = fate;
+    return all;
+  }
 
   void on_left(const Event& event, const TaskLeft& left) {
     Member& member = members_[event.agent];
@@ -147,6 +215,7 @@ class Bundles final : public Outcome {
   }
 
   const Roster& roster_;
+  FaultTimeline faults_;
   std::map<AgentId, Member> members_;
   Time last_;
 };

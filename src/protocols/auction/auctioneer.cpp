@@ -64,7 +64,12 @@ void Auctioneer::derive(Options& options, const Deployment& deployment, Derivati
 
 void Auctioneer::step(const View& view, const Input& input, Outbox& out) {
   match(
-      input, [&](const Request&) { on_request(view, std::nullopt, out); },
+      input,
+      [&](const Request& request) {
+        // Requests that came while it was down keep their task numbers.
+        requests_ = std::max(requests_ + 1, request.number) - 1;
+        on_request(view, std::nullopt, out);
+      },
       [&](const Message& message) { on_message(view, message.from, message.body, out); },
       [&](const TimerFired& timer) { on_timer(view, timer.key, out); },
       [&](const WorkFinished& transfer) { on_data_through(view, transfer, out); },

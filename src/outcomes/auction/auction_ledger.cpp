@@ -1,0 +1,162 @@
+#include "outcomes/auction/auction_ledger.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+
+#include "words/auction/missed.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::string tasks_text(std::uint64_t count) {
+  return fmt::format("{} {}", count, count == 1 ? "task" : "tasks");
+}
+
+/// Completes "3 of 10 contracts ". Empty for the ends that need no explanation.
+std::string_view contract_cause(ContractEnd end) {
+  switch (end) {
+    case ContractEnd::declined: return "were declined by their winners (`capacity`)";
+    case ContractEnd::unanswered: return "were not accepted within `answer_within`";
+    case ContractEnd::failed: return "ended with a failed computation or transfer";
+    case ContractEnd::late: return "had no result in the promised time (`slack`, `margin`, `grace`, `data_within`)";
+    case ContractEnd::below_specification: return "delivered less than the promised quality (`tolerance`)";
+    case ContractEnd::called_off: return "were cancelled because their task was `due`";
+    case ContractEnd::fulfilled: break;
+  }
+  return {};
+}
+
+}  // namespace
+
+void AuctionLedger::observe(const Event& event) {
+  faults_.observe(event);
+  offered_.observe(event);
+  if (event.kind != EventKind::emitted) return;
+  const auto not_done = [&](const auto& said) -> Task& {
+    Task& task = tasks_[{event.agent, said.task}];
+    task.auction = said.auction;
+    task.reason = said.reason;
+    return task;
+  };
+  dispatch<AuctionOpened, BidTaken, BidRefused, TaskPutOff, TaskClosed, ContractEnded, PricesCutOff>(
+      *event.record, Overload{
+                         [&](const AuctionOpened& opened) {
+                           auctions_.try_emplace({event.agent, opened.auction});
+                           for (const AuctionTask& task : opened.tasks) {
+                             const auto [entry, first] = tasks_.try_emplace({event.agent, task.number});
+                             if (!first) continue;
+                             entry->second.called = event.time;
+                             called_[event.agent]++;
+                           }
+                         },
+                         [&](const BidTaken& taken) { on_bid(event, taken.auction, taken.bidder, false); },
+                         [&](const BidRefused& refused) {
+                           if (refused.reason == "after the deadline" || refused.reason == "the auction is over")
+                             on_bid(event, refused.auction, refused.bidder, true);
+                         },
+                         [&](const TaskPutOff& later) { not_done(later); },
+                         [&](const TaskClosed& closed) {
+                           not_done(closed).state = closed.done ? Task::State::done : Task::State::failed;
+                         },
+                         [&](const ContractEnded& ended) { ends_[ended.end]++; },
+                         [&](const PricesCutOff&) { cut_off_++; },
+                     });
+}
+
+void AuctionLedger::on_bid(const Event& event, std::uint64_t auction, AgentId bidder, bool late) {
+  const auto found = auctions_.find({event.agent, auction});
+  if (found == auctions_.end() || !roster_.truthful(bidder)) return;
+  Bidding& bidding = found->second;
+  if (bidding.heard.size() <= index(bidder)) bidding.heard.resize(index(bidder) + 1);
+  if (bidding.heard[index(bidder)]) return;
+  bidding.heard[index(bidder)] = true;
+  if (late) bidding.late++;
+  (late ? late_ : timely_)++;
+}
+
+std::uint64_t AuctionLedger::late_bids(AgentId auctioneer, std::uint64_t auction) const {
+  const auto found = auctions_.find({auctioneer, auction});
+  return found == auctions_.end() ? 0 : found->second.late;
+}
+
+std::vector<AgentId> AuctionLedger::auctioneers() const {
+  std::vector<AgentId> all;
+  for (const Group& group : roster_.groups())
+    if (group.protocol == "auctioneer")
+      for (const AgentId agent : group.agents)
+        if (roster_.truthful(agent)) all.push_back(agent);
+  return all;
+}
+
+std::uint64_t AuctionLedger::uncalled(AgentId auctioneer, Time end) const {
+  const std::uint64_t offered = offered_.requests(auctioneer, faults_, end) * offered_.lot(auctioneer);
+  const auto called = called_.find(auctioneer);
+  return offered - std::min(offered, called == called_.end() ? 0 : called->second);
+}
+
+WorkCount AuctionLedger::work(const RunEnd& end) const {
+  WorkCount count{.kind = "auctioned_tasks", .offered = tasks_.size()};
+  for (const auto& [name, task] : tasks_) {
+    count.completed += task.state == Task::State::done;
+    count.failed += task.state == Task::State::failed;
+  }
+  for (const AgentId auctioneer : auctioneers()) count.offered += uncalled(auctioneer, end.at);
+  return count;
+}
+
+std::string AuctionLedger::cause_of_failure(const Key& name, const Task& task) const {
+  const auto says = [&](std::string_view part) { return task.reason.find(part) != std::string::npos; };
+  const bool failed = task.state == Task::State::failed;
+  const std::string_view retries = !failed        ? ""
+                                   : says(" due") ? " before `due`"
+                                                  : " and ran out of retries (`reawards`)";
+  if (says("no bid can be considered"))
+    return fmt::format("had no acceptable bid (`reserve`, `within`, `quality_least`, `criteria`){}",
+                       says(" due") ? retries : "");
+  if (says("no bids of")) {
+    if (late_bids(name.first, task.auction) > 0) return fmt::format("got bids only after `bid_window`{}", retries);
+    if (says(" busy")) return "found no bidder with free `capacity`";
+    if (says("did not answer")) return fmt::format("got no answer within `bid_window`{}", retries);
+    return says("reserve") ? "cost every bidder more than the `reserve`" : "had no bidder that is able to do the work";
+  }
+  if (says("no bid is worth")) return "had no bid that is worth its price (`must_buy`)";
+  if (says("no bidder is left for it")) return "had no bidder left, because each bidder gets one task of a `lot`";
+  if (says("no bidder is left after")) return "had a failed contract with every bidder";
+  return fmt::format("had only failed contracts{}", retries);
+}
+
+std::string AuctionLedger::cause_of(const Key& name, const Task& task, Time end) const {
+  if (task.state == Task::State::done) return {};
+  if (task.state == Task::State::open) {
+    if (faults_.down(name.first, end)) return "stayed open at an auctioneer that is down";
+    if (faults_.lost_state(name.first, {task.called, kNever})) return "vanished when an auctioneer lost its state";
+  }
+  return task.reason.empty() ? std::string() : cause_of_failure(name, task);
+}
+
+std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
+  std::vector<std::string> all;
+  if (late_ > 0) all.push_back(fmt::format("{} of {} bids arrived after `bid_window`", late_, late_ + timely_));
+  if (cut_off_ > 0)
+    all.push_back(
+        fmt::format("`bid_window` ended {} of {} auctions while prices still fell", cut_off_, auctions_.size()));
+  std::map<std::string, std::uint64_t> tasks;
+  for (const auto& [name, task] : tasks_)
+    if (std::string cause = cause_of(name, task, end.at); !cause.empty()) tasks[std::move(cause)]++;
+  for (const AgentId auctioneer : auctioneers())
+    if (const std::uint64_t count = uncalled(auctioneer, end.at); count > 0)
+      tasks[faults_.downtimes(auctioneer).empty() ? "still waited for the first call (`earliest`)"
+                                                  : "reached an auctioneer while it was down"] += count;
+  for (const auto& [cause, count] : tasks) all.push_back(fmt::format("{} {}", tasks_text(count), cause));
+  std::uint64_t contracts = 0;
+  for (const auto& [how, count] : ends_) contracts += count;
+  for (const auto& [how, count] : ends_)
+    if (!contract_cause(how).empty())
+      all.push_back(fmt::format("{} of {} contracts {}", count, contracts, contract_cause(how)));
+  return all;
+}
+
+}  // namespace conclave
