@@ -1,5 +1,5 @@
 // Catalogs: the components that a scenario can pick by name. A component registers itself with one line at the end of
-// its file, so adding one is adding a file. Catalogs are filled before main and read-only afterwards.
+// its file, so adding one is adding a file. Catalogs are filled before main, or by Catalog::declare() at load time.
 //
 //   const bool registered = ProtocolCatalog::add<Pbft>({.name = "pbft", .family = "consensus", .summary = "…"});
 //

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "core/field_editor.hpp"
 #include "core/utf8.hpp"
@@ -131,6 +132,11 @@ void Printer::put_unsigned(std::uint64_t value) {
   out_.append(text.data(), text.size());
 }
 
+void Printer::put(double value) {
+  const char* quote = plain_ || std::isfinite(value) ? "" : "\"";
+  fmt::format_to(std::back_inserter(out_), "{0}{1}{0}", quote, std::isnan(value) ? std::fabs(value) : value);
+}
+
 void Printer::put(const std::string& value) {
   plain_ ? void(out_ += value) : append_json_string(out_, value);
 }
@@ -166,6 +172,9 @@ void Editing::visit(std::string_view name, void* field, const FieldType& type) {
   type.edit(*this, name, field);
 }
 
+void Editing::show(std::string_view name, double& value) {
+  editor_.real(name, value);
+}
 void Editing::show(std::string_view name, AgentId& value) {
   editor_.agent(name, value);
 }
@@ -202,6 +211,7 @@ template struct FieldOf<std::uint8_t>;
 template struct FieldOf<std::uint32_t>;
 template struct FieldOf<std::uint64_t>;
 template struct FieldOf<std::int64_t>;
+template struct FieldOf<double>;
 template struct FieldOf<AgentId>;
 template struct FieldOf<Duration>;
 template struct FieldOf<Time>;

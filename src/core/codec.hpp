@@ -1,7 +1,7 @@
 // How each type of field is written and read. Included by record.hpp; protocols never name anything of this file.
 //
 // Encoding: fixed-width little-endian integers, lengths as 32 bits. Fixed widths keep message sizes independent of
-// values.
+// values. A double is its 8 bytes, and a map is the sequence of its keys and values in ascending order of the keys.
 //
 // Bytes are written for every message, so each kind has code of its own for that. All else (reading, printing, editing)
 // sees a field as an address and a FieldType, so a kind costs the compiler one walk over its fields, and a type of
@@ -11,6 +11,7 @@
 #include <array>
 #include <concepts>
 #include <cstring>
+#include <map>
 #include <optional>
 #include <string>
 #include <type_traits>
@@ -52,6 +53,13 @@ concept Struct = std::is_class_v<T> && !std::derived_from<T, Record> && requires
 template <class T>
 concept Scalar = std::is_integral_v<T> || std::is_enum_v<T>;
 
+/// A type of field that codes itself, with the members `encode(Encoder&) const`, `decode(Decoder&)`,
+/// `print(Printer&) const` and `edit(Editing&, std::string_view name)`.
+template <class T>
+concept Custom = requires {
+  typename T::CodesItself;
+};
+
 /// Writes at the end of an encoding. Fields are gathered first and appended when the encoder goes: most records are
 /// short.
 class Encoder {
@@ -81,6 +89,7 @@ class Encoder {
   [[gnu::always_inline]] void gather(T value) {
     add(&value, sizeof value);
   }
+  void gather(double value) { add(&value, sizeof value); }
   void gather(Duration value) { gather(value.count()); }
   void gather(Time value) { gather(nanoseconds(value)); }
   void gather(const std::string& value) {
@@ -104,6 +113,17 @@ class Encoder {
   void gather(const std::vector<T>& values) {
     gather(static_cast<std::uint32_t>(values.size()));
     for (const T& value : values) gather(value);
+  }
+  template <class Key, class T>
+  void gather(const std::map<Key, T>& entries) {
+    gather(static_cast<std::uint32_t>(entries.size()));
+    for (const auto& [key, value] : entries) gather(key), gather(value);
+  }
+  template <Custom T>
+  void gather(const T& value) {
+    const bool skipped = std::exchange(skip_signature_, false);
+    value.encode(*this);
+    skip_signature_ = skipped;
   }
   /// A record inside a record, signature and all; absent when null.
   template <class Kind>
@@ -136,6 +156,45 @@ class Encoder {
 class Decoder;
 class Printer;
 class Editing;
+class FieldVisitor;
+
+/// What a field holds. Enumerations count as integers.
+enum class FieldKind : std::uint8_t {
+  flag,
+  unsigned_integer,
+  signed_integer,
+  real,
+  agent,
+  duration,
+  time,
+  text,
+  bytes,
+  digest,
+  signature,
+  filler,
+  record,
+  optional,
+  list,
+  map,
+  structure,
+  custom,
+};
+
+/// Access to a field whose C++ type is not known. Functions that do not apply to its kind are null.
+struct FieldShape {
+  FieldKind kind;
+  std::size_t size;  ///< of the field in memory, which tells the width of an integer
+  /// Shows the fields of a structure, the elements of a list or an optional, or each key and value of a map. The
+  /// visitor must not change a key.
+  void (*show)(void* field, FieldVisitor&) = nullptr;
+  /// Empties a list, an optional or a map.
+  void (*clear)(void* field) = nullptr;
+  /// Adds an element, which the visitor fills in; for a map, it is shown the key and then the value.
+  void (*append)(void* field, FieldVisitor&) = nullptr;
+  RecordPtr (*get_record)(const void* field) = nullptr;
+  /// Returns false if the field cannot hold a record of that kind.
+  bool (*set_record)(void* field, const RecordPtr&) = nullptr;
+};
 
 /// What is known of a type of field.
 struct FieldType {
@@ -143,6 +202,7 @@ struct FieldType {
   void (*print)(Printer&, const void* field);
   void (*edit)(Editing&, std::string_view name, void* field);
   bool signature;
+  FieldShape shape;
 };
 
 template <class T>
@@ -173,6 +233,7 @@ class Decoder final : public FieldVisitor {
   void visit(std::string_view, void* field, const FieldType& type) override { type.decode(*this, field); }
   bool ok() const { return ok_; }
   bool done() const { return ok_ && rest_.empty(); }
+  void fail() { ok_ = false; }
 
   template <Scalar T>
   void get(T& value) {
@@ -185,6 +246,7 @@ class Decoder final : public FieldVisitor {
       take(&value, sizeof value);
     }
   }
+  void get(double& value) { take(&value, sizeof value); }
   void get(Duration& value);
   void get(Time& value);
   void get(std::string& value);
@@ -207,6 +269,23 @@ class Decoder final : public FieldVisitor {
     if (!ok_ || length > kSequenceLengthMax) return fail();
     for (std::uint32_t i = 0; i < length && ok_; i++) get(values.emplace_back());
   }
+  template <class Key, class T>
+  void get(std::map<Key, T>& entries) {
+    std::uint32_t length = 0;
+    get(length);
+    entries.clear();
+    if (!ok_ || length > kSequenceLengthMax) return fail();
+    for (std::uint32_t i = 0; i < length && ok_; i++) {
+      Key key{};
+      get(key);
+      if (!entries.empty() && !(entries.rbegin()->first < key)) return fail();  // not the canonical order
+      get(entries[std::move(key)]);
+    }
+  }
+  template <Custom T>
+  void get(T& value) {
+    value.decode(*this);
+  }
   template <class Kind>
   void get(std::shared_ptr<const Kind>& value) {
     const RecordPtr record = get_record();
@@ -223,7 +302,6 @@ class Decoder final : public FieldVisitor {
   }
 
  private:
-  void fail() { ok_ = false; }
   void take(void* target, std::size_t size);
   /// Null when absent, and when it cannot be read.
   RecordPtr get_record();
@@ -254,6 +332,8 @@ class Printer final : public FieldVisitor {
     }
   }
   void put(AgentId value) { plain_&& value == kNobody ? void(out_ += "nobody") : put_unsigned(index(value)); }
+  /// JSON has no infinities and no NaN, so they are written as strings.
+  void put(double value);
   void put(Duration value) { put_signed(value.count()); }
   void put(Time value) { put_signed(nanoseconds(value)); }
   void put(const std::string& value);
@@ -273,6 +353,29 @@ class Printer final : public FieldVisitor {
       put(values[i]);
     }
     out_ += ']';
+  }
+  template <class Key, class T>
+  void put(const std::map<Key, T>& entries) {
+    put_entries(entries, std::is_same_v<Key, std::string>);
+  }
+  /// Pairs of a key and a value, as an object. JSON keys are strings, so other keys give a list of pairs.
+  template <class Entries>
+  void put_entries(const Entries& entries, bool text_keys) {
+    const bool object = text_keys || plain_;
+    out_ += object ? '{' : '[';
+    const char* separator = "";
+    for (const auto& [key, value] : entries) {
+      (out_ += std::exchange(separator, plain_ ? " " : ",")) += object ? "" : "[";
+      put(key);
+      out_ += object ? ':' : ',';
+      put(value);
+      if (!object) out_ += ']';
+    }
+    out_ += object ? '}' : ']';
+  }
+  template <Custom T>
+  void put(const T& value) {
+    value.print(*this);
   }
   template <class Kind>
   void put(const std::shared_ptr<const Kind>& value) {
@@ -311,6 +414,7 @@ class Editing final : public FieldVisitor {
       value = static_cast<T>(show_number(name, static_cast<std::uint64_t>(value)));
     }
   }
+  void show(std::string_view name, double& value);
   void show(std::string_view name, AgentId& value);
   void show(std::string_view name, Duration& value);
   void show(std::string_view name, Time& value);
@@ -326,6 +430,15 @@ class Editing final : public FieldVisitor {
   template <class T>
   void show(std::string_view name, std::vector<T>& values) {
     for (T& value : values) show(name, value);
+  }
+  template <class Key, class T>
+  void show(std::string_view name, std::map<Key, T>& entries) {
+    for (auto& [key, value] : entries) show(name, value);
+  }
+  template <Custom T>
+  void show(std::string_view name, T& value) {
+    Editing nested(editor_, false);
+    value.edit(nested, name);
   }
   template <class Kind>
   void show(std::string_view, std::shared_ptr<const Kind>& value) {
@@ -348,6 +461,82 @@ class Editing final : public FieldVisitor {
 };
 
 template <class T>
+constexpr FieldKind simple_kind() {
+  if constexpr (std::is_same_v<T, bool>) return FieldKind::flag;
+  if constexpr (std::is_same_v<T, AgentId>) return FieldKind::agent;
+  if constexpr (std::is_enum_v<T>) return simple_kind<std::underlying_type_t<T>>();
+  if constexpr (std::is_integral_v<T>)
+    return std::is_signed_v<T> ? FieldKind::signed_integer : FieldKind::unsigned_integer;
+  if constexpr (std::is_same_v<T, double>) return FieldKind::real;
+  if constexpr (std::is_same_v<T, Duration>) return FieldKind::duration;
+  if constexpr (std::is_same_v<T, Time>) return FieldKind::time;
+  if constexpr (std::is_same_v<T, std::string>) return FieldKind::text;
+  if constexpr (std::is_same_v<T, Bytes>) return FieldKind::bytes;
+  if constexpr (std::is_same_v<T, Digest>) return FieldKind::digest;
+  if constexpr (std::is_same_v<T, Signature>) return FieldKind::signature;
+  if constexpr (std::is_same_v<T, Filler>) return FieldKind::filler;
+  return FieldKind::custom;
+}
+
+template <class T>
+struct ShapeOf {
+  static constexpr FieldShape get() { return {simple_kind<T>(), sizeof(T)}; }
+};
+template <Struct T>
+struct ShapeOf<T> {
+  static void show(void* field, FieldVisitor& visitor) { T::fields(*static_cast<T*>(field), visitor); }
+  static constexpr FieldShape get() { return {FieldKind::structure, sizeof(T), &show}; }
+};
+template <class T>
+struct ShapeOf<std::optional<T>> {
+  static std::optional<T>& of(void* field) { return *static_cast<std::optional<T>*>(field); }
+  static void show(void* field, FieldVisitor& visitor) {
+    if (of(field)) visitor({}, *of(field));
+  }
+  static void clear(void* field) { of(field).reset(); }
+  static void append(void* field, FieldVisitor& visitor) { visitor({}, of(field).emplace()); }
+  static constexpr FieldShape get() { return {FieldKind::optional, sizeof(std::optional<T>), &show, &clear, &append}; }
+};
+template <class T>
+struct ShapeOf<std::vector<T>> {
+  static std::vector<T>& of(void* field) { return *static_cast<std::vector<T>*>(field); }
+  static void show(void* field, FieldVisitor& visitor) {
+    for (T& value : of(field)) visitor({}, value);
+  }
+  static void clear(void* field) { of(field).clear(); }
+  static void append(void* field, FieldVisitor& visitor) { visitor({}, of(field).emplace_back()); }
+  static constexpr FieldShape get() { return {FieldKind::list, sizeof(std::vector<T>), &show, &clear, &append}; }
+};
+template <class Key, class T>
+struct ShapeOf<std::map<Key, T>> {
+  static std::map<Key, T>& of(void* field) { return *static_cast<std::map<Key, T>*>(field); }
+  static void show(void* field, FieldVisitor& visitor) {
+    for (auto& [key, value] : of(field)) visitor({}, const_cast<Key&>(key)), visitor({}, value);
+  }
+  static void clear(void* field) { of(field).clear(); }
+  static void append(void* field, FieldVisitor& visitor) {
+    Key key{};
+    visitor({}, key);
+    visitor({}, of(field)[std::move(key)]);
+  }
+  static constexpr FieldShape get() { return {FieldKind::map, sizeof(std::map<Key, T>), &show, &clear, &append}; }
+};
+template <class Kind>
+struct ShapeOf<std::shared_ptr<const Kind>> {
+  using Pointer = std::shared_ptr<const Kind>;
+  static RecordPtr get_record(const void* field) { return *static_cast<const Pointer*>(field); }
+  static bool set_record(void* field, const RecordPtr& record) {
+    if constexpr (!std::is_same_v<Kind, Record>)
+      if (record && !record->template as<Kind>()) return false;
+    *static_cast<Pointer*>(field) = std::static_pointer_cast<const Kind>(record);
+    return true;
+  }
+  static constexpr FieldShape get() {
+    return {FieldKind::record, sizeof(Pointer), nullptr, nullptr, nullptr, &get_record, &set_record};
+  }
+};
+
+template <class T>
 void FieldOf<T>::decode(Decoder& decoder, void* field) {
   decoder.get(*static_cast<T*>(field));
 }
@@ -361,7 +550,7 @@ void FieldOf<T>::edit(Editing& editing, std::string_view name, void* field) {
 }
 template <class T>
 const FieldType& FieldOf<T>::type() {
-  static constexpr FieldType kType{&decode, &print, &edit, std::is_same_v<T, Signature>};
+  static constexpr FieldType kType{&decode, &print, &edit, std::is_same_v<T, Signature>, ShapeOf<T>::get()};
   return kType;
 }
 
@@ -370,6 +559,7 @@ extern template struct FieldOf<std::uint8_t>;
 extern template struct FieldOf<std::uint32_t>;
 extern template struct FieldOf<std::uint64_t>;
 extern template struct FieldOf<std::int64_t>;
+extern template struct FieldOf<double>;
 extern template struct FieldOf<AgentId>;
 extern template struct FieldOf<Duration>;
 extern template struct FieldOf<Time>;

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/catalog.hpp"
 #include "core/roster.hpp"
+#include "core/user_error.hpp"
 
 namespace conclave {
 
@@ -33,6 +35,17 @@ void note_component(const ComponentInfo& info) {
     std::abort();
   }
   all.insert(at, info);
+}
+
+void note_declared_component(const ComponentInfo& info, bool taken) {
+  if (taken) {
+    const std::string_view source = find_component(info.kind, info.name)->source;
+    throw UserError(fmt::format("there already is a {} named `{}`, {}{}", info.kind, info.name,
+                                source.empty() ? "which is built in" : "declared in ", source));
+  }
+  std::erase_if(components(),
+                [&](const ComponentInfo& known) { return known.kind == info.kind && known.name == info.name; });
+  note_component(info);
 }
 
 const ComponentInfo* find_component(std::string_view kind, std::string_view name) {

@@ -35,8 +35,9 @@ struct RunFacts;
 /// A component's table of options, made when somebody first asks for it: most runs need few of them.
 struct TableOnDemand {
   const ParamTable& (*make)() = nullptr;
+  const ParamTable* made = nullptr;  ///< of a component that is declared at run time
 
-  operator const ParamTable*() const { return make ? &make() : nullptr; }
+  operator const ParamTable*() const { return make ? &make() : made; }
   const ParamTable* operator->() const { return *this; }
 };
 
@@ -56,11 +57,14 @@ struct ComponentInfo {
   bool crash_faults_only = false;
   std::string_view kind{};  ///< filled in by the catalog: protocol, behaviour, checker…
   TableOnDemand params{};
+  std::string_view source{};  ///< the file that declared it at run time; empty if it is compiled in
 };
 
 /// Every component of every catalog, by kind and name.
 const std::vector<ComponentInfo>& all_components();
 void note_component(const ComponentInfo& info);
+/// For Catalog::declare(). Throws UserError if `taken`, and otherwise replaces a withdrawn component of that name.
+void note_declared_component(const ComponentInfo& info, bool taken);
 /// The component of that kind and name, or nullptr.
 const ComponentInfo* find_component(std::string_view kind, std::string_view name);
 /// The class of an agent that has this behaviour; Byzantine if the name is unknown.
@@ -127,6 +131,14 @@ class Catalog {
     return put(info, kMaker);
   }
 
+  /// Reads the options of a component that is declared at run time, and returns it ready to be made.
+  using Configure = std::function<Chosen(const Value& written, Diagnostics&)>;
+  /// Adds a component at run time, while no simulation is running. Throws UserError if the name is taken. The texts of
+  /// `info` and the table must live as long as the process.
+  static void declare(ComponentInfo info, const ParamTable& params, Configure configure);
+  /// Undoes declare(). Scenarios that are already loaded keep the component, so find_component() still knows it.
+  static void withdraw(std::string_view name);
+
   static bool has(std::string_view name);
   /// Requires has(name). `written` is the map of options; its location is where errors without a key of their own
   /// point.
@@ -160,6 +172,7 @@ class Catalog {
   struct Entry {
     const Maker* maker;
     bool silences;
+    Configure declared{};  ///< instead of `maker`
   };
   static bool put(ComponentInfo info, const Maker& maker);
   static std::map<std::string, Entry, std::less<>>& entries();
@@ -173,13 +186,26 @@ bool Catalog<Kind>::put(ComponentInfo info, const Maker& maker) {
   return entries().emplace(info.name, Entry{&maker, info.silences}).second;
 }
 template <class Kind>
+void Catalog<Kind>::declare(ComponentInfo info, const ParamTable& params, Configure configure) {
+  info.kind = Kind::kName;
+  info.params = {nullptr, &params};
+  note_declared_component(info, has(info.name));
+  entries().emplace(info.name, Entry{nullptr, info.silences, std::move(configure)});
+}
+template <class Kind>
+void Catalog<Kind>::withdraw(std::string_view name) {
+  const auto entry = entries().find(name);
+  if (entry != entries().end() && entry->second.declared) entries().erase(entry);
+}
+template <class Kind>
 bool Catalog<Kind>::has(std::string_view name) {
   return entries().contains(name);
 }
 template <class Kind>
 typename Catalog<Kind>::Chosen Catalog<Kind>::configure(std::string_view name, const Value& written,
                                                         Diagnostics& diagnostics) {
-  const auto& [maker, silences] = entries().find(name)->second;
+  const auto& [maker, silences, declared] = entries().find(name)->second;
+  if (declared) return declared(written, diagnostics);
   const std::shared_ptr<void> options(maker->new_options(), maker->delete_options);
   maker->params().read(written, options.get(), diagnostics);
   Chosen chosen;

@@ -88,6 +88,13 @@ class Crypto {
   /// this agent's over it.
   RecordPtr sign_again(const Record& record);
 
+  /// Signs a record that is not shared yet and whose kind is not known here. `signature` is its own field.
+  void sign(Record& record, Signature& signature) {
+    signature = signer_.sign(signed_bytes(record));
+    spent_ += cost_.sign;
+    record.signed_by_ring = ring_->number_;
+  }
+
   /// True if the record's signature is by `claimed` over this very record. A broadcast is one object for all its
   /// receivers, so the arithmetic is done once; each receiver is charged all the same.
   template <class Kind>
@@ -95,6 +102,12 @@ class Crypto {
     spent_ += cost_.verify;
     if (record.signature.signer != claimed) return false;
     return record.checked.load(std::memory_order_relaxed) == Record::Checked::valid || check(record, record.signature);
+  }
+
+  /// The same for a record whose kind is not known here. `signature` is its own field.
+  bool verify(const Record& record, const Signature& signature, AgentId claimed) {
+    spent_ += cost_.verify;
+    return signature.signer == claimed && check(record, signature);
   }
 
   /// Proof that the signers of these votes have all signed one statement. Counts a vote only if it says the same as the

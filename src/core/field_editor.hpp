@@ -7,7 +7,7 @@
 //   RecordPtr changed = record.type->edit(record, renumber);
 //
 // Elements of sequences are shown one by one under the sequence's name, and so are the fields of structures under their
-// own. Enumerations, payload and the length of a sequence stay what they are.
+// own. Enumerations, payload, the length of a sequence and the keys of a map stay what they are.
 #pragma once
 
 #include <cstdint>
@@ -20,6 +20,8 @@
 #include "core/time.hpp"
 
 namespace conclave {
+
+struct Record;
 
 class FieldEditor {
  public:
@@ -44,6 +46,8 @@ class FieldEditor {
   }
   /// Whether the fields of this record, which is a field of the one at hand, are to be shown as well.
   virtual bool enters(const Record& inside) { return static_cast<void>(inside), false; }
+  /// A floating-point number.
+  virtual void real(std::string_view name, double& value) { static_cast<void>(name), static_cast<void>(value); }
 };
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/field_access.hpp"
 #include "core/record.hpp"
 
 namespace conclave {
@@ -30,21 +31,19 @@ inline RecordPtr transplanted(const Record& record, const Record& donor, std::st
   struct Take final : codec::FieldVisitor {
     Take(std::string_view bytes, std::string_view wanted_name) : decoder(bytes), wanted(wanted_name) {}
     void visit(std::string_view field_name, void* field, const codec::FieldType& type) override {
-      const bool here = field_name == wanted;
-      if (here) found = true;
-      type.decode(decoder, here ? static_cast<char*>(field) + to_copy : field);
+      type.decode(decoder, field_name == wanted ? in_copy : field);
     }
     codec::Decoder decoder;
     const std::string_view wanted;
-    std::ptrdiff_t to_copy = 0;  ///< from a field of the third record to that of the copy
-    bool found = false;
+    void* in_copy = nullptr;
   };
   Encoding encoding;
   donor.type->encode(donor, encoding);
   Take take(encoding.bytes, name);
-  take.to_copy = reinterpret_cast<char*>(copy.get()) - reinterpret_cast<char*>(rest.get());
+  take.in_copy = find_field(*copy, name).address;
+  if (!take.in_copy) return nullptr;
   record.type->show(*rest, take);
-  return take.found && take.decoder.ok() ? copy : nullptr;
+  return take.decoder.ok() ? copy : nullptr;
 }
 
 /// A copy in which this field is read from these bytes; nullptr if there is no such field, or they are none of its

@@ -6,11 +6,13 @@
 #include <cstdlib>
 #include <map>
 
+#include "core/user_error.hpp"
+
 namespace conclave {
 
 namespace {
 
-/// Filled before main by RecordOf's initialisers, read-only afterwards.
+/// Filled before main by RecordOf's initialisers and while scenarios are loaded; read-only during a run.
 std::map<std::uint32_t, const RecordType*>& registry() {
   static std::map<std::uint32_t, const RecordType*> types;
   return types;
@@ -28,6 +30,19 @@ bool register_record_type(const RecordType& type) {
     std::abort();
   }
   return true;
+}
+
+void declare_record_type(const RecordType& type) {
+  const RecordType* known = registry().try_emplace(type.tag, &type).first->second;
+  if (known == &type) return;
+  if (known->name == type.name)
+    throw UserError(fmt::format("there already is a kind of message or event named `{}`", type.name));
+  throw UserError(fmt::format("the kinds `{}` and `{}` have the same wire tag: rename one", type.name, known->name));
+}
+
+void withdraw_record_type(const RecordType& type) {
+  const auto entry = registry().find(type.tag);
+  if (entry != registry().end() && entry->second == &type) registry().erase(entry);
 }
 
 std::vector<std::string> record_type_names() {

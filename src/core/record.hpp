@@ -46,6 +46,17 @@ namespace codec {
 class FieldVisitor;
 }
 
+/// Copies a record, or makes a blank one if given nullptr.
+struct RecordMaker {
+  using Function = std::shared_ptr<Record> (*)(const Record* like);
+  constexpr RecordMaker(Function maker = nullptr, const Record* blank_record = nullptr)
+      : function(maker), blank(blank_record) {}
+  std::shared_ptr<Record> operator()(const Record* like) const { return function(like ? like : blank); }
+
+  Function function;
+  const Record* blank;  ///< set for kinds that are declared at run time, which share one function
+};
+
 /// What is known of a kind of record. One object per kind in the program.
 struct RecordType {
   std::string_view name;
@@ -64,8 +75,8 @@ struct RecordType {
 
   // All that a kind brings by itself: the rest is the same for every kind, and compiled once (codec.cpp).
   void (*write)(const Record&, Encoding&, bool skip_signature);
-  void (*show)(Record&, codec::FieldVisitor&);          ///< shows each field to the visitor, in order
-  std::shared_ptr<Record> (*make)(const Record* like);  ///< a copy, or a new one when there is nothing to copy
+  void (*show)(Record&, codec::FieldVisitor&);  ///< shows each field to the visitor, in order
+  RecordMaker make;                             ///< a copy, or a new one when there is nothing to copy
   Meaning (*meaning)(const Record&);
   const Record* (*enclosed)(const Record&) = nullptr;  ///< set for envelopes; see Record::enclosed()
 };
@@ -123,6 +134,12 @@ const RecordType* find_record_type(std::string_view name);
 std::vector<std::string> record_type_names();
 
 bool register_record_type(const RecordType& type);
+
+/// Registers a kind at run time, while no simulation is running. Throws UserError if its name or its tag is taken.
+/// The type must outlive all its records.
+void declare_record_type(const RecordType& type);
+/// Undoes declare_record_type(). Existing records of the kind stay valid.
+void withdraw_record_type(const RecordType& type);
 
 /// 32-bit FNV-1a of a kind's name.
 constexpr std::uint32_t record_tag(std::string_view name) {

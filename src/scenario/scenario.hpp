@@ -171,6 +171,9 @@ struct Scenario {
   std::string name;            ///< the file's stem
   std::string title;
   std::uint64_t seed = 0;
+  /// The files of `python`, as canonical paths. If there are any, agents and observers must all run on one thread.
+  std::vector<std::filesystem::path> python;
+  std::string python_hash;  ///< of these files, the modules that they import, and the versions of Python and packages
   Platform platform;
   NetworkSection network;
   CryptoSection crypto;
