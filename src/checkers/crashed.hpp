@@ -3,6 +3,8 @@
 // there, so what goes wrong is what forgetting breaks.
 //
 // Whether a replica does nothing else is known at the end, so what it did is kept until then.
+//
+// Kept for checkers written against earlier releases. New ones use Roster::truthful() and core/fault_timeline.hpp.
 #pragma once
 
 #include <map>

@@ -1,6 +1,9 @@
 // Accountability: honest replicas accuse only the guilty, and what they call transferable evidence convinces a third
 // party that has nothing but the public keys. How many of the guilty were caught, the recall, is reported; who is
 // silent or slow leaves no evidence, so a recall below one is no failure, unless the scenario asks for more.
+//
+// A replica that crashes, pauses or is slow must not be accused. One that has restarted without its state may be: it
+// can contradict what it has signed before.
 
 #include <fmt/core.h>
 
@@ -10,6 +13,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/evidence.hpp"
 
@@ -34,11 +38,12 @@ class Accountability final : public Checker {
         court_(keys_, facts.roster) {}
 
   void observe(const Event& event) override {
+    if (FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
     const auto* accused = event.record->as<Accused>();
-    if (!accused || !roster_.honest(event.agent) || violation_) return;
+    if (!accused || !roster_.truthful(event.agent) || violation_) return;
     accusations_++;
     const std::string_view offence = kOffenceNames[static_cast<std::size_t>(accused->offence)];
-    if (roster_.honest(accused->accused))
+    if (roster_.truthful(accused->accused) && !lost_state_.contains(accused->accused))
       return fail(event, *accused,
                   fmt::format("accused {}, which is honest, of {}", roster_.name(accused->accused), offence));
     caught_.insert(accused->accused);
@@ -51,13 +56,16 @@ class Accountability final : public Checker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    std::uint32_t honest = 0;  // they are judged: silence is right where there is nobody to accuse
-    for (std::uint32_t i = 0; i < roster_.size(); i++) honest += roster_.honest(agent(i));
-    if (violation_) return violation_.verdict(honest);
+    std::uint32_t judged = 0, faulty = 0;  // silence is right where there is nobody to accuse
+    for (std::uint32_t i = 0; i < roster_.size(); i++) {
+      judged += roster_.truthful(agent(i));
+      faulty += !roster_.honest(agent(i));
+    }
+    if (violation_) return violation_.verdict(judged);
     std::string detail = fmt::format("{} of {} faulty agents caught in {} accusations, {} of them proven to others",
-                                     caught_.size(), roster_.size() - honest, accusations_, proven_);
-    if (caught_.size() < least_) return {false, detail + fmt::format("; at least {} were expected", least_), honest};
-    return {true, std::move(detail), honest};
+                                     caught_.size(), faulty, accusations_, proven_);
+    if (caught_.size() < least_) return {false, detail + fmt::format("; at least {} were expected", least_), judged};
+    return {true, std::move(detail), judged};
   }
 
  private:
@@ -71,6 +79,7 @@ class Accountability final : public Checker {
   const KeyRing keys_;
   Court court_;
   std::set<AgentId> caught_;
+  std::set<AgentId> lost_state_;
   std::uint64_t accusations_ = 0;
   std::uint64_t proven_ = 0;
   Violation violation_;

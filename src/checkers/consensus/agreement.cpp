@@ -5,7 +5,6 @@
 #include <map>
 #include <utility>
 
-#include "checkers/crashed.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -19,12 +18,10 @@ class Agreement final : public Checker {
   Agreement(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
   void observe(const Event& event) override {
-    if (violation_) return;
-    roster_.honest(event.agent) ? judge(event) : crashed_.keep(event);
+    if (!violation_ && roster_.truthful(event.agent)) judge(event);
   }
 
   Verdict conclude(const RunEnd&) override {
-    crashed_.release([this](const Event& event) { judge(event); });
     if (violation_) return violation_.verdict(decisions_);
     if (decisions_ == 0) return {true, "nothing was judged: no honest replica has decided anything", decisions_};
     return {true, fmt::format("{} decisions on {} slots, none in conflict", decisions_, first_.size()), decisions_};
@@ -53,7 +50,6 @@ class Agreement final : public Checker {
 
   const Roster& roster_;
   std::map<std::pair<AgentId, std::uint64_t>, Decision> first_;  ///< by group and slot
-  Crashed crashed_;
   std::uint64_t decisions_ = 0;
   Violation violation_;
 };

@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/crashed.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -25,7 +25,8 @@ class Belief final : public Checker {
   Belief(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), last_executed_(facts.roster.size()) {}
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent)) return crashed_.keep(event);
+    if (!roster_.truthful(event.agent)) return;
+    if (FaultTimeline::loses_state(event)) last_executed_[index(event.agent)] = {};
     if (const auto* executed = event.record->as<Executed>()) {
       note_state(event, *executed);
     } else if (const auto* issued = event.record->as<RequestIssued>()) {
@@ -38,9 +39,6 @@ class Belief final : public Checker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    crashed_.release([this](const Event& event) {
-      if (const auto* executed = event.record->as<Executed>()) note_state(event, *executed);
-    });
     for (auto& [group, service] : services_) service.count_positions();
     note_answers();
     for (const auto& [request, belief] : beliefs_)
@@ -142,7 +140,6 @@ class Belief final : public Checker {
   std::map<AgentId, Service> services_;                       ///< by the first replica of the group
   std::map<AgentId, AgentId> served_by_;                      ///< clients, and the group that has executed for them
   std::vector<std::pair<std::uint64_t, std::uint32_t>> last_executed_;  ///< by agent: the slot, and which request of it
-  Crashed crashed_;
   std::map<RequestName, Asked> asked_;
   std::map<RequestName, Believed> beliefs_;
   std::uint64_t reads_ = 0;

@@ -1,6 +1,6 @@
 // Certificates: what an honest replica takes for the vote of a quorum is one. A certificate names at least a quorum of
 // voters of the group, and every honest one of them has cast that very vote. And an honest replica casts one vote for
-// each phase, view and slot.
+// each phase, view and slot, unless it has lost its state since the first.
 
 #include <fmt/core.h>
 
@@ -14,7 +14,9 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/estimate.hpp"
+#include "core/fault_timeline.hpp"
 #include "core/quorum.hpp"
+#include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -47,21 +49,19 @@ class Certificates final : public Checker {
   };
 
   Certificates(const Options& options, const RunFacts& facts) : roster_(facts.roster), options_(options) {
-    for (const Group& group : roster_.groups()) {
-      const Value* configured = facts.estimate.options(group.name, group.protocol);
-      const Value* f = configured ? configured->find("f") : nullptr;
-      Diagnostics already_checked;
-      if (const auto read = f && f->is_scalar() ? ParamType<std::uint32_t>::read(*f, already_checked) : std::nullopt)
-        configured_f_[group.agents.first] = *read;
-    }
+    for (const Group& group : roster_.groups())
+      if (const auto f = configured_option<std::uint32_t>(facts.estimate, group, "f"))
+        configured_f_[group.agents.first] = *f;
   }
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent) || violation_) return;
+    if (!roster_.truthful(event.agent) || violation_) return;
     if (const auto* voted = event.record->as<Voted>()) {
       on_voted(event, *voted);
     } else if (const auto* certified = event.record->as<Certified>()) {
       on_certified(event, *certified);
+    } else if (FaultTimeline::loses_state(event)) {
+      std::erase_if(ballots_, [&](const auto& ballot) { return ballot.first.second == event.agent; });
     }
   }
 
@@ -139,7 +139,7 @@ class Certificates final : public Checker {
       if (rank >= group.count) {
         violation_.note(fmt::format("{} counted a voter that is not of the group", roster_.name(claim.at.agent)),
                         {{claim.at.agent}, about(place), {claim.at}});
-      } else if (roster_.honest(group[rank]) && !has(cast, rank)) {
+      } else if (roster_.truthful(group[rank]) && !has(cast, rank)) {
         violation_.note(
             fmt::format("a certificate for {} in phase {} of view {}, slot {}, first seen at {} at {:.6f} s, "
                         "names {}, which has not cast that vote",

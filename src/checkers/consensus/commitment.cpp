@@ -21,7 +21,7 @@ class Commitment final : public Checker {
   Commitment(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent)) return;
+    if (!roster_.truthful(event.agent)) return;
     dispatch<MessageRecorded, MessageCommitted, MessageAdmitted, MessageRefused>(
         *event.record, Overload{
                            [&](const MessageRecorded& recorded) {

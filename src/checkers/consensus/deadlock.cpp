@@ -1,14 +1,22 @@
 // Deadlock: requests of honest clients are open and nothing happens any more. The honest replicas have said nothing for
 // a while, though the network delivers and a view change, at least, should have been tried; or the run has ended for
 // lack of anything to do. A group that tries in vain again and again is not deadlocked; `progress` finds that.
+//
+// Waiting for a timer is no deadlock. So a silence that ends with a timeout is allowed, and once a view has timed out,
+// the limit grows with the time since the last decision as exponential backoff does. Requests do not count while their
+// client is down.
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <vector>
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
+#include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -17,28 +25,47 @@ namespace {
 class Deadlock final : public Checker {
  public:
   struct Options {
-    Duration quiet = std::chrono::seconds(10);
+    std::optional<Duration> quiet;
     static const ParamTable& params() {
       static const auto table = Params<Options>().add(
-          "quiet", &Options::quiet, "longest allowed time without a message from any replica while requests are open",
+          "quiet", &Options::quiet,
+          "longest allowed time without activity of any replica while requests are open, apart from backoff. If not "
+          "set, 10 s or twice the protocol's view or election timeout, whichever is longer",
           {.least = std::chrono::nanoseconds(1)});
       return table;
     }
   };
 
   Deadlock(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), heal_at_(facts.heal_at), stop_at_(facts.stop_at), quiet_(options.quiet) {}
+      : roster_(facts.roster),
+        heal_at_(facts.heal_at),
+        stop_at_(facts.stop_at),
+        quiet_(options.quiet.value_or(default_quiet(facts))),
+        timeline_(facts.roster),
+        layered_(facts.roster.size()) {
+    for (const Group& group : roster_.groups())
+      for (const ComponentInfo& layer : all_components())
+        if (layer.kind == LayerKind::kName && facts.estimate.options(group.name, layer.name))
+          for (const AgentId id : group.agents) layered_[index(id)] = true;
+  }
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent)) return;
+    if (timeline_.observe(event)) return on_fault(event);
+    if (!roster_.truthful(event.agent)) return;
+    if (!suspended_.empty()) resume(event);
     if (const auto* issued = event.record->as<RequestIssued>()) {
-      if (open_.empty()) note(event.time);  // until then silence was right
       asked_++;
-      open_.emplace(std::pair(event.agent, issued->request), event);
+      add_open({{event.agent, issued->request}, event}, event.time);
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
       open_.erase({event.agent, completed->request});
-    } else {
+    } else if (event.record->as<PhaseTimedOut>()) {
+      note(event.time, false);
+      backs_off_ = true;
+    } else if (!layered_[index(event.agent)] || is_consensus_step(*event.record)) {
       note(event.time);
+      if (event.record->as<Decided>()) restart_backoff(event.time);
     }
   }
 
@@ -47,26 +74,79 @@ class Deadlock final : public Checker {
       return {false, fmt::format("nothing was left to do at {:.6f} s: {}", seconds(end.at), open_text()), asked_,
               oldest()};
     if (!open_.empty()) note(end.at);
-    if (longest_ > quiet_)
+    if (excess_ > Duration::zero())
       return {false,
-              fmt::format("no replica said a word for {} from {:.6f} s on: {}", rounded(longest_),
+              fmt::format("no replica said a word for {} from {:.6f} s on: {}", rounded(excess_),
                           seconds(silent_since_), open_.empty() ? "requests were open" : open_text()),
               asked_, oldest()};
     return {true, fmt::format("silent for {} at most while requests were open", rounded(longest_)), asked_};
   }
 
  private:
-  /// Something happens: how long has nothing?
-  void note(Time now) {
-    const Time since = std::max(last_, heal_at_);
-    if (!open_.empty() && now > since && now - since > longest_) {
-      longest_ = now - since;
-      silent_since_ = since;
+  using Open = std::map<std::pair<AgentId, std::uint64_t>, EventPlace>;
+
+  static Duration default_quiet(const RunFacts& facts) {
+    Duration quiet = std::chrono::seconds(10);
+    for (const Group& group : facts.roster.groups()) {
+      const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+      if (protocol && protocol->family == "consensus")
+        quiet = std::max(quiet, repeated(leader_timeout(facts.estimate, group), 2));
     }
-    last_ = now;
+    return quiet;
   }
 
-  using Open = std::map<std::pair<AgentId, std::uint64_t>, EventPlace>;
+  /// The events of a layer, such as its retransmissions, are no sign that the replicas are active.
+  static bool is_consensus_step(const Record& event) {
+    return event.as<Voted>() || event.as<Certified>() || event.as<Decided>() || event.as<Executed>() ||
+           event.as<Proposed>() || event.as<ProposalRefused>() || event.as<ViewEntered>() || event.as<Checkpointed>() ||
+           event.as<Accused>();
+  }
+
+  void add_open(const Open::value_type& request, Time now) {
+    if (open_.empty()) {  // until then silence was right
+      note(now);
+      if (!backs_off_) stalled_since_ = now;
+    }
+    open_.insert(request);
+  }
+
+  void restart_backoff(Time now) {
+    backs_off_ = false;
+    stalled_since_ = now;
+  }
+
+  void on_fault(const Event& event) {
+    const auto of_agent = [&](const Open::value_type& request) { return request.first.first == event.agent; };
+    if (FaultTimeline::loses_state(event)) std::erase_if(suspended_, of_agent);
+    if (!timeline_.down(event.agent, event.time)) return resume(event);
+    const auto first = open_.lower_bound({event.agent, 0});
+    const auto last = std::find_if_not(first, open_.end(), of_agent);
+    if (first == last) return;
+    if (first == open_.begin() && last == open_.end()) note(event.time);
+    suspended_.insert(first, last);
+    open_.erase(first, last);
+  }
+
+  void resume(const Event& event) {
+    auto next = suspended_.lower_bound({event.agent, 0});
+    while (next != suspended_.end() && next->first.first == event.agent && !timeline_.down(event.agent, event.time)) {
+      add_open(*next, event.time);
+      next = suspended_.erase(next);
+    }
+  }
+
+  /// Something happens: how long has nothing? `limited` is false for a silence that is allowed at any length.
+  void note(Time now, bool limited = true) {
+    const Time since = std::max(last_, heal_at_);
+    last_ = now;
+    if (open_.empty() || now <= since) return;
+    const Duration silence = now - since;
+    longest_ = std::max(longest_, silence);
+    const Duration backoff = backs_off_ ? repeated(since - stalled_since_, 2) : Duration::zero();
+    if (!limited || silence - backoff <= quiet_ || silence <= excess_) return;
+    excess_ = silence;
+    silent_since_ = since;
+  }
 
   Open::const_iterator first_open() const {
     return std::min_element(open_.begin(), open_.end(),
@@ -87,10 +167,16 @@ class Deadlock final : public Checker {
   const Time heal_at_;
   const Time stop_at_;
   const Duration quiet_;
+  FaultTimeline timeline_;
+  std::vector<bool> layered_;  ///< by agent: its stack has a layer
   Open open_;
+  Open suspended_;          ///< of clients that are down
+  bool backs_off_ = false;  ///< a view has timed out since the last decision
+  Time stalled_since_ = kStartOfRun;
   std::uint64_t asked_ = 0;
   Time last_ = kStartOfRun;
   Duration longest_{};
+  Duration excess_{};  ///< the longest silence that was not allowed
   Time silent_since_ = kStartOfRun;
 };
 

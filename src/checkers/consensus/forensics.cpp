@@ -1,6 +1,7 @@
 // Forensics: when agreement is broken because more than t of 3t + 1 replicas lie, what honest replicas have received
 // names at least t + 1 of them, with evidence that convinces a third party, and nobody honest. With 2t + 1 liars and
-// more nothing can be promised. What cannot be proven is reported as that.
+// more nothing can be promised. What cannot be proven is reported as that. A replica that has lost its state counts as
+// Byzantine here, because it can contradict itself.
 //
 // It knows no protocol: each says itself how to read its messages (words/consensus/forensics.hpp).
 
@@ -8,15 +9,19 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_events.hpp"
+#include "core/fault_timeline.hpp"
 #include "core/quorum.hpp"
 #include "words/consensus/events.hpp"
 
@@ -29,7 +34,8 @@ class Forensics final : public Checker {
       : roster_(facts.roster), keys_(facts.signatures, facts.seed, facts.roster.size()), court_(keys_, facts.roster) {
     for (const Group& group : roster_.groups()) {
       std::unique_ptr<Investigation> case_of_group = investigation(group.protocol, court_, group.agents);
-      if (case_of_group) groups_.emplace(group.agents.first, Case{&group, honest_in(group), std::move(case_of_group)});
+      if (case_of_group)
+        groups_.emplace(group.agents.first, Case{&group, innocent_in(group), std::move(case_of_group)});
     }
   }
 
@@ -43,10 +49,14 @@ class Forensics final : public Checker {
     Case& group = found->second;
     if (event.kind == EventKind::sent) {
       if (event.peer == kNobody || group.replicas().contains(event.peer))
-        group.under_way.emplace(std::pair(event.agent, event.message), UnderWay{event.record, event.peer != kNobody});
+        group.under_way.emplace(std::pair(event.agent, event.message),
+                                UnderWay{RecordPtr(event.record, &event.record->innermost()), event.peer != kNobody});
     } else if (event.kind == EventKind::emitted) {
       const auto* decided = event.record->as<Decided>();
-      if (decided && roster_.honest(event.agent)) group.decide(*decided, event);
+      if (decided && roster_.truthful(event.agent)) group.decide(*decided, event);
+      if (FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
+      const auto* fault = event.record->as<FaultInjected>();
+      if (fault && fault->behaviour == "crash" && roster_.truthful(event.agent)) group.stopped.push_back(event.agent);
     } else {
       receive(event, group);
     }
@@ -71,7 +81,7 @@ class Forensics final : public Checker {
   struct Decision {
     Digest digest;
     EventPlace at;
-    std::uint32_t count = 0;  ///< of honest replicas
+    VoteSet deciders{};
   };
   struct Dispute {
     std::uint64_t slot;
@@ -83,36 +93,46 @@ class Forensics final : public Checker {
   };
   struct Case {
     const Group* group;
-    std::uint32_t honest;
+    std::uint32_t truthful;
     std::unique_ptr<Investigation> investigation;
     std::map<std::pair<AgentId, std::uint64_t>, UnderWay> under_way{};  ///< by sender and number
     std::map<std::uint64_t, Decision> open{};                           ///< slots that not all have decided
     std::uint64_t settled = 0;  ///< all honest replicas have decided up to here, and alike
     std::uint64_t decisions = 0;
     std::optional<Dispute> dispute{};  ///< the first one
+    std::vector<AgentId> stopped{};    ///< truthful replicas that have crashed permanently
 
     AgentRange replicas() const { return group->agents; }
     void decide(const Decided& decided, const Event& event) {
       decisions++;
+      if (decided.sequence <= settled) return;  // decided again after a restart without state
       Decision& first = open.try_emplace(decided.sequence, Decision{decided.digest, event}).first->second;
-      first.count++;
+      first.deciders.add(replicas().rank(event.agent), replicas().count);
       if (first.digest != decided.digest && !dispute) dispute = Dispute{decided.sequence, first.at, event};
-      while (!dispute && !open.empty() && open.begin()->first == settled + 1 && open.begin()->second.count == honest) {
+      while (!dispute && !open.empty() && open.begin()->first == settled + 1 && is_final(open.begin()->second)) {
         investigation->settle(++settled, open.begin()->second.digest);
         open.erase(open.begin());
       }
     }
+    bool is_final(const Decision& decision) const {
+      if (decision.deciders.count() + stopped.size() < truthful) return false;
+      const auto excused = std::count_if(stopped.begin(), stopped.end(),
+                                         [&](AgentId id) { return !decision.deciders.contains(replicas().rank(id)); });
+      return decision.deciders.count() + excused >= truthful;
+    }
   };
 
-  std::uint32_t honest_in(const Group& group) const {
-    std::uint32_t honest = 0;
-    for (const AgentId replica : group.agents) honest += roster_.honest(replica);
-    return honest;
+  bool innocent(AgentId replica) const { return roster_.truthful(replica) && !lost_state_.contains(replica); }
+
+  std::uint32_t innocent_in(const Group& group) const {
+    std::uint32_t count = 0;
+    for (const AgentId replica : group.agents) count += innocent(replica);
+    return count;
   }
 
   /// What one honest replica has received, the transcripts hold: later copies add nothing.
   void receive(const Event& event, Case& group) {
-    if (!roster_.honest(event.agent)) return;
+    if (!roster_.truthful(event.agent)) return;
     const auto sent = group.under_way.find({event.peer, event.message});
     if (sent == group.under_way.end()) return;
     const bool arrived = event.kind == EventKind::delivered;
@@ -122,7 +142,7 @@ class Forensics final : public Checker {
 
   Verdict judge(Case& group) {
     const Dispute& dispute = *group.dispute;
-    const std::uint32_t n = group.replicas().count, t = most_faulty(n), liars = n - group.honest;
+    const std::uint32_t n = group.replicas().count, t = most_faulty(n), liars = n - innocent_in(*group.group);
     Verdict verdict{true, fmt::format("slot {} of {} was decided twice; ", dispute.slot, group.group->name)};
     verdict.subject = {{}, {{"slot", dispute.slot}}, {dispute.first, dispute.second}};
     std::string guilty;
@@ -130,7 +150,7 @@ class Forensics final : public Checker {
       if (!court_.proves(accusation)) continue;
       verdict.subject.agents.push_back(accusation.accused);
       guilty += (guilty.empty() ? "" : ", ") + roster_.name(accusation.accused);
-      if (roster_.honest(accusation.accused))
+      if (innocent(accusation.accused))
         return {false,
                 verdict.detail + roster_.name(accusation.accused) + " is convicted, and is honest",
                 {},
@@ -151,6 +171,7 @@ class Forensics final : public Checker {
   const Roster& roster_;
   const KeyRing keys_;
   Court court_;
+  std::set<AgentId> lost_state_;
   std::map<AgentId, Case> groups_;  ///< by the first replica
 };
 

@@ -7,10 +7,10 @@
 #include <set>
 #include <tuple>
 
-#include "checkers/crashed.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -21,12 +21,10 @@ class Integrity final : public Checker {
   Integrity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
 
   void observe(const Event& event) override {
-    if (violation_) return;
-    roster_.honest(event.agent) ? judge(event) : crashed_.keep(event);
+    if (!violation_ && roster_.truthful(event.agent)) judge(event);
   }
 
   Verdict conclude(const RunEnd&) override {
-    crashed_.release([this](const Event& event) { judge(event); });
     if (violation_) return violation_.verdict(executions_);
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
     return {true, fmt::format("{} executions, each of a decided slot, none repeated", executions_), executions_};
@@ -41,10 +39,9 @@ class Integrity final : public Checker {
   };
 
   void judge(const Event& event) {
-    if (violation_) return;
     if (const auto* decided = event.record->as<Decided>()) on_decided(event, *decided);
     if (const auto* executed = event.record->as<Executed>()) on_executed(event, *executed);
-    if (Crashed::forgets(event)) {
+    if (FaultTimeline::loses_state(event)) {
       Replica& replica = replicas_[index(event.agent)];
       std::map<std::uint64_t, Digest> before = std::move(replica.forgotten);
       before.merge(replica.decided);
@@ -90,7 +87,6 @@ class Integrity final : public Checker {
 
   const Roster& roster_;
   std::vector<Replica> replicas_;
-  Crashed crashed_;
   std::uint64_t executions_ = 0;
   Violation violation_;
 };

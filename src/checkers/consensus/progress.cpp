@@ -1,6 +1,8 @@
-// Progress: every request of an honest client completes within a bound. The bound counts from the request, or from
-// heal_at when the network was still broken then. Requests whose bound lies beyond the end of the run are not judged,
-// and that is said; a run in which nothing could be judged does not hold, for it has shown nothing.
+// Progress: every request of an honest client completes within a bound. The bound counts from the moment the workload
+// offers it (request_ledger.hpp), or from heal_at when the network was still broken then. It starts again when the
+// client is back from being down, and nothing is owed for a request that a crash has lost. Requests whose bound lies
+// beyond the end of the run are not judged, and that is said; a run in which nothing could be judged does not hold, for
+// it has shown nothing.
 //
 // Theory counts such bounds in Δ, the longest that a message takes once the network is well. With `delta` and `deltas`
 // the bound is their product, and the premise is checked too: a message that was sent after heal_at and took longer
@@ -9,12 +11,11 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <map>
 
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "words/consensus/events.hpp"
+#include "words/consensus/request_ledger.hpp"
 
 namespace conclave {
 namespace {
@@ -28,7 +29,8 @@ class Progress final : public Checker {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("within", &Options::within, "time in which a request must complete",
+              .add("within", &Options::within,
+                   "time in which a request must complete, including its wait in a client that is no closed loop",
                    {.least = std::chrono::nanoseconds(1)})
               .add("delta", &Options::delta,
                    "Δ: upper bound on message delay after `heal_at` (GST), which is also checked")
@@ -41,7 +43,8 @@ class Progress final : public Checker {
       : roster_(facts.roster),
         heal_at_(facts.heal_at),
         delta_(options.delta),
-        within_(options.deltas > 0 ? options.delta * std::int64_t{options.deltas} : options.within) {}
+        within_(options.deltas > 0 ? options.delta * std::int64_t{options.deltas} : options.within),
+        ledger_(facts) {}
 
   static void check(const Options& options, const RunFacts&, const Value& written, Diagnostics& diagnostics) {
     if ((options.deltas > 0) == (options.delta > Duration::zero())) return;
@@ -51,25 +54,16 @@ class Progress final : public Checker {
   }
 
   EventKinds interests() const override {
-    return delta_ > Duration::zero() ? EventKinds{EventKind::emitted, EventKind::delivered}
-                                     : EventKinds{EventKind::emitted};
+    return RequestLedger::kInterests | (delta_ > Duration::zero() ? EventKinds{EventKind::delivered} : EventKinds{});
   }
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::delivered) return note_delay(event);
-    if (!roster_.honest(event.agent)) return;
-    if (const auto* issued = event.record->as<RequestIssued>()) {
-      open_.emplace(std::pair(event.agent, issued->request), event);
-    } else if (const auto* completed = event.record->as<RequestCompleted>()) {
-      const auto request = open_.find({event.agent, completed->request});
-      if (request == open_.end()) return;
-      judge(request->first, request->second, event.time, true);
-      open_.erase(request);
-    }
+    if (const auto request = ledger_.observe(event).completed) judge(*request, event.time, true);
   }
 
   Verdict conclude(const RunEnd& end) override {
-    for (const auto& [request, since] : open_) judge(request, since, end.at, false);
+    for (const auto& [name, request] : ledger_.incomplete()) judge(request, end.at, false);
     if (delta_ > Duration::zero() && slowest_ > delta_)
       return {false,
               fmt::format("a message to {} took {} after the network was to be well, more than Δ = {}",
@@ -90,42 +84,73 @@ class Progress final : public Checker {
   }
 
  private:
-  using RequestName = std::pair<AgentId, std::uint64_t>;
-
   /// Between honest agents: nobody promises anything about the others.
   void note_delay(const Event& event) {
     const Duration took(static_cast<std::int64_t>(event.amount));
     if (event.time - took < heal_at_ || took <= slowest_) return;
-    if (!roster_.honest(event.agent) || !roster_.honest(event.peer)) return;
+    if (!roster_.truthful(event.agent) || !roster_.truthful(event.peer)) return;
+    const TimeWindow in_flight{event.time - took, event.time};
+    if (ledger_.timeline().was_down(event.agent, in_flight) || is_slow(event.agent, in_flight)) return;
     slowest_ = took;
     slowest_to_ = event.agent;
   }
 
-  void judge(const RequestName& request, const EventPlace& since, Time until, bool completed) {
-    const Time due = std::max(since.time, heal_at_) + within_;
+  /// The delay of a message includes its wait for a receiver that is busy, so a slow receiver adds to it.
+  bool is_slow(AgentId id, TimeWindow during) const {
+    const auto faults = roster_.planned_faults(id);
+    return std::any_of(faults.begin(), faults.end(), [&](const PlannedFault& fault) {
+      return fault.behaviour == "slow" && fault.window.from < during.until;
+    });
+  }
+
+  /// When the bound of the request starts; kNever if its client has lost it or has stayed down.
+  Time start_of(const RequestLedger::Entry& request, Time until) const {
+    Time start = std::max(request.offered, heal_at_);
+    for (const Downtime& downtime : ledger_.timeline().downtimes(request.name.first)) {
+      if (downtime.window.until <= request.offered || downtime.window.from >= std::min(start + within_, until))
+        continue;
+      const bool offered_meanwhile = downtime.window.from <= request.offered;
+      if (downtime.window.until == kNever || (request.lost && (offered_meanwhile || downtime.state_lost)))
+        return kNever;
+      start = std::max(start, downtime.window.until);
+    }
+    return start;
+  }
+
+  void judge(const RequestLedger::Entry& request, Time until, bool completed) {
+    const Time start = start_of(request, until);
+    if (start == kNever) return;
+    const Time due = start + within_;
     if (!completed && due > until) {
       unjudged_++;
       return;
     }
     judged_++;
-    worst_ = std::max(worst_, until - std::max(since.time, heal_at_));
+    worst_ = std::max(worst_, until - start);
     if (completed && until <= due) return;
     late_++;
     if (violation_) return;
-    violation_.note(
-        fmt::format("request {} of {}, issued at {:.6f} s, {} by {:.6f} s", request.second, roster_.name(request.first),
-                    seconds(since.time), completed ? "had not completed" : "never completed, due", seconds(due)),
-        {{request.first}, {{"request", request.second}}, {since}});
+    const auto& [client, number] = request.name;
+    violation_.note(fmt::format("request {} of {}, {}, {} by {:.6f} s", number, roster_.name(client), history(request),
+                                completed ? "had not completed" : "never completed, due", seconds(due)),
+                    {{client}, {{"request", number}}, {request.event}});
+  }
+
+  static std::string history(const RequestLedger::Entry& request) {
+    if (!request.issued) return fmt::format("offered at {:.6f} s and never issued", seconds(request.offered));
+    const std::string issued = fmt::format("issued at {:.6f} s", seconds(*request.issued));
+    if (*request.issued - request.offered < std::chrono::milliseconds(1)) return issued;
+    return fmt::format("offered at {:.6f} s, {}", seconds(request.offered), issued);
   }
 
   const Roster& roster_;
   const Time heal_at_;
   const Duration delta_;  ///< zero where the bound is not in Δ
   const Duration within_;
+  RequestLedger ledger_;
   Duration slowest_{};  ///< the longest delay of a message since heal_at, where Δ is given
   AgentId slowest_to_ = kNobody;
   Duration worst_{};  ///< the longest that a request took of its bound
-  std::map<RequestName, EventPlace> open_;
   std::uint64_t judged_ = 0;
   std::uint64_t late_ = 0;
   std::uint64_t unjudged_ = 0;

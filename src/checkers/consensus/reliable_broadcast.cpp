@@ -9,7 +9,8 @@
 //
 // Validity and totality are promises of something to come: they count within a bound from the broadcast or the first
 // delivery, or from heal_at when the network was still broken then. What is due after the end is not judged. They are
-// made on links that lose nothing: who was off meanwhile is not owed what it has missed, but held to all else.
+// made on links that lose nothing: who was off meanwhile is not owed what it has missed, but held to all else. A
+// paused agent misses nothing, so its bound counts from the end of the pause.
 
 #include <fmt/core.h>
 
@@ -20,7 +21,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_events.hpp"
+#include "core/fault_timeline.hpp"
 #include "core/quorum.hpp"
 #include "core/time_window.hpp"
 #include "words/consensus/broadcast_events.hpp"
@@ -41,15 +42,12 @@ class ReliableBroadcast final : public Checker {
   };
 
   ReliableBroadcast(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), heal_at_(facts.heal_at), within_(options.within) {}
+      : roster_(facts.roster), heal_at_(facts.heal_at), within_(options.within), timeline_(facts.roster) {}
 
-  EventKinds interests() const override { return {EventKind::emitted, EventKind::stopped, EventKind::restarted}; }
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent)) return;
-    if (event.kind != EventKind::emitted) return note_absence(event, event.kind == EventKind::stopped);
-    if (const auto* fault = event.record->as<FaultInjected>(); fault && fault->behaviour == "crash_recover")
-      return note_absence(event, fault->what == "crashed");
+    if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
     if (const auto* started = event.record->as<BroadcastStarted>()) {
       Broadcast& broadcast = broadcasts_[{event.agent, started->number}];
       broadcast.started = Said{started->digest, event};
@@ -81,7 +79,9 @@ class ReliableBroadcast final : public Checker {
     std::optional<Said> started;  ///< by an honest origin
     std::optional<Said> first;    ///< delivery
     VoteSet delivered;            ///< by whom
-    Time last{};                  ///< when the last of them did
+    Time last{};                  ///< when the last of them did that had never been down
+    std::map<AgentId, Time> delivered_at;  ///< of agents that have been down or can lose their state
+    VoteSet repeated;                      ///< those that delivered it again after losing their state
 
     std::vector<EventPlace> events() const {
       std::vector<EventPlace> all;
@@ -91,16 +91,15 @@ class ReliableBroadcast final : public Checker {
     }
   };
 
-  void note_absence(const Event& event, bool begins) {
-    std::vector<TimeWindow>& absences = absences_[event.agent];
-    if (begins) absences.push_back({event.time, kNever});
-    if (!begins && !absences.empty()) absences.back().until = event.time;
-  }
-  bool was_off(AgentId id, const TimeWindow& meanwhile) const {
-    const auto absences = absences_.find(id);
-    return absences != absences_.end() &&
-           std::any_of(absences->second.begin(), absences->second.end(),
-                       [&](const TimeWindow& absence) { return absence.overlaps(meanwhile); });
+  /// When the agent must have delivered a broadcast; kNever if it may have missed messages while it was down.
+  Time due_of(AgentId id, Time begun) const {
+    Time due = std::max(begun, heal_at_) + within_;
+    for (const Downtime& downtime : timeline_.downtimes(id)) {
+      if (!downtime.window.overlaps({begun, due})) continue;
+      if (downtime.cause != Downtime::Cause::pause || downtime.window.until == kNever) return kNever;
+      due = std::max(due, downtime.window.until + within_);
+    }
+    return due;
   }
 
   void on_delivered(const Event& event, const BroadcastDelivered& delivered) {
@@ -108,11 +107,17 @@ class ReliableBroadcast final : public Checker {
     const Name name{delivered.origin, delivered.number};
     Broadcast& broadcast = broadcasts_[name];
     deliveries_++;
-    if (!broadcast.delivered.add(group.rank(event.agent), group.count))
+    const auto earlier = broadcast.delivered_at.find(event.agent);
+    const bool forgotten = earlier != broadcast.delivered_at.end() &&
+                           timeline_.lost_state(event.agent, {earlier->second, event.time + Duration(1)});
+    if (!broadcast.delivered.add(group.rank(event.agent), group.count) && !forgotten)
       fail(name, fmt::format("no duplication: {} delivered {} again at {:.6f} s", roster_.name(event.agent), text(name),
                              seconds(event.time)));
     if (!broadcast.first) broadcast.first = Said{delivered.digest, event};
-    broadcast.last = event.time;
+    const bool steady = timeline_.downtimes(event.agent).empty();
+    if (steady) broadcast.last = event.time;
+    if (!steady || !roster_.planned_faults(event.agent).empty()) broadcast.delivered_at[event.agent] = event.time;
+    if (forgotten) broadcast.repeated.add(group.rank(event.agent), group.count);
     if (broadcast.first->digest != delivered.digest)
       fail(name, fmt::format("consistency: {} delivered {} as {} at {:.6f} s, but {} as {} at {:.6f} s",
                              roster_.name(event.agent), text(name), delivered.digest.text(), seconds(event.time),
@@ -122,28 +127,46 @@ class ReliableBroadcast final : public Checker {
 
   // Judged at the end: where messages take no time, a delivery can stand before its broadcast in the same instant.
   void judge(const Name& name, const Broadcast& broadcast, Time end) {
-    if (roster_.honest(name.origin) && broadcast.first &&
+    if (roster_.truthful(name.origin) && broadcast.first &&
         (!broadcast.started || broadcast.started->digest != broadcast.first->digest))
       fail(name, fmt::format("integrity: {} delivered {} as {} at {:.6f} s, which its origin never broadcast",
                              roster_.name(broadcast.first->at.agent), text(name), broadcast.first->digest.text(),
                              seconds(broadcast.first->at.time)));
     const Said& begun = broadcast.started ? *broadcast.started : *broadcast.first;
-    const Time due = std::max(begun.at.time, heal_at_) + within_;
-    const AgentRange group = roster_.group_of(begun.at.agent).agents;
+    judge_liveness(name, broadcast, begun.at, end);
+  }
+
+  void judge_liveness(const Name& name, const Broadcast& broadcast, const EventPlace& begun, Time end) {
+    // An origin that is down may not have sent everything. Then the bound counts from the first delivery.
+    const Time origin_due = broadcast.started ? due_of(name.origin, begun.time) : kStartOfRun;
+    if (origin_due == kNever && !broadcast.first) return;
+    const Time from = origin_due == kNever ? broadcast.first->at.time : begun.time;
+    const Time due = std::max(std::max(from, heal_at_) + within_, origin_due == kNever ? kStartOfRun : origin_due);
+    const AgentRange group = roster_.group_of(begun.agent).agents;
     std::uint32_t missing = 0;
     AgentId example = kNobody;
-    for (const AgentId id : group)
-      if (roster_.honest(id) && !broadcast.delivered.contains(group.rank(id)) && !was_off(id, {begun.at.time, due}))
-        missing++, example = id;
-    if (missing > 0 && due > end) return void(unjudged_++);
+    bool pending = false;
+    Time late = broadcast.last > due ? broadcast.last : kStartOfRun;
+    for (const AgentId id : group) {
+      if (!roster_.truthful(id)) continue;
+      const Time own_due = std::max(due, due_of(id, begun.time));
+      const auto delivered = broadcast.delivered_at.find(id);
+      if (delivered != broadcast.delivered_at.end() && delivered->second > own_due &&
+          !broadcast.repeated.contains(group.rank(id)))
+        late = std::max(late, delivered->second);
+      if (broadcast.delivered.contains(group.rank(id)) || own_due == kNever) continue;
+      if (own_due > end) pending = true;
+      if (own_due <= end) missing++, example = id;
+    }
+    if (missing == 0 && pending) return void(unjudged_++);
     judged_++;
     if (missing > 0)
       fail(name, fmt::format("{}: {} and {} others had not delivered {}, due at {:.6f} s",
                              broadcast.first ? "totality" : "validity", roster_.name(example), missing - 1, text(name),
                              seconds(due)));
-    if (missing == 0 && broadcast.last > due)
+    if (missing == 0 && late > due)
       fail(name, fmt::format("totality: {} was delivered by everyone only at {:.6f} s, due at {:.6f} s", text(name),
-                             seconds(broadcast.last), seconds(due)));
+                             seconds(late), seconds(due)));
   }
 
   std::string text(const Name& name) const {
@@ -156,8 +179,8 @@ class ReliableBroadcast final : public Checker {
   const Roster& roster_;
   const Time heal_at_;
   const Duration within_;
+  FaultTimeline timeline_;
   std::map<Name, Broadcast> broadcasts_;
-  std::map<AgentId, std::vector<TimeWindow>> absences_;
   std::uint64_t deliveries_ = 0;
   std::uint64_t judged_ = 0;
   std::uint64_t unjudged_ = 0;

@@ -10,10 +10,10 @@
 #include <set>
 #include <vector>
 
-#include "checkers/crashed.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -24,12 +24,10 @@ class TotalOrder final : public Checker {
   TotalOrder(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
 
   void observe(const Event& event) override {
-    if (violation_) return;
-    roster_.honest(event.agent) ? judge(event) : crashed_.keep(event);
+    if (!violation_ && roster_.truthful(event.agent)) judge(event);
   }
 
   Verdict conclude(const RunEnd&) override {
-    crashed_.release([this](const Event& event) { judge(event); });
     if (violation_) return violation_.verdict(executions_);
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
     std::size_t requests = 0;
@@ -42,7 +40,6 @@ class TotalOrder final : public Checker {
 
  private:
   void judge(const Event& event) {
-    if (violation_) return;
     Replica& replica = replicas_[index(event.agent)];
     if (const auto* decided = event.record->as<Decided>()) {
       replica.decided.insert(decided->sequence);
@@ -50,7 +47,7 @@ class TotalOrder final : public Checker {
       on_checkpointed(event, *checkpointed, replica);
     } else if (const auto* executed = event.record->as<Executed>()) {
       on_executed(event, *executed, replica);
-    } else if (Crashed::forgets(event)) {
+    } else if (FaultTimeline::loses_state(event)) {
       replica = {};
     }
   }
@@ -134,7 +131,6 @@ class TotalOrder final : public Checker {
 
   const Roster& roster_;
   std::vector<Replica> replicas_;
-  Crashed crashed_;
   std::map<AgentId, Log> logs_;  ///< by the first replica of the group
   std::uint64_t executions_ = 0;
   std::uint64_t transfers_ = 0;

@@ -7,7 +7,6 @@
 #include <map>
 #include <set>
 
-#include "checkers/crashed.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "words/consensus/events.hpp"
@@ -22,13 +21,12 @@ class Validity final : public Checker {
   void observe(const Event& event) override {
     if (const auto* issued = event.record->as<RequestIssued>()) {
       issued_.insert(issued->digest);
-      if (!roster_.honest(event.agent)) faulty_client_ = true;
+      if (!roster_.truthful(event.agent)) faulty_client_ = true;
     }
-    roster_.honest(event.agent) ? note(event) : crashed_.keep(event);
+    if (roster_.truthful(event.agent)) note(event);
   }
 
   Verdict conclude(const RunEnd&) override {
-    crashed_.release([this](const Event& event) { note(event); });
     std::size_t unknown = 0;
     for (const auto& [digest, first] : executed_) {
       if (issued_.contains(digest)) continue;
@@ -63,7 +61,6 @@ class Validity final : public Checker {
   const Roster& roster_;
   std::set<Digest> issued_;
   std::map<Digest, First> executed_;
-  Crashed crashed_;
   std::uint64_t executions_ = 0;
   bool faulty_client_ = false;
 };

@@ -5,12 +5,12 @@
 // requests that the round orders (from the proposal if their client is not seen) to that decision. Participants are the
 // honest replicas that decided. Confidence is the share of the group's honest replicas that are known to have decided
 // that value: 1 means that nobody honest is left behind, 0 that consensus was not reached. It says nothing about a
-// faulty replica, whose word is worth nothing. Groups have slots of their own. Replicas are counted, never events: one
-// that refuses a proposal twice has refused it.
+// Byzantine replica, or about one that has crashed without deciding. Groups have slots of their own. Replicas are
+// counted, never events: one that refuses a proposal twice has refused it.
 //
 // Requests are the clients' side: how long each took from being issued to being answered, and how many were answered a
 // second, both in the second half of the time between the first request and the last answer, when a closed loop of
-// clients has settled.
+// clients has settled. request_summary.hpp counts and times them from the moment the workload offers them.
 //
 // Recall is the share of all faulty agents whom an honest one has accused. Who is only silent or slow cannot be.
 //
@@ -34,6 +34,8 @@
 #include "core/outcome.hpp"
 #include "core/quorum.hpp"
 #include "core/units.hpp"
+#include "outcomes/consensus/diagnosis.hpp"
+#include "outcomes/consensus/request_summary.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/events.hpp"
 
@@ -51,9 +53,14 @@ constexpr std::size_t kAccusationsListed = 1000;
 
 class ConsensusOutcome final : public Outcome {
  public:
-  ConsensusOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  ConsensusOutcome(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), workload_(facts), diagnosis_(facts, workload_.timeline()) {}
+
+  EventKinds interests() const override { return RequestLedger::kInterests; }
 
   void observe(const Event& event) override {
+    workload_.observe(event);
+    if (event.kind != EventKind::emitted) return;
     const Record& record = *event.record;
     if (const auto* issued = record.as<RequestIssued>()) {
       issued_.try_emplace(issued->digest, Issued{event.time});
@@ -66,21 +73,25 @@ class ConsensusOutcome final : public Outcome {
       if (request == requests_.end()) return;
       completions_.push_back({event.time, event.time - request->second.at});
       request->second.completed = true;
-    } else if (roster_.honest(event.agent)) {
+    } else if (roster_.truthful(event.agent)) {
+      diagnosis_.observe(event);
       observe_replica(event);
     }
   }
 
-  OrderedJson value(const RunEnd&) const override {
+  OrderedJson value(const RunEnd& end) const override {
     if (empty()) return {};
     OrderedJson rounds = OrderedJson::array();
     for (const auto& [slot, round] : rounds_) {
       if (rounds.size() == kRoundsListed) break;
-      rounds.push_back(round_json(slot, round));
+      rounds.push_back(round_json(slot, round, end.at));
     }
     const std::size_t listed = rounds.size();
-    return {{"requests_issued", requests_.size()},
+    return {{"requests_offered", workload_.work(end.at).offered},
+            {"requests_issued", requests_.size()},
             {"requests_completed", completions_.size()},
+            {"request_latency_ns", workload_.latency_json()},
+            {"client_wait_ns", workload_.wait_json()},
             {"requests_settled", settled_json()},
             {"requests_open", open_json()},
             {"rounds_total", rounds_.size()},
@@ -93,25 +104,42 @@ class ConsensusOutcome final : public Outcome {
             {"rounds", std::move(rounds)}};
   }
 
-  std::string summary(const RunEnd&) const override {
+  std::string summary(const RunEnd& end) const override {
     if (empty()) return {};
     std::vector<Duration> latencies;
     for (const auto& [slot, round] : rounds_)
       if (round.reached_at && round.requests > 0) latencies.push_back(latency(round));  // empty ones wait for others
-    std::string text = fmt::format("{} of {} requests completed, {} of {} rounds decided", completions_.size(),
-                                   requests_.size(), decided_rounds(), rounds_.size());
+    const WorkCount work = workload_.work(end.at);
+    std::string text = fmt::format("{} of {} requests completed, {} of {} rounds decided", work.completed, work.offered,
+                                   decided_rounds(), rounds_.size());
     if (!refused_.empty()) text += fmt::format(" · refused: {}", refused_.begin()->second);
-    if (!latencies.empty()) {
-      text += fmt::format(" · latency {} median, {} worst", rounded(median(latencies)),
+    if (work.completed > 0) {
+      text += " · " + workload_.latency_text();
+    } else if (!latencies.empty()) {
+      text += fmt::format(" · round latency {} median, {} worst", rounded(median(latencies)),
                           rounded(*std::max_element(latencies.begin(), latencies.end())));
     }
     if (const std::size_t split = split_rounds(); split > 0)
       text += fmt::format(" · {} slots with conflicting decisions", split);
     if (views_ > 0) text += fmt::format(" · reached view {}", views_);
-    text += overload();
+    text += overload(end.at);
     if (!caught_.empty())
       text += fmt::format(" · detected as Byzantine: {}", fmt::join(ranges({caught_.begin(), caught_.end()}), ", "));
     return text;
+  }
+
+  std::vector<WorkCount> work(const RunEnd& end) const override { return {workload_.work(end.at)}; }
+
+  std::vector<std::string> causes(const RunEnd& end) const override {
+    if (empty() && workload_.work(end.at).offered == 0) return {};
+    std::vector<std::string> causes = diagnosis_.causes(end.at);
+    std::map<std::string, std::size_t> refusals;
+    for (const auto& [digest, reason] : refused_) refusals[reason]++;
+    for (const auto& [reason, count] : refusals)
+      causes.push_back(fmt::format("the replicas rejected {} of {} issued requests: {} (`context`)", count,
+                                   requests_.size(), reason));
+    for (std::string& cause : workload_.causes(end.at)) causes.push_back(std::move(cause));
+    return causes;
   }
 
  private:
@@ -133,6 +161,7 @@ class ConsensusOutcome final : public Outcome {
     std::optional<Time> reached_at;
     std::uint64_t view = 0;
     AgentId executor = kNobody;  ///< the replica whose executions are counted
+    Time executed_at = kNever;
     std::uint32_t requests = 0;
     std::optional<Time> requested_at;  ///< the oldest of them
   };
@@ -208,6 +237,8 @@ class ConsensusOutcome final : public Outcome {
     Round& round = round_of(event.agent, executed.sequence);
     if (round.executor == kNobody) round.executor = event.agent;
     if (round.executor != event.agent) return;
+    round.executed_at = std::min(round.executed_at, event.time);
+    if (event.time > round.executed_at) return;  // executed again after a restart without state
     round.requests++;
     const auto issued = issued_.find(executed.request_digest);
     if (issued == issued_.end()) return;
@@ -261,16 +292,17 @@ class ConsensusOutcome final : public Outcome {
   }
 
   /// Says so where more replicas are faulty than their protocol bears: it has then promised nothing.
-  std::string overload() const {
+  std::string overload(Time end) const {
     std::string text;
     for (const Group& group : roster_.groups()) {
       const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
       const auto first = rounds_.lower_bound({group.agents.first, 0});
       if (!protocol || first == rounds_.end() || first->first.first != group.agents.first) continue;
       const std::uint32_t n = group.agents.count;
-      const std::uint32_t borne = protocol->crash_faults_only ? most_crashed(n) : most_faulty(n);
-      const auto faulty =
-          std::count_if(group.agents.begin(), group.agents.end(), [&](AgentId id) { return !roster_.honest(id); });
+      const std::uint32_t borne = diagnosis_.tolerated(group);
+      const auto faulty = std::count_if(group.agents.begin(), group.agents.end(), [&](AgentId id) {
+        return !roster_.honest(id) && (!workload_.timeline().live(id, end) || workload_.timeline().lost_state(id, {}));
+      });
       if (faulty > borne)
         text += fmt::format(" · {} of {} `{}` are faulty, and {} tolerates {}", faulty, n, group.name, group.protocol,
                             borne);
@@ -314,13 +346,16 @@ class ConsensusOutcome final : public Outcome {
     return round.proposal ? *round.reached_at - round.proposal->at : Duration::zero();
   }
 
-  double confidence(AgentRange group, const Round& round) const {
+  double confidence(AgentRange group, const Round& round, Time end) const {
     if (!round.decision) return 0;
-    const auto honest = std::count_if(group.begin(), group.end(), [&](AgentId id) { return roster_.honest(id); });
-    return static_cast<double>(round.deciders.at(*round.decision).count()) / static_cast<double>(honest);
+    const VoteSet& deciders = round.deciders.at(*round.decision);
+    const auto expected = std::count_if(group.begin(), group.end(), [&](AgentId id) {
+      return deciders.contains(group.rank(id)) || roster_.honest(id) || workload_.timeline().live(id, end);
+    });
+    return static_cast<double>(deciders.count()) / static_cast<double>(expected);
   }
 
-  OrderedJson round_json(const Slot& slot, const Round& round) const {
+  OrderedJson round_json(const Slot& slot, const Round& round, Time end) const {
     const auto& [first, sequence] = slot;
     const Group& group = roster_.group_of(first);
     OrderedJson all{{"round_id", sequence}, {"group", group.name}};
@@ -346,7 +381,7 @@ class ConsensusOutcome final : public Outcome {
       all["reason"] = failure(round);
     }
     all["byzantine_detected"] = accusations_json(sequence);
-    all["confidence"] = confidence(group.agents, round);
+    all["confidence"] = confidence(group.agents, round, end);
     return all;
   }
 
@@ -421,6 +456,8 @@ class ConsensusOutcome final : public Outcome {
   }
 
   const Roster& roster_;
+  RequestSummary workload_;
+  ConsensusDiagnosis diagnosis_;
   struct Issued {
     Time at;
     bool executed = false;  ///< by an honest replica

@@ -4,13 +4,14 @@
 // takes too long it sends the request to all replicas, who answer again or pass it on to the primary. Where leaders
 // change all the time (HotStuff, Tendermint) it asks all replicas at once, unless it is told otherwise.
 //
-// One request is under way at a time, or `outstanding` of them, each in a session of its own (client_session.hpp): a
-// closed loop. What the workload asks for meanwhile waits.
+// One request is under way at a time, or `outstanding` of them, each in a session of its own (client_session.hpp).
+// What the workload asks for meanwhile waits. That wait is part of the latency, unless the client is a `closed_loop`.
 //
 // Reads need not be ordered (section 5.1): a share of the requests only asks what the state is. All replicas answer at
 // once from the state that they have, and a quorum of equal answers is believed. If they differ, because writes are
 // under way, the request is ordered like any other. That a read sees every write that was answered before takes a
-// quorum for writes too: f + 1 replicas that have executed a write need not meet the quorum of a read.
+// quorum for writes too: f + 1 replicas that have executed a write need not meet the quorum of a read. For
+// protocols that answer no unordered reads, the client has every read ordered at once.
 
 #include <fmt/core.h>
 
@@ -27,6 +28,7 @@
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/resilience.hpp"
+#include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -45,6 +47,13 @@ constexpr std::string_view kLeadersChange[] = {"hotstuff", "tendermint"};
 
 Asked usually_asked(const Group& replicas) {
   return std::ranges::find(kLeadersChange, replicas.protocol) == std::end(kLeadersChange) ? Asked::leader : Asked::all;
+}
+
+/// Protocols that order every request, reads included.
+constexpr std::string_view kOrderReads[] = {"hotstuff", "tendermint", "raft"};
+
+Probability unordered_share(Probability read_only, const Group& replicas) {
+  return std::ranges::find(kOrderReads, replicas.protocol) == std::end(kOrderReads) ? read_only : Probability();
 }
 
 /// The fault-free time from a request to its result, if every session has a request ahead of it. A protocol of another
@@ -75,6 +84,7 @@ class ConsensusClient final : public Protocol {
     Probability read_only;
     bool quorum_replies = false;
     RetransmitMode retransmit = RetransmitMode::paced;
+    std::optional<bool> closed_loop;  ///< read by words/consensus/request_ledger.hpp
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -96,9 +106,13 @@ class ConsensusClient final : public Protocol {
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link",
                    {.least = 1, .most = kSessionsMax})
+              .add("closed_loop", &Options::closed_loop,
+                   "whether a request counts as offered only when the client issues it, so that its wait for a free "
+                   "session is not part of its latency or of `progress`. By default true if the workload's `every` is "
+                   "at most 1us")
               .add("read_only", &Options::read_only,
-                   "share of requests that are reads, for protocols that answer reads without ordering them; implies "
-                   "`quorum_replies`")
+                   "share of requests that are reads. `pbft` answers them without ordering, which implies "
+                   "`quorum_replies`; `hotstuff`, `tendermint` and `raft` order them like writes")
               .add("quorum_replies", &Options::quorum_replies,
                    "accept a result after a quorum of equal replies instead of f + 1; if any client reads, all clients "
                    "need this");
@@ -109,9 +123,9 @@ class ConsensusClient final : public Protocol {
   ConsensusClient(const Options& options, const Deployment& deployment)
       : replicas_(deployment.roster.find(options.replicas)->agents),
         f_(options.f.value_or(most_liars(*deployment.roster.find(options.replicas)))),
-        witnesses_(options.quorum_replies || options.read_only != Probability() ? byzantine_quorum(replicas_.count, f_)
-                                                                                : honest_witness(f_)),
-        read_only_(options.read_only),
+        read_only_(unordered_share(options.read_only, *deployment.roster.find(options.replicas))),
+        witnesses_(options.quorum_replies || read_only_ != Probability() ? byzantine_quorum(replicas_.count, f_)
+                                                                         : honest_witness(f_)),
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
         retry_(options.retry),
         pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
@@ -128,6 +142,17 @@ class ConsensusClient final : public Protocol {
       for (const Group& known : deployment.roster.groups()) names.push_back(known.name);
       diagnostics.error(key ? key->at : written.at, fmt::format("there is no group `{}` of replicas", options.replicas),
                         suggestion(options.replicas, names));
+    } else if (group->protocol == "bracha" || group->protocol == "consensus_client") {
+      diagnostics.error(
+          key ? key->at : written.at,
+          fmt::format("the group `{}` runs `{}`, which executes no requests", group->name, group->protocol),
+          "expected a group with `pbft`, `hotstuff`, `tendermint` or `raft`");
+    } else if (group->protocol == "raft" && group->agents.count > 1 && (options.quorum_replies || options.f > 0U)) {
+      const std::string_view option = options.quorum_replies ? "quorum_replies" : "f";
+      const Value* given = written.find(option);
+      diagnostics.error(given ? given->at : written.at,
+                        fmt::format("`{}` waits for several replies, but with `raft` only the leader replies", option),
+                        fmt::format("remove `{}`", option));
     } else if (options.f && *options.f > most_faulty(group->agents.count)) {
       const Value* f = written.find("f");
       diagnostics.error(f ? f->at : written.at,
@@ -141,6 +166,23 @@ class ConsensusClient final : public Protocol {
     const Duration latency =
         request_latency(deployment, *deployment.roster.find(options.replicas), options.outstanding);
     derivation.at_least("retry", options.retry, latency + latency / 2);
+    warn_about_peers(options, deployment, derivation);
+  }
+
+  /// Options of other groups that weaken this client's results or delay its requests.
+  static void warn_about_peers(const Options& options, const Deployment& deployment, Derivation& derivation) {
+    const Group& replicas = *deployment.roster.find(options.replicas);
+    const NetworkEstimate& estimate = deployment.estimate;
+    if (options.ask == Asked::leader && configured_option<std::string>(estimate, replicas, "proposals") == "digests")
+      derivation.warn("ask", "is `leader`, but `proposals: digests` needs `all`: replicas must fetch every block");
+    if (options.quorum_replies || options.read_only != Probability()) return;
+    for (const Group& other : deployment.roster.groups()) {
+      const auto reads = configured_option<Probability>(estimate, other, "read_only").value_or(Probability());
+      if (configured_option<std::string>(estimate, other, "replicas") == options.replicas &&
+          unordered_share(reads, replicas) != Probability())
+        return derivation.warn("quorum_replies",
+                               fmt::format("is not set, so the reads of `{}` can miss completed writes", other.name));
+    }
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
@@ -276,8 +318,8 @@ class ConsensusClient final : public Protocol {
 
   const AgentRange replicas_;
   const std::uint32_t f_;
-  const std::uint32_t witnesses_;  ///< equal replies that are believed
   const Probability read_only_;
+  const std::uint32_t witnesses_;  ///< equal replies that are believed
   const Asked ask_;
   const Duration retry_;
   const RetransmitPacing pacing_;

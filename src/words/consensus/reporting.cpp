@@ -19,7 +19,7 @@ bool track_consensus_work(const Event& event, const Roster& roster, WorkLog& log
   } else if (const auto* started = record.as<BroadcastStarted>()) {
     log.begin("broadcasts", {agent, started->number});
   } else if (const auto* delivered = record.as<BroadcastDelivered>()) {  // the first honest agent counts
-    if (roster.honest(event.agent)) log.end("broadcasts", {index(delivered->origin), delivered->number});
+    if (roster.truthful(event.agent)) log.end("broadcasts", {index(delivered->origin), delivered->number});
   } else {
     return false;
   }

@@ -22,10 +22,10 @@ struct Stage {
   std::unique_ptr<Checker> checker;
   std::uint64_t next = 0;
 
-  explicit Stage(std::string_view name) {
+  explicit Stage(std::string_view name, FaultClass fault = FaultClass::benign) {
     roster.add("replica", 4, "raft");
     roster.add("client", 1, "consensus_client");
-    roster.mark_faulty(agent(3));
+    roster.mark(agent(3), fault);
     Diagnostics diagnostics;
     checker = CheckerCatalog::configure(name, Value(), diagnostics)
                   .make({.roster = roster, .seed = 1, .heal_at = kStartOfRun, .stop_at = kStartOfRun + 100s});
@@ -65,7 +65,7 @@ struct Stage {
 TEST_CASE("who has lost its memory may decide and execute the same again, and nothing else") {
   for (const char* name : {"agreement", "integrity", "total_order"}) {
     CAPTURE(name);
-    Stage same(name), otherwise(name), liar(name);
+    Stage same(name), otherwise(name), liar(name, FaultClass::byzantine);
     for (Stage* stage : {&same, &otherwise, &liar}) {
       stage->execute(0, 1, kOne);
       stage->execute(3, 1, kOne);
@@ -87,7 +87,7 @@ TEST_CASE("who has lost its memory may decide and execute the same again, and no
 TEST_CASE("a client may believe those that only crash") {
   for (const bool lies : {false, true}) {
     CAPTURE(lies);
-    Stage stage("belief");
+    Stage stage("belief", lies ? FaultClass::byzantine : FaultClass::benign);
     stage.tell(kClient, RequestIssued{.request = 1, .digest = kOne});
     stage.execute(3, 1, kOne);
     stage.forget();

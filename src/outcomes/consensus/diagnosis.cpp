@@ -1,0 +1,149 @@
+#include "outcomes/consensus/diagnosis.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/component.hpp"
+#include "core/quorum.hpp"
+#include "core/units.hpp"
+#include "words/consensus/configured.hpp"
+#include "words/consensus/events.hpp"
+
+namespace conclave {
+
+ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline)
+    : roster_(facts.roster), estimate_(facts.estimate), timeline_(timeline), reached_(facts.roster.size()) {
+  for (const Group& group : roster_.groups())
+    for (const std::string_view protocol : {"pbft", "hotstuff", "tendermint", "raft"})
+      if (group.protocol == protocol && group.agents.count > 0) groups_.try_emplace(group.agents.first);
+}
+
+void ConsensusDiagnosis::observe(const Event& event) {
+  std::uint64_t& reached = reached_[index(event.agent)];
+  dispatch<Voted, Certified, Executed, Checkpointed, PhaseTimedOut>(
+      *event.record,
+      Overload{
+          [&](const Voted& voted) {
+            if (voted.sequence == 0 && voted.phase == "election")
+              replicas_of(event.agent).elections[voted.view].candidates.insert(voted.digest);
+          },
+          [&](const Certified& certified) {
+            if (certified.sequence == 0 && certified.phase == "election")
+              replicas_of(event.agent).elections[certified.view].won = true;
+          },
+          [&](const Executed& executed) {
+            if (std::exchange(reached, executed.sequence) == executed.sequence) return;
+            auto& slots = replicas_of(event.agent).first_executed;
+            if (slots.empty() || slots.back().first < reached) slots.emplace_back(reached, event.time);
+          },
+          [&](const Checkpointed& checkpointed) { reached = std::max(reached, checkpointed.sequence); },
+          [&](const PhaseTimedOut& timeout) {
+            const bool rounds_per_slot = roster_.group_of(event.agent).protocol == "tendermint";
+            if (timeout.phase != "fetch")
+              replicas_of(event.agent).timed_out.emplace(timeout.view, rounds_per_slot ? timeout.sequence : 0);
+          },
+      });
+}
+
+std::uint32_t ConsensusDiagnosis::tolerated(const Group& group) const {
+  const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+  const std::uint32_t n = group.agents.count;
+  if (protocol && protocol->crash_faults_only) return most_crashed(n);
+  return configured_option<std::uint32_t>(estimate_, group, "f").value_or(most_faulty(n));
+}
+
+std::vector<std::string> ConsensusDiagnosis::causes(Time end) const {
+  std::vector<std::string> causes;
+  for (const auto& [first, replicas] : groups_) {
+    const Group& group = roster_.group_of(first);
+    add_excess_faults(group, causes);
+    add_leader_changes(group, replicas, causes);
+    add_laggards(group, replicas, end, causes);
+  }
+  return causes;
+}
+
+void ConsensusDiagnosis::add_excess_faults(const Group& group, std::vector<std::string>& causes) const {
+  std::uint32_t byzantine = 0;
+  std::map<Time, int> changes{{kStartOfRun, 0}};  // of the number of replicas that are down
+  for (const AgentId id : group.agents) {
+    if (!roster_.truthful(id)) {
+      byzantine++;
+      continue;
+    }
+    Time counted_until = kStartOfRun;  // an agent's periods can overlap
+    for (const Downtime& downtime : timeline_.downtimes(id)) {
+      if (downtime.window.until <= counted_until) continue;
+      changes[std::max(downtime.window.from, counted_until)]++;
+      changes[downtime.window.until]--;
+      counted_until = downtime.window.until;
+    }
+  }
+  int down = 0, most_down = 0;
+  Time since = kStartOfRun;
+  for (const auto& [at, change] : changes) {
+    down += change;
+    if (down <= most_down) continue;
+    most_down = down;
+    since = at;
+  }
+  const std::uint32_t faulty = byzantine + static_cast<std::uint32_t>(most_down);
+  if (faulty > tolerated(group))
+    causes.push_back(fmt::format("{} of {} `{}` were {} at {}, and {} tolerates {} (`count`, `f`)", faulty,
+                                 group.agents.count, group.name,
+                                 byzantine == 0   ? "down"
+                                 : most_down == 0 ? "Byzantine"
+                                                  : "Byzantine or down",
+                                 rounded(since - kStartOfRun), group.protocol, tolerated(group)));
+  const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+  const auto amnesiacs =
+      std::count_if(group.agents.begin(), group.agents.end(), [&](AgentId id) { return timeline_.lost_state(id, {}); });
+  if (amnesiacs > 0 && ((protocol && protocol->crash_faults_only) || byzantine + amnesiacs > tolerated(group)))
+    causes.push_back(fmt::format("{} of {} `{}` restarted without state, which exceeds the fault model of {} (`state`)",
+                                 amnesiacs, group.agents.count, group.name, group.protocol));
+}
+
+void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& replicas,
+                                            std::vector<std::string>& causes) {
+  const std::string_view option = leader_timeout_option(group.protocol);
+  if (replicas.elections.empty()) {
+    if (const std::size_t views = replicas.timed_out.size(); views > 0)
+      causes.push_back(fmt::format("{} {}{} of `{}` timed out (`{}`)", views,
+                                   group.protocol == "tendermint" ? "round" : "view", views == 1 ? "" : "s", group.name,
+                                   option));
+    return;
+  }
+  std::size_t split = 0, unanswered = 0, won = 0;
+  for (const auto& [term, election] : replicas.elections)
+    (election.won ? won : election.candidates.size() > 1 ? split : unanswered)++;
+  const auto add = [&](std::size_t count, std::string_view evidence, std::string_view named) {
+    if (count > 0)
+      causes.push_back(
+          fmt::format("{} election{} of `{}` {} (`{}`)", count, count == 1 ? "" : "s", group.name, evidence, named));
+  };
+  add(split, "ended with split votes", "election_spread");
+  add(unanswered, "had one candidate but no majority", option);
+  add(won > 0 ? won - 1 : 0, "replaced a leader", option);
+}
+
+/// A replica is behind if it has been up, and has lacked a slot that others executed, for two leader timeouts.
+void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replicas, Time end,
+                                      std::vector<std::string>& causes) const {
+  const auto& slots = replicas.first_executed;
+  const Duration grace = std::max<Duration>(2 * leader_timeout(estimate_, group), std::chrono::seconds(1));
+  std::uint32_t behind = 0;
+  AgentId last = kNobody;
+  for (const AgentId id : group.agents) {
+    const auto lacked = std::upper_bound(slots.begin(), slots.end(), std::pair(reached_[index(id)], kNever));
+    if (lacked == slots.end() || !timeline_.live(id, end)) continue;
+    if (end - std::max(lacked->second, timeline_.up_since(id, end)) < grace) continue;
+    if (behind++ == 0 || reached_[index(id)] < reached_[index(last)]) last = id;
+  }
+  if (behind == 0) return;
+  causes.push_back(fmt::format("{} is up but has executed only up to slot {} of {}{}", roster_.name(last),
+                               reached_[index(last)], slots.back().first,
+                               behind > 1 ? fmt::format(", and {} more replicas are behind", behind - 1) : ""));
+}
+
+}  // namespace conclave

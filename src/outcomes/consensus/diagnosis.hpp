@@ -1,0 +1,52 @@
+// Collects the evidence of why consensus requests are late or incomplete. See Outcome::causes().
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/digest.hpp"
+#include "core/fault_timeline.hpp"
+
+namespace conclave {
+
+class ConsensusDiagnosis {
+ public:
+  /// Borrows the timeline, which its owner keeps up to date.
+  ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline);
+
+  /// Requires an event that a truthful agent has emitted.
+  void observe(const Event& event);
+  /// The causes that lie with the replicas.
+  std::vector<std::string> causes(Time end) const;
+  /// The number of faulty replicas that the group is configured to tolerate.
+  std::uint32_t tolerated(const Group& group) const;
+
+ private:
+  struct Election {
+    std::set<Digest> candidates;
+    bool won = false;
+  };
+  struct Replicas {
+    std::map<std::uint64_t, Election> elections;                  ///< by term
+    std::set<std::pair<std::uint64_t, std::uint64_t>> timed_out;  ///< views, with the slot if views count per slot
+    std::vector<std::pair<std::uint64_t, Time>> first_executed;   ///< slots in ascending order
+  };
+
+  void add_excess_faults(const Group& group, std::vector<std::string>& causes) const;
+  static void add_leader_changes(const Group& group, const Replicas& replicas, std::vector<std::string>& causes);
+  void add_laggards(const Group& group, const Replicas& replicas, Time end, std::vector<std::string>& causes) const;
+  Replicas& replicas_of(AgentId id) { return groups_[roster_.group_of(id).agents.first]; }
+
+  const Roster& roster_;
+  const NetworkEstimate& estimate_;
+  const FaultTimeline& timeline_;
+  std::map<AgentId, Replicas> groups_;  ///< by their first agents
+  std::vector<std::uint64_t> reached_;  ///< by agent: the last slot that its state includes
+};
+
+}  // namespace conclave

@@ -1,0 +1,33 @@
+// The options that a scenario gives to a group's protocol, for checkers and outcomes.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "core/estimate.hpp"
+#include "core/params.hpp"
+#include "core/roster.hpp"
+
+namespace conclave {
+
+/// Empty if the protocol has no such option of this type, or if the option has no value.
+template <class T>
+std::optional<T> configured_option(const NetworkEstimate& estimate, const Group& group, std::string_view option) {
+  const Value* options = estimate.options(group.name, group.protocol);
+  const Value* value = options ? options->find(option) : nullptr;
+  Diagnostics already_checked;
+  return value && value->is_scalar() ? ParamType<T>::read(*value, already_checked) : std::nullopt;
+}
+
+/// The option after which the protocol replaces a silent leader.
+inline std::string_view leader_timeout_option(std::string_view protocol) {
+  return protocol == "pbft" ? "view_timeout" : protocol == "raft" ? "election_timeout" : "timeout";
+}
+
+/// The time for which the group waits for a silent leader before any backoff; zero if it is not known.
+inline Duration leader_timeout(const NetworkEstimate& estimate, const Group& group) {
+  return configured_option<Duration>(estimate, group, leader_timeout_option(group.protocol)).value_or(Duration{}) +
+         configured_option<Duration>(estimate, group, "election_spread").value_or(Duration{});
+}
+
+}  // namespace conclave
