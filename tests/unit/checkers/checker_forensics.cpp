@@ -49,7 +49,9 @@ TEST_CASE("forensics: at least t + 1 of the liars are convicted when agreement b
     for (std::uint64_t seed = 1; seed <= 12; seed++) {
       CAPTURE(seed);
       for (const auto& [n, liars] : {std::pair(4u, 2u), std::pair(7u, 3u), std::pair(7u, 4u)}) {
-        const auto [agreement, forensics] = play(protocol, n, liars, seed);
+        const auto verdicts = play(protocol, n, liars, seed);
+        const auto& agreement = verdicts.agreement;
+        const auto& forensics = verdicts.forensics;
         CHECK_MESSAGE(forensics.holds, forensics.detail);
         if (agreement.holds) continue;
         broken++;
@@ -64,7 +66,9 @@ TEST_CASE("forensics: at least t + 1 of the liars are convicted when agreement b
 }
 
 TEST_CASE("forensics: while agreement holds nobody is convicted, and where nobody decides nothing is judged") {
-  const auto [agreement, forensics] = play("pbft", 4, 1, 1);
+  const auto verdicts = play("pbft", 4, 1, 1);
+  const auto& agreement = verdicts.agreement;
+  const auto& forensics = verdicts.forensics;
   CHECK(agreement.holds);
   CHECK_MESSAGE(forensics.holds, forensics.detail);
   CHECK(forensics.subject.agents.empty());
