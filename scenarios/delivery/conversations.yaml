@@ -15,4 +15,4 @@ faults:
   - { link: loss, probability: 20% }
   - { link: reorder, probability: 50%, spread: 30ms }
 stop_at: 20s
-checks: [delivery_integrity, no_duplication, { sender_belief: { within: 5s } }, bounded_buffers, { conservation: { within: 15s, complete: true } }]
+checks: [delivery_integrity, no_duplication, fifo_order, key_order, causal_order, { sender_belief: { within: 5s } }, bounded_buffers, { conservation: { within: 15s, complete: true } }]

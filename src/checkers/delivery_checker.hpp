@@ -21,7 +21,8 @@ struct DeliveryCheckerOptions {
 template <class Options>
 Params<Options> delivery_checker_params() {
   return Params<Options>()
-      .add("faulty", &Options::faulty, "also check messages from and to faulty agents, to show the effect of a fault")
+      .add("faulty", &Options::faulty,
+           "also check Byzantine agents, and excuse no downtime or lost state, to show the effect of a fault")
       .add("group", &Options::group, "check only messages between members of this group; all agents if not given");
 }
 
@@ -43,7 +44,7 @@ class DeliveryChecker : public Checker {
         judged_(options.group ? roster_.find(*options.group)->agents : AgentRange{agent(0), roster_.size()}),
         faulty_(options.faulty) {}
 
-  bool judges(AgentId id) const { return judged_.contains(id) && (faulty_ || roster_.honest(id)); }
+  bool judges(AgentId id) const { return judged_.contains(id) && (faulty_ || roster_.truthful(id)); }
   const Roster& roster() const { return roster_; }
   /// What happened to somebody's message in this event.
   static Subject about(const Event& event, const MessageName& message) {

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "checkers/delivery_checker.hpp"
+#include "checkers/delivery_scope.hpp"
 #include "words/delivery/copy_book.hpp"
 
 namespace conclave {
@@ -15,9 +16,12 @@ class OrderChecker : public DeliveryChecker {
  public:
   void observe(const Event& event) final {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
-      if (judges(event.agent)) book_.submit(event.agent, *submitted, {lane_of(*submitted), false});
+      const bool exempt = !scope_.covers(event.agent, submitted->conversation);
+      if (judges(event.agent)) book_.submit(event.agent, *submitted, {lane_of(*submitted), exempt});
     } else if (const auto* received = event.record->as<MessageReceived>(); received && judges(event.agent)) {
       on_received(event, received->message);
+    } else if (incarnations_.observe(event)) {
+      std::erase_if(last_, [&](const auto& entry) { return std::get<0>(entry.first) == event.agent; });
     }
   }
   Verdict conclude(const RunEnd&) final {
@@ -26,14 +30,23 @@ class OrderChecker : public DeliveryChecker {
   }
 
  protected:
-  OrderChecker(std::string_view what, const DeliveryCheckerOptions& options, const RunFacts& facts)
-      : DeliveryChecker(options, facts), what_(what) {}
+  /// `orders` are those of the layer `conversations` that guarantee this order.
+  OrderChecker(std::string_view what, const DeliveryCheckerOptions& options, const RunFacts& facts,
+               std::initializer_list<std::string_view> orders = {})
+      : DeliveryChecker(options, facts),
+        what_(what),
+        scope_(facts, orders),
+        incarnations_(facts.roster, options.faulty) {}
   virtual std::uint32_t lane_of(const MessageSubmitted& message) const = 0;
 
  private:
   struct Copy {
     std::uint32_t lane = 0;
-    bool received = false;
+    bool received = false;  ///< or exempt from this order
+  };
+  struct Last {
+    std::uint64_t number = 0;
+    EventPlace in;
   };
 
   void on_received(const Event& event, const MessageName& message) {
@@ -41,18 +54,21 @@ class OrderChecker : public DeliveryChecker {
     if (!copy || copy->received) return;
     copy->received = true;
     received_++;
-    std::uint64_t& last = last_[{event.agent, message.author, copy->lane, message.life}];
-    if (message.number < last)
-      fail(fmt::format("{} was handed {} at {:.6f} s, after message {} of the same {}", roster().name(event.agent),
-                       text(message), seconds(event.time), last, what_),
-           about(event, message));
-    last = std::max(last, message.number);
+    Last& last = last_[{event.agent, message.author, copy->lane, message.life}];
+    if (message.number > last.number) return void(last = {message.number, event});
+    Subject both = about(event, message);
+    both.events.insert(both.events.begin(), last.in);
+    fail(fmt::format("{} was handed {} at {:.6f} s, after message {} of the same {}", roster().name(event.agent),
+                     text(message), seconds(event.time), last.number, what_),
+         std::move(both));
   }
 
   const std::string_view what_;
+  const ConversationScope scope_;
+  Incarnations incarnations_;
   CopyBook<Copy> book_;
   /// Number of the last message, by receiver, author, lane and life.
-  std::map<std::tuple<AgentId, AgentId, std::uint32_t, std::uint64_t>, std::uint64_t> last_;
+  std::map<std::tuple<AgentId, AgentId, std::uint32_t, std::uint64_t>, Last> last_;
   std::uint64_t received_ = 0;
 };
 

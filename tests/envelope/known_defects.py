@@ -24,19 +24,11 @@ def with_behaviour(result: Result, *behaviours: str) -> set[str]:
             if "behaviour" in fault and (not behaviours or fault["behaviour"] in behaviours)}
 
 
-def too_few_peers_count_as_honest(result: Result) -> bool:
-    needed = 3 if "common_order" in result.case.scenario["checks"] else 2
-    honest = int(result.case.scenario["agents"][0]["count"]) - len(with_behaviour(result))
-    return "traffic" in result.case.features and honest < needed <= honest + len(with_behaviour(result, "pause", "crash_recover"))
-
-
 def an_elector_counts_as_faulty(result: Result) -> bool:
     return any(f"member[{rank}]" in with_behaviour(result) for rank in range(3))
 
 
 KNOWN_DEFECTS: tuple[KnownDefect, ...] = (
-    KnownDefect("delivery checkers exclude agents that only pause or restart, and then have nothing to check",
-                r"\w+: (nothing was judged|no message was (submitted|received by two agents))", too_few_peers_count_as_honest),
     KnownDefect("`capacity` ignores a root that only pauses, restarts or crashes later, and then has nothing to check",
                 r"capacity: no role has been given", an_elector_counts_as_faulty),
 )

@@ -5,20 +5,22 @@
 // overtaken.
 //
 // The checker keeps vector clocks of its own, by true names: clock[a] counts the messages of a that an agent knows of.
-// For each receiver it joins the clocks of all messages that were handed over; a message that comes when the join
-// already covers its number has been overtaken.
+// An agent's clock joins the clocks of all messages that it was handed; a message that comes when the join already
+// covers its number has been overtaken. Each incarnation of an author has an entry of its own, and an agent that loses
+// its state starts with an empty clock.
 
 #include <map>
-#include <memory>
+#include <utility>
 #include <vector>
 
 #include "checkers/delivery_checker.hpp"
+#include "checkers/delivery_scope.hpp"
 #include "words/delivery/copy_book.hpp"
 
 namespace conclave {
 namespace {
 
-/// A clock has an entry for each agent, and each message has a clock.
+/// A clock has an entry for each agent, and each message in flight has a clock.
 constexpr std::uint32_t kAgentsMax = 2'000;
 
 class CausalOrder final : public DeliveryChecker {
@@ -31,9 +33,10 @@ class CausalOrder final : public DeliveryChecker {
   };
   CausalOrder(const Options& options, const RunFacts& facts)
       : DeliveryChecker(options, facts),
-        knows_(facts.roster.size(), Clock(facts.roster.size(), 0)),
-        handed_(facts.roster.size(), Clock(facts.roster.size(), 0)),
-        lives_(facts.roster.size(), 0) {}
+        scope_(facts, {"causal"}),
+        incarnations_(facts.roster, options.faulty),
+        knows_(facts.roster.size()),
+        raised_by_(facts.roster.size()) {}
 
   static void check(const Options& options, const RunFacts& facts, const Value& written, Diagnostics& diagnostics) {
     DeliveryChecker::check(options, facts, written, diagnostics);
@@ -48,6 +51,8 @@ class CausalOrder final : public DeliveryChecker {
       if (judges(event.agent)) on_submitted(event, *submitted);
     } else if (const auto* received = event.record->as<MessageReceived>(); received && judges(event.agent)) {
       on_received(event, received->message);
+    } else if (incarnations_.observe(event)) {
+      knows_[index(event.agent)].clear();
     }
   }
 
@@ -57,19 +62,34 @@ class CausalOrder final : public DeliveryChecker {
   }
 
  private:
-  using Clock = std::vector<std::uint64_t>;
+  /// Missing entries are 0.
+  using Clock = std::vector<std::uint32_t>;
+  struct Stamp {
+    Clock clock;                ///< released when no receiver is left
+    std::uint32_t entry = 0;    ///< of its author in all clocks
+    std::uint32_t awaited = 0;  ///< copies that have not been received
+  };
+  struct Delivery {
+    Time at;
+    std::uint64_t event = 0;
+  };
   struct Copy {
-    std::uint32_t clock = 0;  ///< position in clocks_
-    bool received = false;
+    std::uint32_t stamp = 0;  ///< position in stamps_
+    bool received = false;    ///< or exempt from causal order
   };
 
   void on_submitted(const Event& event, const MessageSubmitted& submitted) {
+    if (!scope_.covers(event.agent, submitted.conversation))
+      return void(book_.submit(event.agent, submitted, {0, true}));
+    const auto unused = static_cast<std::uint32_t>(entries_.size());
+    const std::uint32_t entry = entries_.try_emplace({event.agent, submitted.life}, unused).first->second;
     Clock& own = knows_[index(event.agent)];
-    // An author without memory begins again: its earlier life is another author, of whom this checker knows no order.
-    if (submitted.life != lives_[index(event.agent)]) return;
-    own[index(event.agent)] = submitted.number;
-    clocks_.push_back(std::make_shared<const Clock>(own));
-    book_.submit(event.agent, submitted, {static_cast<std::uint32_t>(clocks_.size() - 1), false});
+    if (own.size() <= entry) own.resize(entry + 1);
+    own[entry] = static_cast<std::uint32_t>(submitted.number);
+    Stamp stamp{own, entry, 0};
+    submitted.to.each(event.agent, [&](AgentId to) { stamp.awaited += judges(to); });
+    stamps_.push_back(std::move(stamp));
+    book_.submit(event.agent, submitted, {static_cast<std::uint32_t>(stamps_.size() - 1), false});
   }
 
   void on_received(const Event& event, const MessageName& message) {
@@ -77,23 +97,35 @@ class CausalOrder final : public DeliveryChecker {
     if (!copy || copy->received) return;
     copy->received = true;
     received_++;
-    Clock& handed = handed_[index(event.agent)];
-    if (handed[index(message.author)] >= message.number)
+    Stamp& stamp = stamps_[copy->stamp];
+    Clock& own = knows_[index(event.agent)];
+    if (own.size() < stamp.clock.size()) own.resize(stamp.clock.size());
+    std::vector<Delivery>& raised_by = raised_by_[index(event.agent)];
+    raised_by.resize(own.size());
+    if (own[stamp.entry] >= message.number) {
+      Subject both = about(event, message);
+      const Delivery& dependent = raised_by[stamp.entry];
+      both.events.insert(both.events.begin(), place_of(dependent.at, event.agent, dependent.event));
       fail(fmt::format("{} was handed {} at {:.6f} s, after a message that depends on it", roster().name(event.agent),
                        text(message), seconds(event.time)),
-           about(event, message));
-    join(handed, *clocks_[copy->clock]);
-    join(knows_[index(event.agent)], *clocks_[copy->clock]);
+           std::move(both));
+    }
+    const std::uint32_t* theirs = stamp.clock.data();
+    std::uint32_t* ours = own.data();
+    for (std::size_t i = 0, size = stamp.clock.size(); i < size; i++) {
+      if (theirs[i] <= ours[i]) continue;
+      ours[i] = theirs[i];
+      raised_by[i] = {event.time, event.number};
+    }
+    if (--stamp.awaited == 0) stamp.clock = Clock();
   }
 
-  static void join(Clock& into, const Clock& other) {
-    for (std::size_t i = 0; i < into.size(); i++) into[i] = std::max(into[i], other[i]);
-  }
-
-  std::vector<Clock> knows_;   ///< by agent: what has happened before its next message
-  std::vector<Clock> handed_;  ///< by agent: what has happened before the messages that it was handed, these included
-  std::vector<std::uint64_t> lives_;
-  std::vector<std::shared_ptr<const Clock>> clocks_;  ///< of messages
+  const ConversationScope scope_;
+  Incarnations incarnations_;
+  std::map<std::pair<AgentId, std::uint64_t>, std::uint32_t> entries_;  ///< by author and life
+  std::vector<Clock> knows_;                      ///< by agent: the messages that happened before its next one
+  std::vector<std::vector<Delivery>> raised_by_;  ///< the last delivery that raised each entry of knows_
+  std::vector<Stamp> stamps_;
   CopyBook<Copy> book_;
   std::uint64_t received_ = 0;
 };

@@ -1,11 +1,15 @@
-// Conservation: no message between honest agents goes missing without anybody knowing. Of each copy that was submitted
+// Conservation: no message between truthful agents goes missing without anybody knowing. Of each copy that was
+// submitted
 //
 //   submitted = received + given up, and its sender was told + in flight
 //
-// and in flight is only what was submitted (or the network healed) less than `within` ago.
-// With `complete: true` nothing that is submitted from heal_at on may be given up either.
+// Each copy must be received or given up by its deadline: `within` after it was submitted, the network healed, or its
+// sender or receiver was last down. A copy has no deadline if one of them stays down or its sender loses its state.
+// With `complete: true` nothing that is submitted from heal_at on may be given up either, except for such downtime.
 
 #include "checkers/delivery_checker.hpp"
+#include "core/fault_timeline.hpp"
+#include "core/units.hpp"
 #include "words/delivery/copy_book.hpp"
 
 namespace conclave {
@@ -19,7 +23,9 @@ class Conservation final : public DeliveryChecker {
     static const ParamTable& params() {
       static const auto table = delivery_checker_params<Options>()
                                     .add("within", &Options::within,
-                                         "time in which a message must be received or given up", {.least = Duration(1)})
+                                         "time in which a message must be received or given up; it restarts at "
+                                         "`heal_at` and after downtime of the sender or receiver",
+                                         {.least = Duration(1)})
                                     .add("complete", &Options::complete,
                                          "also require that no message submitted from `heal_at` on is given up");
       return table;
@@ -29,45 +35,50 @@ class Conservation final : public DeliveryChecker {
       : DeliveryChecker(options, facts),
         within_(options.within),
         complete_(options.complete),
-        heal_at_(facts.heal_at) {}
+        excuses_(!options.faulty),
+        heal_at_(facts.heal_at),
+        timeline_(facts.roster) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
-    if (!judges(event.agent)) return;
+    if (timeline_.observe(event) || event.kind != EventKind::emitted || !judges(event.agent)) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       book_.submit(event.agent, *submitted, {event.time, static_cast<std::uint32_t>(event.number)});
     } else if (const auto* received = event.record->as<MessageReceived>()) {
-      if (Copy* copy = book_.find(received->message, event.agent)) copy->received = true;
+      Copy* copy = book_.find(received->message, event.agent);
+      if (!copy) return;
+      check_time(event, received->message, event.agent, *copy, "received");
+      copy->received = true;
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
-      if (Copy* copy = book_.find({event.agent, settled->life, settled->number}, settled->to)) copy->given_up = true;
+      const MessageName message{event.agent, settled->life, settled->number};
+      Copy* copy = book_.find(message, settled->to);
+      if (!copy || !judges(settled->to)) return;
+      check_time(event, message, settled->to, *copy, "given up");
+      copy->given_up = true;
+      const TimeWindow open{copy->at, event.time + Duration(1)};
+      copy->excused = excuses_ && event.time <= deadline(event.agent, settled->to, copy->at) &&
+                      (timeline_.was_down(event.agent, open) || timeline_.was_down(settled->to, open));
     }
   }
 
   Verdict conclude(const RunEnd& end) override {
-    std::uint64_t submitted = 0, received = 0, given_up = 0, in_flight = 0;
+    Totals totals;
     book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
-      if (!judges(to)) return;
-      const auto about = [&]() -> Subject {
-        return {{message.author, to}, {{"message", message.number}}, {place_of(copy.at, message.author, copy.event)}};
-      };
-      submitted++;
-      const Time due = std::max(copy.at, heal_at_) + within_;
-      if (copy.received) return void(received++);
-      if (copy.given_up) {
-        given_up++;
-        if (complete_ && copy.at >= heal_at_)
-          fail(fmt::format("{} to {} was given up", text(message), roster().name(to)), about());
-      } else if (due > end.at) {
-        in_flight++;
-      } else {
-        fail(fmt::format("{} to {}, submitted at {:.6f} s, was neither received nor given up by {:.6f} s",
-                         text(message), roster().name(to), seconds(copy.at), seconds(due)),
-             about());
-      }
+      if (judges(to)) count(message, to, copy, end.at, totals);
     });
-    if (submitted == 0) return {false, "no message was submitted", 0};
-    return verdict(fmt::format("{} submitted = {} received + {} given up + {} in flight", submitted, received, given_up,
-                               in_flight),
-                   submitted);
+    if (totals.submitted == 0) return {false, "no message was submitted", 0};
+    if (late_ > 0) {
+      Verdict first = first_late_.verdict({});
+      fail(late_ == 1 ? first.detail : fmt::format("{} ({} were late)", first.detail, late_), std::move(first.subject));
+    }
+    std::string detail = fmt::format("{} submitted = {} received + {} given up + {} in flight", totals.submitted,
+                                     totals.received, totals.given_up, totals.in_flight);
+    if (totals.excused > 0) detail += fmt::format(" + {} whose sender or receiver failed", totals.excused);
+    if (totals.in_flight > 0 && end.at < heal_at_ + within_)
+      detail += fmt::format("; the run ended before `within` ({}) had passed, so no missing message was checked",
+                            conclave::text(within_));
+    return verdict(std::move(detail), totals.submitted - totals.in_flight - totals.excused);
   }
 
  private:
@@ -76,12 +87,68 @@ class Conservation final : public DeliveryChecker {
     std::uint32_t event = 0;  ///< the author's, in which it was submitted
     bool received = false;
     bool given_up = false;
+    bool excused = false;  ///< it was given up because its sender or receiver was down
   };
+  struct Totals {
+    std::uint64_t submitted = 0, received = 0, given_up = 0, in_flight = 0, excused = 0;
+  };
+
+  static Subject subject(const MessageName& message, AgentId to, const Copy& copy) {
+    return {{message.author, to}, {{"message", message.number}}, {place_of(copy.at, message.author, copy.event)}};
+  }
+
+  /// kNever if the copy need not arrive. Downtime that begins after the deadline does not extend it.
+  Time deadline(AgentId author, AgentId to, Time submitted) const {
+    Time due = std::max(submitted, heal_at_) + within_;
+    for (Time before = kNever; excuses_ && due != before;) {
+      before = due;
+      for (const AgentId end : {author, to})
+        for (const Downtime& downtime : timeline_.downtimes(end)) {
+          if (downtime.window.from > due || downtime.window.until <= submitted) continue;
+          if (downtime.window.until == kNever || (end == author && downtime.state_lost)) return kNever;
+          due = std::max(due, downtime.window.until + within_);
+        }
+    }
+    return due;
+  }
+
+  /// The copy is received or given up in this event. Only the first of the two must meet the deadline.
+  void check_time(const Event& event, const MessageName& message, AgentId to, const Copy& copy, std::string_view how) {
+    if (copy.received || copy.given_up || event.time <= copy.at + within_) return;
+    const Time due = deadline(message.author, to, copy.at);
+    if (event.time <= due || late_++ > 0) return;
+    Subject about = subject(message, to, copy);
+    about.events.emplace_back(event);
+    first_late_.note(
+        fmt::format("{} to {}, submitted at {:.6f} s, was {} at {:.6f} s, but `within` allows {:.6f} s", text(message),
+                    roster().name(to), seconds(copy.at), how, seconds(event.time), seconds(due)),
+        std::move(about));
+  }
+
+  void count(const MessageName& message, AgentId to, const Copy& copy, Time end, Totals& totals) {
+    totals.submitted++;
+    if (copy.received) return void(totals.received++);
+    if (copy.given_up) {
+      totals.given_up++;
+      if (complete_ && copy.at >= heal_at_ && !copy.excused)
+        fail(fmt::format("{} to {} was given up", text(message), roster().name(to)), subject(message, to, copy));
+      return;
+    }
+    const Time due = deadline(message.author, to, copy.at);
+    if (due > end) return void((due == kNever ? totals.excused : totals.in_flight)++);
+    fail(fmt::format("{} to {}, submitted at {:.6f} s, was neither received nor given up by {:.6f} s", text(message),
+                     roster().name(to), seconds(copy.at), seconds(due)),
+         subject(message, to, copy));
+  }
 
   const Duration within_;
   const bool complete_;
+  const bool excuses_;  ///< downtime and lost state
   const Time heal_at_;
+  FaultTimeline timeline_;
   CopyBook<Copy> book_;
+  std::uint64_t late_ = 0;
+  Violation first_late_;
 };
 
 const bool registered = CheckerCatalog::add<Conservation>(

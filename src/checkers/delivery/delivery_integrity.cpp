@@ -5,8 +5,8 @@
 #include <set>
 #include <vector>
 
-#include "checkers/crash_faults.hpp"
 #include "checkers/delivery_checker.hpp"
+#include "core/fault_events.hpp"
 
 namespace conclave {
 namespace {
@@ -17,7 +17,7 @@ class DeliveryIntegrity final : public DeliveryChecker {
 
   void observe(const Event& event) override {
     if (const auto* fault = event.record->as<FaultInjected>()) {
-      if (!only_crashes(*fault)) liars_.insert(event.agent);
+      if (fault_class_of(fault->behaviour) == FaultClass::byzantine) liars_.insert(event.agent);
     } else if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       std::vector<Written>& all = written_[{event.agent, submitted->life}];
       if (submitted->number == all.size() + 1) all.push_back({submitted->content, submitted->to});

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "checkers/delivery_checker.hpp"
+#include "checkers/delivery_scope.hpp"
 #include "words/delivery/copy_book.hpp"
 
 namespace conclave {
@@ -18,12 +19,13 @@ class DependencyOrder final : public DeliveryChecker {
       return table;
     }
   };
-  DependencyOrder(const Options& options, const RunFacts& facts) : DeliveryChecker(options, facts) {}
+  DependencyOrder(const Options& options, const RunFacts& facts)
+      : DeliveryChecker(options, facts), scope_(facts, {"dependencies"}) {}
 
   void observe(const Event& event) override {
     if (!judges(event.agent)) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
-      book_.submit(event.agent, *submitted);
+      book_.submit(event.agent, *submitted, {.exempt = !scope_.covers(event.agent, submitted->conversation)});
       const MessageName name{event.agent, submitted->life, submitted->number};
       if (!submitted->requires_before.empty()) required_.emplace(name, submitted->requires_before);
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
@@ -42,18 +44,19 @@ class DependencyOrder final : public DeliveryChecker {
   struct Copy {
     bool received = false;
     bool given_up = false;
+    bool exempt = false;  ///< its conversation has another order
   };
 
   void on_received(const Event& event, const MessageName& message) {
     Copy* copy = book_.find(message, event.agent);
-    if (!copy || copy->received) return;
+    if (!copy || copy->received || copy->exempt) return;
     copy->received = true;
     received_++;
     const auto required = required_.find(message);
     if (required == required_.end()) return;
     for (const MessageName& before : required->second) {
       const Copy* needed = book_.find(before, event.agent);
-      if (!needed || needed->given_up) continue;
+      if (!needed || needed->given_up || needed->exempt) continue;
       met_ += needed->received;
       if (!needed->received)
         fail(fmt::format("{} was handed {} at {:.6f} s before {}, which it requires", roster().name(event.agent),
@@ -62,6 +65,7 @@ class DependencyOrder final : public DeliveryChecker {
     }
   }
 
+  const ConversationScope scope_;
   CopyBook<Copy> book_;
   std::map<MessageName, std::vector<MessageName>> required_;
   std::uint64_t received_ = 0;

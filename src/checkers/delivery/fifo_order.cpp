@@ -13,7 +13,8 @@ class FifoOrder final : public OrderChecker {
       return table;
     }
   };
-  FifoOrder(const Options& options, const RunFacts& facts) : OrderChecker("conversation", options, facts) {}
+  FifoOrder(const Options& options, const RunFacts& facts)
+      : OrderChecker("conversation", options, facts, {"strict", "causal"}) {}
 
  protected:
   std::uint32_t lane_of(const MessageSubmitted& message) const override { return message.conversation; }

@@ -13,7 +13,7 @@ class KeyOrder final : public OrderChecker {
       return table;
     }
   };
-  KeyOrder(const Options& options, const RunFacts& facts) : OrderChecker("key", options, facts) {}
+  KeyOrder(const Options& options, const RunFacts& facts) : OrderChecker("key", options, facts, {"per_key"}) {}
 
  protected:
   std::uint32_t lane_of(const MessageSubmitted& message) const override { return message.key; }

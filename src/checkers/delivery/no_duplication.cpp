@@ -1,7 +1,8 @@
 // No duplication: nobody is handed the same message twice. Which message it is says its true name, not the number that
-// a layer has given it.
+// a layer has given it. A receiver that has lost its state may get a message again.
 
 #include "checkers/delivery_checker.hpp"
+#include "checkers/delivery_scope.hpp"
 #include "words/delivery/copy_book.hpp"
 
 namespace conclave {
@@ -15,20 +16,23 @@ class NoDuplication final : public DeliveryChecker {
       return table;
     }
   };
-  NoDuplication(const Options& options, const RunFacts& facts) : DeliveryChecker(options, facts) {}
+  NoDuplication(const Options& options, const RunFacts& facts)
+      : DeliveryChecker(options, facts), incarnations_(facts.roster, options.faulty) {}
 
   void observe(const Event& event) override {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       if (judges(event.agent)) book_.submit(event.agent, *submitted);
     } else if (const auto* received = event.record->as<MessageReceived>(); received && judges(event.agent)) {
-      bool* had = book_.find(received->message, event.agent);
+      std::uint8_t* had = book_.find(received->message, event.agent);
       if (!had) return;  // nothing that was submitted: the business of delivery_integrity
-      if (*had)
+      if (*had == incarnations_.of(event.agent))
         fail(fmt::format("{} was handed {} again at {:.6f} s", roster().name(event.agent), text(received->message),
                          seconds(event.time)),
              about(event, received->message));
-      received_ += !*had;
-      *had = true;
+      received_ += *had == 0;
+      *had = incarnations_.of(event.agent);
+    } else {
+      incarnations_.observe(event);
     }
   }
 
@@ -37,7 +41,8 @@ class NoDuplication final : public DeliveryChecker {
   }
 
  private:
-  CopyBook<bool> book_;
+  Incarnations incarnations_;
+  CopyBook<std::uint8_t> book_;  ///< the incarnation of the receiver that last got the copy; 0 if none did
   std::uint64_t received_ = 0;
 };
 

@@ -10,11 +10,15 @@
 #include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/component.hpp"
 #include "core/duration_histogram.hpp"
+#include "core/estimate.hpp"
+#include "core/fault_timeline.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
+#include "outcomes/delivery/delivery_causes.hpp"
 #include "outcomes/rates.hpp"
 #include "outcomes/values.hpp"
 #include "words/delivery/copy_book.hpp"
@@ -33,6 +37,12 @@ class Moments {
     sum_ += value;
     squares_ += static_cast<Wide>(value) * value;
   }
+  /// Adds `count` values of which only the sums are known.
+  void add(std::uint64_t count, std::uint64_t sum, std::uint64_t squares) {
+    count_ += count;
+    sum_ += sum;
+    squares_ += squares;
+  }
   std::uint64_t count() const { return count_; }
   double mean() const { return count_ == 0 ? 0 : static_cast<double>(sum_) / static_cast<double>(count_); }
   /// Of the sample, not of its mean.
@@ -49,11 +59,38 @@ class Moments {
   Wide squares_ = 0;
 };
 
+/// What the events of a sender reveal about the end of its copies.
+struct SenderStack {
+  bool confirms = false;  ///< it reports each acknowledgement
+  bool silent = false;    ///< it does not, and each message of its reliable layer is one copy
+  bool carries = false;   ///< the messages of another family
+
+  SenderStack(const Group& group, const NetworkEstimate& estimate) {
+    const auto options = [&](std::string_view layer) { return estimate.options(group.name, layer); };
+    const auto is = [](const Value* layer, std::string_view key, std::string_view text) {
+      const Value* value = layer ? layer->find(key) : nullptr;
+      return value && value->text == text;
+    };
+    const Value* reliable = options("exactly_once") ? options("exactly_once") : options("at_least_once");
+    confirms = is(reliable, "confirm", "true");
+    silent = reliable && !confirms && !options("sequencer") && !options("atomic_broadcast") &&
+             !is(options("causal"), "algorithm", "acknowledged");
+    carries = options("witness") != nullptr;
+  }
+};
+
 class DeliveryOutcome final : public Outcome {
  public:
-  DeliveryOutcome(const NoOptions&, const RunFacts&) {}
+  DeliveryOutcome(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), timeline_(facts.roster), causes_(facts.roster) {
+    for (const Group& group : roster_.groups())
+      stacks_.insert(stacks_.end(), group.agents.count, SenderStack(group, facts.estimate));
+  }
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
+    if (timeline_.observe(event) || event.kind != EventKind::emitted) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       on_submitted(event, *submitted);
     } else if (const auto* received = event.record->as<MessageReceived>()) {
@@ -77,7 +114,7 @@ class DeliveryOutcome final : public Outcome {
             {"confirmed", confirmed_},
             {"given_up", given_up_},
             {"given_up_but_delivered", given_up_but_delivered()},
-            {"unsettled", copies_ - std::min(copies_, confirmed_ + given_up_)},
+            {"unsettled", unsettled()},
             {"refused", refused_},
             {"violations", violations_},
             {"held", held_},
@@ -92,7 +129,7 @@ class DeliveryOutcome final : public Outcome {
               {"worst", histogram_.most().count()},
               {"quantiles_within", DurationHistogram::kWithin}}},
             {"complete_ns", complete().value()},
-            {"attempts", attempts_.value()},
+            {"attempts", attempts().value()},
             {"asked", asked_},
             {"over_time", over_time(end)}};
   }
@@ -108,12 +145,39 @@ class DeliveryOutcome final : public Outcome {
     return text;
   }
 
+  std::vector<WorkCount> work(const RunEnd& end) const override {
+    WorkCount work{"messages"};
+    each_copy_of_work(end, [&](const MessageName&, AgentId, const Copy& copy) {
+      work.offered++;
+      work.completed += copy.receipts > 0;
+      work.failed += copy.receipts == 0 && copy.given_up;
+    });
+    return {work};
+  }
+
+  std::vector<std::string> causes(const RunEnd& end) const override {
+    MissingCopies missing;
+    each_copy_of_work(end, [&](const MessageName& message, AgentId to, const Copy& copy) {
+      if (copy.receipts > 0 || copy.given_up) return;
+      const TimeWindow since = since_submission(copy, end);
+      if (timeline_.down(to, end.at)) {
+        missing.receiver_down++;
+      } else if (timeline_.down(message.author, end.at) || timeline_.lost_state(message.author, since)) {
+        missing.sender_failed++;
+      }
+    });
+    return causes_.clauses(missing);
+  }
+
  private:
   struct Copy {
     std::int64_t nanoseconds;  ///< when it was submitted; once it is received, how long it took
     std::uint32_t receipts = 0;
     bool given_up = false;
+    bool confirmed = false;
   };
+  /// A message of another family counts as missing after this time, or twice the worst latency if that is longer.
+  static constexpr Duration kInFlightFor = std::chrono::seconds(1);
   /// `ended`: received or given up, whatever came first.
   enum Kind : std::size_t { kWritten, kReceived, kRepeated, kGivenUp, kEnded, kKinds };
 
@@ -122,6 +186,7 @@ class DeliveryOutcome final : public Outcome {
     const std::uint64_t before = copies_;
     submitted.to.each(event.agent, [&](AgentId) { copies_++; });
     rates_.add(kWritten, event.time, copies_ - before);
+    causes_.submitted(event.agent, copies_ - before);
     book_.submit(event.agent, submitted, {nanoseconds(event.time)});
   }
 
@@ -139,16 +204,21 @@ class DeliveryOutcome final : public Outcome {
 
   void on_settled(const Event& event, const MessageSettled& settled) {
     attempts_.add(settled.attempts);
-    if (settled.state == "delivered") return void(confirmed_++);
+    Copy* copy = book_.find({event.agent, settled.life, settled.number}, settled.to);
+    if (settled.state == "delivered") {
+      if (copy) copy->confirmed = true;
+      return void(confirmed_++);
+    }
     given_up_++;
     rates_.add(kGivenUp, event.time);
-    Copy* copy = book_.find({event.agent, settled.life, settled.number}, settled.to);
     if (!copy || std::exchange(copy->given_up, true)) return;
     if (copy->receipts == 0) rates_.add(kEnded, event.time);
   }
 
   void on_layer(const Event& event) {
     const Record& record = *event.record;
+    causes_.observe(event);
+    if (stacks_[index(event.agent)].silent) count_further_attempts(record);
     if (record.as<Retransmitted>()) retransmissions_++, rates_.add(kRepeated, event.time);
     if (const auto* asked = record.as<MessageAsked>()) asked_[asked->state]++;
     if (const auto* dead = record.as<DeadLettered>()) (dead->state == "expired" ? expired_ : dead_lettered_)++;
@@ -162,6 +232,61 @@ class DeliveryOutcome final : public Outcome {
       std::uint64_t& highest = buffers_[level->buffer];
       highest = std::max(highest, level->level);
     }
+  }
+
+  /// Sums the attempts beyond the first, and their share of the squares, of copies that are not given up.
+  void count_further_attempts(const Record& record) {
+    if (const auto* again = record.as<Retransmitted>()) {
+      further_attempts_ += 1;
+      further_squares_ += 2 * std::int64_t{again->attempt} - 1;
+    } else if (const auto* dead = record.as<DeadLettered>(); dead && dead->attempts > 0) {
+      further_attempts_ -= dead->attempts - 1;
+      further_squares_ -= std::int64_t{dead->attempts} * dead->attempts - 1;
+    }
+  }
+
+  /// Without `confirm` no event reports an acknowledgement, so the attempts follow from the retransmissions.
+  Moments attempts() const {
+    std::uint64_t count = 0;
+    book_.each([&](const MessageName& message, AgentId, const Copy& copy) {
+      count += stacks_[index(message.author)].silent && !copy.given_up;
+    });
+    const auto with = [&](std::int64_t more) {
+      return count + static_cast<std::uint64_t>(std::max<std::int64_t>(more, 0));
+    };
+    Moments all = attempts_;
+    if (count > 0) all.add(count, with(further_attempts_), with(further_squares_));
+    return all;
+  }
+
+  /// Copies that are neither given up nor confirmed. If their sender asks for no confirmations, receipt settles them.
+  std::uint64_t unsettled() const {
+    std::uint64_t count = 0;
+    book_.each([&](const MessageName& message, AgentId, const Copy& copy) {
+      count += !copy.given_up && !copy.confirmed && (copy.receipts == 0 || stacks_[index(message.author)].confirms);
+    });
+    return count;
+  }
+
+  /// Requires a copy that has not been received.
+  static TimeWindow since_submission(const Copy& copy, const RunEnd& end) {
+    return {Time(Duration(copy.nanoseconds)), end.at + Duration(1)};
+  }
+
+  /// Visits the copies between truthful agents. Another family reports its own work, and sends heartbeats until the
+  /// run ends. So its missing messages count only if they are overdue and neither end was down.
+  template <class Visit>
+  void each_copy_of_work(const RunEnd& end, Visit&& visit) const {
+    const Duration in_flight_for = std::max(kInFlightFor, 2 * histogram_.most());
+    book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
+      if (!roster_.truthful(message.author) || !roster_.truthful(to)) return;
+      if (copy.receipts == 0 && stacks_[index(message.author)].carries) {
+        const TimeWindow since = since_submission(copy, end);
+        if (!copy.given_up && since.from + in_flight_for > end.at) return;
+        if (timeline_.was_down(to, since) || timeline_.was_down(message.author, since)) return;
+      }
+      visit(message, to, copy);
+    });
   }
 
   std::uint64_t given_up_but_delivered() const {
@@ -206,6 +331,11 @@ class DeliveryOutcome final : public Outcome {
             {"in_flight", std::move(in_flight)}};
   }
 
+  const Roster& roster_;
+  FaultTimeline timeline_;
+  DeliveryCauses causes_;
+  std::vector<SenderStack> stacks_;  ///< by agent
+  std::int64_t further_attempts_ = 0, further_squares_ = 0;
   CopyBook<Copy> book_;
   Rates<kKinds> rates_;
   std::uint64_t messages_ = 0, copies_ = 0, delivered_ = 0, duplicates_ = 0;

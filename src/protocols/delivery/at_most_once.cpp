@@ -61,6 +61,7 @@ class AtMostOnce final : public Layer {
   struct Incoming {
     std::uint64_t epoch = 0;
     DedupWindow window;
+    std::uint64_t skipped = 0;  ///< the window last passed over missing numbers up to here
   };
 
   void on_envelope(const View& view, AgentId from, const DeliveryEnvelope& envelope, Outbox& out) {
@@ -68,9 +69,15 @@ class AtMostOnce final : public Layer {
     if (envelope.epoch < incoming.epoch)
       return out.emit(violation("stale_epoch", from, incoming.epoch, envelope.epoch));
     if (envelope.epoch > incoming.epoch) incoming = Incoming{envelope.epoch, DedupWindow(window_)};
-    if (envelope.sequence > window_) incoming.window.raise(envelope.sequence - window_);
-    if (incoming.window.judge(envelope.sequence) != DedupWindow::Verdict::fresh)
-      return out.emit(violation("duplicate", from, incoming.window.low() + 1, envelope.sequence));
+    if (envelope.sequence > window_ && envelope.sequence - window_ > incoming.window.low()) {
+      incoming.skipped = envelope.sequence - window_;
+      incoming.window.raise(incoming.skipped);
+    }
+    if (incoming.window.judge(envelope.sequence) != DedupWindow::Verdict::fresh) {
+      const bool too_old = envelope.sequence <= incoming.skipped;
+      return out.emit(
+          violation(too_old ? "regression" : "duplicate", from, incoming.window.low() + 1, envelope.sequence));
+    }
     incoming.window.mark(envelope.sequence);
     forward(view, Message{from, envelope.body}, out);
   }

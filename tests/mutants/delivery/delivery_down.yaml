@@ -1,5 +1,5 @@
-# A receiver is down from the beginning, and what waits for it has little room.
-title: a receiver that is down
+# A receiver is unreachable almost from the beginning, and what waits for it has little room.
+title: an unreachable receiver
 seed: 7
 platform: { star: { hosts: 3, latency: 500us } }
 agents:
@@ -10,7 +10,7 @@ agents:
     traffic: { to: sink, pattern: all }
     workload: { requests: 50, every: 10ms }
   - { group: sink, count: 1, stack: [exactly_once, traffic] }
-outages:
-  - { host: host-2, at: 100ms }
+faults:
+  - { link: partition, between: [source, sink], from: 100ms }
 stop_at: 20s
 checks: [delivery_integrity, no_duplication, bounded_buffers, { conservation: { within: 10s } }]
