@@ -27,6 +27,14 @@ struct Choices<FalseWord> {
                                                                       {FalseWord::earlier, "earlier"}};
 };
 
+/// What has two instances. core/stack.cpp places the behaviour accordingly.
+enum class TwinScope { stack, protocol };
+template <>
+struct Choices<TwinScope> {
+  static constexpr std::pair<TwinScope, std::string_view> kNames[] = {{TwinScope::stack, "stack"},
+                                                                      {TwinScope::protocol, "protocol"}};
+};
+
 namespace {
 
 /// Some messages between the agent and some others.
@@ -69,6 +77,7 @@ constexpr std::size_t kAlterationsMax = 64;
 class SecondSelf final : public TwoInstances {
  public:
   struct Options : WindowOptions {
+    TwinScope wraps = TwinScope::stack;
     std::vector<Part> misses;
     std::vector<Part> tells;
     std::vector<Alteration> alters;
@@ -76,6 +85,9 @@ class SecondSelf final : public TwoInstances {
     static const ParamTable& params() {
       static const auto table =
           window_params<Options>()
+              .add("wraps", &Options::wraps,
+                   "`stack`: each instance has its own layers; `protocol`: both share the layers, and `alters` can "
+                   "change messages that travel in envelopes")
               .add("misses", &Options::misses, "messages that the second instance does not receive")
               .add("tells", &Options::tells, "messages that come from the second instance instead of the first")
               .add("alters", &Options::alters, "messages in which one field is altered")
@@ -118,9 +130,9 @@ class SecondSelf final : public TwoInstances {
     std::map<AgentId, std::uint64_t> met{};  ///< such messages so far, by who is at the other end
     bool covers(AgentId other, const Record& message) {
       if (!agents.empty() && std::find(agents.begin(), agents.end(), other) == agents.end()) return false;
-      if (!part.kinds.contains(message.type)) return false;
+      if (!part.kinds.matches(message)) return false;
       if (!part.when) return true;
-      return part.when->covers(message.meaning()) && (!part.when->nth || part.when->nth->contains(++met[other]));
+      return part.when->matches(message) && (!part.when->nth || part.when->nth->contains(++met[other]));
     }
   };
 

@@ -11,7 +11,7 @@
 #include "cli/style.hpp"
 #include "core/json.hpp"
 #include "explorer/exploration.hpp"
-#include "explorer/schedule_generator.hpp"
+#include "explorer/schedule_runner.hpp"
 #include "process/interrupt.hpp"
 
 namespace conclave {
@@ -32,18 +32,34 @@ constexpr std::array<std::string_view, kSituations> kGoalLabels{
     "quorums for two values in one slot",
 };
 
+constexpr unsigned kToleratedByProtocol = ~0u;
+
 struct ExploreCommand : ExplorationOptions {
-  std::uint64_t seconds = 0;
+  unsigned byzantine = kToleratedByProtocol;
+  bool reliable = false;
+  bool lossy = false;
   bool json = false;
 };
+
+/// "up to 1 Byzantine in `replica` (f = 2, 1 faulty in the scenario)"
+std::string model_text(const Json& report) {
+  const Json& model = report["fault_model"];
+  std::string text = fmt::format("up to {} Byzantine in `{}`", report["liars"].get<std::uint64_t>(),
+                                 model["group"].get<std::string>());
+  if (!model["f"].is_null()) {
+    const auto faulty = model["faulty"].get<std::uint64_t>();
+    text += fmt::format(" (f = {}{})", model["f"].get<std::uint64_t>(),
+                        faulty == 0 ? "" : fmt::format(", {} faulty in the scenario", faulty));
+  }
+  return model["links"] == "reliable" ? text + "; reliable links" : text;
+}
 
 void print(const Json& report) {
   const Style style(colour_allowed(stdout));
   fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n",
              report["schedules"].get<std::uint64_t>(), report["search_s"].get<double>(),
              report["all_single"] ? "all " : "", report["single"].get<std::uint64_t>(), kDeviationsMax);
-  fmt::print("{} distinct executions; up to {} Byzantine\n", report["kinds"].get<std::uint64_t>(),
-             report["liars"].get<std::uint64_t>());
+  fmt::print("{} distinct executions; {}\n", report["kinds"].get<std::uint64_t>(), model_text(report));
   std::size_t goal = 0;
   for (const Json& count : report["situations"])
     fmt::print("  {:>10}  {}\n", count.get<std::uint64_t>(), kGoalLabels.at(goal++));
@@ -64,23 +80,23 @@ void print(const Json& report) {
                found["compare"].get<std::string>());
 }
 
-int execute(const ExploreCommand& command) {
+int execute(ExploreCommand& command) {
+  if (command.reliable && command.lossy) throw UserError("--reliable and --lossy exclude each other");
+  if (command.reliable) command.faults.links = LinkAssumption::reliable;
+  if (command.lossy) command.faults.links = LinkAssumption::lossy;
+  if (command.byzantine != kToleratedByProtocol) command.faults.byzantine = command.byzantine;
   Progress progress(std::chrono::seconds(1));
-  const auto should_stop = [&](std::uint64_t schedules) {
+  const auto show = [&](std::uint64_t schedules) {
     progress.show([&] { return fmt::format("{} schedules", schedules); });
-    return interrupt_asked || (command.seconds > 0 && progress.seconds() >= static_cast<double>(command.seconds));
-  };
-  const auto finish = [&] {
-    progress.clear();
-    return progress.seconds();
   };
   std::optional<Json> report;
   try {
-    report = explore(command, {should_stop, finish});
+    report = explore(command, {[&] { return progress.seconds(); }, show});
   } catch (const InvalidScenario& error) {
     fmt::print(stderr, "{}", error.what());
     return kExitUsage;
   }
+  progress.clear();
   if (!report) return kExitInterrupted;
   command.json ? fmt::print("{}\n", json_line(*report)) : print(*report);
   if (report->contains("found")) return kExitCheckFailed;
@@ -102,13 +118,18 @@ void add_explore(const Command& app) {
       .between(1, 1000);
   explore
       .option("--byzantine,--liars", command->byzantine,
-              "maximum number of Byzantine agents (default: less than a third of the largest group)")
+              "maximum number of Byzantine agents (default: the protocol's f, less the scenario's faulty agents)")
       .between(0, kExploredAgentsMax);
+  explore
+      .option("--group", command->faults.group,
+              "the group to attack (default: the one that runs the protocol, not its clients)")
+      .of("NAME");
   explore.option("--seed", command->seed, "seed of the search (default: 1)").between(0, std::uint64_t{1} << 62);
   explore.jobs(command->jobs);
   explore.option("--method", command->method, "use a single search method (default: all)").one_of(kSearchMethods);
   explore.flag("--reliable", command->reliable,
                "delay messages instead of dropping them, for protocols that need reliable links");
+  explore.flag("--lossy", command->lossy, "drop messages even if the protocol assumes reliable links");
   explore.option("--state", command->state, "save progress to FILE, and resume from it if it exists").of("FILE");
   explore.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   explore.option("-o,--out,--output", command->out, "write the counterexample here (default: found.yaml)").of("FILE");

@@ -65,9 +65,9 @@ int execute(const ShrinkCommand& command) {
                                 suggestion(command.check, checks)));
   hear_interrupts();
   Progress progress(std::chrono::seconds(1));
-  const std::optional<ShrunkScenario> small = shrink_failure(*loaded.scenario, command, [&](std::uint64_t runs) {
-    progress.show([&] { return fmt::format("{} runs", runs); });
-  });
+  const std::optional<ShrunkScenario> small =
+      shrink_failure(*loaded.scenario, inputs, command,
+                     [&](std::uint64_t runs) { progress.show([&] { return fmt::format("{} runs", runs); }); });
   progress.clear();
   if (!small && interrupt_asked) return kExitInterrupted;
   if (!small) {

@@ -28,8 +28,10 @@ std::string_view family_of(std::string_view name, bool behaviour) {
 }
 
 /// How many layers of the stack are inside of a behaviour.
-std::size_t place_of(std::string_view behaviour, const std::vector<std::string>& stack) {
-  const std::string_view family = family_of(behaviour, true);
+std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vector<std::string>& stack) {
+  const Value* wraps = behaviour.options.is_map() ? behaviour.options.find("wraps") : nullptr;
+  if (wraps && wraps->text == "protocol") return 0;
+  const std::string_view family = family_of(behaviour.name, true);
   const auto speaks = [&](const std::string& element) { return family_of(element, false) == family; };
   const auto outermost = std::find_if(stack.begin(), stack.end(), speaks);
   return static_cast<std::size_t>(stack.end() - (outermost == stack.end() ? stack.begin() : outermost)) - 1;
@@ -42,7 +44,7 @@ StackPlan with_behaviours(const StackPlan& honest, const std::vector<std::string
   StackPlan plan{.protocol = honest.protocol, .layers = {}};
   for (std::size_t inside = 0; inside <= honest.layers.size(); inside++) {
     for (const BehaviourCatalog::Chosen* behaviour : behaviours)
-      if (place_of(behaviour->name, stack) == inside) plan.layers.push_back(behaviour->make);
+      if (place_of(*behaviour, stack) == inside) plan.layers.push_back(behaviour->make);
     if (inside < honest.layers.size()) plan.layers.push_back(honest.layers[inside]);
   }
   return plan;

@@ -1,7 +1,6 @@
 #include "explorer/counterexample_file.hpp"
 
 #include <utility>
-#include <variant>
 
 #include "core/user_error.hpp"
 #include "scenario/include.hpp"
@@ -12,6 +11,24 @@ namespace conclave {
 
 namespace fs = std::filesystem;
 
+namespace {
+
+void rename_file(Value& value, const std::string& name, const std::string& path) {
+  if (value.is_scalar() && value.text == name) value = Value::scalar(path, true);
+  for (Value& item : value.items) rename_file(item, name, path);
+  for (Value::Entry& entry : value.entries)
+    if (entry.key != "group" && entry.key != "stack") rename_file(entry.value, name, path);
+}
+
+/// The program that the entry of a group names with a folder, or nullptr.
+Value* program_path(Value& group) {
+  Value* program = group.is_map() ? group.find("program") : nullptr;
+  if (program && !program->items.empty()) program = &program->items.front();
+  return program && program->text.find('/') != std::string::npos ? program : nullptr;
+}
+
+}  // namespace
+
 Value own_document(const fs::path& file, const std::vector<std::string>& set) {
   std::string text = text_of_file(file);
   if (text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
@@ -21,11 +38,21 @@ Value own_document(const fs::path& file, const std::vector<std::string>& set) {
   return document;
 }
 
-void move_document(Value& document, const Scenario& scenario, const fs::path& out) {
-  if (const auto* platform = std::get_if<PlatformFile>(&scenario.platform))
-    document.find("platform")
-        ->set("file",
-              Value::scalar(fs::absolute(platform->path).lexically_proximate(fs::absolute(out).parent_path()), true));
+void move_document(Value& document, const Scenario& scenario, const InputRecord& inputs, const fs::path& out) {
+  const fs::path folder = fs::weakly_canonical(fs::absolute(out).parent_path());
+  Value& groups = *document.find("agents");
+  for (std::size_t i = 0; i < groups.items.size() && i < scenario.groups.size(); i++) {
+    Value* written = program_path(groups.items[i]);
+    const Value* program = scenario.groups[i].protocol.options.find("program");
+    if (!written || !program || program->items.empty()) continue;
+    const std::string path = fs::path(program->items.front().text).lexically_proximate(folder);
+    *written = Value::scalar(path.find('/') == std::string::npos ? "./" + path : path, true);
+  }
+  for (const InputFile& file : inputs.files()) {
+    if (file.kind == InputKind::yaml) continue;  // includes are part of the document
+    for (Value::Entry& section : document.entries)
+      if (section.key != "title") rename_file(section.value, file.name, file.path.lexically_proximate(folder));
+  }
 }
 
 void expect_failure(Value& document, const std::string& check, const std::string& detail) {

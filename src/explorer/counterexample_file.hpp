@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/value.hpp"
+#include "scenario/input_files.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -13,8 +14,10 @@ namespace conclave {
 /// The file as its writer has it, changed by each `path=value`. Requires that it can be loaded.
 Value own_document(const std::filesystem::path& file, const std::vector<std::string>& set);
 
-/// Lets a document that will stand in `out` name the platform file that it has now.
-void move_document(Value& document, const Scenario& scenario, const std::filesystem::path& out);
+/// Rewrites the names of the document's files and programs for a file at `out`. `inputs` has recorded the loading of
+/// `scenario`.
+void move_document(Value& document, const Scenario& scenario, const InputRecord& inputs,
+                   const std::filesystem::path& out);
 
 /// `expect`: this check fails, for that reason.
 void expect_failure(Value& document, const std::string& check, const std::string& detail);

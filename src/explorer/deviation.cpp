@@ -108,6 +108,12 @@ std::string_view list_of(Deviation::Act act) {
 
 }  // namespace
 
+AgentSet set_of(AgentRange agents) {
+  AgentSet all = 0;
+  for (const AgentId id : agents) all |= only(id);
+  return all;
+}
+
 AgentSet everybody(const Roster& roster) {
   return roster.size() == kExploredAgentsMax ? ~AgentSet{0} : (AgentSet{1} << roster.size()) - 1;
 }
@@ -119,7 +125,7 @@ AgentSet liars_of(const Schedule& schedule) {
   return liars;
 }
 
-Value as_faults(const Schedule& schedule, const Roster& roster) {
+Value as_faults(const Schedule& schedule, const Roster& roster, bool layered) {
   Value faults = Value::list();
   std::map<AgentId, Value> liars;
   for (const Deviation& deviation : schedule) {
@@ -132,6 +138,7 @@ Value as_faults(const Schedule& schedule, const Roster& roster) {
     if (fresh) {
       liar->second.set("behaviour", Value::scalar("second_self"));
       liar->second.set("agents", selection(only(deviation.agent), roster));
+      if (layered) liar->second.set("wraps", Value::scalar("protocol"));
     }
     const std::string_view key = list_of(deviation.act);
     if (!liar->second.find(key)) liar->second.set(std::string(key), Value::list());

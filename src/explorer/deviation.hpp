@@ -22,6 +22,8 @@ constexpr AgentSet only(AgentId id) {
   return AgentSet{1} << index(id);
 }
 
+AgentSet set_of(AgentRange agents);
+
 /// A number that a message must have, or any.
 struct NumberFilter {
   static constexpr std::uint64_t kAny = ~std::uint64_t{0};
@@ -64,12 +66,15 @@ struct Deviation {
 
 using Schedule = std::vector<Deviation>;
 
+/// Deviations of a schedule at most.
+inline constexpr std::size_t kDeviationsMax = 12;
+
 AgentSet everybody(const Roster& roster);
 
 /// The agents that are Byzantine in it.
 AgentSet liars_of(const Schedule& schedule);
 
-/// The schedule as entries of a scenario's `faults`.
-Value as_faults(const Schedule& schedule, const Roster& roster);
+/// The schedule as entries of a scenario's `faults`. With `layered`, Byzantine behaviour goes inside the layers.
+Value as_faults(const Schedule& schedule, const Roster& roster, bool layered);
 
 }  // namespace conclave

@@ -36,14 +36,14 @@ class FailureShrinker {
   FailureShrinker(const ShrinkOptions& options, const std::function<void(std::uint64_t)>& progress)
       : options_(options), progress_(progress) {}
 
-  std::optional<ShrunkScenario> shrink(const Scenario& scenario) {
+  std::optional<ShrunkScenario> shrink(const Scenario& scenario, const InputRecord& inputs) {
     Value document = own_document(options_.file, options_.overrides.set);
     document.set("seed", Value::scalar(fmt::format("{}", scenario.seed)));
     if (options_.overrides.swarm) {
       std::erase_if(document.entries, [](const Value::Entry& entry) { return entry.key == "swarm"; });
       document.set("faults", *scenario.resolved.find("faults"));
     }
-    move_document(document, scenario, options_.out);
+    move_document(document, scenario, inputs, options_.out);
     check_ = failing_check(document);
     if (check_.is_null()) return std::nullopt;
     reason_ = reason_of(check_);
@@ -109,9 +109,10 @@ class FailureShrinker {
 
 }  // namespace
 
-std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const ShrinkOptions& options,
+std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const InputRecord& inputs,
+                                             const ShrinkOptions& options,
                                              const std::function<void(std::uint64_t)>& progress) {
-  return FailureShrinker(options, progress).shrink(scenario);
+  return FailureShrinker(options, progress).shrink(scenario, inputs);
 }
 
 }  // namespace conclave

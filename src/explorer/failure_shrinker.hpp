@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 
+#include "scenario/input_files.hpp"
 #include "scenario/load.hpp"
 
 namespace conclave {
@@ -30,9 +31,11 @@ struct ShrunkScenario {
   std::uint64_t runs = 0;
 };
 
-/// `scenario` is the file, loaded with the overrides. Calls `progress` with the number of runs. After an interrupt it
-/// returns the smallest scenario so far. Returns nothing if the scenario does not fail, or if an interrupt came first.
-std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const ShrinkOptions& options,
+/// `scenario` is the file, loaded with the overrides while `inputs` recorded. Calls `progress` with the number of runs.
+/// After an interrupt it returns the smallest scenario so far. Returns nothing if the scenario does not fail, or if an
+/// interrupt came first.
+std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const InputRecord& inputs,
+                                             const ShrinkOptions& options,
                                              const std::function<void(std::uint64_t)>& progress);
 
 }  // namespace conclave

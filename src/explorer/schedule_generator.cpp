@@ -25,17 +25,6 @@ std::vector<std::string_view> fields_of(const InjectionPoint& injection_point) {
 
 }  // namespace
 
-AgentSet set_of(AgentRange agents) {
-  AgentSet all = 0;
-  for (const AgentId id : agents) all |= only(id);
-  return all;
-}
-
-const Group& searched_group(const Roster& roster) {
-  return *std::max_element(roster.groups().begin(), roster.groups().end(),
-                           [](const Group& a, const Group& b) { return a.agents.count < b.agents.count; });
-}
-
 AgentSet draw_some(AgentSet among, Random& random) {
   std::vector<AgentSet> each;
   for (std::uint32_t i = 0; i < kExploredAgentsMax; i++)
@@ -53,7 +42,7 @@ AgentSet draw_some(AgentSet among, Random& random) {
 }
 
 std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
-                                         std::uint32_t liars, Duration hop) {
+                                         const Adversary& adversary, Duration hop) {
   std::vector<Deviation> all;
   const AgentSet everyone = everybody(roster);
   for (const InjectionPoint& injection_point : injection_points) {
@@ -75,7 +64,7 @@ std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& inje
         all.push_back(deviation);
       }
     }
-    if (liars == 0 || !searched_group(roster).agents.contains(injection_point.from)) continue;
+    if (adversary.byzantine == 0 || !adversary.is_candidate(injection_point.from) || injection_point.of_layer) continue;
     for (const std::string_view field : fields_of(injection_point))
       for (const std::string_view says : kFalseWords)
         all.push_back({.act = Deviation::Act::alter,
@@ -90,13 +79,12 @@ std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& inje
   return all;
 }
 
-ScheduleGenerator::ScheduleGenerator(const Execution& execution, AgentSet sound, const Roster& roster,
-                                     std::uint32_t liars, Duration hop, Random random)
+ScheduleGenerator::ScheduleGenerator(const Execution& execution, const Roster& roster, const Adversary& adversary,
+                                     Duration hop, Random random)
     : injection_points_(execution.injection_points),
-      moments_(execution.moments),
-      sound_(sound),
+      moments_(execution.moments.begin(), std::ranges::lower_bound(execution.moments, adversary.heal_at)),
       roster_(roster),
-      liars_max_(liars),
+      adversary_(adversary),
       hop_(hop),
       random_(random) {}
 
@@ -110,17 +98,18 @@ Schedule ScheduleGenerator::vary(const Schedule& schedule) {
 }
 
 Schedule ScheduleGenerator::go_on(const Schedule& schedule) {
-  return draw_view_by_view(injection_points_, roster_, liars_max_, random_, Vocabulary::all, &schedule);
+  return draw_view_by_view(injection_points_, adversary_, random_, Vocabulary::all, &schedule);
 }
 
 Schedule ScheduleGenerator::draw(Vocabulary vocabulary) {
-  return draw_view_by_view(injection_points_, roster_, liars_max_, random_, vocabulary);
+  return draw_view_by_view(injection_points_, adversary_, random_, vocabulary);
 }
 
 void ScheduleGenerator::add(Schedule& schedule) {
   const AgentSet known = liars_of(schedule);
+  if (injection_points_.empty()) return;
   if (chance(8)) return add_restart(schedule);
-  if (liars_max_ == 0 || !chance(50)) return schedule.push_back(draw_fate());
+  if (adversary_.byzantine == 0 || !chance(50)) return schedule.push_back(draw_fate());
   if (chance(30)) {
     if (const auto alteration = draw_alteration(draw_liar(known))) schedule.push_back(*alteration);
     return;
@@ -138,7 +127,7 @@ void ScheduleGenerator::add(Schedule& schedule) {
 
 /// Once an agent at most: a scenario does not have it twice.
 void ScheduleGenerator::add_restart(Schedule& schedule) {
-  AgentSet free = sound_ & ~liars_of(schedule);
+  AgentSet free = adversary_.restartable & ~liars_of(schedule);
   for (const Deviation& deviation : schedule)
     if (deviation.act == Deviation::Act::restart) free &= ~only(deviation.agent);
   if (free == 0 || moments_.empty()) return;
@@ -167,7 +156,7 @@ void ScheduleGenerator::add_double_life(Schedule& schedule, AgentId liar) {
 const InjectionPoint* ScheduleGenerator::draw_occasion(AgentId of) {
   std::vector<const InjectionPoint*> left;
   for (const InjectionPoint& injection_point : injection_points_)
-    if (of == kNobody || injection_point.from == of) left.push_back(&injection_point);
+    if (of == kNobody || (injection_point.from == of && !injection_point.of_layer)) left.push_back(&injection_point);
   if (left.empty()) return nullptr;
   const auto narrow = [&](auto property, auto choose) {
     std::vector<std::uint64_t> values(left.size());
@@ -215,19 +204,18 @@ Deviation ScheduleGenerator::draw_fate() {
 }
 
 AgentId ScheduleGenerator::draw_liar(AgentSet known) {
-  if (static_cast<std::uint32_t>(std::popcount(known)) >= liars_max_) {
+  if (static_cast<std::uint32_t>(std::popcount(known)) >= adversary_.byzantine) {
     std::vector<AgentId> each;
     for (std::uint32_t i = 0; i < roster_.size(); i++)
       if (known & only(agent(i))) each.push_back(agent(i));
     return each[random_.below(each.size())];
   }
-  const AgentRange among = searched_group(roster_).agents;
-  return among[random_.below(among.count)];
+  return adversary_.candidates[random_.below(adversary_.candidates.size())];
 }
 
 std::optional<Deviation> ScheduleGenerator::draw_miss(AgentId liar) {
   const InjectionPoint& injection_point = *draw_occasion(kNobody);
-  if (injection_point.from == liar) return std::nullopt;
+  if (injection_point.from == liar || injection_point.of_layer) return std::nullopt;
   Deviation miss{.act = Deviation::Act::miss, .agent = liar};
   miss.others = chance(60) ? only(injection_point.from) : everybody(roster_) & ~only(liar);
   if (injection_point.view.any() || chance(75)) miss.kind = injection_point.kind;
@@ -252,7 +240,7 @@ std::optional<Deviation> ScheduleGenerator::draw_alteration(AgentId liar) {
   std::optional<Deviation> alteration = draw_tell(liar);
   if (!alteration) return std::nullopt;
   const auto spoken = [&](const InjectionPoint& injection_point) {
-    return injection_point.from == liar && injection_point.view == alteration->view &&
+    return injection_point.from == liar && !injection_point.of_layer && injection_point.view == alteration->view &&
            (!alteration->kind || injection_point.kind == alteration->kind);
   };
   const auto injection_point = std::find_if(injection_points_.begin(), injection_points_.end(), spoken);

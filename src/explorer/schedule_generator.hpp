@@ -3,25 +3,19 @@
 
 #include <array>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
 #include "core/random.hpp"
+#include "explorer/adversary.hpp"
 #include "explorer/schedule_runner.hpp"
 #include "explorer/view_by_view.hpp"
 
 namespace conclave {
 
-/// Deviations of a schedule at most.
-inline constexpr std::size_t kDeviationsMax = 12;
-
 /// What fields can say instead, as `second_self` has it.
 inline constexpr std::array<std::string_view, 3> kFalseWords{"nothing", "one", "earlier"};
-
-AgentSet set_of(AgentRange agents);
-
-/// The group that a search is about: the largest.
-const Group& searched_group(const Roster& roster);
 
 /// One of them, all but one, all, or any.
 AgentSet draw_some(AgentSet among, Random& random);
@@ -30,13 +24,12 @@ AgentSet draw_some(AgentSet among, Random& random);
 /// and, if somebody may lie, every field that says something else. A second instance alone makes no difference: it has
 /// heard the same.
 std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
-                                         std::uint32_t liars, Duration hop);
+                                         const Adversary& adversary, Duration hop);
 
 /// Draws variations of a schedule that was played so. Borrows all.
 class ScheduleGenerator {
  public:
-  /// `sound` may restart.
-  ScheduleGenerator(const Execution& execution, AgentSet sound, const Roster& roster, std::uint32_t liars, Duration hop,
+  ScheduleGenerator(const Execution& execution, const Roster& roster, const Adversary& adversary, Duration hop,
                     Random random);
 
   /// Mostly with a deviation more; now and then without one, or with another one in its place.
@@ -60,10 +53,9 @@ class ScheduleGenerator {
   bool chance(std::uint32_t percent) { return random_.below(100) < percent; }
 
   const std::vector<InjectionPoint>& injection_points_;
-  const std::vector<Time>& moments_;
-  const AgentSet sound_;
+  const std::span<const Time> moments_;  ///< before `heal_at`
   const Roster& roster_;
-  const std::uint32_t liars_max_;
+  const Adversary& adversary_;
   const Duration hop_;
   Random random_;
 };

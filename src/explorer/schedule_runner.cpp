@@ -6,6 +6,7 @@
 #include "core/hash.hpp"
 #include "core/own_statement.hpp"
 #include "run/checker_set.hpp"
+#include "run/fault_coverage.hpp"
 #include "scenario/honest_faults.hpp"
 #include "words/consensus/events.hpp"
 
@@ -32,21 +33,22 @@ LinkCatalog::Chosen rule(std::string_view name, const Value& options) {
 /// Sees what is said and decided.
 class CoverageObserver final : public Observer {
  public:
-  explicit CoverageObserver(const Roster& roster) : roster_(roster), said_(roster.size()), firsts_(roster.size()) {}
+  CoverageObserver(const Roster& roster, AgentSet layered)
+      : roster_(roster), layered_(layered), said_(roster.size()), firsts_(roster.size()) {}
 
   EventKinds interests() const override { return {EventKind::sent, EventKind::emitted}; }
 
   void observe(const Event& event) override {
     if (moments_.empty() || moments_.back() != event.time) moments_.push_back(event.time);
     if (event.kind == EventKind::sent) return hear(event);
-    if (roster_.honest(event.agent)) {
+    if (roster_.truthful(event.agent)) {
       if (const auto* voted = event.record->as<Voted>()) compare(voted->sequence, voted->digest, false);
       if (const auto* certified = event.record->as<Certified>()) compare(certified->sequence, certified->digest, true);
       if (const auto* executed = event.record->as<Executed>()) compare(executed->sequence, executed->digest, false);
       if (const auto* decided = event.record->as<Decided>()) compare(decided->sequence, decided->digest, true);
     }
     if (!event.type->decision) return;
-    if (roster_.honest(event.agent)) decided_ |= only(event.agent);
+    if (roster_.truthful(event.agent)) decided_ |= only(event.agent);
     const std::uint64_t content = hash64(event.record->encode().bytes);
     const auto known = std::find(decisions_.begin(), decisions_.end(), content);
     const auto rank = static_cast<std::uint64_t>(known - decisions_.begin());
@@ -61,15 +63,16 @@ class CoverageObserver final : public Observer {
     for (std::uint32_t i = 0; i < said_.size(); i++) {
       const Group& group = roster_.group_of(agent(i));
       execution.coverage_hash +=
-          mix(said_[i] + mix(index(group.agents.first) + (roster_.honest(agent(i)) ? 0 : 1u << 20)));
+          mix(said_[i] + mix(index(group.agents.first) + (roster_.truthful(agent(i)) ? 0 : 1u << 20)));
     }
   }
 
  private:
   void hear(const Event& event) {
-    const Meaning meaning = event.record->meaning();
+    const Record& message = protocol_message(*event.record);
+    const Meaning meaning = message.meaning();
     const InjectionPoint injection_point{event.agent,
-                                         event.type,
+                                         message.type,
                                          {meaning.view.value_or(NumberFilter::kAny)},
                                          {meaning.slot.value_or(NumberFilter::kAny)}};
     const auto same = [&](const InjectionPoint& other) {
@@ -80,20 +83,21 @@ class CoverageObserver final : public Observer {
     if (known == injection_points_.rend()) {
       injection_points_.push_back(injection_point);
       injection_points_.back().count = 1;
-      if (const Record* statement = own_statement(*event.record, event.agent);
-          statement && statement != event.record.get())
+      const bool plain = meaning.role == MessageRole::none || meaning.role == MessageRole::acknowledgement;
+      injection_points_.back().of_layer = (layered_ & only(event.agent)) != 0 && plain && !event.record->enclosed();
+      if (const Record* statement = own_statement(message, event.agent); statement && statement != &message)
         injection_points_.back().statement = statement->type;
       if (!first_of_all_ && !injection_point.view.any()) first_of_all_ = injection_point.view.number;
       if (injection_point.view.any() || injection_point.view.number < *first_of_all_ + kViewsOfInterest)
         said_[index(event.agent)] +=
-            mix(event.type->tag + mix(injection_point.view.number + mix(injection_point.slot.number)));
+            mix(message.type->tag + mix(injection_point.view.number + mix(injection_point.slot.number)));
     } else {
       known->count++;
     }
-    note(meaning, event);
+    note(meaning, event.agent, message);
   }
 
-  void note(const Meaning& meaning, const Event& event) {
+  void note(const Meaning& meaning, AgentId sender, const Record& message) {
     if (meaning.role == MessageRole::view_change) mark(CoverageGoal::view_change);
     if (meaning.role != MessageRole::proposal || !meaning.view) return;
     if (!first_view_) first_view_ = meaning.view;
@@ -102,9 +106,9 @@ class CoverageObserver final : public Observer {
       if (decided_ != 0) mark(CoverageGoal::decided_earlier);
       if (std::has_single_bit(decided_)) mark(CoverageGoal::lonely_decision);
     }
-    if (roster_.honest(event.agent)) return;
-    const std::uint64_t content = hash64(event.record->encode().bytes);
-    auto& firsts = firsts_[index(event.agent)];
+    if (roster_.truthful(sender)) return;
+    const std::uint64_t content = hash64(message.encode().bytes);
+    auto& firsts = firsts_[index(sender)];
     const auto [first, fresh] = firsts.try_emplace({*meaning.view, meaning.slot.value_or(0)}, content);
     if (!fresh && first->second != content) mark(CoverageGoal::double_proposal);
   }
@@ -130,6 +134,7 @@ class CoverageObserver final : public Observer {
   }
 
   const Roster& roster_;
+  const AgentSet layered_;  ///< agents whose stacks have layers
   std::vector<InjectionPoint> injection_points_;
   std::vector<std::uint64_t> said_;  ///< by agent: a sum over what is different in it
   std::vector<std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t>> firsts_;  ///< proposals, by agent
@@ -154,7 +159,21 @@ LinkSide side(AgentSet agents, std::uint32_t count) {
   return all;
 }
 
+AgentSet agents_with_layers(const Scenario& scenario) {
+  AgentSet agents = 0;
+  for (const GroupSection& group : scenario.groups)
+    if (!group.layers.empty()) agents |= set_of(scenario.roster.find(group.name)->agents);
+  return agents;
+}
+
 }  // namespace
+
+const Record& protocol_message(const Record& message) {
+  const Record* inner = message.enclosed();
+  if (!inner) return message;
+  const Record& found = protocol_message(*inner);
+  return found.meaning().role == MessageRole::none && message.meaning().role != MessageRole::none ? message : found;
+}
 
 std::string_view describe(CoverageGoal situation) {
   return kDescriptions[static_cast<std::size_t>(situation)];
@@ -171,11 +190,21 @@ bool Failure::same_as(const Failure& other) const {
          verdict.subject.things == other.verdict.subject.things;
 }
 
-ScheduleRunner::ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run)
-    : scenario_(scenario), extended_(extended), run_(run), variant_(scenario), lose_(rule("partition", {})) {
+ScheduleRunner::ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run, bool layered)
+    : scenario_(scenario),
+      extended_(extended),
+      run_(run),
+      layered_(layered),
+      variant_(scenario),
+      lose_(rule("partition", {})) {
   variant_.crypto.signatures = SignatureScheme::modelled;  // as large, as slow and as safe, and quicker to compute
   for (std::uint32_t from = 0; from < scenario.roster.size(); from++)
     for (std::uint32_t to = 0; to < from; to++) hop_ = std::max(hop_, run.latency(agent(from), agent(to)));
+}
+
+Execution ScheduleRunner::observe(Observer& observer) {
+  change({}, kNever);
+  return execute(scenario_, &observer);
 }
 
 Execution ScheduleRunner::run(const Schedule& schedule) {
@@ -193,9 +222,7 @@ Execution ScheduleRunner::run_until(const Schedule& schedule, Time faults_end, s
                                   .until = kNever,
                                   .probability = Probability::of(1)});
   variant_.seed = scenario_.seed + number;
-  Execution execution = execute();
-  variant_.seed = scenario_.seed;
-  return execution;
+  return execute();
 }
 
 Value ScheduleRunner::jitter() const {
@@ -208,7 +235,7 @@ Value ScheduleRunner::faults_until(const Schedule& schedule, Time faults_end) co
   const Value end = Value::scalar(text(faults_end - kStartOfRun));
   Schedule before = schedule;
   std::erase_if(before, [&](const Deviation& deviation) { return deviation.at >= faults_end; });
-  Value faults = as_faults(before, scenario_.roster);
+  Value faults = as_faults(before, scenario_.roster, layered_);
   for (Value& fault : faults.items)
     if (!fault.find("at")) fault.set("until", end);
   Value calm = Value::map();
@@ -220,6 +247,7 @@ Value ScheduleRunner::faults_until(const Schedule& schedule, Time faults_end) co
 }
 
 void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
+  variant_.seed = scenario_.seed;
   variant_.link_faults = scenario_.link_faults;
   variant_.faults = scenario_.faults;
   variant_.roster = scenario_.roster;
@@ -232,12 +260,12 @@ void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
   }
   const AgentSet liars = liars_of(schedule);
   if (liars == 0) return;
-  const Value written = as_faults(schedule, scenario_.roster);
+  const Value written = as_faults(schedule, scenario_.roster, layered_);
   for (const Value& entry : written.items) {
     const Value* behaviour = entry.find("behaviour");
     if (!behaviour || behaviour->text != "second_self") continue;
     Value options = Value::map();
-    for (const char* key : {"misses", "tells", "alters", "withholds"})
+    for (const char* key : {"wraps", "misses", "tells", "alters", "withholds"})
       if (const Value* parts = entry.find(key)) options.set(key, *parts);
     if (faults_end != kNever) options.set("until", Value::scalar(text(faults_end - kStartOfRun)));
     const AgentId liar = *scenario_.roster.agent_called(entry.find("agents")->text);
@@ -247,20 +275,13 @@ void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
   }
 }
 
-AgentSet ScheduleRunner::sound() const {
-  AgentSet agents = 0;
-  for (std::uint32_t i = 0; i < scenario_.roster.size(); i++) agents |= only(agent(i));
-  for (const BehaviourFault& fault : scenario_.faults)
-    for (const AgentId id : fault.agents) agents &= ~only(id);
-  return agents;
-}
-
 void ScheduleRunner::restart(const Deviation& deviation) {
-  const Value written = as_faults({deviation}, scenario_.roster);
+  const Value written = as_faults({deviation}, scenario_.roster, layered_);
   Value options = Value::map();
   for (const char* key : {"at", "until", "state"}) options.set(key, *written.items.front().find(key));
   Diagnostics none;
   BehaviourCatalog::Chosen behaviour = BehaviourCatalog::configure("crash_recover", options, none);
+  variant_.roster.plan_fault(deviation.agent, {behaviour.name, behaviour.window});
   if (!stays_honest(behaviour, scenario_.roster.group_of(deviation.agent)))
     variant_.roster.mark(deviation.agent, FaultClass::benign);
   variant_.faults.push_back({std::move(behaviour), {deviation.agent}, {}});
@@ -314,26 +335,43 @@ Execution ScheduleRunner::execute() {
   return execution;
 }
 
-Execution ScheduleRunner::execute(const Scenario& timed) {
+Execution ScheduleRunner::execute(const Scenario& timed, Observer* observer) {
+  if (stop_()) throw ExecutionStopped();
   executed_++;
   variant_.stop_at = timed.stop_at;
+  RunOptions options;
+  // As in a timed run, a suspect is faulty from the moment that its fault triggers.
+  std::optional<Roster> changing;
+  std::optional<FaultCoverage> triggers;
+  if (!variant_.suspects.empty())
+    options.observers.push_back(&triggers.emplace(variant_, changing.emplace(variant_.roster)));
+  const Roster& roster = changing ? *changing : variant_.roster;
   const RunFacts facts{
-      variant_.roster, variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
+      roster,         variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
       run_.estimate()};
-  CoverageObserver coverage(variant_.roster);
-  RunOptions options{.observers = {&coverage}};
+  CoverageObserver coverage(roster, agents_with_layers(scenario_));
+  options.observers.push_back(&coverage);
+  if (observer) options.observers.push_back(observer);
   CheckerSet checkers(timed, facts);
   checkers.subscribe(options.observers);
   std::uint64_t polls = 0;
-  options.poll = [&](Time) { return ++polls * 4096 > kExecutionEventsMax; };
+  bool stopped = false;
+  options.poll = [&](Time) {
+    stopped = stop_();
+    return stopped || ++polls * 4096 > kExecutionEventsMax;
+  };
   const RunEnd end = run_.rehearse(variant_, options);
+  if (stopped) throw ExecutionStopped();
   Execution execution;
   coverage.conclude(execution);
   if (end.interrupted) execution.cut_at = end.at;
   std::vector<CheckResult> results = checkers.conclude(end);
   for (std::uint32_t i = 0; i < results.size(); i++) {
-    if (results[i].verdict.judged == 0 && results[i].vacuity != Vacuity::expected) execution.vacuous.push_back(i);
-    if (results[i].violated() && !execution.failure) execution.failure = Failure{i, std::move(results[i].verdict)};
+    if (results[i].verdict.judged == 0 && !results[i].violated() && results[i].vacuity != Vacuity::expected)
+      execution.vacuous.push_back(i);
+    // An exception in a user's module is the cause of whatever else fails.
+    if (results[i].violated() && (!execution.failure || results[i].name == "no_exceptions"))
+      execution.failure = Failure{i, std::move(results[i].verdict)};
   }
   return execution;
 }

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <exception>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -23,7 +25,11 @@ struct InjectionPoint {
   NumberFilter slot;
   std::uint64_t count = 0;                ///< of such messages
   const RecordType* statement = nullptr;  ///< what the sender has signed in it, if that is not the message itself
+  bool of_layer = false;                  ///< a layer's own message, which the protocol never sees
 };
+
+/// The innermost record of a message that declares a role, or the innermost one if none does.
+const Record& protocol_message(const Record& message);
 
 /// What an execution came to that is worth knowing.
 enum class CoverageGoal : std::uint8_t {
@@ -47,6 +53,14 @@ struct Failure {
   bool same_as(const Failure& other) const;
 };
 
+/// A schedule under which a check fails.
+struct Counterexample {
+  Schedule schedule;
+  std::uint32_t check = 0;  ///< index into the scenario's checks
+  std::string detail;
+  std::optional<Time> cut_at;  ///< see Execution
+};
+
 struct Execution {
   std::optional<Failure> failure;
   std::vector<std::uint32_t> vacuous;            ///< checks that examined nothing, by index
@@ -67,12 +81,20 @@ inline constexpr std::uint64_t kViewsOfInterest = 12;
 /// Events that one execution may have at most: a protocol that runs in circles is stopped there.
 inline constexpr std::uint64_t kExecutionEventsMax = 1u << 20;
 
+/// An execution was abandoned, because the condition of ScheduleRunner::stop_when() became true.
+struct ExecutionStopped : std::exception {};
+
 class ScheduleRunner {
  public:
   /// `extended` is the same scenario with more time: what fails must fail there too, or it was only late. Borrows all.
-  /// Requires at most kExploredAgentsMax agents.
-  ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run);
+  /// Requires at most kExploredAgentsMax agents. See as_faults() for `layered`.
+  ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run, bool layered);
 
+  /// The condition is evaluated before each execution, and repeatedly during a long one.
+  void stop_when(std::function<bool()> condition) { stop_ = std::move(condition); }
+
+  /// One execution without deviations, which is not extended.
+  Execution observe(Observer& observer);
   Execution run(const Schedule& schedule);
   /// The schedule up to a time; from there on no faults, and every message takes up to half a hop longer, as drawn from
   /// this number.
@@ -81,8 +103,6 @@ class ScheduleRunner {
   Value faults_until(const Schedule& schedule, Time faults_end) const;
 
   const Scenario& scenario() const { return scenario_; }
-  /// Agents with no fault in the scenario itself.
-  AgentSet sound() const;
   std::uint64_t executed() const { return executed_; }
   Duration hop() const { return hop_; }
 
@@ -92,11 +112,13 @@ class ScheduleRunner {
   LinkFault link_fault(const Deviation& deviation, Time faults_end);
   Value jitter() const;
   Execution execute();
-  Execution execute(const Scenario& timed);
+  Execution execute(const Scenario& timed, Observer* observer = nullptr);
 
   const Scenario& scenario_;
   const Scenario& extended_;
   const Run& run_;
+  const bool layered_;
+  std::function<bool()> stop_ = [] { return false; };
   Scenario variant_;
   Duration hop_{};  ///< the longest latency between two agents
   LinkCatalog::Chosen lose_;

@@ -7,6 +7,7 @@
 #include <type_traits>
 
 #include "explorer/schedule_generator.hpp"
+#include "process/interrupt.hpp"
 #include "process/jobs.hpp"
 
 namespace conclave {
@@ -20,8 +21,10 @@ constexpr std::size_t kParents = 24;   ///< of a job
 constexpr std::size_t kChildren = 20;  ///< of a parent
 constexpr std::size_t kSinglesOfJob = 512;
 
-/// No play takes long: a job that does is stuck.
-constexpr std::chrono::minutes kJobLimit{5};
+/// An execution that takes this long is stuck.
+constexpr double kStuckSeconds = 300;
+/// How long jobs have to return their results when the search stops.
+constexpr double kJobGraceSeconds = 1;
 
 /// What a job has seen, as bytes: it comes from another process of this program.
 struct Seen {
@@ -32,7 +35,9 @@ struct Seen {
   };
   std::uint64_t executions = 0;
   std::array<std::uint64_t, kSituations> situations{};
-  std::optional<Schedule> failing;
+  bool stopped = false;  ///< before the job was complete
+  std::set<std::uint32_t> examined;
+  std::optional<Counterexample> failing;
   std::vector<Novel> novel;
 
   std::string bytes() const;
@@ -68,8 +73,18 @@ std::string Seen::bytes() const {
   std::string out;
   append(out, executions);
   append(out, situations);
+  append(out, stopped);
+  append(out, examined.size());
+  for (const std::uint32_t check : examined) append(out, check);
   append(out, failing.has_value());
-  if (failing) append(out, *failing);
+  if (failing) {
+    append(out, failing->schedule);
+    append(out, failing->check);
+    append(out, failing->cut_at.has_value());
+    if (failing->cut_at) append(out, *failing->cut_at);
+    append(out, failing->detail.size());
+    out += failing->detail;
+  }
   append(out, novel.size());
   for (const Novel& each : novel) append(out, each.kind), append(out, each.fitness), append(out, each.schedule);
   return out;
@@ -79,7 +94,17 @@ Seen::Seen(const std::string& bytes) {
   std::size_t at = 0;
   executions = take<std::uint64_t>(bytes, at);
   situations = take<decltype(situations)>(bytes, at);
-  if (take<bool>(bytes, at)) failing = take_schedule(bytes, at);
+  stopped = take<bool>(bytes, at);
+  for (auto left = take<std::size_t>(bytes, at); left > 0; left--) examined.insert(take<std::uint32_t>(bytes, at));
+  if (take<bool>(bytes, at)) {
+    Counterexample& found = failing.emplace();
+    found.schedule = take_schedule(bytes, at);
+    found.check = take<std::uint32_t>(bytes, at);
+    if (take<bool>(bytes, at)) found.cut_at = take<Time>(bytes, at);
+    const auto size = take<std::size_t>(bytes, at);
+    found.detail = bytes.substr(at, size);
+    at += size;
+  }
   for (auto left = take<std::size_t>(bytes, at); left > 0; left--) {
     const auto kind = take<std::uint64_t>(bytes, at);
     const auto fitness = take<std::uint32_t>(bytes, at);
@@ -89,7 +114,8 @@ Seen::Seen(const std::string& bytes) {
 
 class Search {
  public:
-  Search(ScheduleRunner& runner, const SearchOptions& options) : runner_(runner), options_(options) {}
+  Search(ScheduleRunner& runner, const Adversary& adversary, const SearchOptions& options, const SearchControl& control)
+      : runner_(runner), adversary_(adversary), options_(options), control_(control) {}
 
   SearchResult run() {
     if (options_.known) state_ = *options_.known;
@@ -97,18 +123,11 @@ class Search {
       known_.insert(state_.entries[i].kind);
       by_fitness_[state_.entries[i].fitness].push_back(i);
     }
-    const Execution undisturbed = runner_.run({});
-    if (state_.schedules == 0) {
-      state_.schedules = 1;
-      learn({undisturbed.coverage_hash, undisturbed.fitness(), {}});
-    }
-    if (undisturbed.failure) {
-      result_.found = Schedule();
-    } else {
-      const SearchMethod method = options_.method;
-      if (!state_.all_single && (method == SearchMethod::all || method == SearchMethod::single))
-        all_single(undisturbed);
-      while (!over() && method != SearchMethod::single) breed();
+    runner_.stop_when([&control = control_] { return control.should_stop(); });
+    try {
+      explore(runner_.run({}));
+    } catch (const ExecutionStopped&) {
+      cut_short_ = true;  // nothing was executed, so there is nothing new to save
     }
     if (!cut_short_) remember();
     result_.state = std::move(state_);
@@ -116,9 +135,24 @@ class Search {
   }
 
  private:
+  void explore(const Execution& undisturbed) {
+    if (state_.schedules == 0) {
+      state_.schedules = 1;
+      learn({undisturbed.coverage_hash, undisturbed.fitness(), {}});
+    }
+    if (undisturbed.failure) {
+      result_.found = {{}, undisturbed.failure->check, undisturbed.failure->verdict.detail, undisturbed.cut_at};
+      return;
+    }
+    control_.schedules() = state_.schedules;
+    const SearchMethod method = options_.method;
+    if (!state_.all_single && (method == SearchMethod::all || method == SearchMethod::single)) all_single(undisturbed);
+    while (!over() && method != SearchMethod::single) breed();
+  }
+
   bool over() const {
     return result_.found || !result_.crashes.empty() || state_.schedules >= options_.schedules ||
-           (options_.enough && options_.enough(state_.schedules));
+           control_.should_stop();
   }
 
   void remember() const {
@@ -128,13 +162,13 @@ class Search {
   /// The next step is smaller than it would be without a bound. Who goes on later goes on from before it, or the bound
   /// would change what is found.
   void cut_short() {
-    remember();
+    if (!cut_short_) remember();
     cut_short_ = true;
   }
 
   void all_single(const Execution& undisturbed) {
     const std::vector<Deviation> all =
-        single_deviations(undisturbed.injection_points, runner_.scenario().roster, options_.liars, runner_.hop());
+        single_deviations(undisturbed.injection_points, runner_.scenario().roster, adversary_, runner_.hop());
     std::size_t next = state_.single;
     while (next < all.size() && !over()) {
       const std::size_t first = next;
@@ -145,42 +179,56 @@ class Search {
         next = first + left;
       }
       const std::size_t jobs = (next - first + kSinglesOfJob - 1) / kSinglesOfJob;
-      carry_out(jobs, [&](std::size_t job) {
-        Seen seen;
+      std::vector<Seen> results = carry_out(jobs, [&](std::size_t job, Seen& seen) {
         const std::size_t begin = first + job * kSinglesOfJob;
         for (std::size_t i = begin; i < std::min(next, begin + kSinglesOfJob) && !seen.failing; i++)
           try_out({all[i]}, seen);
-        return seen;
       });
-      state_.single = state_.schedules - 1;
+      // The state counts a prefix of the deviations, so after a stopped job only a counterexample is of use.
+      bool prefix = true;
+      for (Seen& seen : results) {
+        if (result_.found) break;
+        if (!prefix) {
+          result_.found = std::move(seen.failing);
+          continue;
+        }
+        prefix = !seen.stopped;
+        state_.single += seen.executions;
+        take_in(std::move(seen));
+      }
     }
-    state_.all_single = next == all.size();
+    state_.all_single = state_.single >= all.size();
   }
 
   /// One generation: each job adds to some of what is known.
   void breed() {
     const std::uint64_t left = options_.schedules - state_.schedules;
     if (left < kJobs * kParents * kChildren) cut_short();
-    const Stream draws = Stream(options_.seed, "explore").child(state_.generation++);
-    std::vector<std::size_t> parents = choose_parents(draws);
+    const Stream draws = Stream(options_.seed, "explore").child(state_.generation);
+    const std::vector<std::size_t> chosen = choose_parents(draws);
+    std::vector<std::size_t> parents = chosen;
     parents.resize(std::min<std::size_t>(parents.size(), (left + kChildren - 1) / kChildren));
     const std::size_t jobs = (parents.size() + kParents - 1) / kParents;
-    carry_out(jobs, [&](std::size_t job) {
-      Seen seen;
+    std::vector<Seen> results = carry_out(jobs, [&](std::size_t job, Seen& seen) {
       for (std::size_t i = job * kParents; i < std::min(parents.size(), (job + 1) * kParents); i++) {
         const Schedule& parent = state_.entries[parents[i]].schedule;
         const Execution execution = runner_.run(parent);
-        // Who is off loses what comes: not where nothing may be lost.
-        const AgentSet restartable = options_.kept > Duration::zero() ? 0 : runner_.sound();
-        ScheduleGenerator drawing(execution, restartable, runner_.scenario().roster, options_.liars, runner_.hop(),
+        ScheduleGenerator drawing(execution, runner_.scenario().roster, adversary_, runner_.hop(),
                                   Random(draws.child(i)));
         const std::size_t children = std::min<std::size_t>(kChildren, left - i * kChildren);
         for (std::size_t child = 0; child < children && !seen.failing; child++)
           try_out(child_of(parent, drawing, child), seen);
         if (seen.failing) break;
       }
-      return seen;
     });
+    // The state is saved without an incomplete generation, so that it does not depend on when the search stopped.
+    // If no generation completed, that would lose all progress.
+    if (bred_ && std::ranges::any_of(results, &Seen::stopped)) cut_short();
+    bred_ = true;
+    state_.generation++;
+    for (const std::size_t parent : chosen) state_.entries[parent].chosen++;
+    for (Seen& seen : results)
+      if (!result_.found) take_in(std::move(seen));
   }
 
   Schedule child_of(const Schedule& parent, ScheduleGenerator& drawing, std::size_t child) const {
@@ -195,10 +243,13 @@ class Search {
   }
 
   /// Those that have been chosen least, by and large: as many of each promise, while there are such.
-  std::vector<std::size_t> choose_parents(const Stream& draws) {
+  std::vector<std::size_t> choose_parents(const Stream& draws) const {
     constexpr std::size_t kRivals = 4;
     Random random(draws.child(~std::uint64_t{0}));
     std::vector<std::size_t> parents;
+    std::vector<std::uint64_t> chosen;
+    chosen.reserve(state_.entries.size());
+    for (const SearchState::Entry& entry : state_.entries) chosen.push_back(entry.chosen);
     for (std::size_t i = 0; i < kJobs * kParents; i++) {
       std::uint32_t fitness = i % (kFitnessMax + 1);
       while (by_fitness_[fitness].empty()) fitness = (fitness + kFitnessMax) % (kFitnessMax + 1);
@@ -207,49 +258,82 @@ class Search {
       std::size_t best = any();
       for (std::size_t rival = 1; rival < kRivals; rival++) {
         const std::size_t other = any();
-        if (state_.entries[other].chosen < state_.entries[best].chosen) best = other;
+        if (chosen[other] < chosen[best]) best = other;
       }
-      state_.entries[best].chosen++;
+      chosen[best]++;
       parents.push_back(best);
     }
     return parents;
   }
 
   void try_out(Schedule schedule, Seen& seen) {
-    if (options_.kept > Duration::zero())
-      for (Deviation& deviation : schedule)
-        if (deviation.loses()) deviation.by = options_.kept;
+    adversary_.confine(schedule);
     const Execution execution = runner_.run(schedule);
     seen.executions++;
+    control_.schedules()++;
+    for (std::uint32_t check = 0; check < runner_.scenario().checks.size(); check++)
+      if (std::ranges::find(execution.vacuous, check) == execution.vacuous.end()) seen.examined.insert(check);
     for (std::size_t i = 0; i < kSituations; i++) seen.situations[i] += execution.situations >> i & 1u;
     if (execution.failure) {
-      seen.failing = std::move(schedule);
+      seen.failing = {std::move(schedule), execution.failure->check, execution.failure->verdict.detail,
+                      execution.cut_at};
     } else if (!known_.contains(execution.coverage_hash)) {
       known_.insert(execution.coverage_hash);  // of this process
       seen.novel.push_back({execution.coverage_hash, execution.fitness(), std::move(schedule)});
     }
   }
 
-  /// Runs so many jobs, each in a process of its own, and takes in what they have seen in their order.
-  void carry_out(std::size_t jobs, const std::function<Seen(std::size_t)>& job) {
-    std::vector<JobResult> ended(jobs);
-    // A generation always completes, so that the saved state does not depend on when an interrupt came.
-    run_jobs(
-        jobs, {options_.jobs, kJobLimit, OnInterrupt::ignore}, [&](std::size_t number) { return job(number).bytes(); },
-        [&](JobResult&& each) { ended[each.tag] = std::move(each); });
-    for (const JobResult& each : ended) {
-      if (each.timed_out || !each.crash.empty()) {
-        result_.crashes.push_back(each.timed_out ? "an execution does not end" : each.crash);
-        return;
-      }
-      take_in(Seen(each.output));
-      if (result_.found) return;
+  using Job = std::function<void(std::size_t, Seen&)>;
+
+  /// Runs in the process of the job.
+  static std::string result_of(const Job& job, std::size_t number) {
+    hear_interrupts();
+    Seen seen;
+    try {
+      job(number, seen);
+    } catch (const ExecutionStopped&) {
+      seen.stopped = true;
     }
+    return seen.bytes();
+  }
+
+  /// Runs the jobs, each in a process of its own. Returns their results in order, up to the first job that found a
+  /// counterexample or crashed. A job that gave no result before the search stopped counts as stopped.
+  std::vector<Seen> carry_out(std::size_t jobs, const Job& job) {
+    std::vector<Seen> results(jobs);
+    for (Seen& seen : results) seen.stopped = true;
+    std::vector<std::string> crashes(jobs);
+    Workers workers(options_.jobs, kNoTimeLimit);
+    std::optional<double> stopped_s;
+    std::pair<std::uint64_t, double> progress(control_.schedules(), control_.elapsed_s());  // the latest, and when
+    for (std::size_t next = 0; !stopped_s || control_.elapsed_s() < *stopped_s + kJobGraceSeconds;) {
+      if (!stopped_s && control_.should_stop()) {
+        stopped_s = control_.elapsed_s();
+        workers.interrupt();
+      }
+      for (; next < jobs && !stopped_s && !workers.full(); next++)
+        workers.start(next, [&] { return result_of(job, next); });
+      if (workers.idle()) break;
+      for (JobResult& ended : workers.wait()) {
+        if (ended.crash.empty()) results[ended.tag] = Seen(ended.output);
+        if (!stopped_s) crashes[ended.tag] = std::move(ended.crash);
+        if (results[ended.tag].failing || !crashes[ended.tag].empty()) jobs = std::min(jobs, ended.tag + 1);
+      }
+      if (progress.first != control_.schedules()) progress = {control_.schedules(), control_.elapsed_s()};
+      if (control_.elapsed_s() - progress.second > kStuckSeconds) {
+        result_.crashes.emplace_back("an execution does not end");
+        return {};
+      }
+    }
+    results.resize(jobs);
+    if (!crashes[jobs - 1].empty()) result_.crashes.push_back(crashes[jobs - 1]);
+    return results;
   }
 
   void take_in(Seen&& seen) {
     state_.schedules += seen.executions;
     for (std::size_t i = 0; i < kSituations; i++) state_.situations[i] += seen.situations[i];
+    result_.examined.merge(seen.examined);
     result_.found = std::move(seen.failing);
     for (Seen::Novel& each : seen.novel) learn(std::move(each));
   }
@@ -261,18 +345,22 @@ class Search {
   }
 
   ScheduleRunner& runner_;
+  const Adversary& adversary_;
   const SearchOptions& options_;
+  const SearchControl& control_;
   std::set<std::uint64_t> known_;                                     ///< kinds of executions
   std::array<std::vector<std::size_t>, kFitnessMax + 1> by_fitness_;  ///< positions of the entries
   SearchState state_;
   bool cut_short_ = false;
+  bool bred_ = false;  ///< this call has run a generation
   SearchResult result_;
 };
 
 }  // namespace
 
-SearchResult search(ScheduleRunner& runner, const SearchOptions& options) {
-  return Search(runner, options).run();
+SearchResult search(ScheduleRunner& runner, const Adversary& adversary, const SearchOptions& options,
+                    const SearchControl& control) {
+  return Search(runner, adversary, options, control).run();
 }
 
 }  // namespace conclave

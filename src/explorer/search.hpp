@@ -5,13 +5,15 @@
 // is quicker changes what is found.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "explorer/adversary.hpp"
+#include "explorer/search_control.hpp"
 #include "explorer/search_state.hpp"
 
 namespace conclave {
@@ -22,24 +24,22 @@ enum class SearchMethod { all, single, varied, by_view, twins };
 struct SearchOptions {
   SearchMethod method = SearchMethod::all;
   std::uint64_t schedules = 1'000'000;
-  std::uint32_t liars = 0;  ///< agents that may lie in one schedule
   std::uint64_t seed = 1;
   unsigned jobs = 1;
-  /// If this is not zero nothing is lost for ever: it arrives so much later.
-  Duration kept{};
   const SearchState* known = nullptr;  ///< to go on with
   /// Told what another search can go on with.
   std::function<void(const SearchState&)> remember{};
-  /// Asked between generations, with the schedules so far: true ends the search.
-  std::function<bool(std::uint64_t)> enough{};
 };
 
 struct SearchResult {
-  std::optional<Schedule> found;  ///< the first in the order of the search
+  std::optional<Counterexample> found;  ///< the first in the order of the search
   SearchState state;
+  std::set<std::uint32_t> examined;  ///< the checks that were not vacuous in some execution
   std::vector<std::string> crashes;  ///< how processes ended that should not have
 };
 
-SearchResult search(ScheduleRunner& runner, const SearchOptions& options);
+/// Ends within about a second once `control` says so. Sets the stop condition of the runner.
+SearchResult search(ScheduleRunner& runner, const Adversary& adversary, const SearchOptions& options,
+                    const SearchControl& control);
 
 }  // namespace conclave

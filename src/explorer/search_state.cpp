@@ -1,5 +1,7 @@
 #include "explorer/search_state.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
@@ -60,6 +62,10 @@ Deviation read_deviation(const StateJson& json) {
   return deviation;
 }
 
+std::string full_name(const SearchName& search) {
+  return fmt::format("{} {} liars, seed {}, {}", search.version, search.byzantine, search.seed, search.hash);
+}
+
 }  // namespace
 
 std::string write_state(const SearchState& state, const SearchName& search) {
@@ -70,7 +76,7 @@ std::string write_state(const SearchState& state, const SearchName& search) {
     entries.push_back({entry.kind, entry.fitness, entry.chosen, std::move(schedule)});
   }
   return json_line(StateJson{{"conclave_search", 1},
-                             {"search", search.version + " " + search.settings + ", " + search.hash},
+                             {"search", full_name(search)},
                              {"schedules", state.schedules},
                              {"single", state.single},
                              {"all_single", state.all_single},
@@ -82,8 +88,8 @@ std::string write_state(const SearchState& state, const SearchName& search) {
 SavedSearch read_state(const std::string& text, const SearchName& search, std::uint32_t agents) try {
   const StateJson json = parse_json<StateJson>(text);
   const std::string name = json.at("search"), version = name.substr(0, name.find(' '));
-  if (!name.starts_with(version + " " + search.settings + ", ") ||
-      (version == search.version && !name.ends_with(search.hash)))
+  if (version == search.version ? name != full_name(search)
+                                : name.find(fmt::format(" liars, seed {}, ", search.seed)) == std::string::npos)
     throw std::runtime_error("it belongs to another search");
   SearchState state{.schedules = json.at("schedules"),
                     .single = json.at("single"),

@@ -29,9 +29,10 @@ struct SearchState {
 
 /// Identifies the search that a saved state belongs to.
 struct SearchName {
-  std::string version;   ///< of Conclave
-  std::string settings;  ///< the number of Byzantine agents and the seed
-  std::string hash;      ///< of the resolved scenario and the method; comparable only within one version
+  std::string version;  ///< of Conclave
+  std::uint32_t byzantine = 0;
+  std::uint64_t seed = 0;
+  std::string hash;  ///< of the resolved scenario and the method; comparable only within one version
 };
 
 struct SavedSearch {
@@ -41,7 +42,8 @@ struct SavedSearch {
 
 std::string write_state(const SearchState& state, const SearchName& search);
 /// Throws std::runtime_error if the text is not a state, or belongs to another search. Each version resolves a scenario
-/// with its own options, so a state of another version is only checked against the settings and the number of agents.
+/// with its own options, and derives its own fault model. So a state of another version is only checked against the
+/// seed and the number of agents.
 SavedSearch read_state(const std::string& text, const SearchName& search, std::uint32_t agents);
 
 }  // namespace conclave

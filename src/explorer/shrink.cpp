@@ -8,34 +8,37 @@ constexpr std::uint32_t kContinuations = 100;
 
 }  // namespace
 
-Schedule shrink(ScheduleRunner& runner, Schedule schedule) {
-  const Failure failure = *runner.run(schedule).failure;
-  const auto still_fails = [&](const Schedule& smaller) {
+void shrink(ScheduleRunner& runner, Counterexample& found) {
+  const std::optional<Failure> failure = runner.run(found.schedule).failure;
+  if (!failure) return;  // an external program that is not deterministic
+  const auto accept = [&](const Schedule& smaller) {
     const Execution execution = runner.run(smaller);
-    return execution.failure && execution.failure->same_as(failure);
+    if (!execution.failure || !execution.failure->same_as(*failure)) return false;
+    found = {smaller, failure->check, execution.failure->verdict.detail, execution.cut_at};
+    return true;
   };
   for (bool smaller = true; smaller;) {
     smaller = false;
-    for (std::size_t i = schedule.size(); i-- > 0;) {
-      Schedule without = schedule;
+    for (std::size_t i = found.schedule.size(); i-- > 0;) {
+      Schedule without = found.schedule;
       without.erase(without.begin() + static_cast<std::ptrdiff_t>(i));
-      if (!still_fails(without)) continue;
-      schedule = std::move(without);
-      smaller = true;
+      smaller = accept(without) || smaller;
     }
   }
-  for (Deviation& deviation : schedule) {
+  for (std::size_t position = 0; position < found.schedule.size(); position++) {
     for (std::uint32_t i = 0; i < runner.scenario().roster.size(); i++) {
-      const AgentSet before = deviation.others;
-      deviation.others &= ~only(agent(i));
-      if (deviation.others != before && (deviation.others == 0 || !still_fails(schedule))) deviation.others = before;
+      Schedule narrower = found.schedule;
+      AgentSet& others = narrower[position].others;
+      if ((others & only(agent(i))) == 0 || others == only(agent(i))) continue;
+      others &= ~only(agent(i));
+      accept(narrower);
     }
   }
-  return schedule;
 }
 
 std::optional<NoReturn> point_of_no_return(ScheduleRunner& runner, const Schedule& schedule) {
   const Execution whole = runner.run(schedule);
+  if (!whole.failure) return std::nullopt;
   std::optional<Time> last_good;
   std::uint32_t good_number = 0;
   for (const Time moment : whole.moments) {

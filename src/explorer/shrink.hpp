@@ -8,9 +8,9 @@
 
 namespace conclave {
 
-/// Takes away deviations, and receivers of those that are left, as long as the same check fails on the same subject.
-/// Requires that the schedule fails.
-Schedule shrink(ScheduleRunner& runner, Schedule schedule);
+/// Removes deviations, and receivers of those that are left, as long as the same check fails on the same subject.
+/// If the runner throws ExecutionStopped, `found` is the smallest counterexample so far.
+void shrink(ScheduleRunner& runner, Counterexample& found);
 
 /// From `at` on all continuations without further faults fail.
 struct NoReturn {

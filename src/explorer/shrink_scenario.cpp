@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/params.hpp"
 #include "scenario/selection.hpp"
 
 namespace conclave {
@@ -66,34 +67,61 @@ void narrow(const Value& document, const Roster& roster, Documents& smaller) {
   }
 }
 
-void ask_less(const Value& document, Documents& smaller) {
-  const Value* groups = document.find("agents");
-  for (std::size_t i = 0; groups && i < groups->items.size(); i++) {
-    const Value* workload = groups->items[i].is_map() ? groups->items[i].find("workload") : nullptr;
-    const Value* requests = workload && workload->is_map() ? workload->find("requests") : nullptr;
-    if (!requests || !requests->is_scalar()) continue;
-    const unsigned long long count = std::strtoull(requests->text.c_str(), nullptr, 10);
-    for (const unsigned long long fewer : {1ull, count / 4, count / 2, count - 1}) {
-      if (fewer == 0 || fewer >= count) continue;
-      Value changed = document;
-      changed.find("agents")->items[i].find("workload")->set("requests", Value::scalar(fmt::format("{}", fewer)));
-      smaller.push_back(std::move(changed));
-    }
+/// The number of requests of the group at this position, or nullptr.
+Value* requests_of(Value& document, std::size_t position) {
+  Value& group = document.find("agents")->items[position];
+  Value* workload = group.is_map() ? group.find("workload") : nullptr;
+  Value* requests = workload && workload->is_map() ? workload->find("requests") : nullptr;
+  return requests && requests->is_scalar() ? requests : nullptr;
+}
+
+/// Reduces the requests of one group until one fewer no longer fails. Returns whether it removed any.
+bool bisect_requests(Value& document, std::size_t position, const FirstThatShows& first_that_shows) {
+  const Value* written = requests_of(document, position);
+  Diagnostics none;
+  const std::uint64_t before = written ? ParamType<std::uint64_t>::read(*written, none).value_or(0) : 0;
+  std::uint64_t passing = 0, failing = before;
+  const auto attempt = [&](std::uint64_t count) {
+    if (count <= passing || count >= failing) return;
+    Documents changed{document};
+    *requests_of(changed.front(), position) = Value::scalar(fmt::format("{}", count));
+    const bool fails = first_that_shows(changed).has_value();
+    (fails ? failing : passing) = count;
+    if (fails) document = std::move(changed.front());
+  };
+  attempt(1);           // most failures need one request
+  attempt(before - 1);  // and after an earlier bisection, all that are left
+  while (failing - passing > 1) attempt(passing + (failing - passing) / 2);
+  return failing < before;
+}
+
+/// Replaces the document with the first of its variants that fails, until none does. Returns whether any did.
+template <class Variants>
+bool reduce(Value& document, const FirstThatShows& first_that_shows, Variants variants) {
+  for (bool reduced = false;; reduced = true) {
+    Documents smaller;
+    variants(smaller);
+    const std::optional<std::size_t> next = first_that_shows(smaller);
+    if (!next) return reduced;
+    document = std::move(smaller[*next]);
   }
 }
 
 }  // namespace
 
 Value shrink_document(Value document, const Roster& roster, const FirstThatShows& first_that_shows) {
-  while (true) {
-    Documents smaller;
-    for (const std::string_view key : kLists) leave_out_entries(document, key, smaller);
-    ask_less(document, smaller);
-    narrow(document, roster, smaller);
-    const std::optional<std::size_t> next = first_that_shows(smaller);
-    if (!next) return document;
-    document = std::move(smaller[*next]);
+  const Value* groups = document.find("agents");
+  const std::size_t group_count = groups ? groups->items.size() : 0;
+  for (bool reduced = true; reduced;) {
+    reduce(document, first_that_shows, [&](Documents& smaller) {
+      for (const std::string_view key : kLists) leave_out_entries(document, key, smaller);
+    });
+    reduced = false;
+    for (std::size_t i = 0; i < group_count; i++) reduced = bisect_requests(document, i, first_that_shows) || reduced;
+    reduced =
+        reduce(document, first_that_shows, [&](Documents& smaller) { narrow(document, roster, smaller); }) || reduced;
   }
+  return document;
 }
 
 }  // namespace conclave

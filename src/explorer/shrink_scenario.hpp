@@ -1,4 +1,4 @@
-// Generates smaller variants of a scenario: fewer faults, fewer faulty agents and fewer requests.
+// Minimises a scenario: fewer faults, fewer faulty agents and fewer requests.
 #pragma once
 
 #include <functional>
@@ -10,10 +10,11 @@
 
 namespace conclave {
 
-/// The first of these documents that still shows it.
+/// Returns the position of the first of these documents that still fails in the same way.
 using FirstThatShows = std::function<std::optional<std::size_t>(const std::vector<Value>&)>;
 
-/// Ends with a document of which no fault, no outage, and no agent of a fault can be left out.
+/// Ends with a document from which no fault, no outage, no agent of a fault and no request can be removed. The number
+/// of requests is found by bisection.
 Value shrink_document(Value document, const Roster& roster, const FirstThatShows& first_that_shows);
 
 }  // namespace conclave

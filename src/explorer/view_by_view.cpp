@@ -1,6 +1,7 @@
 #include "explorer/view_by_view.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <optional>
 
 #include "explorer/schedule_generator.hpp"
@@ -11,17 +12,20 @@ namespace {
 
 class ViewByView {
  public:
-  ViewByView(const std::vector<InjectionPoint>& injection_points, const Roster& roster, std::uint32_t liars,
-             Random& random, Vocabulary vocabulary)
+  ViewByView(const std::vector<InjectionPoint>& injection_points, const Adversary& adversary, Random& random,
+             Vocabulary vocabulary)
       : twins_(vocabulary == Vocabulary::twins),
-        group_(searched_group(roster)),
+        adversary_(adversary),
+        group_(adversary.group),
         replicas_(set_of(group_.agents)),
         random_(random) {
-    for (const InjectionPoint& injection_point : injection_points) learn(injection_point);
-    if (liars > 0 && (twins_ || chance(60))) liar_ = group_.agents[random_.below(group_.agents.count)];
+    for (const InjectionPoint& injection_point : injection_points)
+      if (!injection_point.of_layer) learn(injection_point);
+    if (adversary.byzantine > 0 && (twins_ || chance(60))) liar_ = any(adversary.candidates);
   }
 
   Schedule draw() {
+    if (!twins_ && adversary_.byzantine > 1 && chance(30)) return draw_collusion();
     if (!twins_ && chance(20)) return draw_in_turn();
     const std::uint64_t end = draw_views(first_view_);
     if (!twins_ && liar_ != kNobody) lie(end);
@@ -45,6 +49,43 @@ class ViewByView {
   }
 
  private:
+  /// All Byzantine agents fork together. Up to some view their first instances work with one side of the honest
+  /// replicas. Their twins hear nothing of that, and from the next view on they work with the other side.
+  Schedule draw_collusion() {
+    AgentSet liars = 0;
+    while (static_cast<std::uint32_t>(std::popcount(liars)) < adversary_.byzantine)
+      liars |= only(any(adversary_.candidates));
+    const AgentSet first_side = some(replicas_ & ~liars);
+    AgentSet second_side = replicas_ & ~liars & ~first_side;
+    if (chance(70))
+      for (const Request& request : requests_) second_side |= only(request.from);
+    const std::uint64_t shared_views = 1 + random_.below(4);
+    const NumberFilter fork{first_view_ + shared_views};
+    std::optional<Deviation> missed_request;  // so that the twins propose another value
+    if (!requests_.empty()) {
+      const Request& request = any(requests_);
+      missed_request = {.act = Deviation::Act::miss, .others = only(request.from), .kind = request.kind};
+      if (chance(60)) missed_request->nth.number = 1;
+    }
+    for (const AgentId liar : adversary_.candidates) {
+      if ((liars & only(liar)) == 0) continue;
+      const AgentSet accomplices = liars & ~only(liar);
+      const auto act = [&](Deviation deviation) {
+        deviation.agent = liar;
+        if (deviation.others != 0) add(deviation);
+      };
+      act({.act = Deviation::Act::tell, .others = second_side});
+      act({.act = Deviation::Act::tell, .others = accomplices, .view = fork, .further_views = Deviation::kAllFurther});
+      act({.act = Deviation::Act::miss, .others = first_side});
+      act({.act = Deviation::Act::miss,
+           .others = accomplices,
+           .view = {first_view_},
+           .further_views = shared_views - 1});
+      if (missed_request) act(*missed_request);
+    }
+    return std::move(schedule_);
+  }
+
   /// One leader after the other is cut off, for a view or a few, mostly for as many as the one before, and nothing else
   /// happens: each takes away what it alone knows.
   Schedule draw_in_turn() {
@@ -178,6 +219,7 @@ class ViewByView {
   bool chance(std::uint32_t percent) { return random_.below(100) < percent; }
 
   const bool twins_;
+  const Adversary& adversary_;
   const Group& group_;
   const AgentSet replicas_;
   Random& random_;
@@ -191,9 +233,9 @@ class ViewByView {
 
 }  // namespace
 
-Schedule draw_view_by_view(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
-                           std::uint32_t liars, Random& random, Vocabulary vocabulary, const Schedule* beginning) {
-  ViewByView views(injection_points, roster, liars, random, vocabulary);
+Schedule draw_view_by_view(const std::vector<InjectionPoint>& injection_points, const Adversary& adversary,
+                           Random& random, Vocabulary vocabulary, const Schedule* beginning) {
+  ViewByView views(injection_points, adversary, random, vocabulary);
   return beginning ? views.go_on(*beginning) : views.draw();
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/random.hpp"
+#include "explorer/adversary.hpp"
 #include "explorer/schedule_runner.hpp"
 
 namespace conclave {
@@ -12,10 +13,9 @@ namespace conclave {
 /// What may be drawn: everything, or only what Twins (Bano et al., 2021) has: who is two, and who hears whom in a view.
 enum class Vocabulary { all, twins };
 
-/// `occasions` are those of any play: they say which kinds of messages there are. At most `liars` agents lie. With a
-/// `beginning`, the views before some later one are as there.
-Schedule draw_view_by_view(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
-                           std::uint32_t liars, Random& random, Vocabulary vocabulary,
-                           const Schedule* beginning = nullptr);
+/// The injection points of any execution say which kinds of messages there are. With a `beginning`, the views before
+/// some later one are as there.
+Schedule draw_view_by_view(const std::vector<InjectionPoint>& injection_points, const Adversary& adversary,
+                           Random& random, Vocabulary vocabulary, const Schedule* beginning = nullptr);
 
 }  // namespace conclave

@@ -1,0 +1,139 @@
+#include "explorer/adversary.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <string_view>
+#include <tuple>
+
+#include "core/quorum.hpp"
+#include "core/user_error.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Shipped protocols that never retransmit, because their specification assumes reliable links.
+constexpr std::string_view kNeedReliableLinks[] = {"bracha"};
+
+const ComponentInfo& protocol_info(const GroupSection& group) {
+  return *find_component(ProtocolKind::kName, group.protocol.name);
+}
+
+std::optional<std::uint32_t> tolerated_by(const GroupSection& group) {
+  const ComponentInfo& protocol = protocol_info(group);
+  if (protocol.family != "consensus") return std::nullopt;
+  if (const Value* f = group.protocol.options.find("f"); f && f->is_scalar()) {
+    Diagnostics none;  // a protocol may use the name for something else
+    if (const auto configured = ParamType<std::uint32_t>::read(*f, none)) return configured;
+  }
+  return protocol.crash_faults_only ? most_crashed(group.count) : most_faulty(group.count);
+}
+
+/// Whether the behaviour is like a network fault: the agent stays truthful, keeps its state and is up after `heal_at`.
+bool is_transient(const BehaviourCatalog::Chosen& behaviour, Time heal_at) {
+  if (fault_class_of(behaviour.name) != FaultClass::benign) return false;
+  if (const Value* state = behaviour.options.find("state"); state && state->text == "lost") return false;
+  if (behaviour.name == "slow") return true;
+  const Value* when = behaviour.options.find("when");
+  const Value* lasts = behaviour.options.find("lasts");
+  return behaviour.window.until <= heal_at || (when && when->is_map() && lasts && lasts->is_scalar());
+}
+
+/// Sets `faulty` and `candidates`.
+void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adversary) {
+  const AgentSet members = set_of(adversary.group.agents);
+  AgentSet known = hosts_down & members;
+  std::uint32_t unknown = 0;  // faults that choose their agent during the run
+  for (const BehaviourFault& fault : scenario.faults) {
+    AgentSet agents = 0;
+    for (const AgentId id : fault.agents) agents |= only(id) & members;
+    if (agents == 0 || is_transient(fault.behaviour, adversary.heal_at)) continue;
+    if (fault.leader_only || (agents == members && scenario.suspects.contains(adversary.group.agents.first))) {
+      unknown++;
+    } else {
+      known |= agents;
+    }
+  }
+  for (const OutageSection& outage : scenario.outages)
+    if (outage.link && (!outage.until || Time(*outage.until) > adversary.heal_at)) unknown++;
+  adversary.faulty = static_cast<std::uint32_t>(std::popcount(known)) + unknown;
+  for (const AgentId id : adversary.group.agents)
+    if ((known & only(id)) == 0) adversary.candidates.push_back(id);
+}
+
+LinkAssumption assumed_links(const GroupSection& group) {
+  const bool needs = std::ranges::find(kNeedReliableLinks, group.protocol.name) != std::end(kNeedReliableLinks);
+  return needs && group.layers.empty() ? LinkAssumption::reliable : LinkAssumption::lossy;
+}
+
+/// A scenario cannot restart an agent that has a behaviour in the same period.
+AgentSet without_behaviours(const Scenario& scenario) {
+  AgentSet agents = everybody(scenario.roster);
+  for (const BehaviourFault& fault : scenario.faults)
+    for (const AgentId id : fault.agents) agents &= ~only(id);
+  return agents;
+}
+
+}  // namespace
+
+bool Adversary::is_candidate(AgentId id) const {
+  return std::ranges::find(candidates, id) != candidates.end();
+}
+
+void Adversary::confine(Schedule& schedule) const {
+  const Duration longest = heal_at - kStartOfRun;
+  AgentSet liars = 0;
+  Schedule kept;
+  for (Deviation deviation : schedule) {
+    if (deviation.lies()) {
+      const AgentSet with = liars | only(deviation.agent);
+      if (!is_candidate(deviation.agent) || static_cast<std::uint32_t>(std::popcount(with)) > byzantine) continue;
+      liars = with;
+    } else if (deviation.act == Deviation::Act::restart) {
+      if ((restartable & only(deviation.agent)) == 0 || deviation.at >= heal_at) continue;
+      deviation.by = std::min(deviation.by, heal_at - deviation.at);
+    } else if (deviation.loses() && links == LinkAssumption::reliable) {
+      deviation.by = longest / static_cast<std::int64_t>(kDeviationsMax);  // several add up
+    } else {
+      deviation.by = std::min(deviation.by, longest);
+    }
+    kept.push_back(deviation);
+  }
+  schedule = std::move(kept);
+}
+
+const GroupSection& attacked_group(const Scenario& scenario, const std::string& name) {
+  if (name.empty()) {
+    return *std::ranges::max_element(scenario.groups, {}, [](const GroupSection& group) {
+      const bool serves = !group.protocol.name.ends_with("client");
+      return std::tuple(serves, !group.workload && tolerated_by(group), !group.workload, group.count);
+    });
+  }
+  std::vector<std::string> names;
+  for (const GroupSection& group : scenario.groups) {
+    if (group.name == name) return group;
+    names.push_back(group.name);
+  }
+  throw UserError(
+      fmt::format("--group: {} has no group `{}`\n      = {}", scenario.file.string(), name, suggestion(name, names)));
+}
+
+Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options, AgentSet hosts_down) {
+  const GroupSection& group = attacked_group(scenario, options.group);
+  Adversary adversary;
+  adversary.group = *scenario.roster.find(group.name);
+  adversary.f = tolerated_by(group);
+  adversary.heal_at = Time(scenario.heal_at);
+  adversary.layered = !group.layers.empty();
+  adversary.links = options.links.value_or(assumed_links(group));
+  if (adversary.links == LinkAssumption::lossy) adversary.restartable = without_behaviours(scenario);
+  count_faulty(scenario, hosts_down, adversary);
+  const std::uint32_t tolerated = protocol_info(group).crash_faults_only ? 0 : adversary.f.value_or(0);
+  adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),
+                                 static_cast<std::uint32_t>(adversary.candidates.size()));
+  return adversary;
+}
+
+}  // namespace conclave

@@ -1,0 +1,50 @@
+// The faults that a search may add to a scenario. A violation under any other faults would not be a bug.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "explorer/deviation.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+/// What the protocol assumes of the network before `heal_at`.
+enum class LinkAssumption {
+  lossy,     ///< messages can be lost or delayed, and agents can restart
+  reliable,  ///< messages are only delayed
+};
+
+/// The user's choices. Each replaces what would be derived from the scenario.
+struct AdversaryOptions {
+  std::string group;
+  std::optional<std::uint32_t> byzantine;
+  std::optional<LinkAssumption> links;
+};
+
+struct Adversary {
+  Group group;                      ///< the agents that run the protocol under test
+  std::optional<std::uint32_t> f;   ///< faulty agents that the group tolerates; known for consensus protocols only
+  std::uint32_t faulty = 0;         ///< agents of the group that the scenario itself makes faulty beyond `heal_at`
+  std::uint32_t byzantine = 0;      ///< agents that one schedule may make Byzantine; at most all candidates
+  std::vector<AgentId> candidates;  ///< the agents that may become Byzantine
+  AgentSet restartable = 0;
+  LinkAssumption links = LinkAssumption::lossy;
+  Time heal_at;
+  bool layered = false;  ///< the group's protocol runs inside layers
+
+  bool is_candidate(AgentId id) const;
+  /// Shortens or removes the deviations that are outside the fault model.
+  void confine(Schedule& schedule) const;
+};
+
+/// The group with that name. Without a name: servers before clients, consensus before other families, then the largest.
+/// Throws UserError if there is no such group.
+const GroupSection& attacked_group(const Scenario& scenario, const std::string& name);
+
+/// `hosts_down` are the agents whose hosts are off at some time from `heal_at` on. Throws UserError.
+Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options, AgentSet hosts_down);
+
+}  // namespace conclave

@@ -1,0 +1,45 @@
+// The time limit and the progress of an exploration, shared by all of its processes.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "process/workers.hpp"
+
+namespace conclave {
+
+struct ExplorationMonitor {
+  std::function<double()> elapsed_s;            ///< since the command began; also called in child processes
+  std::function<void(std::uint64_t)> progress;  ///< called several times per second with the number of schedules
+};
+
+class SearchControl {
+ public:
+  /// A limit of 0 is none. Borrows the monitor.
+  SearchControl(const ExplorationMonitor& monitor, std::uint64_t limit_s);
+  ~SearchControl();
+  SearchControl(const SearchControl&) = delete;
+  SearchControl& operator=(const SearchControl&) = delete;
+
+  double elapsed_s() const { return monitor_.elapsed_s(); }
+  /// True after an interrupt, and from `grace_s` after the time limit on.
+  bool should_stop(double grace_s = 0) const;
+  /// Executed so far, in any process.
+  std::atomic<std::uint64_t>& schedules() const { return *schedules_; }
+
+  /// Runs the job in a child process and forwards interrupts to it. Kills it if it outlasts the time limit or an
+  /// interrupt by `grace_s`, and then returns nothing. Throws std::runtime_error if it crashes or throws.
+  std::optional<std::string> in_child(const Workers::Job& job, double grace_s) const;
+
+ private:
+  bool past_limit(double grace_s) const { return limit_s_ > 0 && elapsed_s() >= limit_s_ + grace_s; }
+
+  const ExplorationMonitor& monitor_;
+  const double limit_s_;
+  std::atomic<std::uint64_t>* schedules_;  ///< in shared memory
+};
+
+}  // namespace conclave

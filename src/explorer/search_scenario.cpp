@@ -1,0 +1,111 @@
+#include "explorer/search_scenario.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "explorer/deviation.hpp"
+#include "scenario/load.hpp"
+#include "scenario/yaml.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// How many times longer an extended execution is.
+constexpr std::int64_t kExtension = 10;
+
+/// Options of checks that bound a time. The search only asks whether the work completes.
+constexpr std::string_view kTimeBounds[] = {"within", "orphaned"};
+
+/// Options that state a target for the scenario's own workload and faults, not a guarantee of the protocol.
+constexpr std::pair<std::string_view, std::string_view> kTargets[] = {
+    {"auction_progress", "done"}, {"prediction", "error"}, {"accountability", "least"}};
+
+Scenario loaded_with(const std::string& file, const std::vector<std::string>& set) {
+  Loaded loaded = load_scenario(file, {.set = set});
+  if (!loaded.scenario) throw InvalidScenario(loaded.errors);
+  return std::move(*loaded.scenario);
+}
+
+void require_searchable(const Scenario& scenario, const std::string& file) {
+  if (scenario.roster.size() > kExploredAgentsMax)
+    throw UserError(fmt::format("{} has {} agents, and a search at most {}: the faults that it looks for need few",
+                                file, scenario.roster.size(), kExploredAgentsMax));
+  if (scenario.checks.empty()) throw UserError(file + " has no `checks`: nothing could fail");
+  bool workload = false, requests = false;
+  for (const GroupSection& group : scenario.groups) {
+    workload = workload || group.workload;
+    requests = requests || (group.workload && group.workload->requests > 0);
+  }
+  if (workload && !requests) throw UserError(file + ": the workload has no requests, so there is nothing to explore");
+}
+
+/// 20% of the run, enough for 12 views to time out, and no earlier than the end of the scenario's temporary faults.
+Duration default_heal_at(const Scenario& scenario) {
+  constexpr std::int64_t kLatencies = 4000;
+  Duration heal = scenario.stop_at / 5;
+  if (const auto* star = std::get_if<StarPlatform>(&scenario.platform))
+    heal = std::max(heal, kLatencies * std::min(star->latency, kLongestDuration / kLatencies));
+  const auto outlast = [&heal](Time time) {
+    if (time != kNever) heal = std::max(heal, time - kStartOfRun);
+  };
+  for (const LinkFault& fault : scenario.link_faults)
+    outlast(fault.until == kNever ? fault.from + (fault.from - kStartOfRun) : fault.until);
+  for (const OutageSection& outage : scenario.outages) outlast(outage.until ? Time(*outage.until) : kNever);
+  for (const BehaviourFault& fault : scenario.faults)
+    if (fault_class_of(fault.behaviour.name) == FaultClass::benign) outlast(fault.behaviour.window.until);
+  return std::min(heal, kLongestDuration / 5);
+}
+
+void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector<std::string>& set) {
+  for (const GroupSection& group : scenario.groups) {
+    if (!group.workload || group.workload->requests == 0) continue;
+    const auto requests = std::min<std::uint64_t>(group.workload->requests, most);
+    set.push_back(fmt::format("agents.{}.workload.requests={}", group.name, requests));
+    set.push_back(fmt::format("agents.{}.workload.every=1us", group.name));  // so that they compete
+    if (group.protocol.options.find("outstanding"))
+      set.push_back(fmt::format("agents.{}.{}.outstanding={}", group.name, group.protocol.name, requests));
+  }
+}
+
+/// `set`, followed by the overrides for a run that ends at `end`.
+std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Duration end,
+                                   std::vector<std::string> set) {
+  set.push_back(fmt::format("stop_at={}", text(end)));
+  if (scenario.over_time && end / scenario.over_time->every >= OverTimeSection::kStepsMax)
+    set.push_back(fmt::format("over_time.every={}", text(2 * end / OverTimeSection::kStepsMax)));
+  for (std::size_t i = 0; i < scenario.checks.size(); i++) {
+    const CheckerCatalog::Chosen& check = scenario.checks[i];
+    Value options = check.options;
+    bool changed = std::erase_if(options.entries, [&](const Value::Entry& option) {
+                     const std::pair<std::string_view, std::string_view> name(check.name, option.key);
+                     return std::ranges::find(kTargets, name) != std::end(kTargets);
+                   }) > 0;
+    for (const std::string_view bound : kTimeBounds) {
+      if (!options.find(bound)) continue;
+      options.set(std::string(bound), Value::scalar(text((end - heal) / 10 * 9)));
+      changed = true;
+    }
+    if (changed) set.push_back(fmt::format("checks[{}]={{{}: {}}}", i, check.name, flow_text(options)));
+  }
+  return set;
+}
+
+}  // namespace
+
+SearchScenario load_for_search(const std::string& file, const std::vector<std::string>& set, std::uint64_t requests) {
+  const Scenario given = loaded_with(file, set);
+  require_searchable(given, file);
+  std::vector<std::string> common = set;
+  shorten_workloads(given, requests, common);
+  const Duration heal = given.heal_at > Duration::zero() ? given.heal_at : default_heal_at(given);
+  common.push_back(fmt::format("heal_at={}", text(heal)));
+  const Duration stop_at = std::min(std::max(given.stop_at, 5 * heal), kLongestDuration);
+  std::vector<std::string> extended = ending_at(given, heal, std::min(stop_at * kExtension, kLongestDuration), common);
+  return {extended, loaded_with(file, ending_at(given, heal, stop_at, common)), loaded_with(file, extended)};
+}
+
+}  // namespace conclave

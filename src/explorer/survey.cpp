@@ -1,0 +1,120 @@
+#include "explorer/survey.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "core/fault_timeline.hpp"
+#include "core/json.hpp"
+#include "process/interrupt.hpp"
+#include "run/checker_set.hpp"
+#include "run/judged_run.hpp"
+
+namespace conclave {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+/// How long a survey may outlast the time limit.
+constexpr double kSurveyGraceSeconds = 2;
+
+class SurveyObserver final : public Observer {
+ public:
+  explicit SurveyObserver(const Roster& roster) : timeline(roster) {}
+
+  EventKinds interests() const override { return {EventKind::sent, EventKind::stopped, EventKind::restarted}; }
+  void observe(const Event& event) override {
+    if (event.kind != EventKind::sent) return void(timeline.observe(event));
+    const Meaning meaning = protocol_message(*event.record).meaning();
+    sends = true;
+    // Acknowledgements come from delivery layers, whatever the protocol inside declares.
+    roles = roles || (meaning.role != MessageRole::none && meaning.role != MessageRole::acknowledgement);
+    views = views || meaning.view;
+  }
+
+  FaultTimeline timeline;
+  bool sends = false;
+  bool roles = false;
+  bool views = false;
+};
+
+/// Runs in a child process.
+std::string observe_baseline(const SearchScenario& searched) {
+  const Scenario& scenario = searched.quick;
+  const Run run(scenario);
+  SurveyObserver observer(scenario.roster);
+  const Execution baseline = ScheduleRunner(scenario, searched.extended, run, false).observe(observer);
+  AgentSet down = 0;
+  for (const AgentId id : AgentRange{agent(0), scenario.roster.size()})
+    if (observer.timeline.was_down(id, {Time(scenario.heal_at), kNever})) down |= only(id);
+  return json_line(Json{{"sends", observer.sends},
+                        {"roles", observer.roles},
+                        {"views", observer.views},
+                        {"down", down},
+                        {"fails", baseline.failure.has_value()},
+                        {"vacuous", baseline.vacuous}});
+}
+
+/// Runs in a child process. Returns the names of the checks that `conclave run` fails because they are vacuous.
+std::string fail_as_vacuous(const std::string& file, const std::vector<std::string>& set) {
+  const Loaded loaded = load_scenario(file, {.set = set});
+  if (!loaded.scenario) throw std::runtime_error(loaded.errors);
+  Run run(*loaded.scenario);
+  std::string names;
+  for (const CheckResult& check : judge_run(*loaded.scenario, run).checks)
+    if (!check.verdict.holds && !check.violated())
+      names += fmt::format("{}`{}`", names.empty() ? "" : ", ", check.name);
+  return names;
+}
+
+}  // namespace
+
+std::optional<Survey> survey_scenario(const SearchScenario& scenario, const std::vector<std::string>& set,
+                                      const SearchControl& control) {
+  const std::string file = scenario.quick.file.string();
+  const auto answer = control.in_child([&] { return observe_baseline(scenario); }, kSurveyGraceSeconds);
+  if (interrupt_asked) return std::nullopt;
+  if (!answer) throw UserError(file + ": one execution takes longer than --seconds allows for the whole search");
+  const Json seen = parse_json<Json>(*answer);
+  if (seen["sends"] == false) throw UserError(file + ": no agent sends a message, so there is nothing to explore");
+  Survey survey{seen["roles"], seen["views"], seen["down"], seen["vacuous"]};
+  if (seen["fails"] == true) return survey;  // the search reports that
+  if (survey.vacuous.size() == scenario.quick.checks.size())
+    throw UserError(file + ": every check is vacuous without faults, so a search could find nothing");
+  if (survey.vacuous.empty()) return survey;
+  // The search shortens the workload, which alone can make a check vacuous. The scenario as it is given decides.
+  const auto failing = control.in_child([&] { return fail_as_vacuous(file, set); }, 0);
+  if (interrupt_asked) return std::nullopt;
+  if (failing && !failing->empty())
+    throw UserError(fmt::format(
+        "{}: the scenario fails without a search, because a check is vacuous: {}\n      = give the check something to "
+        "examine, remove it, or name it under `expect: checks`",
+        file, *failing));
+  return survey;
+}
+
+std::vector<std::string> search_warnings(const Scenario& scenario, const Survey& survey, const Adversary& adversary,
+                                         const SearchResult& result) {
+  std::vector<std::string> warnings;
+  const bool byzantine = result.found && liars_of(result.found->schedule) != 0;
+  if (adversary.f && adversary.faulty + (byzantine ? adversary.byzantine : 0) > *adversary.f)
+    warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
+                                   adversary.faulty + adversary.byzantine, adversary.group.name, *adversary.f));
+  if (result.found) return warnings;
+  for (const std::uint32_t check : survey.vacuous)
+    if (!result.examined.contains(check))
+      warnings.push_back(
+          fmt::format("`{}` is vacuous in every execution: it examined nothing", scenario.checks[check].name));
+  const auto reached = [&](CoverageGoal goal) { return result.state.situations[static_cast<std::size_t>(goal)] > 0; };
+  if (!survey.declares_meaning) {
+    warnings.emplace_back("no message declares its `Meaning`, so the search cannot aim at views, slots or phases");
+  } else if (adversary.f && survey.has_views && !reached(CoverageGoal::view_change) &&
+             !reached(CoverageGoal::later_view)) {
+    warnings.emplace_back("the search never reached a view change, where most consensus bugs are");
+  }
+  return warnings;
+}
+
+}  // namespace conclave

@@ -1,0 +1,31 @@
+// What the execution without deviations shows about a scenario, and how much a search of it can therefore tell.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "explorer/adversary.hpp"
+#include "explorer/search.hpp"
+#include "explorer/search_control.hpp"
+#include "explorer/search_scenario.hpp"
+
+namespace conclave {
+
+struct Survey {
+  bool declares_meaning = false;       ///< some message has a role
+  bool has_views = false;              ///< some message belongs to a view
+  AgentSet hosts_down = 0;             ///< agents whose hosts are off at some time from `heal_at` on
+  std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
+};
+
+/// `set` are the user's overrides. Returns nothing after an interrupt. Throws UserError if no agent sends a message, if
+/// a check is so vacuous that `conclave run` fails, or if the time limit ends first.
+std::optional<Survey> survey_scenario(const SearchScenario& scenario, const std::vector<std::string>& set,
+                                      const SearchControl& control);
+
+/// The reasons why the result of a search may mislead.
+std::vector<std::string> search_warnings(const Scenario& scenario, const Survey& survey, const Adversary& adversary,
+                                         const SearchResult& result);
+
+}  // namespace conclave

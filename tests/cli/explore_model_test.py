@@ -1,0 +1,148 @@
+"""`conclave explore` attacks the right agents within their fault model, and stops on time. `conclave shrink` bisects."""
+
+import json
+import signal
+import subprocess
+import time
+import unittest
+
+from support import CHECK_FAILED, INTERRUPTED, OK, PROGRAM, PROJECT, SMALL, USAGE, CliTest, clean_environment, end, wait_until
+
+SEVEN = SMALL.replace("count: 4", "count: 7").replace("hosts: 5", "hosts: 8") + "crypto: { signatures: modelled }\n"
+LAYERED = SMALL.replace("[pbft]", "[exactly_once, pbft]").replace("[consensus_client]", "[exactly_once, consensus_client]")
+PROGRAMS = PROJECT / "scenarios/programs/broadcast.yaml"
+# The stages of a search may outlast their limit by 5 s together.
+STOPS_WITHIN_S = 8
+
+
+class ExploreTest(CliTest):
+    def explore(self, scenario, *options, code=OK):
+        file = self.write("s.yaml", scenario) if isinstance(scenario, str) else scenario
+        return json.loads(self.expect(code, self.conclave("explore", file, "--json", "--jobs", 1, *options)).stdout)
+
+
+class FaultModel(ExploreTest):
+    def model(self, scenario, *options):
+        report = self.explore(scenario, "--schedules", 1, *options)
+        model = report["fault_model"]
+        return model["group"], model["f"], model["faulty"], report["liars"]
+
+    def test_group_and_f_are_those_of_the_protocol(self):
+        many = ("--set", "agents.client.count=8")
+        self.assertEqual(("replica", 1, 0, 1), self.model(SMALL, *many))
+        self.assertEqual(("replica", 2, 0, 2), self.model(SEVEN))
+        self.assertEqual(("replica", 1, 0, 1), self.model(SEVEN, "--set", "agents.replica.pbft.f=1"))
+        self.assertEqual(("replica", 2, 0, 0), self.model(PROJECT / "scenarios/consensus/raft_5.yaml", *many))
+        self.assertEqual("client", self.model(SMALL, "--group", "client")[0])
+        self.assertIn("replica", self.expect(USAGE, self.conclave("explore", "s.yaml", "--group", "replika")).stderr)
+
+    def test_lasting_faults_count_against_f(self):
+        for faulty, section in (
+                (1, 'faults: [{ behaviour: silent, agents: "replica[6]" }]'),
+                (1, 'faults: [{ behaviour: crash, agents: "replica[leader]", at: 1s }]'),
+                (1, 'faults: [{ behaviour: crash_recover, agents: "replica[1]", at: 1s, until: 2s, state: lost }]'),
+                (0, 'faults: [{ behaviour: crash_recover, agents: "replica[1]", at: 1s, until: 9s }]'),
+                (1, "outages: [{ host: host-2, at: 8s }]"),
+                (0, "outages: [{ host: host-2, at: 1s, until: 2s }]\nheal_at: 2s"),
+                (1, "outages: [{ host: host-2, at: 1s, until: 3s }]\nheal_at: 2s"),
+                (1, 'outages: [{ host: host-2, at: 8s }]\nfaults: [{ behaviour: silent, agents: "replica[2]" }]'),
+                (0, "outages: [{ host: host-7, at: 8s }]"),  # the client's
+                (0, 'faults: [{ link: partition, agents: "replica[1]", from: 5s, until: 6s }]')):
+            with self.subTest(section):
+                self.assertEqual(("replica", 2, faulty, 2 - faulty), self.model(SEVEN + section + "\n"))
+
+    def test_restarts_end_by_heal_at(self):
+        scenario = SMALL.replace("500us", "25ms").replace("within: 1s", "within: 5s") + "heal_at: 1s\n"
+        self.explore(scenario, "--schedules", 400, "--method", "varied")
+
+    def test_two_byzantine_replicas_of_four_break_agreement(self):
+        self.write("found.yaml")  # it passes, and must not be taken for the counterexample
+        for scenario, *options in ((LAYERED,), (SMALL, "--requests", 1, "--set", "agents.client.count=5")):
+            report = self.explore(scenario, "--byzantine", 2, "--method", "by_view", "--schedules", 2000,
+                                  "--set", "checks=[agreement]", *options, code=CHECK_FAILED)
+            self.assertEqual(("agreement", True), (report["found"]["check"], report["found"]["confirmed"]))
+            self.assertIn("tolerates only f = 1", report["warnings"][0])
+            self.expect(CHECK_FAILED, self.conclave("run", "found.yaml", "--no-trace"))
+
+    def test_a_protocol_that_assumes_reliable_links_loses_no_message(self):
+        bracha = PROJECT / "scenarios/consensus/bracha_7.yaml"
+        self.assertEqual("reliable", self.explore(bracha, "--schedules", 50)["fault_model"]["links"])
+        self.explore(bracha, "--schedules", 50, "--lossy", code=CHECK_FAILED)
+
+
+class Warnings(ExploreTest):
+    def test_of_a_search_without_a_view_change(self):
+        self.assertIn("never reached a view change", self.explore(SMALL, "--schedules", 2)["warnings"][0])
+        self.assertEqual([], self.explore(SMALL, "--schedules", 60, "--method", "by_view")["warnings"])
+
+    def test_of_messages_without_meaning(self):
+        report = self.explore(PROJECT / "scenarios/delivery/exactly_once.yaml", "--schedules", 2)
+        self.assertIn("no message declares its `Meaning`", report["warnings"][-1])
+
+    def test_a_vacuous_check_fails_as_in_a_run(self):
+        scenario = SMALL.replace("checks: [", "checks: [reliable_broadcast, ")
+        self.expect(CHECK_FAILED, self.conclave("run", self.write("s.yaml", scenario), "--no-trace"))
+        self.assertIn("`reliable_broadcast`", self.expect(USAGE, self.conclave("explore", "s.yaml", "--schedules", 2)).stderr)
+        absent = self.explore(SMALL.replace("checks: [", "checks: [fifo_order, "), "--schedules", 2)
+        self.assertIn("`fifo_order` is vacuous", absent["warnings"][0])
+
+    def test_an_empty_workload_is_rejected_even_if_replicas_send_heartbeats(self):
+        self.write("s.yaml", SMALL.replace("pbft", "raft").replace("requests: 3", "requests: 0"))
+        self.assertIn("has no requests", self.expect(USAGE, self.conclave("explore", "s.yaml")).stderr)
+
+
+class Stopping(ExploreTest):
+    def test_seconds_with_external_programs_and_progress_is_saved(self):
+        began = time.monotonic()
+        report = self.explore(PROGRAMS, "--reliable", "--seconds", 4, "--state", "state",
+                              "--set", "agents.c.maelstrom_client.time_limit=500ms")
+        self.assertLess(time.monotonic() - began, 4 + STOPS_WITHIN_S)
+        self.assertEqual(report["schedules"], json.loads((self.folder / "state").read_text())["schedules"])
+
+    def test_seconds_while_shrinking(self):
+        # Each execution sends heartbeats for minutes, and the point of no return takes more than 100 of them.
+        scenario = SMALL.replace("pbft", "raft").replace("stop_at: 10s", "stop_at: 100s") + (
+            'faults: [{ behaviour: crash, agents: "replica[2..3]", at: 1us }]\n')
+        began = time.monotonic()
+        report = self.explore(scenario, "--seconds", 2, code=CHECK_FAILED)
+        self.assertLess(time.monotonic() - began, 2 + STOPS_WITHIN_S)
+        self.assertEqual("progress", report["found"]["check"])
+
+    def test_a_signal_with_external_programs(self):
+        search = subprocess.Popen([PROGRAM, "explore", PROGRAMS, "--reliable", "--jobs", "1"], cwd=self.folder,
+                                  env=clean_environment(), stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.addCleanup(end, search)
+
+        def descendants(pid, depth):
+            try:
+                with open(f"/proc/{pid}/task/{pid}/children") as file:
+                    return depth == 0 or any(descendants(child, depth - 1) for child in file.read().split())
+            except OSError:
+                return False
+
+        wait_until(lambda: search.poll() is not None or descendants(search.pid, 3), "a job to start its programs")
+        search.send_signal(signal.SIGTERM)
+        search.communicate(timeout=STOPS_WITHIN_S)
+        self.assertEqual(INTERRUPTED, search.returncode)
+
+
+class Shrinking(CliTest):
+    def test_requests_are_bisected(self):
+        scenario = SMALL.replace("requests: 3, every: 100ms", "requests: 100, every: 10ms") + (
+            'crypto: { signatures: modelled }\nfaults: [{ behaviour: crash, agents: "replica[2..3]", at: 600ms }]\n')
+        result = self.expect(CHECK_FAILED, self.conclave("shrink", self.write("s.yaml", scenario), "--json", "--jobs", 1))
+        self.assertLess(json.loads(result.stdout)["runs"], 30)
+        self.assertIn("requests: 61\n", (self.folder / "small.yaml").read_text())
+
+    def test_the_result_finds_its_files_from_another_folder(self):
+        (self.folder / "elsewhere").mkdir()
+        change = "faults=[{ link: loss, probability: 100% }]"
+        for name in ("auction/own_tables", "programs/broadcast"):
+            with self.subTest(name):
+                self.expect(CHECK_FAILED, self.conclave("shrink", PROJECT / f"scenarios/{name}.yaml", "--set", change,
+                                                        "-o", "elsewhere/small.yaml"))
+                self.expect(CHECK_FAILED, self.conclave("run", "elsewhere/small.yaml", "--no-trace"))
+
+
+if __name__ == "__main__":
+    unittest.main()
