@@ -38,7 +38,7 @@ class AuctionReplay {
   Result settle(std::vector<ScoredBid> bids) const {
     add_doing_without(opened_.terms, mechanism_->by_score(), opened_.tasks.size(), bids);
     Result result;
-    for (const Settled& each : mechanism_->settle(opened_.tasks, bids))
+    for (const Settled& each : checked_settlement(opened_.terms, *mechanism_, opened_.tasks, bids))
       if (bids[each.bid].bidder != kNobody) result[each.task] = {bids[each.bid].bidder, each.payment};
     return result;
   }
@@ -71,7 +71,7 @@ class AuctionReplay {
       for (std::size_t j = 0; j < criteria.size(); j++)
         measured(static_cast<Eigen::Index>(i), static_cast<Eigen::Index>(j)) =
             criteria[j].of == Measure::cost ? price_of(*bids[i]) : bids[i]->measured[j];
-    const Scores scores = rule_->score(criteria, measured);
+    const Scores scores = checked_scores(opened_.terms, *rule_, measured);
     for (std::size_t i = 0; i < bids.size(); i++)
       all.push_back({.bidder = bids[i]->bidder,
                      .task = at,

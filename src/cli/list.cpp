@@ -10,6 +10,8 @@
 #include "cli/commands.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
+#include "words/auction/bid_measure.hpp"
+#include "words/auction/bidding_strategy.hpp"
 #include "words/auction/rules.hpp"
 #include "words/consensus/data_context.hpp"
 
@@ -17,9 +19,9 @@ namespace conclave {
 
 namespace {
 
-constexpr std::array kKinds = {ProtocolKind::kName, LayerKind::kName,     BehaviourKind::kName,
-                               LinkKind::kName,     CheckerKind::kName,   OutcomeKind::kName,
-                               ScoringKind::kName,  MechanismKind::kName, DataContextKind::kName};
+constexpr std::array kKinds = {ProtocolKind::kName, LayerKind::kName,     BehaviourKind::kName,  LinkKind::kName,
+                               CheckerKind::kName,  OutcomeKind::kName,   ScoringKind::kName,    MechanismKind::kName,
+                               StrategyKind::kName, CriterionKind::kName, DataContextKind::kName};
 
 void print_table(const std::vector<ComponentInfo>& rows) {
   const Style style(colour_allowed(stdout));
@@ -69,7 +71,8 @@ void add_list(const Command& app) {
   const Command command = app.add("list", "list the available components");
   command
       .option("KIND", wanted->kind,
-              "kind of component: protocol, layer, behaviour, link, checker, outcome, scoring, mechanism or context "
+              "kind of component: protocol, layer, behaviour, link, checker, outcome, scoring, mechanism, strategy, "
+              "criterion or context "
               "(default: all)")
       .such_as([] { return std::vector<std::string>(kKinds.begin(), kKinds.end()); });
   command.flag("--json", wanted->json, "print one JSON array");

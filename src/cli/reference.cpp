@@ -97,6 +97,8 @@ std::string family_reference(std::string_view family) {
                                                                    {"layer", "Layers"},
                                                                    {"mechanism", "Mechanisms"},
                                                                    {"scoring", "Scoring rules"},
+                                                                   {"criterion", "Criteria"},
+                                                                   {"strategy", "Bidding strategies"},
                                                                    {"context", "Validity predicates"},
                                                                    {"behaviour", "Behaviours"},
                                                                    {"link", "Link rules"},

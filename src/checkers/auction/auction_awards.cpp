@@ -22,6 +22,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "words/auction/amounts.hpp"
+#include "words/auction/published_name.hpp"
 
 namespace conclave {
 namespace {
@@ -41,7 +42,7 @@ class AuctionAwards final : public Checker {
     for (const auto& [name, auction] : book_.auctions) {
       for (const auto& [task, bids] : auction.scored)
         for (const auto& bid : bids) judge_score(auction, *bid);
-      if (auction.opened->tasks.size() > 1 || !kJudged.contains(auction.opened->terms.mechanism)) continue;
+      if (auction.opened->tasks.size() > 1 || !kJudged.contains(plain_name(auction.opened->terms.mechanism))) continue;
       for (const auto& [task, awards] : auction.awarded) judge_awards(name, auction, task, awards);
       const std::uint64_t task = auction.opened->tasks.front().number;
       if (auction.declined(task)) judge_declined(name, auction, auction.scored.at(task));
@@ -89,7 +90,7 @@ class AuctionAwards final : public Checker {
 
   void judge_awards(const AuctionName& name, const AuctionBook::Auction& auction, std::uint64_t task,
                     const std::vector<AuctionBook::Award>& awards) {
-    const std::string& mechanism = auction.opened->terms.mechanism;
+    const std::string_view mechanism = plain_name(auction.opened->terms.mechanism);
     const bool by_price = mechanism == "first_price" || mechanism == "second_price";
     const auto scored = auction.scored.find(task);
     std::vector<Bid> left = scored == auction.scored.end() ? std::vector<Bid>() : scored->second;
@@ -121,7 +122,7 @@ class AuctionAwards final : public Checker {
 
   /// What the best of these, ranked, is to be paid.
   static Millionths payment(const AuctionTerms& terms, const std::vector<Bid>& ranked, Millionths reserve) {
-    const std::string& mechanism = terms.mechanism;
+    const std::string_view mechanism = plain_name(terms.mechanism);
     const BidScored& best = *ranked[0];
     const Millionths next = ranked.size() > 1 ? ranked[1]->score : 0;
     if (mechanism == "second_price") return ranked.size() > 1 ? std::min(ranked[1]->price, reserve) : reserve;

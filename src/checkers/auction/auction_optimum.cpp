@@ -17,6 +17,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "words/auction/amounts.hpp"
+#include "words/auction/published_name.hpp"
 
 namespace conclave {
 namespace {
@@ -42,8 +43,8 @@ class AuctionOptimum final : public Checker {
   Verdict conclude(const RunEnd&) override {
     for (const auto& [name, auction] : book_.auctions) {
       if (auction.opened->tasks.size() > kTasksMax || auction.awarded.empty()) continue;
-      if (auction.opened->terms.mechanism == "vcg") judge_exact(name, auction);
-      if (auction.opened->terms.mechanism == "bertsekas") judge_within(name, auction);
+      if (plain_name(auction.opened->terms.mechanism) == "vcg") judge_exact(name, auction);
+      if (plain_name(auction.opened->terms.mechanism) == "bertsekas") judge_within(name, auction);
     }
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return {false, "no auction of several tasks to judge", 0};

@@ -160,6 +160,7 @@ class AuctionOutcome final : public Outcome {
     std::shared_ptr<const TaskClosed> closed;
     Time closed_at;
     std::shared_ptr<const TaskPutOff> put_off;  ///< to a later auction, which counts for it
+    Time next_call = kNever;                    ///< when that auction was opened
   };
   struct Auction {
     Time opened_at;
@@ -202,7 +203,11 @@ class AuctionOutcome final : public Outcome {
     Auction& auction = auctions_[{event.agent, opened->auction}];
     auction.opened_at = event.time;
     auction.opened = opened;
-    for (const AuctionTask& task : opened->tasks) auction.tasks[task.number];
+    for (const AuctionTask& task : opened->tasks) {
+      End*& latest = latest_[{event.agent, task.number}];
+      if (latest) latest->next_call = event.time;
+      latest = &auction.tasks[task.number];
+    }
   }
 
   void on_left(const Event& event, const TaskLeft& left) {
@@ -272,7 +277,7 @@ class AuctionOutcome final : public Outcome {
       if (criterion.of == Measure::quality) measured(0, column) = bidder.quality;
       if (criterion.of == Measure::performance) measured(0, column) = bidder.performance;
     }
-    return rule.score(terms.criteria, measured).total(0);
+    return checked_scores(terms, rule, measured).total(0);
   }
 
   const Ability* ability(const Name& auction, std::uint64_t task, AgentId bidder) const {
@@ -439,7 +444,7 @@ class AuctionOutcome final : public Outcome {
     const AuctionTerms& terms = auction.opened->terms;
     OrderedJson weights = OrderedJson::object(), tasks = OrderedJson::array(), bids = OrderedJson::array();
     for (const Criterion& criterion : terms.criteria)
-      weights[std::string(conclave::name(criterion.of))] = units(criterion.weight);
+      weights[std::string(conclave::name(criterion))] = units(criterion.weight);
     const std::map<std::uint64_t, std::uint64_t> able = missed(name, auction);
     for (const AuctionTask& task : auction.opened->tasks) {
       tasks.push_back(value_of_task(name, auction, task));
@@ -449,8 +454,8 @@ class AuctionOutcome final : public Outcome {
     const Result reached = result(name, auction);
     OrderedJson out{{"auction_id", name.second},
                     {"auctioneer", roster_.name(name.first)},
-                    {"mechanism", terms.mechanism},
-                    {"scoring", terms.scoring},
+                    {"mechanism", plain_name(terms.mechanism)},
+                    {"scoring", plain_name(terms.scoring)},
                     {"opened_at_ns", nanoseconds(auction.opened_at)},
                     {"deadline_ns", nanoseconds(auction.opened->deadline)},
                     {"asked", auction.opened->asked},
@@ -472,7 +477,7 @@ class AuctionOutcome final : public Outcome {
     const auto work = work_.find(task);
     if (work == work_.end()) return list;
     for (const Work& each : work->second) {
-      if (each.from < auction.opened_at || (end.put_off && each.from >= end.put_off->again)) continue;
+      if (each.from < auction.opened_at || each.from >= end.next_call) continue;
       OrderedJson& held =
           list.emplace_back(OrderedJson{{"bidder", roster_.name(each.bidder)}, {"from_ns", nanoseconds(each.from)}});
       if (each.begun) held["begun_ns"] = nanoseconds(*each.begun);
@@ -551,7 +556,7 @@ class AuctionOutcome final : public Outcome {
     }
     OrderedJson measured = OrderedJson::object(), scores = OrderedJson::object();
     for (std::size_t i = 0; i < terms.criteria.size() && i < bid.parts.size(); i++) {
-      const std::string criterion(conclave::name(terms.criteria[i].of));
+      const std::string criterion(conclave::name(terms.criteria[i]));
       measured[criterion] = units(bid.measured[i]);
       scores[criterion] = units(bid.parts[i]);
     }
@@ -566,6 +571,7 @@ class AuctionOutcome final : public Outcome {
   const std::uint64_t seed_;
   AuctionLedger ledger_;
   std::map<Name, Auction> auctions_;
+  std::map<Name, End*> latest_;  ///< by auctioneer and task: its entry in its latest auction
   std::map<AgentId, std::shared_ptr<const BidderAbility>> bidders_;
   std::map<Name, std::map<std::pair<std::uint64_t, AgentId>, Ability>> abilities_;  ///< by auction, task and bidder
   std::map<AgentId, Millionths> received_;

@@ -112,13 +112,17 @@ std::string AuctionLedger::cause_of_failure(const Key& name, const Task& task) c
   const bool failed = task.state == Task::State::failed;
   const std::string_view retries = !failed        ? ""
                                    : says(" due") ? " before `due`"
-                                                  : " and ran out of retries (`reawards`)";
+                                                  : " and ran out of retries (`reawards`, `recalls`)";
   if (says("no bid can be considered"))
     return fmt::format("had no acceptable bid (`reserve`, `within`, `quality_least`, `criteria`){}",
                        says(" due") ? retries : "");
   if (says("no bids of")) {
     if (late_bids(name.first, task.auction) > 0) return fmt::format("got bids only after `bid_window`{}", retries);
-    if (says(" busy")) return "found no bidder with free `capacity`";
+    if (says(" busy"))
+      return fmt::format("found no bidder with free `capacity`{}", !failed || !says("called for") ? ""
+                                                                   : says(" due")
+                                                                       ? retries
+                                                                       : " and ran out of retries (`busy_retries`)");
     if (says("did not answer")) return fmt::format("got no answer within `bid_window`{}", retries);
     return says("reserve") ? "cost every bidder more than the `reserve`" : "had no bidder that is able to do the work";
   }

@@ -16,10 +16,35 @@ constexpr Duration kWindowMost = std::chrono::hours(1);
 constexpr Duration kAuctionMost = std::chrono::hours(24 * 365 * 100);
 }  // namespace
 
+std::optional<MeasureChoice> ParamType<MeasureChoice>::read(const Value& value, Diagnostics& diagnostics) {
+  if (value.is_scalar()) {
+    for (const auto& [measure, name] : Choices<Measure>::kNames)
+      if (name == value.text) return MeasureChoice(measure);
+    if (!CriterionCatalog::has(value.text)) {
+      std::vector<std::string> names = ParamType<Measure>::names();
+      for (std::string& name : CriterionCatalog::names()) names.push_back(std::move(name));
+      diagnostics.error(value.at, "unknown choice " + value.describe(), suggestion(value.text, names));
+      return std::nullopt;
+    }
+  }
+  std::optional<NameIn<CriterionCatalog>> custom = ParamType<NameIn<CriterionCatalog>>::read(value, diagnostics);
+  if (!custom) return std::nullopt;
+  MeasureChoice choice(Measure::custom);
+  choice.custom = std::move(*custom);
+  return choice;
+}
+
+Value ParamType<MeasureChoice>::write(const MeasureChoice& choice) {
+  return choice.measure == Measure::custom ? write_choice(choice.custom.name, choice.custom.options)
+                                           : ParamType<Measure>::write(choice.measure);
+}
+
 const ParamTable& CriterionOptions::params() {
   static const auto table =
       Params<CriterionOptions>()
-          .require("of", &CriterionOptions::of, "the measure that is scored")
+          .require(
+              "of", &CriterionOptions::of,
+              "the measure that is scored; `completion` is the promised time in seconds, including the bidder's queue")
           .require("unit", &CriterionOptions::unit, "label of the measure's unit, for example `EUR`, `Mf` or `share`")
           .add("better", &CriterionOptions::better, "whether lower or higher values are better")
           .add("least", &CriterionOptions::least, "lower bound; a bid outside the bounds is not considered")
@@ -44,7 +69,8 @@ Criterion CriterionOptions::criterion() const {
           .weight = millionths(weight),
           .worth = millionths(worth),
           .curve = curve,
-          .missing = missing};
+          .missing = missing,
+          .custom = of.custom.published()};
 }
 
 const ParamTable& TaskOptions::params() {
@@ -116,6 +142,10 @@ const ParamTable& AuctioneerOptions::params() {
                {.least = Duration(1)})
           .add("reawards", &Self::reawards,
                "further attempts at a task after the first: awards to the next bidder, or new calls for bids")
+          .add("recalls", &Self::recalls,
+               "further auctions for a task that has used up `reawards`. By default 16, or 0 if `reawards` is set")
+          .add("busy_retries", &Self::busy_retries,
+               "further auctions for a task that bidders declined because other auctions had reserved their capacity")
           .add("data_within", &Self::data_within,
                "timeout for the transfer of a task's input, and for that of its result. By default at least twice the "
                "time for the data of a whole lot",
@@ -164,17 +194,20 @@ void check_criteria(const AuctioneerOptions& options, const Value& written, Diag
   for (std::size_t i = 0; i < options.criteria.size(); i++) {
     const CriterionOptions& each = options.criteria[i];
     const Location own = list && list->is_list() && i < list->items.size() ? list->items[i].at : at;
+    const Criterion criterion = each.criterion();
     weights += each.weight.millionths;
+    if (each.of == Measure::completion && each.better == Better::higher)
+      diagnostics.error(own, "this criterion prefers a later completion", "expected `better: lower`");
     if (each.least >= each.most)
       diagnostics.error(
-          own, fmt::format("the bounds of {} are empty: {} to {}", name(each.of), text(each.least), text(each.most)),
+          own, fmt::format("the bounds of {} are empty: {} to {}", name(criterion), text(each.least), text(each.most)),
           "expected `least` below `most`");
     if (each.ideal && (*each.ideal < each.least || each.most < *each.ideal))
       diagnostics.error(own,
-                        fmt::format("the ideal {} of {} is outside of its bounds", text(*each.ideal), name(each.of)));
+                        fmt::format("the ideal {} of {} is outside of its bounds", text(*each.ideal), name(criterion)));
     for (std::size_t k = 0; k < i; k++)
-      if (options.criteria[k].of == each.of)
-        diagnostics.error(own, fmt::format("there are two criteria of {}", name(each.of)));
+      if (name(options.criteria[k].criterion()) == name(criterion))
+        diagnostics.error(own, fmt::format("there are two criteria of {}", name(criterion)));
   }
   if (weights != static_cast<std::uint64_t>(kOne))
     diagnostics.error(at, fmt::format("the weights of all criteria together are {}", text(Factor{weights})),
@@ -197,8 +230,22 @@ void check_groups(const GroupNames& asked, const Roster& roster, const Value& wr
 }
 
 void check_rules(const AuctioneerOptions& options, const Value& written, Diagnostics& diagnostics) {
-  const auto mechanism = make_by_name<MechanismCatalog>(options.mechanism.name);
-  const auto scoring = make_by_name<ScoringCatalog>(options.scoring.name);
+  const auto mechanism = options.make_mechanism();
+  const auto scoring = make_by_name<ScoringCatalog>(options.scoring.published());
+  const auto has = [&](Measure measure) {
+    return std::any_of(options.criteria.begin(), options.criteria.end(),
+                       [&](const CriterionOptions& each) { return each.of == measure; });
+  };
+  if (mechanism->needs_quasi_linear() && !has(Measure::cost))
+    diagnostics.error(
+        place(written, "criteria"),
+        fmt::format("`{}` trades scores against prices, but no criterion scores the price", options.mechanism.name),
+        "expected a criterion with `of: cost`");
+  if (!mechanism->by_score() && has(Measure::completion))
+    diagnostics.error(
+        place(written, "criteria"),
+        fmt::format("`{}` chooses by price, so `completion` would have no effect", options.mechanism.name),
+        "expected a mechanism that chooses by score, such as `contract_net`");
   if (options.lot > 1 && !mechanism->many_tasks())
     diagnostics.error(place(written, "lot"), fmt::format("`{}` auctions one task at a time", options.mechanism.name),
                       "expected `lot: 1`");
@@ -248,7 +295,7 @@ void AuctioneerOptions::check(const AuctioneerOptions& options, const Deployment
 
 Duration AuctioneerOptions::bidding_most() const {
   if (bid_window) return *bid_window;
-  if (!make_by_name<MechanismCatalog>(mechanism.name)->in_rounds()) return std::chrono::milliseconds(100);
+  if (!make_mechanism()->in_rounds()) return std::chrono::milliseconds(100);
   // In each round but the last ones some price falls by epsilon.
   std::uint64_t reserves = 0;
   for (std::uint32_t i = 0; i < lot; i++) reserves += tasks[i % tasks.size()].reserve.millionths / kOne + 1;
@@ -265,8 +312,8 @@ std::vector<AgentRange> AuctioneerOptions::asked(const Roster& roster) const {
 }
 
 AuctionTerms AuctioneerOptions::terms() const {
-  AuctionTerms terms{.mechanism = mechanism.name,
-                     .scoring = scoring.name,
+  AuctionTerms terms{.mechanism = mechanism.published(),
+                     .scoring = scoring.published(),
                      .criteria = {},
                      .risk_aversion = millionths(risk_aversion),
                      .epsilon = millionths(epsilon),

@@ -8,6 +8,7 @@
 
 #include "protocols/auction/history.hpp"
 #include "protocols/auction/own_data.hpp"
+#include "words/auction/bid_measure.hpp"
 #include "words/auction/rules.hpp"
 
 namespace conclave {
@@ -18,7 +19,8 @@ struct Choices<Measure> {
                                                                     {Measure::quality, "quality"},
                                                                     {Measure::performance, "performance"},
                                                                     {Measure::reliability, "reliability"},
-                                                                    {Measure::innovation, "innovation"}};
+                                                                    {Measure::innovation, "innovation"},
+                                                                    {Measure::completion, "completion"}};
 };
 template <>
 struct Choices<Better> {
@@ -35,8 +37,24 @@ struct Choices<Curve> {
   static constexpr std::pair<Curve, std::string_view> kNames[] = {{Curve::linear, "linear"}, {Curve::root, "root"}};
 };
 
+/// A built-in measure, or one of the CriterionCatalog. It converts from and to Measure.
+struct MeasureChoice {
+  MeasureChoice(Measure built_in = Measure::cost) : measure(built_in) {}
+  operator Measure() const { return measure; }
+
+  Measure measure;
+  NameIn<CriterionCatalog> custom{};  ///< for Measure::custom
+};
+template <>
+struct ParamType<MeasureChoice> {
+  static std::string name() { return ParamType<Measure>::name() + ", or a criterion"; }
+  static std::string schema() { return std::string(kChoiceSchema); }
+  static std::optional<MeasureChoice> read(const Value& value, Diagnostics& diagnostics);
+  static Value write(const MeasureChoice& choice);
+};
+
 struct CriterionOptions {
-  Measure of = Measure::cost;
+  MeasureChoice of;
   std::string unit;
   Better better = Better::higher;
   Factor least;
@@ -103,6 +121,8 @@ struct AuctioneerOptions {
   Factor caution = Factor::of(1);
   Factor risk_tail = Factor::of(0.8);
   bool pace = true;
+  std::uint32_t recalls = 16;
+  std::uint32_t busy_retries = 16;
 
   static const ParamTable& params();
   /// What one option alone cannot tell.
@@ -113,6 +133,7 @@ struct AuctioneerOptions {
   /// From the call for bids to their deadline: where bidding goes on in rounds it ends when nobody undercuts, and the
   /// deadline is for the longest that prices can fall.
   Duration bidding_most() const;
+  std::unique_ptr<Mechanism> make_mechanism() const { return make_by_name<MechanismCatalog>(mechanism.published()); }
   /// Whom it asks, in the order of their numbers. Requires that the groups exist.
   std::vector<AgentRange> asked(const Roster& roster) const;
   AuctionTerms terms() const;

@@ -19,6 +19,7 @@
 #include "core/companion.hpp"
 #include "core/derivation.hpp"
 #include "core/distribution.hpp"
+#include "protocols/auction/auctioneer.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
 
@@ -47,7 +48,9 @@ class Auctioned final : public Companion {
   };
 
   Auctioned(const Options& options, const Deployment& deployment)
-      : Companion(options.auctioneer.chosen.make(deployment)), backoff_(options.backoff) {}
+      : Companion(options.auctioneer.chosen.make(deployment)),
+        backoff_(options.backoff),
+        restarted_(deployment.instance > 0) {}
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics) {
@@ -73,6 +76,7 @@ class Auctioned final : public Companion {
   }
 
   void on_input(const View& view, const Input& input, Outbox& out) override {
+    if (std::holds_alternative<Start>(input)) tasks_ = numbering_base(restarted_, view.now);
     if (std::holds_alternative<Restarted>(input)) delayed_.clear();  // like any computation, they end with the host
     Companion::on_input(view, input, out);
   }
@@ -87,7 +91,8 @@ class Auctioned final : public Companion {
     const auto sold = closed ? for_sale_.extract(closed->task) : decltype(for_sale_)::node_type();
     if (!sold) return;
     const Sale& sale = sold.mapped();
-    const bool busy = closed->reason.starts_with("no bids") && closed->reason.find(" busy") != std::string::npos;
+    const bool busy =
+        closed->reason.find("no bids") != std::string::npos && closed->reason.find(" busy") != std::string::npos;
     if (busy && sale.resales < kResalesMax && backoff_ > Duration()) {
       const Duration mean = repeated(backoff_ / kFirstResaleDivisor, std::uint64_t{1} << sale.resales);
       return sell_later(view, {sale.computation, sale.resales + 1}, mean, out);
@@ -122,6 +127,7 @@ class Auctioned final : public Companion {
   }
 
   const Duration backoff_;
+  const bool restarted_;        ///< it replaces an instance that has lost its state
   std::uint32_t failures_ = 0;  ///< of the latest sales, in a row
   std::uint64_t delays_ = 0;
   std::map<std::uint64_t, Sale> delayed_;  ///< by timer

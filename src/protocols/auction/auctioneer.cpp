@@ -15,7 +15,8 @@
 //
 // What can go wrong comes to one thing, the end of a contract, and then to the next of the ranking: no answer, no
 // result in time, a failure, a result below what was promised. A task that nobody fulfils within `reawards` further
-// awards is reported failed. So every task ends, and how its contracts ended is what later auctions learn from.
+// awards and `recalls` further auctions is reported failed. So every task ends, and how its contracts ended is what
+// later auctions learn from.
 //
 // One holder at most. A bidder works only after Start, a contract has an end that both sides know, and a task is
 // awarded again only when its last contract is over. Without `acknowledge` the award is the start, one round trip less:
@@ -46,8 +47,10 @@ constexpr std::size_t kReasonMax = 100;
 Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
     : options_(options),
       terms_(options.terms()),
-      mechanism_(make_by_name<MechanismCatalog>(options.mechanism.name)),
-      scoring_(make_by_name<ScoringCatalog>(options.scoring.name)),
+      mechanism_(options.make_mechanism()),
+      scoring_(make_by_name<ScoringCatalog>(terms_.scoring)),
+      measures_(custom_measures(terms_)),
+      restarted_(deployment.instance > 0),
       bidders_(options.asked(deployment.roster)),
       task_draws_(deployment.seed, "tasks"),
       lots_(Stream(deployment.seed, "auction lots").child(index(deployment.self))),
@@ -59,12 +62,13 @@ void Auctioneer::check(const Options& options, const Deployment& deployment, con
 }
 
 void Auctioneer::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  if (derivation.given("reawards") && !derivation.given("recalls")) options.recalls = 0;
   derive_timers(options, deployment, derivation);
 }
 
 void Auctioneer::step(const View& view, const Input& input, Outbox& out) {
   match(
-      input,
+      input, [&](const Start&) { opened_ = first_sale_ = numbering_base(restarted_, view.now); },
       [&](const Request& request) {
         // Requests that came while it was down keep their task numbers.
         requests_ = std::max(requests_ + 1, request.number) - 1;
@@ -78,10 +82,12 @@ void Auctioneer::step(const View& view, const Input& input, Outbox& out) {
 
 void Auctioneer::on_message(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   if (const auto* shown = body->as<BidShown>()) return on_shown(view, from, *shown, out);
-  if (const auto* work = body->as<WorkWanted>(); work && from == view.self)
+  if (const auto* work = body->as<WorkWanted>(); work && from == view.self) {
+    requests_ = std::max(requests_, first_sale_);
     return on_request(view, work->operations, out);
+  }
   if (!asks(from)) return;
-  dispatch<Bid, BidDeclined, BidWithdrawn, AwardAnswer, ResultReady, ContractResult>(
+  dispatch<Bid, BidDeclined, BidWithdrawn, AwardAnswer, ResultReady, ContractResult, ContractQuery>(
       *body, Overload{
                  [&](const Bid&) { on_bid(view, from, std::static_pointer_cast<const Bid>(body), out); },
                  [&](const BidDeclined& declined) {
@@ -92,6 +98,7 @@ void Auctioneer::on_message(const View& view, AgentId from, const RecordPtr& bod
                  [&](const AwardAnswer& answer) { on_answer(view, from, answer, out); },
                  [&](const ResultReady& ready) { on_ready(view, from, ready, out); },
                  [&](const ContractResult& result) { on_result(view, from, result, out); },
+                 [&](const ContractQuery& query) { on_query(from, query, out); },
              });
 }
 
@@ -181,7 +188,9 @@ void Auctioneer::run_errand(const View& view, std::uint64_t task, Outbox& out) {
   AuctionTask wanted = errand.task;
   if (errand.due)
     wanted.within = std::min(wanted.within, *errand.due - view.now - options_.bidding_most() - options_.answer_within);
-  open(view, {std::move(wanted)}, errand.due, out);
+  std::vector<AuctionTask> tasks{std::move(wanted)};
+  take_from_queue(tasks, out);
+  open(view, std::move(tasks), errand.due, out);
 }
 
 void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, std::optional<Time> due, Outbox& out) {
@@ -189,6 +198,8 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, std::opt
   session.number = opened_;
   session.tasks = std::move(tasks);
   session.due = due;
+  session.overlapped = !reserving_.empty();
+  reserving_.insert(opened_);
   for (const AuctionTask& task : session.tasks) auctions_[task.number] = opened_;
   if (const auto errand = errands_.find(session.tasks.front().number); errand != errands_.end())
     session.excluded = errand->second.excluded;
@@ -308,7 +319,7 @@ void Auctioneer::close_bidding(const View& view, Session& session, Outbox& out) 
   const std::vector<TaskOffers> offers = mechanism_->in_rounds() ? session.rounds.held() : session.offers();
   for (std::size_t at = 0; at < session.tasks.size(); at++)
     for (Evaluated& each : evaluate(terms_, *scoring_, session.tasks[at], offers[at], assessments, history_.archive(),
-                                    lots_.child(session.number))) {
+                                    lots_.child(session.number), measures_)) {
       announce(session.number, each, out);
       if (each.infeasible.empty()) {
         session.evaluated.push_back(std::move(each));

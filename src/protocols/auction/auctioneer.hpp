@@ -1,7 +1,8 @@
 // An auctioneer. auctioneer.cpp tells how an auction goes and takes it up to the award, auctioneer_contracts.cpp what
-// follows, auctioneer_retries.cpp how a task is offered again.
+// follows, auctioneer_retries.cpp how a task is offered again, auctioneer_queue.cpp how it waits for bidders.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -14,8 +15,15 @@
 #include "protocols/auction/auction_options.hpp"
 #include "protocols/auction/session.hpp"
 #include "protocols/auction/testimony.hpp"
+#include "words/auction/follow_up.hpp"
 
 namespace conclave {
+
+/// The number after which an auctioneer counts its auctions, and its tasks if it has no workload. One that has lost its
+/// state must not reuse numbers, because bidders ignore a call that they have answered before.
+inline std::uint64_t numbering_base(bool restarted, Time start) {
+  return restarted ? static_cast<std::uint64_t>(nanoseconds(start) / 1000) : 0;
+}
 
 class Auctioneer final : public Protocol {
  public:
@@ -70,7 +78,9 @@ class Auctioneer final : public Protocol {
              Millionths quality, Outbox& out);
   void fail(const View& view, Session& session, std::size_t at, Outbox& out);
   std::string why_failed(Time now, const Session& session, std::size_t at) const;
-  void close(Session& session, std::size_t at, AgentId bidder, std::string reason, Outbox& out);
+  void on_query(AgentId from, const ContractQuery& query, Outbox& out);
+  void release_bidders(const View& view, Session& session, Outbox& out);
+  void close(const View& view, Session& session, std::size_t at, AgentId bidder, std::string reason, Outbox& out);
   Session* session_of(std::uint64_t task);
   void forget(const Session& session);
 
@@ -80,6 +90,13 @@ class Auctioneer final : public Protocol {
   std::optional<Time> next_call_after_failure(Time now, const Session& session, std::size_t at);
   bool another_call_may_help(const Session& session, std::size_t at) const;
   std::uint32_t earlier_attempts(std::uint64_t task) const;
+  Duration usual_bidding() const;
+
+  // Waiting for bidders.
+  bool bidders_were_reserved(const View& view, const Session& session) const;
+  std::optional<Time> wait_for_bidders(const View& view, const Session& session, std::size_t at);
+  void call_next_waiting(const View& view, const Session& ended, Outbox& out);
+  void take_from_queue(std::vector<AuctionTask>& tasks, Outbox& out);
 
   /// A task with a time of its own, or one that is offered again, until it is closed.
   struct Errand {
@@ -89,12 +106,18 @@ class Auctioneer final : public Protocol {
     std::uint32_t calls = 0;
     std::uint32_t attempts = 0;    ///< awards in its earlier auctions; an auction without an award counts as one
     std::set<AgentId> excluded{};  ///< bidders that are left out of its next auction
+    std::uint32_t recalls = 0;
+    std::uint32_t busy_retries = 0;
+    std::uint64_t queued_from = 0;  ///< the auction whose bidders it waits for; 0 if it does not wait
   };
+  Errand& errand_of(const AuctionTask& task);
 
   const Options options_;
   const AuctionTerms terms_;
   const std::shared_ptr<const Mechanism> mechanism_;
   const std::shared_ptr<const ScoringRule> scoring_;
+  const CustomMeasures measures_;
+  const bool restarted_;                   ///< it replaces an instance that has lost its state
   const std::vector<AgentRange> bidders_;  ///< of all groups that are asked
   const Stream task_draws_;
   const Stream lots_;
@@ -106,6 +129,10 @@ class Auctioneer final : public Protocol {
   std::map<std::uint64_t, std::uint64_t> auctions_;  ///< of these, by the number of each of their tasks
   std::map<std::uint64_t, Errand> errands_;          ///< by task
   Time retries_free_at_;                             ///< when the last scheduled retry has released its bidders
+  std::uint64_t first_sale_ = 0;                     ///< see numbering_base()
+  std::set<std::uint64_t> reserving_;                ///< auctions whose bidders have not been released
+  std::deque<std::uint64_t> queue_;                  ///< tasks that wait for bidders
+  std::uint32_t blocked_calls_ = 0;                  ///< in a row, by reservations for other auctioneers
 };
 
 }  // namespace conclave

@@ -58,9 +58,8 @@ bool in_time(const Session& session, std::size_t at, Time now, Duration answer_w
   return !session.due || now + answer_within + session.tasks[at].within <= *session.due;
 }
 
-/// Once all tasks are under way: those who wait in vain are free to bid elsewhere.
+/// Those who wait in vain are free to bid elsewhere.
 void release_losers(Session& session, Outbox& out) {
-  if (!session.nothing_to_award()) return;
   std::vector<AgentId> losers;
   for (const AgentId bidder : session.waiting)
     if (!session.holds_contract(bidder)) losers.push_back(bidder);
@@ -75,6 +74,14 @@ void release_losers(Session& session, Outbox& out) {
 
 // Awards.
 
+/// Once all tasks are under way.
+void Auctioneer::release_bidders(const View& view, Session& session, Outbox& out) {
+  if (!session.nothing_to_award() || reserving_.erase(session.number) == 0) return;
+  release_losers(session, out);
+  if (session.results) tell_bidders(session, session.results, out);
+  call_next_waiting(view, session, out);
+}
+
 void Auctioneer::award(const View& view, Session& session, const std::vector<std::size_t>& open, Outbox& out) {
   std::set<std::size_t> awarded;
   std::vector<std::size_t> may_be;
@@ -86,9 +93,10 @@ void Auctioneer::award(const View& view, Session& session, const std::vector<std
     awarded.insert(at);
     offer_contract(view, session, at, std::move(contract), out);
   }
+  if (!session.results) session.results = session.published(mechanism_->publishes());
   for (const std::size_t at : open)
     if (!awarded.contains(at)) fail(view, session, at, out);
-  release_losers(session, out);
+  release_bidders(view, session, out);
   if (session.over()) forget(session);
 }
 
@@ -121,7 +129,21 @@ void Auctioneer::on_answer(const View& view, AgentId from, const AwardAnswer& an
   out.cancel_timer({.name = kAnswer, .id = answer.task});
   if (!answer.accepted) return end_contract(view, *session, answer.task, ContractEnd::declined, 0, out);
   hand_out(view, *session, at, out);
-  release_losers(*session, out);
+  // Handing out may have ended the task and its session.
+  if (const auto left = sessions_.find(answer.auction); left != sessions_.end())
+    release_bidders(view, left->second, out);
+}
+
+void Auctioneer::on_query(AgentId from, const ContractQuery& query, Outbox& out) {
+  if (const Session* session = session_of(query.task); session && session->number == query.auction) {
+    const TaskState& state = session->states[session->position(query.task)];
+    if (state.contract && state.attempts == query.attempt) return;
+  }
+  ContractCancelled cancelled;
+  cancelled.auction = query.auction;
+  cancelled.task = query.task;
+  cancelled.attempt = query.attempt;
+  out.send(from, share(std::move(cancelled)));
 }
 
 /// The data that the winner needs go first, if there are any.
@@ -223,7 +245,7 @@ void Auctioneer::end_contract(const View& view, Session& session, std::uint64_t 
   learn(view, session, at, contract, end, quality, out);
   if (end == ContractEnd::fulfilled) {
     pay(session.number, task, contract, out);
-    return close(session, at, contract.bidder, {}, out);
+    return close(view, session, at, contract.bidder, {}, out);
   }
   if (end != ContractEnd::declined) {
     ContractCancelled cancelled;
@@ -276,10 +298,11 @@ std::string Auctioneer::why_failed(Time now, const Session& session, std::size_t
   return terms_.must_buy ? "no bidder is left for it" : "no bid is worth what it costs";
 }
 
-void Auctioneer::close(Session& session, std::size_t at, AgentId bidder, std::string reason, Outbox& out) {
+void Auctioneer::close(const View& view, Session& session, std::size_t at, AgentId bidder, std::string reason,
+                       Outbox& out) {
   errands_.erase(session.tasks[at].number);
   finish(session, at, bidder, std::move(reason), out);
-  release_losers(session, out);
+  release_bidders(view, session, out);
   if (session.over()) forget(session);
 }
 

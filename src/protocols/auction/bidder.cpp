@@ -26,6 +26,7 @@
 #include "core/distribution.hpp"
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/auction/commitments.hpp"
+#include "protocols/auction/strategy_driver.hpp"
 #include "protocols/auction/timers.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
@@ -42,6 +43,8 @@ class Bidder final : public Protocol {
       : options_(options.traits_of(deployment.group.agents.rank(deployment.self))),
         speed_(options_.speed.value_or(ComputeSpeed{1'000'000'000}).flops),
         draws_(bidder_draws(deployment.seed, deployment.self)),
+        link_(deployment.estimate.of(deployment.group.agents)),
+        strategy_(make_strategy(options.strategy.chosen, deployment)),
         commitments_(options_.at_once()) {
     ability_.cost_least = millionths(options_.cost_least);
     ability_.cost_most = millionths(options_.cost_most);
@@ -70,7 +73,7 @@ class Bidder final : public Protocol {
   }
 
  private:
-  enum Timer : std::uint32_t { kBid, kFree, kForget, kPatience, kLease };
+  enum Timer : std::uint32_t { kBid, kFree, kForget, kPatience, kLease, kOverdue };
   enum Work : std::uint32_t { kExecute, kDeliver };
   using AuctionName = std::pair<AgentId, std::uint64_t>;
 
@@ -79,6 +82,7 @@ class Bidder final : public Protocol {
     std::uint64_t number = 0;  ///< its own, for timers
     std::uint32_t round = 0;   ///< that it has bid in last: who signs two bids for one round contradicts itself
     std::shared_ptr<const CallForBids> call;
+    std::shared_ptr<const Mechanism> mechanism;
     std::vector<TaskOffer> offers;                  ///< as bid
     std::vector<Millionths> costs;                  ///< of the same tasks
     std::vector<std::optional<Duration>> promised;  ///< for each task of the call; nothing if it is too busy for it
@@ -94,10 +98,17 @@ class Bidder final : public Protocol {
     Millionths quality = 0;  ///< that it will deliver: what it has offered
     bool held = false;
     bool executed = false;
+    Duration query_after{};  ///< while it waits for its input data
   };
 
+  static std::unique_ptr<BiddingStrategy> make_strategy(const NameIn<StrategyCatalog>& chosen,
+                                                        const Deployment& deployment) {
+    Diagnostics none;  // the options have been read before
+    return StrategyCatalog::configure(chosen.name, chosen.options, none).make(deployment);
+  }
+
   void on_message(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
-    dispatch<CallForBids, PriceQuote, Award, ContractStart, BidRejected, ContractCancelled>(
+    dispatch<CallForBids, PriceQuote, Award, ContractStart, BidRejected, ContractCancelled, AuctionResults>(
         *body,
         Overload{
             [&](const CallForBids&) { consider(view, from, std::static_pointer_cast<const CallForBids>(body), out); },
@@ -106,7 +117,9 @@ class Bidder final : public Protocol {
             [&](const ContractStart& start) { on_start(view, from, start, out); },
             [&](const BidRejected& rejected) {
               release({from, rejected.auction});  // the offer stands: whoever won may yet fail
+              strategy_.on_rejected(from, rejected.auction);
             },
+            [&](const AuctionResults& results) { strategy_.on_results(view.self, from, results); },
             [&](const ContractCancelled& cancelled) { on_cancelled(from, cancelled, out); },
         });
   }
@@ -123,6 +136,7 @@ class Bidder final : public Protocol {
     const auto job = jobs_.find(key.id);
     if (job == jobs_.end()) return;
     if (key.name == kPatience && !job->second.held) leave(key.id, {}, out);
+    if (key.name == kOverdue && !job->second.held) query(key.id, job->second, out);
     if (key.name == kLease) leave(key.id, "the contract has run out", out);
   }
 
@@ -130,13 +144,21 @@ class Bidder final : public Protocol {
 
   void consider(const View& view, AgentId auctioneer, std::shared_ptr<const CallForBids> call, Outbox& out) {
     const AuctionName name{auctioneer, call->auction};
-    if (parts_.contains(name) || call->deadline <= view.now || !MechanismCatalog::has(call->terms.mechanism)) return;
+    if (parts_.contains(name) || call->deadline <= view.now) return;
+    if (!mechanism_ || call->terms.mechanism != mechanism_name_) {
+      mechanism_name_ = call->terms.mechanism;
+      mechanism_ = make_by_name<MechanismCatalog>(mechanism_name_);
+    }
+    if (!mechanism_) return;
     if (signed_.contains(name)) return;
     if (!numbered_in_turn(call->tasks)) return;
     if (used() >= options_.capacity) release_finished_rounds(view.now);
-    const bool promises = !make_by_name<MechanismCatalog>(call->terms.mechanism)->confirms();
+    const bool promises = !mechanism_->confirms();
+    const bool earliest = std::any_of(call->terms.criteria.begin(), call->terms.criteria.end(),
+                                      [](const Criterion& each) { return each.of == Measure::completion; });
     Part part;
-    for (const AuctionTask& task : call->tasks) part.promised.push_back(promise(view, task));
+    part.mechanism = mechanism_;
+    for (const AuctionTask& task : call->tasks) part.promised.push_back(promise(view, task, earliest));
     part.call = std::move(call);
     const auto [work, spare] = needs(part);
     if (promises && (used() >= options_.capacity || !spare || !commitments_.bears(view.now, work)))
@@ -185,16 +207,16 @@ class Bidder final : public Protocol {
     const CallForBids& call = *part.call;
     bool able = false;
     for (std::size_t i = 0; i < call.tasks.size(); i++) {
-      const std::optional<BidderType> own = type(view, auctioneer, call.tasks[i]);
-      able = able || own;
-      if (own && part.promised[i]) offer(auctioneer, part, call.tasks[i], *part.promised[i], *own, out);
+      const std::optional<Millionths> cost = ability_.cost(draws_, auctioneer, call.tasks[i]);
+      able = able || cost;
+      if (cost && part.promised[i]) offer(view, auctioneer, part, i, *cost, out);
     }
     if (part.offers.empty()) {
       const std::uint64_t auction = call.auction;
       forget({auctioneer, auction});
       return decline(auctioneer, auction, able ? "want more than the reserve" : "cannot do it", out);
     }
-    if (make_by_name<MechanismCatalog>(call.terms.mechanism)->in_rounds()) return;  // prices will be quoted
+    if (part.mechanism->in_rounds()) return;  // prices will be quoted
     send_bid(view, auctioneer, call.auction, 0, part.offers, out);
   }
 
@@ -210,31 +232,32 @@ class Bidder final : public Protocol {
     out.send(auctioneer, view.crypto.sign(std::move(bid)));
   }
 
-  /// Adds its offer for a task, if that is worth its cost at this reserve.
-  void offer(AgentId auctioneer, Part& part, const AuctionTask& task, Duration promised, const BidderType& own,
-             Outbox& out) const {
-    const std::optional<Priced> priced = price(options_.strategy, part.call->terms, task, own);
-    if (!priced) return;
+  /// Adds its offer for the task at this position, unless the strategy skips it. Requires a promised time.
+  void offer(const View& view, AgentId auctioneer, Part& part, std::size_t at, Millionths drawn_cost, Outbox& out) {
+    const DoneSo done = best_done(part.call->terms, drawn_cost, ability_.quality);
+    const BidRequest request{.auctioneer = auctioneer,
+                             .auction = part.call->auction,
+                             .task = part.call->tasks[at],
+                             .cost = done.cost,
+                             .quality = done.quality,
+                             .drawn_cost = drawn_cost,
+                             .cost_least = ability_.cost_least,
+                             .cost_most = ability_.cost_most,
+                             .rivals = view.peers.count - 1,
+                             .duration = part.promised[at].value_or(Duration()),
+                             .now = view.now};
+    const bool published = part.mechanism->publishes() != Disclosure::none;
+    const std::optional<Millionths> asked = strategy_.price(part.call, published, request, view.random);
+    if (!asked) return;
     TaskOffer offer;
-    offer.task = task.number;
-    offer.price = priced->price;
-    offer.quality = priced->quality;
-    offer.duration = promised;
+    offer.task = request.task.number;
+    offer.price = *asked;
+    offer.quality = done.quality;
+    offer.duration = request.duration;
     offer.performance = ability_.performance;
-    say_placed(auctioneer, part.call->auction, offer, priced->cost, out);
+    say_placed(auctioneer, part.call->auction, offer, done.cost, out);
     part.offers.push_back(offer);
-    part.costs.push_back(priced->cost);
-  }
-
-  /// Nothing if it cannot do the task.
-  std::optional<BidderType> type(const View& view, AgentId auctioneer, const AuctionTask& task) const {
-    const std::optional<Millionths> own = ability_.cost(draws_, auctioneer, task);
-    if (!own) return std::nullopt;
-    return BidderType{.cost = *own,
-                      .cost_least = ability_.cost_least,
-                      .cost_most = ability_.cost_most,
-                      .quality = ability_.quality,
-                      .rivals = view.peers.count - 1};
+    part.costs.push_back(done.cost);
   }
 
   /// Tells the observers of the run, and nobody else, what the task costs it.
@@ -302,12 +325,14 @@ class Bidder final : public Protocol {
     return Duration(scaled(ideal, static_cast<Millionths>(options_.slack.millionths), kOne));
   }
   /// From the start of its contract to its end; nothing if it has promised too much for that already. What would take
-  /// too long in any case is for the auctioneer to refuse.
-  std::optional<Duration> promise(const View& view, const AuctionTask& task) const {
+  /// too long in any case is for the auctioneer to refuse. The `earliest` end leaves no time for later tasks to come
+  /// first.
+  std::optional<Duration> promise(const View& view, const AuctionTask& task, bool earliest) const {
     const Duration work = work_on(task), ahead = commitments_.ahead(view.now);
     const Duration allowed = task.within - options_.margin - work;
     if (allowed < Duration::zero()) return work + options_.margin;
     if (allowed < ahead) return std::nullopt;
+    if (earliest) return work + ahead + options_.margin;
     const Duration others = work * (static_cast<std::int64_t>(options_.capacity) - 1) / options_.at_once();
     return work + std::max(ahead, std::min(allowed, others)) + options_.margin;
   }
@@ -345,7 +370,12 @@ class Bidder final : public Protocol {
   void on_award(const View& view, AgentId from, const Award& award, Outbox& out) {
     const auto part = parts_.find({from, award.auction});
     const AuctionTask* task = part == parts_.end() ? nullptr : task_of(part->second, award.task);
-    if (job_of(from, award.task)) return;  // the same award once more
+    strategy_.on_award(view.self, from, award);
+    if (const std::optional<std::uint64_t> known = job_of(from, award.task)) {
+      if (jobs_.at(*known).auction >= award.auction) return;  // the same award once more
+      leave(*known, "cancelled", out);                        // the cancellation was lost
+    }
+    if (award.acknowledged && view.now > award.answer_by) return release({from, award.auction});
     std::string refusal;
     if (!task) {
       refusal = "no such bid";
@@ -371,10 +401,26 @@ class Bidder final : public Protocol {
     const Duration work = work_on(*task), offered = duration_offered(part->second, *task);
     const Duration patience =  // its data may take as long as the offer stands
         task->input_bytes > 0 ? part->second.call->valid_until - view.now : options_.patience;
+    const std::uint64_t input_bytes = task->input_bytes;
     forget({from, award.auction});
     commitments_.promise(number, work, offered - work - options_.margin);
     if (award.until > Time()) return begin(view, number, award.until, out);
     out.set_timer({.name = kPatience, .id = number}, patience);
+    if (input_bytes == 0) return;
+    constexpr std::uint64_t kSharedLink = 4;
+    jobs_.at(number).query_after = std::max<Duration>(options_.patience, std::chrono::seconds(1)) +
+                                   repeated(link_.transmission(input_bytes), kSharedLink);
+    out.set_timer({.name = kOverdue, .id = number}, jobs_.at(number).query_after);
+  }
+
+  /// The input data are overdue. If a cancellation was lost, the job would reserve capacity until the offer expires.
+  static void query(std::uint64_t number, const Job& job, Outbox& out) {
+    ContractQuery query;
+    query.auction = job.auction;
+    query.task = job.task.number;
+    query.attempt = job.attempt;
+    out.send(job.auctioneer, share(std::move(query)));
+    out.set_timer({.name = kOverdue, .id = number}, job.query_after);
   }
 
   /// The task among those that it has bid for, or nullptr.
@@ -409,7 +455,9 @@ class Bidder final : public Protocol {
   void on_start(const View& view, AgentId from, const ContractStart& start, Outbox& out) {
     const std::optional<std::uint64_t> number = job_of(from, start.task);
     if (!number || jobs_.at(*number).held || jobs_.at(*number).attempt != start.attempt) return;
+    if (jobs_.at(*number).auction != start.auction) return;
     out.cancel_timer({.name = kPatience, .id = *number});
+    if (jobs_.at(*number).query_after > Duration::zero()) out.cancel_timer({.name = kOverdue, .id = *number});
     begin(view, *number, start.until, out);
   }
 
@@ -488,7 +536,8 @@ class Bidder final : public Protocol {
 
   void on_cancelled(AgentId from, const ContractCancelled& cancelled, Outbox& out) {
     const std::optional<std::uint64_t> number = job_of(from, cancelled.task);
-    if (number && jobs_.at(*number).attempt == cancelled.attempt) leave(*number, "cancelled", out);
+    if (number && jobs_.at(*number).auction == cancelled.auction && jobs_.at(*number).attempt == cancelled.attempt)
+      leave(*number, "cancelled", out);
   }
 
   void on_restarted(Outbox& out) {
@@ -505,6 +554,7 @@ class Bidder final : public Protocol {
   void leave(std::uint64_t number, std::string reason, Outbox& out) {
     let_go(number, std::move(reason), out);
     out.cancel_timer({.name = kPatience, .id = number});
+    if (jobs_.at(number).query_after > Duration::zero()) out.cancel_timer({.name = kOverdue, .id = number});
     std::erase(waiting_, number);
     if (!running_.contains(number)) commitments_.end(number);  // a computation cannot be stopped
     jobs_.erase(number);
@@ -532,6 +582,10 @@ class Bidder final : public Protocol {
   const BidderTraits options_;
   const std::uint64_t speed_;  ///< operations a second of its host
   const Stream draws_;
+  const AgentsEstimate link_;
+  StrategyDriver strategy_;
+  std::string mechanism_name_;  ///< of the latest call
+  std::shared_ptr<const Mechanism> mechanism_;
   BidderAbility ability_;
   Commitments commitments_;
   std::deque<std::uint64_t> waiting_;  ///< jobs that have begun, in turn

@@ -4,6 +4,14 @@
 
 namespace conclave {
 
+std::optional<StrategyChoice> ParamType<StrategyChoice>::read(const Value& value, Diagnostics& diagnostics) {
+  std::optional<NameIn<StrategyCatalog>> chosen = ParamType<NameIn<StrategyCatalog>>::read(value, diagnostics);
+  if (!chosen) return std::nullopt;
+  StrategyChoice choice;
+  choice.chosen = std::move(*chosen);
+  return choice;
+}
+
 const ParamTable& BidderMember::params() {
   static const auto table =
       Params<BidderMember>()
@@ -45,7 +53,7 @@ const ParamTable& BidderOptions::params() {
                "time for which it reserves capacity after accepting an award. By default at least twice the round "
                "trip, including the same delays as `margin`")
           .add("strategy", &BidderOptions::strategy,
-               "truthful bids its cost; equilibrium bids the best response to rivals like itself");
+               "the rule that chooses its prices: a name from `conclave list strategy`, or `{ NAME: { OPTIONS } }`");
   return table;
 }
 
@@ -66,6 +74,9 @@ void BidderOptions::check(const BidderOptions& options, const Deployment& deploy
             own.cost_most);
   }
   check_costs(options.costs, deployment, written, diagnostics);
+  const Value* strategy = written.is_map() ? written.find("strategy") : nullptr;
+  if (const auto choice = strategy && diagnostics.empty() ? read_choice(*strategy, {}, diagnostics) : std::nullopt)
+    StrategyCatalog::configure(choice->name, choice->options, diagnostics).check(deployment, diagnostics);
 }
 
 BidderTraits BidderOptions::traits_of(std::size_t rank) const {

@@ -6,6 +6,7 @@
 
 #include "protocols/auction/own_data.hpp"
 #include "protocols/auction/strategy.hpp"
+#include "words/auction/bidding_strategy.hpp"
 
 namespace conclave {
 
@@ -13,6 +14,22 @@ template <>
 struct Choices<Strategy> {
   static constexpr std::pair<Strategy, std::string_view> kNames[] = {{Strategy::truthful, "truthful"},
                                                                      {Strategy::equilibrium, "equilibrium"}};
+};
+
+/// A strategy of the StrategyCatalog. It converts from and to the enumeration, in which all others are `truthful`.
+struct StrategyChoice {
+  StrategyChoice(Strategy strategy = Strategy::truthful)
+      : chosen{strategy == Strategy::equilibrium ? "equilibrium" : "truthful"} {}
+  operator Strategy() const { return chosen.name == "equilibrium" ? Strategy::equilibrium : Strategy::truthful; }
+
+  NameIn<StrategyCatalog> chosen;
+};
+template <>
+struct ParamType<StrategyChoice> {
+  static std::string name() { return std::string(StrategyKind::kName); }
+  static std::string schema() { return std::string(kChoiceSchema); }
+  static std::optional<StrategyChoice> read(const Value& value, Diagnostics& diagnostics);
+  static Value write(const StrategyChoice& choice) { return write_choice(choice.chosen.name, choice.chosen.options); }
 };
 
 /// What one bidder can do, and how it bids.
@@ -29,7 +46,7 @@ struct BidderTraits {
   Duration margin = std::chrono::milliseconds(100);
   Duration thinking{};
   Duration patience = std::chrono::seconds(1);
-  Strategy strategy = Strategy::truthful;
+  StrategyChoice strategy;
   std::optional<Place> place;
 
   std::uint32_t at_once() const { return cores.value_or(1); }

@@ -19,6 +19,9 @@
 // Allocation", CDC 2012).
 //
 // "Agreed" is each agent's own guess: on a lossy network two can hold one task, or nobody.
+//
+// An agent that was down also asks its neighbours whether they have agreed meanwhile, and leaves them their tasks
+// (bundle_finals.hpp). With `quorum`, so does an agent that was cut off from the majority.
 
 #include <fmt/core.h>
 
@@ -30,8 +33,10 @@
 #include "core/derivation.hpp"
 #include "core/distribution.hpp"
 #include "protocols/auction/bundle_consensus.hpp"
+#include "protocols/auction/bundle_finals.hpp"
 #include "protocols/auction/own_data.hpp"
 #include "words/auction/events.hpp"
+#include "words/auction/follow_up.hpp"
 
 namespace conclave {
 
@@ -132,6 +137,7 @@ class Cbba final : public Protocol {
     Duration round = std::chrono::milliseconds(10);
     bool pace = true;
     std::optional<std::uint32_t> quiet;
+    bool quorum = false;
   };
   struct Options : Rules {
     BundleTasks tasks;
@@ -164,7 +170,10 @@ class Cbba final : public Protocol {
                    "delay a table until the previous one has left the link; false lets tables pile up")
               .add("quiet", &Options::quiet,
                    "rounds without a change after which an agent takes its bundle as agreed. By default twice the "
-                   "diameter plus two, each as long as the slowest table took to arrive");
+                   "diameter plus two, each as long as the slowest table took to arrive")
+              .add("quorum", &Options::quorum,
+                   "agree only while more than half of the group is reachable; this prevents conflicts during a "
+                   "partition, but no agent agrees if half of them have crashed");
       return table;
     }
   };
@@ -176,7 +185,9 @@ class Cbba final : public Protocol {
         diameter_(options.neighbours == Neighbours::ring ? std::max(1u, group_.count / 2) : 1),
         quiet_max_(options.quiet.value_or(2 * diameter_ + 2)),
         operations_(options.tasks.count, options.operations.flops),
-        beliefs_(options.tasks.count, group_.count) {
+        beliefs_(options.tasks.count, group_.count),
+        finals_(options.tasks.count),
+        latest_tables_(group_.count) {
     const std::uint32_t own = group_.rank(deployment.self);
     if (own < options.members.size()) capacity_ = options.members[own].capacity.value_or(capacity_);
     const std::vector<BundleTask>& list = options.tasks.list;
@@ -222,19 +233,23 @@ class Cbba final : public Protocol {
     match(
         input, [&](const Start&) { begin(view, out); },
         [&](const Message& message) {
-          if (const auto* table = message.body->as<BundleTable>()) on_table(view, message.from, *table);
+          if (const auto* table = message.body->as<BundleTable>()) on_table(view, message.from, *table, out);
+          if (const auto* last = message.body->as<BundleFinal>()) on_final(view, message.from, *last, out);
+          if (message.body->as<BundleQuery>() && agreed_) send_final(message.from, out);
         },
         [&](const TimerFired& timer) { timer.key.name == kArrival ? work(out) : end_round(view, timer.key.name, out); },
         [&](const WorkFinished& work) {
           if (work.key.id == done_) leave(work.completed, out);
         },
-        [&](const Restarted&) { agreed_ ? set_out(out) : out.set_timer({.name = kRound}, options_.round); });
+        [&](const Restarted&) { agreed_ ? set_out(out) : rejoin(view, out); });
   }
 
  private:
   enum Timer : std::uint32_t { kRound, kArrival, kLinkFree };
   /// So long an agent waits for the first word of each neighbour, and tables may travel.
   static constexpr std::int64_t kSilentRoundsMost = 100;
+  /// The longest interval between the tables of an agent that waits for a quorum, in rounds.
+  static constexpr std::int64_t kWaitingRoundsMost = 64;
 
   /// What each task is worth to this agent; nothing if it cannot do it.
   static std::vector<Millionths> scores(const Options& options, const Deployment& deployment) {
@@ -281,13 +296,16 @@ class Cbba final : public Protocol {
     event.capacity = capacity_;
     event.diameter = diameter_;
     out.emit(std::move(event));
+    notice_pause(view);
     next_round(view, out);
   }
 
   /// With `pace`, a round lasts at least until its table has left.
   void end_round(const View& view, std::uint32_t timer, Outbox& out) {
     if (timer == kRound) {
+      notice_pause(view);
       overrun_ = options_.pace ? view.backlog() : Duration();
+      round_ends_ = view.now + overrun_;
       if (overrun_ > Duration()) return out.set_timer({.name = kLinkFree}, overrun_);
     }
     next_round(view, out);
@@ -298,23 +316,103 @@ class Cbba final : public Protocol {
     build(view.self);
     if (beliefs_.bids != last_bids_ || beliefs_.winners != last_winners_) {
       changed_in_ = round_;
+      changed_at_ = view.now;
       last_bids_ = beliefs_.bids;
       last_winners_ = beliefs_.winners;
     }
     beliefs_.heard[group_.rank(view.self)] = view.now;
     tell(view, out);
-    if (quiet()) return agree(out);
+    if (rejoined_) ask_neighbours(view.self, out);
+    if (quiet()) {
+      if (has_quorum()) return agree(out);
+      rejoined_ = true;
+      waiting_rounds_ = std::clamp<std::int64_t>(2 * waiting_rounds_, 1, kWaitingRoundsMost);
+    }
     round_++;
-    out.set_timer({.name = kRound}, options_.round);
+    start_round(view, options_.round * std::max<std::int64_t>(1, waiting_rounds_), out);
   }
+
+  void start_round(const View& view, Duration length, Outbox& out) {
+    round_ends_ = view.now + length;
+    out.set_timer({.name = kRound}, length);
+  }
+
+  // Returning after an absence.
+
+  /// Its table may be out of date: it must hear its neighbours again before it agrees.
+  void reset_quiet(const View& view) {
+    rejoined_ = true;
+    waiting_rounds_ = 0;
+    heard_from_.clear();
+    changed_in_ = joined_in_ = round_;
+    changed_at_ = returned_at_ = view.now;
+  }
+  /// An input long after the end of the round shows that the agent has not been running.
+  void notice_pause(const View& view) {
+    if (agreed_ || view.now <= round_ends_ + 2 * options_.round) return;
+    round_ends_ = view.now;
+    reset_quiet(view);
+  }
+  void rejoin(const View& view, Outbox& out) {
+    reset_quiet(view);
+    out.cancel_timer({.name = kLinkFree});
+    start_round(view, options_.round, out);
+  }
+
+  /// True if a majority has sent tables in the second half of the quiet period, or a neighbour has agreed.
+  bool has_quorum() const {
+    if (!options_.quorum || !finals_.empty()) return true;
+    const Time since = changed_at_ + repeated(options_.round, quiet_max_ * rounds_of_a_table() / 2);
+    const auto recent =
+        std::count_if(beliefs_.heard.begin(), beliefs_.heard.end(), [&](Time at) { return at >= since; });
+    return 2 * recent > std::int64_t{group_.count};
+  }
+
+  void ask_neighbours(AgentId self, Outbox& out) {
+    std::vector<AgentId> open;
+    for (const AgentId neighbour : neighbours(self))
+      if (finals_.has_agreed(neighbour))
+        heard_from_.insert(neighbour);
+      else
+        open.push_back(neighbour);
+    if (!open.empty()) out.multicast(std::move(open), share(BundleQuery()));
+  }
+
+  void send_final(AgentId to, Outbox& out) const {
+    BundleFinal last;
+    last.winners = beliefs_.winners;
+    out.send(to, share(std::move(last)));
+  }
+
+  void on_final(const View& view, AgentId from, const BundleFinal& last, Outbox& out) {
+    if (agreed_ || !rejoined_ || !group_.contains(from) || finals_.has_agreed(from) ||
+        last.winners.size() != worth_.scores.size())
+      return;
+    finals_.add(view.self, from, last.winners, neighbours(view.self), beliefs_);
+    give_up_lost(view.self);
+    if (waiting_rounds_ > 0) rejoin(view, out);
+  }
+
+  /// Ascending.
+  std::vector<AgentId> neighbours(AgentId self) const {
+    const std::uint32_t own = group_.rank(self);
+    std::set<AgentId> all{group_[(own + 1) % group_.count], group_[(own + group_.count - 1) % group_.count]};
+    if (options_.neighbours == Neighbours::all)
+      for (const AgentId agent : group_) all.insert(agent);
+    all.erase(self);
+    return {all.begin(), all.end()};
+  }
+
+  // Rounds.
 
   /// Whether nothing new has come for so long that nothing will.
   bool quiet() const {
-    if (options_.quiet) return round_ - changed_in_ >= quiet_max_;
+    if (options_.quiet && !rejoined_) return round_ - changed_in_ >= quiet_max_;
     const std::uint32_t others = group_.count - 1;
     const bool heard_of_all =
         heard_from_.size() >= (options_.neighbours == Neighbours::ring ? std::min(2u, others) : others);
-    return round_ - changed_in_ >= quiet_max_ * rounds_of_a_table() && (heard_of_all || round_ > kSilentRoundsMost);
+    return round_ - changed_in_ >= quiet_max_ * rounds_of_a_table() &&
+           (heard_of_all || round_ - joined_in_ > kSilentRoundsMost);
   }
   /// Rounds that pass until a table is there.
   std::uint64_t rounds_of_a_table() const {
@@ -330,12 +428,7 @@ class Cbba final : public Protocol {
     table.winners = beliefs_.winners;
     table.heard = beliefs_.heard;
     if (options_.neighbours == Neighbours::all) return out.broadcast(group_, share(std::move(table)));
-    if (group_.count < 2) return;
-    const std::uint32_t own = group_.rank(view.self);
-    std::vector<AgentId> two{group_[(own + 1) % group_.count], group_[(own + group_.count - 1) % group_.count]};
-    std::sort(two.begin(), two.end());
-    two.erase(std::unique(two.begin(), two.end()), two.end());
-    out.multicast(std::move(two), share(std::move(table)));
+    if (group_.count > 1) out.multicast(neighbours(view.self), share(std::move(table)));
   }
 
   /// Phase 1: the tasks that add most first, as long as its bid is the best that it knows of.
@@ -365,15 +458,24 @@ class Cbba final : public Protocol {
   }
 
   /// Phase 2.
-  void on_table(const View& view, AgentId from, const BundleTable& table) {
+  void on_table(const View& view, AgentId from, const BundleTable& table, Outbox& out) {
     if (agreed_ || !group_.contains(from) || from == view.self || table.bids.size() != worth_.scores.size() ||
         table.winners.size() != worth_.scores.size() || table.heard.size() != group_.count)
       return;
-    heard_from_.insert(from);
-    slowest_ =
-        std::max(slowest_, std::min(view.now - table.heard[group_.rank(from)], round_time() * kSilentRoundsMost));
+    notice_pause(view);
+    // A table that a later one has overtaken, such as a retransmission, has no news and does not measure the delay.
+    const Time sent = table.heard[group_.rank(from)];
+    if (sent < latest_tables_[group_.rank(from)]) return;
+    latest_tables_[group_.rank(from)] = sent;
+    // Nor does a table that has waited for this agent's return.
+    if (sent >= returned_at_) {
+      heard_from_.insert(from);
+      slowest_ = std::max(slowest_, std::min(view.now - sent, round_time() * kSilentRoundsMost));
+    }
     take_in(beliefs_, view.self, group_, from, table, view.now);
+    finals_.apply(beliefs_);
     give_up_lost(view.self);
+    if (waiting_rounds_ > 0 && (has_quorum() || beliefs_.winners != last_winners_)) rejoin(view, out);
   }
 
   /// From the first task of the bundle that is lost, for the worth of those after it may have hung on it.
@@ -435,6 +537,8 @@ class Cbba final : public Protocol {
   std::vector<std::uint64_t> operations_;  ///< of each task
   BundleWorth worth_;
   BundleBeliefs beliefs_;
+  BundleFinals finals_;
+  std::vector<Time> latest_tables_;  ///< by rank: when the newest table from that agent was sent
   std::vector<std::size_t> bundle_;  ///< in the order in which it has bid
   TaskRoute route_;                  ///< the same tasks in the order in which it will do them
   std::vector<Millionths> last_bids_;
@@ -444,6 +548,12 @@ class Cbba final : public Protocol {
   Duration overrun_{};  ///< by which the last round was extended until its table had left
   std::uint64_t round_ = 1;
   std::uint64_t changed_in_ = 0;
+  Time changed_at_;
+  Time round_ends_;
+  bool rejoined_ = false;  ///< it has been down or cut off, so neighbours may have agreed without it
+  std::uint64_t joined_in_ = 0;
+  Time returned_at_;
+  std::int64_t waiting_rounds_ = 0;  ///< between its tables while it waits for a quorum; otherwise 0
   bool agreed_ = false;
   std::size_t done_ = 0;  ///< tasks of the route that it has left
 };

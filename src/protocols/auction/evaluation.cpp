@@ -17,8 +17,10 @@ std::optional<Millionths> claimed(Measure measure, const TaskOffer& offer) {
     case Measure::cost: return offer.price;
     case Measure::quality: return offer.quality;
     case Measure::performance: return offer.performance;
+    case Measure::completion: return nanoseconds(offer.duration) / 1000;
     case Measure::reliability:
-    case Measure::innovation: break;
+    case Measure::innovation:
+    case Measure::custom: break;
   }
   return std::nullopt;
 }
@@ -38,7 +40,7 @@ std::string over_reserve(const AuctionTerms& terms, const AuctionTask& task, con
   return fmt::format("asks for {}, where the reserve is {}", money(terms, offer.price), money(terms, task.reserve));
 }
 std::string outside(const Criterion& criterion, Millionths value) {
-  return fmt::format("has a {} of {}, outside of {} to {}", name(criterion.of), amount(value), amount(criterion.least),
+  return fmt::format("has a {} of {}, outside of {} to {}", name(criterion), amount(value), amount(criterion.least),
                      amount(criterion.most));
 }
 
@@ -76,8 +78,31 @@ Millionths expected(const AuctionTerms& terms, const Criterion& criterion, const
     case Measure::performance: value = corrected(offer.performance, assessment.performance_calibration); break;
     case Measure::reliability: value = assessment.reliability; break;
     case Measure::innovation: value = archive.novelty(features(terms, offer)); break;
+    case Measure::completion: value = nanoseconds(offer.duration) / 1000; break;
+    case Measure::custom: value = corrected(std::nullopt, kOne); break;  // until measure_custom() has a value
   }
   return std::clamp(value, criterion.least, criterion.most);
+}
+
+/// Sets the custom measures of a bid, or the reason why it cannot be considered.
+void measure_custom(const AuctionTerms& terms, const AuctionTask& task, const Assessment& assessment,
+                    const CustomMeasures& custom, Evaluated& bid) {
+  for (const auto& [column, component] : custom) {
+    const Criterion& criterion = terms.criteria[column];
+    const std::optional<Millionths> value = component->measure({.task = task,
+                                                                .bidder = bid.bidder,
+                                                                .quality = bid.offer.quality,
+                                                                .performance = bid.offer.performance,
+                                                                .duration = bid.offer.duration,
+                                                                .contracts = assessment.contracts,
+                                                                .reliability = assessment.reliability});
+    if (value ? within(criterion, *value) : criterion.missing == Missing::worst) {
+      bid.measured[column] = value.value_or(bid.measured[column]);
+      continue;
+    }
+    bid.infeasible = value ? outside(criterion, *value) : fmt::format("has no {}", name(criterion));
+    return bid.measured.clear();
+  }
 }
 
 /// Scores those that are considered, all at once: some rules compare them with each other.
@@ -91,7 +116,7 @@ void score(const AuctionTerms& terms, const ScoringRule& rule, std::vector<Evalu
   for (Eigen::Index i = 0; i < measured.rows(); i++)
     for (Eigen::Index j = 0; j < columns; j++)
       measured(i, j) = considered[static_cast<std::size_t>(i)]->measured[static_cast<std::size_t>(j)];
-  const Scores scores = rule.score(terms.criteria, measured);
+  const Scores scores = checked_scores(terms, rule, measured);
   for (Eigen::Index i = 0; i < measured.rows(); i++) {
     Evaluated& bid = *considered[static_cast<std::size_t>(i)];
     for (Eigen::Index j = 0; j < columns; j++) bid.parts.push_back(scores.parts(i, j));
@@ -101,9 +126,17 @@ void score(const AuctionTerms& terms, const ScoringRule& rule, std::vector<Evalu
 
 }  // namespace
 
+CustomMeasures custom_measures(const AuctionTerms& terms) {
+  CustomMeasures all;
+  for (std::size_t column = 0; column < terms.criteria.size(); column++)
+    if (terms.criteria[column].of == Measure::custom)
+      all[column] = make_by_name<CriterionCatalog>(terms.criteria[column].custom);
+  return all;
+}
+
 std::vector<Evaluated> evaluate(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
                                 const TaskOffers& offers, const std::map<AgentId, Assessment>& assessments,
-                                const InnovationArchive& archive, const Stream& lots) {
+                                const InnovationArchive& archive, const Stream& lots, const CustomMeasures& custom) {
   std::vector<Evaluated> all;
   all.reserve(offers.size());
   for (const auto& [bidder, offer] : offers) {
@@ -117,6 +150,7 @@ std::vector<Evaluated> evaluate(const AuctionTerms& terms, const ScoringRule& ru
     if (!bid.infeasible.empty()) continue;
     for (const Criterion& criterion : terms.criteria)
       bid.measured.push_back(expected(terms, criterion, offer, assessment, archive));
+    measure_custom(terms, task, assessment, custom, bid);
   }
   score(terms, rule, all);
   return all;

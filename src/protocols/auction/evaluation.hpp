@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "protocols/auction/history.hpp"
+#include "words/auction/bid_measure.hpp"
 #include "words/auction/messages.hpp"
 #include "words/auction/rules.hpp"
 
@@ -25,10 +26,15 @@ struct Evaluated {
   std::uint64_t tie = 0;
 };
 
+/// The component of each custom criterion, by its position in the terms.
+using CustomMeasures = std::map<std::size_t, std::shared_ptr<const BidMeasure>>;
+CustomMeasures custom_measures(const AuctionTerms& terms);
+
 /// `offers` are in ascending order of bidders, which all have an assessment; `lots` break ties.
 std::vector<Evaluated> evaluate(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
                                 const TaskOffers& offers, const std::map<AgentId, Assessment>& assessments,
-                                const InnovationArchive& archive, const Stream& lots);
+                                const InnovationArchive& archive, const Stream& lots,
+                                const CustomMeasures& custom = {});
 
 /// Where an offer stands among others, each measure as a share of its criterion's range; 0 where there is none.
 InnovationArchive::Features features(const AuctionTerms& terms, const TaskOffer& offer);

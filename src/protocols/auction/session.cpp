@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "words/auction/follow_up.hpp"
+
 namespace conclave {
 
 std::vector<TaskOffers> Session::offers() const {
@@ -61,7 +63,7 @@ std::vector<std::pair<std::size_t, AuctionContract>> Session::settle(const Aucti
   }
   add_doing_without(terms, mechanism.by_score(), wanted.size(), left);
   std::vector<std::pair<std::size_t, AuctionContract>> contracts;
-  for (const Settled& settled_task : mechanism.settle(wanted, left)) {
+  for (const Settled& settled_task : checked_settlement(terms, mechanism, wanted, left)) {
     if (left[settled_task.bid].bidder == kNobody) continue;
     AuctionContract contract;
     contract.bidder = sources[settled_task.bid]->bidder;
@@ -70,6 +72,29 @@ std::vector<std::pair<std::size_t, AuctionContract>> Session::settle(const Aucti
     contracts.emplace_back(open[settled_task.task], std::move(contract));
   }
   return contracts;
+}
+
+RecordPtr Session::published(Disclosure disclosure) const {
+  if (disclosure == Disclosure::none) return nullptr;
+  AuctionResults all;
+  all.auction = number;
+  for (std::size_t at = 0; at < tasks.size(); at++) {
+    PublishedTask& task = all.tasks.emplace_back();
+    task.task = tasks[at].number;
+    if (!states[at].contract) continue;
+    task.winner = states[at].contract->bidder;
+    task.payment = states[at].contract->payment;
+  }
+  if (disclosure == Disclosure::bids)
+    for (const Evaluated& each : evaluated) all.tasks[position(each.offer.task)].prices.push_back(each.offer.price);
+  for (PublishedTask& task : all.tasks) std::sort(task.prices.begin(), task.prices.end());
+  return share(std::move(all));
+}
+
+bool Session::has_untried_bid(std::size_t at) const {
+  return std::any_of(evaluated.begin(), evaluated.end(), [&](const Evaluated& each) {
+    return each.offer.task == tasks[at].number && !states[at].tried.contains(each.bidder);
+  });
 }
 
 const Evaluated& Session::evaluation(AgentId bidder, std::uint64_t task) const {

@@ -51,6 +51,8 @@ struct Session {
   std::set<AgentId> waiting;                                 ///< bidders who have not been told that they have lost
   bool settled = false;
   std::set<AgentId> excluded;  ///< bidders that are not asked, because they failed at this task before
+  bool overlapped = false;     ///< another auction of this auctioneer reserved capacity when this one was opened
+  RecordPtr results;           ///< of its first awards, if the mechanism publishes any
 
   std::size_t position(std::uint64_t task) const { return task - tasks.front().number; }
   /// By task, what was offered in sealed bids.
@@ -64,6 +66,10 @@ struct Session {
   /// Settles the tasks at these positions among the bidders that can still have them.
   std::vector<std::pair<std::size_t, AuctionContract>> settle(const AuctionTerms& terms, const Mechanism& mechanism,
                                                               const std::vector<std::size_t>& open) const;
+  /// The current awards as a message to all bidders; nullptr if nothing is disclosed.
+  RecordPtr published(Disclosure disclosure) const;
+  /// True if a considered bid for the task at this position has not had an award.
+  bool has_untried_bid(std::size_t at) const;
   /// Of the bidder's bid for a task. Requires that it is considered.
   const Evaluated& evaluation(AgentId bidder, std::uint64_t task) const;
 };

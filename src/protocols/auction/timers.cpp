@@ -77,10 +77,20 @@ Duration leader_change_allowance(const AuctioneerOptions& options, const Deploym
   return contract_commit_delay(deployment) > Duration() && !any_task_has_due(options) ? kLeaderChange : Duration();
 }
 
+/// The time for which the published results of the previous auction may delay a call.
+Duration publishing_time(const AuctioneerOptions& options, const PathEstimate& path) {
+  const Disclosure disclosure = options.make_mechanism()->publishes();
+  if (disclosure == Disclosure::none) return {};
+  const std::uint64_t prices = disclosure == Disclosure::bids ? path.receivers.count : 0;
+  const MessageEstimate results{.bytes = options.lot * (kContractMessage.bytes + prices * sizeof(Millionths))};
+  return path.broadcast(results) - path.message(results);
+}
+
 void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Derivation& derivation) {
   const std::string reason = fmt::format("the bids of {} bidders take that long to arrive", path.receivers.count);
-  const bool in_rounds = make_by_name<MechanismCatalog>(options.mechanism.name)->in_rounds();
-  const Duration first = polling_time(path, call_size(options), bid_size(in_rounds ? 1 : options.lot));
+  const bool in_rounds = options.make_mechanism()->in_rounds();
+  const Duration first =
+      polling_time(path, call_size(options), bid_size(in_rounds ? 1 : options.lot)) + publishing_time(options, path);
   if (in_rounds) {
     const Duration round = polling_time(path, quote_size(options.lot), bid_size(1));
     derivation.at_least("round", options.round, 2 * round, round, reason);
@@ -110,10 +120,12 @@ void derive_contracts(AuctioneerOptions& options, const Deployment& deployment, 
 }
 
 /// A bid reserves capacity until the auction is awarded, so a long window can make all bidders decline the next call.
+/// Without `busy_retries` its task fails.
 void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
                      Derivation& derivation) {
-  const auto mechanism = make_by_name<MechanismCatalog>(options.mechanism.name);
+  const auto mechanism = options.make_mechanism();
   const AgentsEstimate& own = path.senders;
+  if (options.busy_retries > 0) return;
   if (mechanism->confirms() || mechanism->in_rounds() || own.every == Duration() || any_task_has_due(options)) return;
   const Duration reserved = options.bidding_most() + (options.acknowledge ? path.round_trip() : Duration());
   const std::uint64_t open = std::min(own.requests / own.count, static_cast<std::uint64_t>(reserved / own.every) + 1);

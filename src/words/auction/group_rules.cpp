@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "words/auction/rules.hpp"
+
 namespace conclave {
 
 namespace {
@@ -16,7 +18,8 @@ bool is_one_of(const std::vector<std::string>& names, std::string_view name) {
 
 std::string_view option(const Value& options, std::string_view key) {
   const Value* value = options.is_map() ? options.find(key) : nullptr;
-  return value ? std::string_view(value->text) : std::string_view();
+  if (!value) return {};
+  return value->entries.size() == 1 ? value->entries[0].key : value->text;  // a component with options
 }
 
 /// Whether the auctioneer asks that group for bids.
@@ -116,6 +119,27 @@ void check_equilibrium(const ConfiguredGroup& auctioneer, const ConfiguredGroup&
                                    bidders.name));
 }
 
+/// The strategy `best_response` evaluates the mechanism with the published prices.
+void check_strategy(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, Diagnostics& diagnostics,
+                    std::vector<std::string>& warnings) {
+  const auto chosen = ParamType<NameIn<MechanismCatalog>>::read(*auctioneer.options.find("mechanism"), diagnostics);
+  if (!chosen) return;
+  const auto mechanism = make_by_name<MechanismCatalog>(chosen->published());
+  const std::string_view strategy = option(bidders.options, "strategy");
+  if (strategy == "best_response") {
+    const bool fits = !mechanism->by_score() && !mechanism->in_rounds() && option(auctioneer.options, "lot") == "1";
+    if (!fits || mechanism->publishes() != Disclosure::bids)
+      diagnostics.error(
+          bidders.place_of("strategy"),
+          fmt::format("`best_response` cannot learn from the auctions of `{}`, which {}", auctioneer.name,
+                      fits ? "do not publish their bids" : "do not sell one task by sealed price"),
+          fmt::format("expected `mechanism: {{ {}: {{ publish: bids }} }}`", fits ? chosen->name : "second_price"));
+  } else if (mechanism->in_rounds() && strategy != "truthful" && strategy != "equilibrium") {
+    warnings.push_back(fmt::format("under `{}` the strategy `{}` of `{}` only chooses the tasks; its prices are unused",
+                                   chosen->name, strategy, bidders.name));
+  }
+}
+
 void check_auction_groups(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
                           std::vector<std::string>& warnings) {
   each_asked(groups, [&](const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders) {
@@ -123,6 +147,7 @@ void check_auction_groups(std::span<const ConfiguredGroup> groups, Diagnostics& 
     if (diagnostics.empty())
       if (std::string unused = unused_columns(auctioneer, bidders); !unused.empty())
         warnings.push_back(std::move(unused));
+    if (diagnostics.empty()) check_strategy(auctioneer, bidders, diagnostics, warnings);
     if (in_equilibrium(bidders)) check_equilibrium(auctioneer, bidders, diagnostics, warnings);
   });
 }

@@ -18,7 +18,7 @@ struct TaskPutOff : RecordOf<TaskPutOff> {
   std::uint64_t auction = 0;
   std::uint64_t task = 0;
   std::string reason;
-  Time again;
+  Time again;  ///< at the latest
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);

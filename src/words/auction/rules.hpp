@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "words/auction/published_name.hpp"
 #include "words/auction/terms.hpp"
 
 namespace conclave {
@@ -68,6 +69,9 @@ struct Settled {
   Millionths payment = 0;
 };
 
+/// The results of an auction that all bidders receive.
+enum class Disclosure : std::uint8_t { none, winner, bids };
+
 class Mechanism {
  public:
   virtual ~Mechanism() = default;
@@ -86,6 +90,8 @@ class Mechanism {
   virtual bool in_rounds() const { return false; }
   /// Whether bidders promise nothing before the award: they are asked then.
   virtual bool confirms() const { return false; }
+  /// PublishingMechanism makes this an option.
+  virtual Disclosure publishes() const { return Disclosure::none; }
 };
 
 struct MechanismKind {
@@ -96,12 +102,20 @@ struct MechanismKind {
 using MechanismCatalog = Catalog<MechanismKind>;
 extern template class Catalog<MechanismKind>;
 
-/// A component without options, by its name. Requires that the catalog has it.
+/// A component by its published name; nullptr if the name or the options are invalid, as in a corrupted message.
 template <class Catalog>
 std::unique_ptr<typename Catalog::Product> make_by_name(std::string_view name) {
-  Diagnostics none;
-  return Catalog::configure(name, Value::map(), none).make(NoOptions{});
+  const std::optional<Value> options = published_options(name);
+  if (!options || !Catalog::has(plain_name(name))) return nullptr;
+  Diagnostics errors;
+  const auto chosen = Catalog::configure(plain_name(name), *options, errors);
+  return errors.empty() ? chosen.make(NoOptions{}) : nullptr;
 }
+
+/// Calls the rule or the mechanism, and throws UserError if the result does not fit the arguments.
+Scores checked_scores(const AuctionTerms& terms, const ScoringRule& rule, const CriteriaMatrix& measured);
+std::vector<Settled> checked_settlement(const AuctionTerms& terms, const Mechanism& mechanism,
+                                        const std::vector<AuctionTask>& tasks, const std::vector<ScoredBid>& bids);
 
 /// Whether `a` stands before `b` in a ranking by score, and in one by price. Ties are broken by lot, then by number.
 inline bool better_score(const ScoredBid& a, const ScoredBid& b) {
@@ -137,24 +151,38 @@ inline Millionths share_of_range(const Criterion& criterion, Millionths measured
   return scaled(above, kOne, range);
 }
 
-/// The name of a component of `Catalog` as a parameter.
+/// A component of `Catalog` as a parameter: its name, or `{ name: { options } }`.
 template <class Catalog>
 struct NameIn {
   std::string name;
+  Value options{};  ///< those that differ from their defaults
+
+  std::string published() const { return published_name(name, options); }
 };
 template <class Kind>
 struct ParamType<NameIn<Catalog<Kind>>> {
   using Names = Catalog<Kind>;
   static std::string name() { return std::string(Kind::kName); }
-  static std::string schema() { return R"({"type":"string"})"; }
+  static std::string schema() { return std::string(kChoiceSchema); }
   static std::optional<NameIn<Names>> read(const Value& value, Diagnostics& diagnostics) {
-    if (!value.is_scalar())
-      return params_detail::wrong_type(value, "the name of a " + name(), diagnostics), std::nullopt;
-    if (Names::has(value.text)) return NameIn<Names>{value.text};
-    diagnostics.error(value.at, "unknown " + name() + " `" + value.text + "`", suggestion(value.text, Names::names()));
-    return std::nullopt;
+    const std::optional<WrittenChoice> choice = read_choice(value, Kind::kName, diagnostics);
+    if (!choice) return std::nullopt;
+    if (!Names::has(choice->name)) {
+      diagnostics.error(choice->at, "unknown " + name() + " `" + choice->name + "`",
+                        suggestion(choice->name, Names::names()));
+      return std::nullopt;
+    }
+    const auto errors = diagnostics.count();
+    const auto chosen = Names::configure(choice->name, choice->options, diagnostics);
+    if constexpr (std::same_as<typename Kind::Context, NoOptions>)
+      if (diagnostics.count() == errors) chosen.check(NoOptions{}, diagnostics);
+    if (diagnostics.count() != errors) return std::nullopt;
+    Diagnostics of_required;
+    const Value defaults = Names::configure(choice->name, Value::map(), of_required).options;
+    const ParamTable* params = find_component(Kind::kName, choice->name)->params;
+    return NameIn<Names>{choice->name, changed_options(*params, chosen.options, defaults)};
   }
-  static Value write(const NameIn<Names>& chosen) { return Value::scalar(chosen.name); }
+  static Value write(const NameIn<Names>& chosen) { return write_choice(chosen.name, chosen.options); }
 };
 extern template struct ParamKindOf<NameIn<ScoringCatalog>>;
 extern template struct ParamKindOf<NameIn<MechanismCatalog>>;

@@ -33,9 +33,11 @@ constexpr Millionths scaled(Millionths a, Millionths b, Millionths c) {
 }
 
 /// What of a bid is judged. Cost, quality and performance are what it says (the last two corrected by experience),
-/// reliability and innovation are what the auctioneer knows of the bidder and of past work.
-enum class Measure : std::uint8_t { cost, quality, performance, reliability, innovation };
-inline constexpr std::string_view kMeasureNames[] = {"cost", "quality", "performance", "reliability", "innovation"};
+/// reliability and innovation are what the auctioneer knows of the bidder and of past work. Completion is the
+/// promised duration in seconds, including the bidder's queue. Custom measures are components (bid_measure.hpp).
+enum class Measure : std::uint8_t { cost, quality, performance, reliability, innovation, completion, custom };
+inline constexpr std::string_view kMeasureNames[] = {"cost",       "quality",    "performance", "reliability",
+                                                     "innovation", "completion", "custom"};
 constexpr std::string_view name(Measure measure) {
   return kMeasureNames[static_cast<std::size_t>(measure)];
 }
@@ -58,6 +60,7 @@ struct Criterion {
   Millionths worth = 0;   ///< for quasi_linear: money for one unit (for the root of one)
   Curve curve{};
   Missing missing{};
+  std::string custom{};  ///< for Measure::custom: the published name of the component
   static void fields(auto& self, auto& field) {
     field("of", self.of);
     field("unit", self.unit);
@@ -69,8 +72,15 @@ struct Criterion {
     field("worth", self.worth);
     field("curve", self.curve);
     field("missing", self.missing);
+    if (self.of == Measure::custom) field("custom", self.custom);
   }
 };
+
+/// The name of its measure, as a scenario writes it.
+inline std::string_view name(const Criterion& criterion) {
+  const std::string_view custom = criterion.custom;
+  return criterion.of == Measure::custom ? custom.substr(0, custom.find('{')) : name(criterion.of);
+}
 
 /// Somewhere on a plane, in whatever unit the scenario measures ways in.
 struct Place {
@@ -116,8 +126,8 @@ struct AuctionTask {
 
 /// The rules of an auction.
 struct AuctionTerms {
-  std::string mechanism;
-  std::string scoring;
+  std::string mechanism;  ///< with its options: see published_name.hpp
+  std::string scoring;    ///< likewise
   std::vector<Criterion> criteria;
   Millionths risk_aversion = 0;  ///< score that a certain total loss costs
   Millionths epsilon = 0;        ///< for bertsekas: the least by which a price rises

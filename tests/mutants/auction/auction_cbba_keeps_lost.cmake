@@ -1,6 +1,7 @@
 # CBBA: who is outbid keeps the task.
 set(source src/protocols/auction/cbba.cpp)
-replace([[    give_up_lost(view.self);
+replace([[    finals_.apply(beliefs_);
+    give_up_lost(view.self);
 ]]
         [[]])
 set(scenario tests/mutants/auction/auction_bundles.yaml)

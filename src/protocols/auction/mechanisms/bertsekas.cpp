@@ -2,13 +2,14 @@
 // holder's at the price that it has come down to. The assignment is within n epsilon of the best one, without anyone
 // having told its costs. It is no truthful mechanism: who holds out may end with more.
 
-#include "words/auction/rules.hpp"
+#include "words/auction/publishing_mechanism.hpp"
 
 namespace conclave {
 namespace {
 
-class Bertsekas final : public Mechanism {
+class Bertsekas final : public PublishingMechanism {
  public:
+  using PublishingMechanism::PublishingMechanism;
   bool many_tasks() const override { return true; }
   bool by_score() const override { return false; }
   bool in_rounds() const override { return true; }

@@ -2,13 +2,14 @@
 // promise nothing. The bidder with the best score is asked whether it still will, then the next, down the ranking. So a
 // bidder can bid everywhere and keeps room only for what it wins; the price is more declined awards.
 
-#include "words/auction/rules.hpp"
+#include "words/auction/publishing_mechanism.hpp"
 
 namespace conclave {
 namespace {
 
-class ConfirmedContractNet final : public Mechanism {
+class ConfirmedContractNet final : public PublishingMechanism {
  public:
+  using PublishingMechanism::PublishingMechanism;
   bool confirms() const override { return true; }
   std::vector<Settled> settle(const std::vector<AuctionTask>&, const std::vector<ScoredBid>& bids) const override {
     const BestTwo best = best_two(bids, better_score);

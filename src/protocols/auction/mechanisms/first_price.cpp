@@ -1,13 +1,14 @@
 // First-price sealed bid, as a purchase: the lowest price wins and is paid. A bidder who asks for its cost earns
 // nothing, so it asks for more; how much more is a guess about its rivals (strategy.hpp). Nothing truthful is claimed.
 
-#include "words/auction/rules.hpp"
+#include "words/auction/publishing_mechanism.hpp"
 
 namespace conclave {
 namespace {
 
-class FirstPrice final : public Mechanism {
+class FirstPrice final : public PublishingMechanism {
  public:
+  using PublishingMechanism::PublishingMechanism;
   bool by_score() const override { return false; }
   std::vector<Settled> settle(const std::vector<AuctionTask>&, const std::vector<ScoredBid>& bids) const override {
     const BestTwo best = best_two(bids, better_price);

@@ -4,13 +4,14 @@
 
 #include <algorithm>
 
-#include "words/auction/rules.hpp"
+#include "words/auction/publishing_mechanism.hpp"
 
 namespace conclave {
 namespace {
 
-class SecondPrice final : public Mechanism {
+class SecondPrice final : public PublishingMechanism {
  public:
+  using PublishingMechanism::PublishingMechanism;
   bool by_score() const override { return false; }
   bool truthful() const override { return true; }
   std::vector<Settled> settle(const std::vector<AuctionTask>& tasks,

@@ -6,13 +6,14 @@
 
 #include <algorithm>
 
-#include "words/auction/rules.hpp"
+#include "words/auction/publishing_mechanism.hpp"
 
 namespace conclave {
 namespace {
 
-class SecondScore final : public Mechanism {
+class SecondScore final : public PublishingMechanism {
  public:
+  using PublishingMechanism::PublishingMechanism;
   bool needs_quasi_linear() const override { return true; }
   bool truthful() const override { return true; }
   std::vector<Settled> settle(const std::vector<AuctionTask>& tasks,

@@ -16,13 +16,14 @@
 #include <numeric>
 
 #include "words/auction/lowest_prices.hpp"
-#include "words/auction/rules.hpp"
+#include "words/auction/publishing_mechanism.hpp"
 
 namespace conclave {
 namespace {
 
-class Vcg final : public Mechanism {
+class Vcg final : public PublishingMechanism {
  public:
+  using PublishingMechanism::PublishingMechanism;
   bool many_tasks() const override { return true; }
   bool by_score() const override { return false; }
   bool truthful() const override { return true; }

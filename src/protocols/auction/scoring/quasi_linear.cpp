@@ -26,6 +26,11 @@ class QuasiLinear final : public ScoringRule {
  private:
   static Millionths worth(const Criterion& criterion, Millionths measured) {
     if (criterion.of == Measure::cost) return -measured;
+    const bool loss =
+        criterion.better == Better::lower && (criterion.of == Measure::completion || criterion.of == Measure::custom);
+    return loss ? -magnitude(criterion, measured) : magnitude(criterion, measured);
+  }
+  static Millionths magnitude(const Criterion& criterion, Millionths measured) {
     if (criterion.curve == Curve::linear) return scaled(criterion.worth, measured, kOne);
     const double root = std::sqrt(static_cast<double>(measured) / 1e6);
     return static_cast<Millionths>(std::floor(static_cast<double>(criterion.worth) * root + 0.5));

@@ -12,10 +12,28 @@
 #include "words/auction/rules.hpp"
 
 namespace conclave {
+
+enum class TopsisDistance { euclidean, manhattan };
+template <>
+struct Choices<TopsisDistance> {
+  static constexpr std::pair<TopsisDistance, std::string_view> kNames[] = {{TopsisDistance::euclidean, "euclidean"},
+                                                                           {TopsisDistance::manhattan, "manhattan"}};
+};
+
 namespace {
 
 class Topsis final : public ScoringRule {
  public:
+  struct Options {
+    TopsisDistance distance = TopsisDistance::euclidean;
+    static const ParamTable& params() {
+      static const auto table =
+          Params<Options>().add("distance", &Options::distance, "the metric for the distances to the best and worst");
+      return table;
+    }
+  };
+  Topsis(const Options& options, const NoOptions&) : euclidean_(options.distance == TopsisDistance::euclidean) {}
+
   bool independent() const override { return false; }
 
   Scores score(const std::vector<Criterion>& criteria, const CriteriaMatrix& measured) const override {
@@ -27,10 +45,10 @@ class Topsis final : public ScoringRule {
       double to_best = 0, to_worst = 0;
       for (Eigen::Index j = 0; j < measured.cols(); j++) {
         const auto column = values.col(j);
-        to_best += square(values(i, j) - column.maxCoeff());
-        to_worst += square(values(i, j) - column.minCoeff());
+        to_best += term(values(i, j) - column.maxCoeff());
+        to_worst += term(values(i, j) - column.minCoeff());
       }
-      scores.total(i) = closeness(std::sqrt(to_best), std::sqrt(to_worst));
+      scores.total(i) = euclidean_ ? closeness(std::sqrt(to_best), std::sqrt(to_worst)) : closeness(to_best, to_worst);
       share_out(values, i, scores);
     }
     return scores;
@@ -52,9 +70,9 @@ class Topsis final : public ScoringRule {
   }
 
   /// Exact: differences of millionths, and their squares, fit a double.
-  static double square(Millionths difference) {
+  double term(Millionths difference) const {
     const auto value = static_cast<double>(difference);
-    return value * value;
+    return euclidean_ ? value * value : std::abs(value);
   }
   /// By IEEE operations only. One when all bids are equal.
   static Millionths closeness(double to_best, double to_worst) {
@@ -71,6 +89,8 @@ class Topsis final : public ScoringRule {
     }
     scores.parts(i, 0) += scores.total(i) - given;
   }
+
+  bool euclidean_;
 };
 
 const bool registered = ScoringCatalog::add<Topsis>(

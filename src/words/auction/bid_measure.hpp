@@ -1,0 +1,51 @@
+// Measures that users add to the built-in ones. A criterion selects one by name: `{ of: experience, ... }`. The
+// criterion's bounds, direction and weight apply to it as to any other measure.
+//
+// A measure with options has a nested `Options` and the constructor (const Options&, const NoOptions&).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "core/component.hpp"
+#include "words/auction/terms.hpp"
+
+namespace conclave {
+
+/// The auctioneer's knowledge of one bid. The price is absent: checkers vary it and keep all other measures.
+struct MeasuredBid {
+  AuctionTask task;
+  AgentId bidder = kNobody;
+  std::optional<Millionths> quality;      ///< as promised
+  std::optional<Millionths> performance;  ///< as promised, in Mf
+  Duration duration{};                    ///< as promised
+  std::uint64_t contracts = 0;            ///< past contracts of this bidder with this auctioneer
+  Millionths reliability = 0;
+  static void fields(auto& self, auto& field) {
+    field("task", self.task);
+    field("bidder", self.bidder);
+    field("quality", self.quality);
+    field("performance", self.performance);
+    field("duration", self.duration);
+    field("contracts", self.contracts);
+    field("reliability", self.reliability);
+  }
+};
+
+class BidMeasure {
+ public:
+  virtual ~BidMeasure() = default;
+  /// In millionths of the criterion's unit. If there is no value, the criterion's `missing` applies.
+  virtual std::optional<Millionths> measure(const MeasuredBid& bid) const = 0;
+};
+
+struct CriterionKind {
+  static constexpr std::string_view kName = "criterion";
+  using Product = BidMeasure;
+  using Context = NoOptions;
+};
+using CriterionCatalog = Catalog<CriterionKind>;
+extern template class Catalog<CriterionKind>;
+
+}  // namespace conclave

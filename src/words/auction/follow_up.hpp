@@ -1,0 +1,64 @@
+// Messages that follow the allocation: published results, and the questions of agents that have missed its end.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "core/record.hpp"
+#include "words/auction/terms.hpp"
+
+namespace conclave {
+
+/// The first award of a task.
+struct PublishedTask {
+  std::uint64_t task = 0;
+  AgentId winner = kNobody;
+  Millionths payment = 0;
+  std::vector<Millionths> prices;  ///< of all considered bids, ascending; empty unless the mechanism publishes them
+  static void fields(auto& self, auto& field) {
+    field("task", self.task);
+    field("winner", self.winner);
+    field("payment", self.payment);
+    field("prices", self.prices);
+  }
+};
+
+/// From the auctioneer to all bidders, if the mechanism publishes results.
+struct AuctionResults : RecordOf<AuctionResults> {
+  static constexpr std::string_view kName = "auction_results";
+  std::uint64_t auction = 0;
+  std::vector<PublishedTask> tasks;
+  static void fields(auto& self, auto& field) {
+    field("auction", self.auction);
+    field("tasks", self.tasks);
+  }
+};
+
+/// From a winner whose input data are overdue. If the contract is over, the auctioneer cancels it again.
+struct ContractQuery : RecordOf<ContractQuery> {
+  static constexpr std::string_view kName = "contract_query";
+  std::uint64_t auction = 0;
+  std::uint64_t task = 0;
+  std::uint32_t attempt = 0;
+  static void fields(auto& self, auto& field) {
+    field("auction", self.auction);
+    field("task", self.task);
+    field("attempt", self.attempt);
+  }
+};
+
+/// From a CBBA agent that was down or cut off. A neighbour that has agreed replies with its BundleFinal.
+struct BundleQuery : RecordOf<BundleQuery> {
+  static constexpr std::string_view kName = "bundle_query";
+  static void fields(auto&, auto&) {}
+};
+
+/// The winner of each task, as the sender knew them when it agreed. The sender's own tasks no longer change.
+struct BundleFinal : RecordOf<BundleFinal> {
+  static constexpr std::string_view kName = "bundle_final";
+  std::vector<AgentId> winners;
+  static void fields(auto& self, auto& field) { field("winners", self.winners); }
+};
+
+}  // namespace conclave
