@@ -28,7 +28,9 @@ class Fifo {
   bool empty() const { return front_ == items_.size(); }
   std::size_t size() const { return items_.size() - front_; }
   const Item& front() const { return items_[front_]; }
+  Item& front() { return items_[front_]; }
   const Item& back() const { return items_.back(); }
+  Item& back() { return items_.back(); }
   /// Counted from the front.
   const Item& operator[](std::size_t i) const { return items_[front_ + i]; }
   [[gnu::always_inline]] void push(Item item) { items_.push_back(std::move(item)); }
@@ -70,6 +72,8 @@ class LongFifo {
  public:
   bool empty() const { return !items_; }
   const Item& front() const { return items_->first.front(); }
+  Item& front() { return items_->first.front(); }
+  Item& back() { return items_->rest ? items_->rest->back() : items_->first.back(); }
   void push(Item item) {
     if (!items_) items_ = std::make_unique<Items>();
     auto& [first, rest] = *items_;
@@ -114,7 +118,8 @@ struct OnLink {
 
 /// An input that has reached its agent but has not been taken up.
 struct WaitingInput {
-  enum class Kind : std::uint8_t { message, timer, request, worked };
+  /// `broadcasts` stands for `of.number` messages that the windowed executor stores (windowed/waiting_broadcasts.hpp).
+  enum class Kind : std::uint8_t { message, timer, request, worked, broadcasts };
   struct DueTimer {
     Time deadline;
     TimerKey key;
@@ -157,7 +162,8 @@ struct Agent {
   Duration handling{};
 
   std::unique_ptr<Protocol> protocol;
-  Absorber* absorber = nullptr;  ///< the protocol, if it takes messages in runs and needs no time for them
+  /// The protocol, if it takes votes in batches. A VerifyingAbsorber if verifying a signature takes time.
+  Absorber* absorber = nullptr;
   Random random;
   Crypto crypto;
   EventLog log;

@@ -9,6 +9,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/stack.hpp"
+#include "core/verifying_absorber.hpp"
 #include "engine/agent_behaviours.hpp"
 #include "engine/derived_options.hpp"
 #include "engine/platform/placement.hpp"
@@ -340,8 +341,9 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
                                    .protocol = make_stack(plan, deployment),
                                    .random = Random(draws.child(index(id))),
                                    .crypto = Crypto(*simulation.keys, id, cost)});
-      if (section.handling == Duration::zero() && cost.verify == Duration::zero())
-        simulation.agents.back().absorber = dynamic_cast<Absorber*>(simulation.agents.back().protocol.get());
+      Agent& added = simulation.agents.back();
+      added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(added.protocol.get())
+                                                       : dynamic_cast<VerifyingAbsorber*>(added.protocol.get());
     }
   }
 }

@@ -22,6 +22,8 @@ class Executor {
   virtual void run_until(Time horizon) = 0;
   /// What was asked for under this ticket has ended.
   virtual void finished(Ticket ticket, Time at, bool completed) = 0;
+  /// Called once when the run is over, before the agents' statistics are read.
+  virtual void conclude() {}
   virtual Time now() const = 0;
   virtual bool interrupted() const = 0;
   /// Time of the last event that did anything.

@@ -347,6 +347,7 @@ void Mechanics<Derived>::take_up(Agent& agent, const WaitingInput& input) {
     case WaitingInput::Kind::worked:
       stream_.worked(agent.log, agent.id, now_, input.of.work, input.completed);
       return step(agent, WorkFinished{input.of.work, input.completed});
+    case WaitingInput::Kind::broadcasts: throw std::logic_error("only the windowed executor knows these broadcasts");
   }
 }
 

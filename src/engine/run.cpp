@@ -148,6 +148,7 @@ RunResult Run::start(const RunOptions& options) {
   }
   Executor& executor = *made;
   run_on_simgrid(*parts_->engine, parts_->hosts, simulation, executor);
+  executor.conclude();
   simulation.stream.settle(kNever);
   if (aside) aside->finish();
 

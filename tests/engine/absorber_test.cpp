@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/catalog.hpp"
+#include "core/verifying_absorber.hpp"
 #include "engine/stage.hpp"
 
 using namespace conclave;
@@ -20,7 +21,8 @@ namespace {
 std::atomic<std::size_t> longest_run = 0;  // on whatever thread
 
 /// Sends to all when it starts, and again whenever it has heard seven more. Only every seventh message has an effect.
-class Counter final : public Protocol, public Absorber {
+template <class Base>
+class Counter : public Protocol, public Base {
  public:
   void step(const View& view, const Input& input, Outbox& out) override {
     constexpr std::uint32_t kRounds = 5;
@@ -45,8 +47,17 @@ class Counter final : public Protocol, public Absorber {
   std::uint32_t heard_ = 0;
 };
 
+/// Declares that its steps verify no signature.
+class VerifyingCounter final : public Counter<VerifyingAbsorber> {
+ public:
+  std::uint32_t verifications(std::uint32_t) const override { return 0; }
+};
+
 const bool registered =
-    ProtocolCatalog::add<Counter>({.name = "test_counter", .family = "any", .summary = "counts messages in runs"});
+    ProtocolCatalog::add<Counter<Absorber>>(
+        {.name = "test_counter", .family = "any", .summary = "counts messages in runs"}) &&
+    ProtocolCatalog::add<VerifyingCounter>(
+        {.name = "test_verifying_counter", .family = "any", .summary = "the same with signature costs"});
 
 /// All events of a run, its metrics, and the longest run of messages that a Counter has taken.
 std::pair<std::string, std::size_t> all_of(const std::string& yaml, const std::string& executor, unsigned threads) {
@@ -59,6 +70,14 @@ std::pair<std::string, std::size_t> all_of(const std::string& yaml, const std::s
   return {told.substr(0, bar), std::stoul(told.substr(bar + 1))};
 }
 
+/// The same without observers, where votes may be counted ahead of their window.
+std::string unobserved(const std::string& yaml, const std::string& executor) {
+  return in_child([&] {
+    const RunResult run = play_unobserved(yaml + "executor: " + executor + "\n", {});
+    return fmt::format("{} {} {}", run.fingerprint.text(), run.metrics.value().dump(), nanoseconds(run.last_event));
+  });
+}
+
 /// The longest run.
 std::size_t compare(const std::string& yaml) {
   CAPTURE(yaml);
@@ -68,11 +87,12 @@ std::size_t compare(const std::string& yaml) {
   const auto [runs, longest] = all_of(yaml, "windowed", 1);
   CHECK(runs == steps);
   CHECK(all_of(yaml, "windowed", 2).first == steps);
+  CHECK(unobserved(yaml, "windowed") == unobserved(yaml, "exact"));
   return longest;
 }
 
 /// Votes that get lost, come late, twice or from liars, while replicas stop, restart and change views.
-std::string draw_votes(const std::string& protocol, std::uint64_t number) {
+std::string draw_votes(const std::string& protocol, std::uint64_t number, bool costs) {
   Random random(Stream(number, "votes"));
   const auto pick = [&](std::initializer_list<const char*> texts) {
     return *(texts.begin() + random.below(texts.size()));
@@ -81,20 +101,22 @@ std::string draw_votes(const std::string& protocol, std::uint64_t number) {
   const std::uint64_t f = (n - 1) / 3;
   std::string yaml = fmt::format(
       "platform: {{ star: {{ hosts: {}, latency: {}, bandwidth: {} }} }}\n"
-      "crypto: {{ signatures: modelled }}\n"
+      "crypto: {{ signatures: modelled{} }}\n"
       "agents:\n"
-      "  - {{ group: replica, count: {}, stack: [{}], {} }}\n"
+      "  - {{ group: replica, count: {}, stack: [{}], {}, handling: {} }}\n"
       "  - {{ group: client, count: 2, stack: [consensus_client], workload: {{ requests: 12, every: 3ms }} }}\n"
-      "stop_at: 3s\nseed: {}\nfaults:\n"
-      "  - {{ link: jitter, mean: {}, probability: 80% }}\n",
-      n + random.below(3), pick({"200us", "3ms"}), pick({"20Mbps", "1Gbps"}), n, protocol,
+      "stop_at: {}\nseed: {}\nfaults:\n",
+      n + random.below(3), pick({"200us", "3ms"}), pick({"20Mbps", "1Gbps"}),
+      costs ? pick({", sign: 20us, verify: 50us", ", verify: 1ns", ", verify: 400us", ""}) : "", n, protocol,
       protocol == "pbft" ? pick({"pbft: { batch: 2, checkpoint: 4, window: 8, view_timeout: 30ms }",
                                  "pbft: { batch: 2, checkpoint: 4, window: 8, view_timeout: 300ms, commits: macs }"})
                          : pick({"tendermint: { batch: 2, timeout: 30ms, timeout_step: 10ms, gossip: 20ms }",
                                  "tendermint: { batch: 3, timeout: 300ms, gossip: 100ms }"}),
-      number, pick({"100us", "5ms"}));
-  if (random.below(2) == 0) yaml += "  - { link: loss, probability: 3%, until: 100ms }\n";
-  if (random.below(3) == 0) yaml += "  - { link: duplicate, probability: 10% }\n";
+      costs ? pick({"0s", "2us", "100us"}) : "0s", pick({"3s", "3s", "21234us"}), number);
+  const bool lossless = costs && random.below(3) == 0;
+  if (!lossless) yaml += fmt::format("  - {{ link: jitter, mean: {}, probability: 80% }}\n", pick({"100us", "5ms"}));
+  if (!lossless && random.below(2) == 0) yaml += "  - { link: loss, probability: 3%, until: 100ms }\n";
+  if (!lossless && random.below(3) == 0) yaml += "  - { link: duplicate, probability: 10% }\n";
   const std::string liar = fmt::format("replica[{}]", random.below(n));
   if (f > 0 && random.below(4) > 0)
     yaml += fmt::format("  - {{ behaviour: {}, agents: \"{}\" }}\n",
@@ -102,6 +124,7 @@ std::string draw_votes(const std::string& protocol, std::uint64_t number) {
                               "silent, from: 8ms, until: 90ms", "crash_recover, at: 5ms, until: 40ms",
                               "crash_recover, at: 5ms, until: 40ms, state: lost"}),
                         liar);
+  if (yaml.ends_with("faults:\n")) yaml += "  []\n";
   if (random.below(4) == 0) yaml += "outages: [ { host: host-1, at: 10ms, until: 70ms } ]\n";
   return yaml;
 }
@@ -113,12 +136,24 @@ TEST_CASE("taking messages in runs changes nothing") {
   const std::string agents = "agents: [ { group: counter, count: 40, stack: [test_counter] } ]\n";
   CHECK(compare(star + agents) == 6);  // as many as it ever takes
   CHECK(compare(star + agents + "faults: [ { link: jitter, mean: 90us }, { link: loss, probability: 5% } ]\n") == 6);
-  CHECK(compare(star + agents + "outages: [ { host: host-1, at: 1ms, until: 2ms } ]\n") == 0);
-  CHECK(compare(star + "agents: [ { group: counter, count: 40, stack: [test_counter], handling: 2us } ]\n") == 0);
+  CHECK(compare(star + agents + "outages: [ { host: host-1, at: 1ms, until: 2ms } ]\n") == 6);
+  CHECK(compare(star + "agents: [ { group: counter, count: 40, stack: [test_counter], handling: 2us } ]\n") == 6);
+}
+
+TEST_CASE("with signature costs only a protocol that declares its verifications gets batches") {
+  const std::string costs = "platform: { star: { hosts: 40, latency: 200us } }\ncrypto: { verify: 50us }\n";
+  CHECK(compare(costs + "agents: [ { group: a, count: 40, stack: [test_counter], handling: 30us } ]\n") == 0);
+  CHECK(compare(costs + "agents: [ { group: a, count: 40, stack: [test_verifying_counter], handling: 30us } ]\n") > 1);
 }
 
 TEST_CASE("replicas that take votes in runs do what they do step by step") {
   constexpr std::uint64_t kDrawn = 30;
   for (const char* protocol : {"pbft", "tendermint"})
-    for (std::uint64_t number = 0; number < kDrawn; number++) compare(draw_votes(protocol, number));
+    for (std::uint64_t number = 0; number < kDrawn; number++) compare(draw_votes(protocol, number, false));
+}
+
+TEST_CASE("replicas with processing costs that take votes in batches do what they do step by step") {
+  constexpr std::uint64_t kDrawn = 30;
+  for (const char* protocol : {"pbft", "tendermint"})
+    for (std::uint64_t number = 0; number < kDrawn; number++) compare(draw_votes(protocol, number, true));
 }

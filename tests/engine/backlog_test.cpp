@@ -15,6 +15,8 @@ TEST_CASE("a backlog gives back what it was given, however long links take") {
       {Time(Duration(1'280)), (1u << 29) - 1},
       {Time(Duration(2'560)), 3},
       {Time(Duration(3'840)), 4},
+      {Time(Duration(3'840 + 0x7fff'fffeLL)), 5},  // the longest gap that fits one word, and the next
+      {Time(Duration(3'840 + 0x7fff'fffeLL + 0x7fff'ffffLL)), 6},
       {Time(std::chrono::seconds(30)), 8},
       {Time(std::chrono::hours(24 * 365 * 200)), 9},
       {Time(std::chrono::hours(24 * 365 * 200) + Duration(1)), 10}};
@@ -32,6 +34,10 @@ TEST_CASE("a backlog gives back what it was given, however long links take") {
     CHECK(taken.size() == 3);
     CHECK(backlog.next() == messages[3].first);
     CHECK(backlog.last() == messages.back().first);
+    std::vector<PendingArrival> peeked(messages.size() - 3);
+    backlog.peek(peeked);
+    for (std::size_t i = 0; i < peeked.size(); i++)
+      CHECK(std::pair(peeked[i].at, peeked[i].broadcast) == messages[3 + i]);
     take(kNever);
     CHECK(taken == messages);
     CHECK(backlog.empty());

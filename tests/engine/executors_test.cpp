@@ -82,6 +82,19 @@ TEST_CASE("executors agree with busy agents") {
   compare("platform: { star: { hosts: 12, latency: 150us, bandwidth: 1Gbps } }\n" + agents(24, ", handling: 90us"));
 }
 
+// Broadcasts wait for many windows, between timers, requests and single messages, while their slots are in demand.
+TEST_CASE("executors agree with overloaded agents") {
+  const std::string star = "platform: { star: { hosts: 30, latency: 200us, bandwidth: 100Mbps } }\n";
+  // With a handling time of one window or half a window, steps begin at the same instants as other occurrences.
+  const std::string ties = "platform: { star: { hosts: 30, latency: 200us, bandwidth: 100Tbps } }\n";
+  const std::string requests = ", workload: { requests: 20, every: 200us }";
+  compare(star + agents(30, ", handling: 3ms" + requests));
+  compare(ties + agents(30, ", handling: 200us" + requests));
+  compare(ties + agents(30, ", handling: 400us") + "faults: [ { link: loss, probability: 20% } ]\n");
+  compare(star + agents(30, ", handling: 150us") + "outages: [ { host: host-2, at: 1ms, until: 3ms } ]\n");
+  compare(star + agents(30, ", handling: 150us") + "stop_at: 5300us\n");
+}
+
 TEST_CASE("executors agree across regions") {
   compare(
       "platform: { regions: { names: [a, b, c], hosts: 6, bandwidth: 20Mbps, core_bandwidth: 10Mbps,\n"
@@ -323,6 +336,22 @@ TEST_CASE("executors agree where each host has a link of another speed and lengt
         CHECK(all_of(yaml, act, "windowed", 1) == all_of(yaml, act, "exact", 1));
     }
   }
+  std::remove(path.c_str());
+}
+
+TEST_CASE("executors agree with busy agents whose links carry both directions together") {
+  constexpr int kHosts = 20;
+  std::string parts, routes;
+  for (int i = 0; i < kHosts; i++) {
+    parts +=
+        fmt::format("<host id='h{0}' speed='1Gf'/><link id='l{0}' bandwidth='50Mbps' latency='{1}us'/>\n", i, 500 + i);
+    routes += fmt::format("<route src='h{0}' dst='hub'><link_ctn id='l{0}'/></route>\n", i);
+  }
+  const std::string path =
+      write_platform("<zone id='z' routing='Floyd'><router id='hub'/>" + parts + routes + "</zone>");
+  for (const char* handling : {", handling: 40us", ", handling: 300us"})
+    compare(fmt::format("platform: {{ file: {} }}\n", path) + agents(kHosts, handling) +
+            "faults: [ { link: loss, probability: 10% } ]\n");
   std::remove(path.c_str());
 }
 

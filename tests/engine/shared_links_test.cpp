@@ -61,8 +61,9 @@ void add_half_a_link(std::uint32_t from, std::uint32_t to, std::uint32_t bytes, 
 }  // namespace
 
 TEST_CASE("a flow takes twice as long where messages take half of its sender's or its receiver's link") {
-  for (const auto& [from, to] : {std::pair(0u, 2u), std::pair(2u, 1u)})
+  for (const auto& ends : {std::pair(0u, 2u), std::pair(2u, 1u)})
     for (const std::uint32_t bytes : {1'000u, 30'000u, 1'000'000u}) {
+      const std::uint32_t from = ends.first, to = ends.second;  // Clang 14 cannot capture a structured binding
       CAPTURE(from);
       CAPTURE(bytes);
       Traffic traffic{{0, 1, 125'000'000, {}}};

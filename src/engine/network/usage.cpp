@@ -12,7 +12,10 @@ namespace {
 /// What agents still have to wait for counts up to now.
 Duration waited_for(const Agent& agent, Time until) {
   Duration waited = agent.stepping.waited;
-  agent.inbox.each([&](const WaitingInput& input) { waited += std::max(until - input.since, Duration::zero()); });
+  agent.inbox.each([&](const WaitingInput& input) {
+    if (input.kind == WaitingInput::Kind::broadcasts) return;  // the windowed executor has counted those
+    waited += std::max(until - input.since, Duration::zero());
+  });
   return waited;
 }
 

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <span>
@@ -18,6 +17,8 @@
 #include "engine/windowed/backlog.hpp"
 #include "engine/windowed/pending_arrivals.hpp"
 #include "engine/windowed/single_messages.hpp"
+#include "engine/windowed/vote_batch.hpp"
+#include "engine/windowed/waiting_broadcasts.hpp"
 
 namespace conclave {
 
@@ -34,11 +35,15 @@ class WindowWorker : public Mechanics<WindowWorker> {
       : Mechanics(state.simulation, stream, metrics),
         state_(state),
         calm_(state.simulation.calm()),
+        counts_ahead_(!state.simulation.link_faults.any() && !state.simulation.outages.any() &&
+                      !stream.wants(EventKind::delivered)),
         agents_(agents),
         agenda_(agents),
         left_(agents.count),
         begins_(-state.lookahead),
-        arrivals_(state, agents) {
+        arrivals_(state, agents),
+        waiting_(agents, words_),
+        batch_(state) {
     outgoing.resize(workers);
   }
 
@@ -93,6 +98,13 @@ class WindowWorker : public Mechanics<WindowWorker> {
   Time late_until(std::uint32_t slot) const { return arrivals_.late_until(slot); }
   /// What broadcasts have brought to its agents' links so far is through by then.
   Time links_busy_until() const { return links_busy_until_; }
+  /// True if this broadcast still waits for one of its agents.
+  bool holds(std::uint32_t slot) const { return waiting_.holds(slot); }
+  /// At the end of the run: adds the waiting time of broadcasts that were never delivered to their agents' statistics.
+  void count_unfinished_waits(Time until) {
+    for (const AgentId id : agents_)
+      if (!agent(id).inbox.empty()) agent(id).stepping.waited += waiting_.abandon(id, until);
+  }
 
   Metrics metrics;
   std::uint64_t largest_message = 0;  ///< that its agents have sent
@@ -194,7 +206,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
       const QueueEntry entry = own_.top();
       own_.pop();
       now_ = entry.time;
-      entry.what == Occurrence::arrival ? receive_single(self, entry) : handle(entry);
+      entry.what == Occurrence::arrival ? receive_single(self, entry) : handle_own(self, entry);
     }
     own_.clear();
     running_ = kNobody;
@@ -209,6 +221,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   [[gnu::noinline]] void run_with_broadcasts(Agent& self, Left& left) {
     running_ = self.id;
+    may_go_down_ = simulation_.outages.any() && !simulation_.outages.of_host(self.host).empty();
     let_through(left, ends_);
     landed_ = 0;
     for (;;) {
@@ -220,7 +233,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
         const QueueEntry entry = own_.top();
         own_.pop();
         now_ = entry.time;
-        entry.what == Occurrence::arrival ? land_single(self, left, entry) : handle(entry);
+        entry.what == Occurrence::arrival ? land_single(self, left, entry) : handle_own(self, entry);
       } else {
         break;
       }
@@ -232,7 +245,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   /// Puts what arrives before the next thing of the agent's own on its link. Requires that something is left to arrive.
   void land(Agent& to, Left& left) {
-    const Time own = own_.empty() ? kNever : own_.top().time;
+    const Time own = next_own();
     const bool steady = !simulation_.outages.any() && !simulation_.trickles && !simulation_.link_faults.cuts() &&
                         !simulation_.one_links;
     landed_ = steady ? land_steadily(to, left, own) : land_each(to, left, own);
@@ -246,10 +259,13 @@ class WindowWorker : public Mechanics<WindowWorker> {
       const std::uint32_t slot = found_.slot(i);
       if (at >= own && (at > own || !arrival_first(to, at, slot))) break;
       if (simulation_.one_links && answers_first(at)) break;
-      if (simulation_.outages.any()) {  // where hosts can go off, what becomes of a message shows when it is there
-        pending_.push({at, slot, PendingArrival::fate_of(found_.lost(i))});
-      } else if (found_.is_lost(i)) {
-        lost_.push({at, slot, PendingArrival::fate_of(found_.lost(i))});
+      now_ = at;
+      std::optional<DropReason> lost = found_.lost(i);
+      if (simulation_.outages.any()) lost = lost_on_the_way(state_.broadcasts[slot], to, lost);
+      if (may_go_down_) {  // whether its host is on shows when the message is there
+        pending_.push({at, slot, PendingArrival::fate_of(lost)});
+      } else if (lost) {
+        lost_.push({at, slot, PendingArrival::fate_of(lost)});
       } else {
         come_through(left, at, pass_downlink(to, slot, at), slot);
       }
@@ -346,22 +362,92 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   void hand_on(Agent& self, PendingArrivalQueue& queue) {
-    if (self.absorber && &queue == &pending_ && absorb(self)) return;
+    if (&queue == &pending_ && !may_go_down_) return deliver_pending(self);
     const PendingArrival next = queue.pop();
-    if (!self.absorber) fetch_ahead();  // who counts votes looks at few of them
     now_ = next.at;
     const Broadcast& broadcast = state_.broadcasts[next.broadcast];
-    if (simulation_.outages.any()) {
-      receive(self, carried(broadcast), broadcast.bytes, false, lost_on_the_way(broadcast, self, next.lost()));
-    } else if (next.lost()) {
-      drop(self, {state_.notices[next.broadcast].id(), broadcast.body}, *next.lost());
-    } else {
-      const bool at_once = free_now(self);
-      arrive(self, carried(broadcast));
-      if (!self.absorber || !at_once || tally_of(next.broadcast).load(kRelaxed) != 0) return;
-      if (const std::uint32_t tally = self.absorber->tally_of({broadcast.id.from, broadcast.body}))
-        tally_of(next.broadcast).store(tally, kRelaxed);
+    may_go_down_ ? receive(self, carried(broadcast), broadcast.bytes, false, next.lost())
+                 : drop(self, {state_.notices[next.broadcast].id(), broadcast.body}, *next.lost());
+  }
+
+  // Busy agents. An agent takes its inputs first in, first out, so a message that arrives later cannot affect the step
+  // for an earlier one. Steps therefore run ahead of arrivals, and only broadcasts whose steps lie beyond the horizon
+  // are queued. None of this applies to an agent whose host may go down.
+
+  Time next_own() const {
+    return own_.empty() ? kNever : own_.top().time;
+  }
+  /// Steps that begin before this time precede all else that happens at the agent, except that inputs join its queue.
+  Time horizon() const {
+    Time until = std::min(ends_, next_own());
+    if (!lost_.empty()) until = std::min(until, lost_.front().at);
+    return landed_ < found_.size() ? std::min(until, found_.time(landed_)) : until;
+  }
+  /// The same for votes that are only counted. They have no effects, so only the event of a lost message could come
+  /// between them. If no message can be lost and no observer waits for deliveries, they need not wait for their window.
+  Time counting_horizon() const {
+    return counts_ahead_ ? simulation_.stop_at + Duration(1) : horizon();
+  }
+
+  /// Delivers or queues at least one pending broadcast. Requires that it is the next thing to happen at the agent.
+  void deliver_pending(Agent& self) {
+    if (!self.inbox.empty()) return queue_pending(self);
+    if (self.absorber && count_pending(self)) return;
+    if (self.busy_until > pending_.front().at && self.busy_until >= horizon()) return queue_pending(self);
+    const PendingArrival next = pending_.pop();
+    if (!self.absorber) fetch_ahead();  // who counts votes looks at few of them
+    take_up_broadcast(self, next);
+  }
+
+  /// Runs the step for a broadcast as soon as it has arrived and the agent is free.
+  [[gnu::always_inline]] void take_up_broadcast(Agent& self, const PendingArrival& arrival) {
+    now_ = std::max(arrival.at, self.busy_until);
+    self.stepping.waited += now_ - arrival.at;
+    take_up_message(self, carried(state_.broadcasts[arrival.broadcast]));
+    if (self.absorber) batch_.learn(self, arrival.broadcast);
+  }
+
+  /// Queues the first pending broadcast, and those that arrive before the agent's next own occurrence.
+  [[gnu::noinline]] void queue_pending(Agent& self) {
+    const PendingArrival* const first = &pending_.front();
+    now_ = first->at;
+    if (self.inbox.empty() && pending_.size() == 1)  // a compact queue takes a whole block of memory
+      return wait(self, waiting(carried(state_.broadcasts[pending_.pop().broadcast])));
+    if (self.inbox.empty() || self.inbox.back().kind != WaitingInput::Kind::broadcasts)
+      wait(self, {.kind = WaitingInput::Kind::broadcasts, .of = std::uint64_t{0}});
+    const Time until = next_own();
+    std::size_t count = 1;
+    while (count < pending_.size() && first[count].at < until) count++;
+    waiting_.add(self.id, {first, count}, state_.broadcasts.made());
+    self.inbox.back().of.number += count;
+    pending_.drop(count);
+  }
+
+  void handle_own(Agent& self, const QueueEntry& entry) {
+    const bool broadcasts = entry.what == Occurrence::wake && !self.inbox.empty() &&
+                            self.inbox.front().kind == WaitingInput::Kind::broadcasts;
+    broadcasts ? deliver_queued(self) : handle(entry);
+  }
+
+  /// Delivers broadcasts from the front of the inbox: at least one, and further ones up to the horizon. Requires that
+  /// the agent has just become free.
+  [[gnu::noinline]] void deliver_queued(Agent& self) {
+    // Where one link carries both directions, what the agent sends can delay what arrives after it.
+    if (landed_ < found_.size() && !simulation_.one_links) land(self, left_[agents_.rank(self.id)]);
+    std::uint64_t queued = self.inbox.front().of.number;
+    for (bool due = true; queued > 0; due = self.busy_until < horizon()) {
+      if (const std::size_t counted = self.absorber ? count_queued(self, queued) : 0) {
+        queued -= counted;
+      } else if (due) {
+        take_up_broadcast(self, waiting_.take(self.id, 1));
+        queued--;
+      } else {
+        break;
+      }
     }
+    self.inbox.front().of.number = queued;
+    if (queued == 0) self.inbox.pop();
+    if (!self.inbox.empty()) schedule({.time = self.busy_until, .agent = self.id, .what = Occurrence::wake});
   }
 
   // Broadcasts come in the order of time, which is none in memory: with thousands in flight each would be waited for.
@@ -379,63 +465,52 @@ class WindowWorker : public Mechanics<WindowWorker> {
     __builtin_prefetch(body + kCacheLine);
   }
 
-  // Votes, for a protocol that takes them in runs. What a broadcast is a vote for is known when the first of its
-  // receivers has read it. Workers may find that out at the same time, and find the same.
+  // Vote batching. Both functions return how many votes the protocol has counted.
 
-  static constexpr auto kRelaxed = std::memory_order_relaxed;
-  std::atomic_ref<std::uint32_t> tally_of(std::uint32_t slot) {
-    return std::atomic_ref(state_.notices[slot].tally);
+  std::size_t count_pending(Agent& self) {
+    const std::span votes(&pending_.front(), pending_.size());
+    const std::size_t counted = batch_.offer(self, votes, next_own(), counting_horizon());
+    if (counted == 0) return 0;
+    note_counted(self, votes.data(), counted);
+    pending_.drop(counted);
+    return counted;
   }
 
-  /// Hands on a run of votes, up to whatever else comes next; false if the protocol takes none. One that has taken all
-  /// is offered twice as many the next time.
-  bool absorb(Agent& self) {
-    if (simulation_.outages.any() || self.busy_until > pending_.front().at || !self.inbox.empty()) return false;
-    Time until = own_.empty() ? kNever : own_.top().time;
-    if (!lost_.empty()) until = std::min(until, lost_.front().at);
-    const PendingArrival* const first = &pending_.front();
-    const std::size_t most = std::min(offered_most_, pending_.size());
-    std::size_t offered = 0;
-    for (; offered < most && first[offered].at < until; offered++) {
-      const std::uint32_t slot = first[offered].broadcast;
-      const std::uint32_t tally = tally_of(slot).load(kRelaxed);
-      if (tally == 0) break;
-      run_[offered] = {state_.notices[slot].from, tally};
-    }
-    const std::size_t taken = offered == 0 ? 0 : self.absorber->absorb({run_.data(), offered});
-    offered_most_ = taken < offered || taken == 0 ? kOfferedLeast : std::min(2 * offered_most_, run_.size());
-    if (taken == 0) return false;
-    note_delivered(self, taken);
-    pending_.drop(taken);
-    self.busy_until = now_;
-    last_event_ = std::max(last_event_, now_);
-    return true;
+  std::size_t count_queued(Agent& self, std::size_t queued) {
+    const Time until = counting_horizon();
+    if (self.busy_until >= until) return 0;
+    const std::span votes(peeked_.data(), std::min(queued, batch_.room(self, until)));
+    waiting_.peek(self.id, votes);
+    const std::size_t counted = batch_.offer(self, votes, kNever, until);
+    if (counted == 0) return 0;
+    note_counted(self, votes.data(), counted);
+    waiting_.take(self.id, counted);
+    return counted;
   }
 
-  using Mechanics::note_delivered;
-  /// For the first messages of the run.
-  void note_delivered(Agent& self, std::size_t taken) {
-    const PendingArrival* const first = &pending_.front();
+  /// Records the delivery of the first votes of the batch.
+  void note_counted(Agent& self, const PendingArrival* votes, std::size_t counted) {
+    const Time* const begins = batch_.begins();
     if (simulation_.link_faults.any() && stream_.wants(EventKind::delivered)) {
-      for (std::size_t i = 0; i < taken; i++) {
-        const Broadcast& broadcast = state_.broadcasts[first[i].broadcast];
-        now_ = first[i].at;
+      for (std::size_t i = 0; i < counted; i++) {
+        const Broadcast& broadcast = state_.broadcasts[votes[i].broadcast];
+        now_ = begins[i];
         note_delivered(self, carried(broadcast), broadcast.body);
       }
     } else {
       const Notice* const notices = state_.notices.data();
       const auto nth = [&](std::size_t i) {
-        const Notice& notice = notices[first[i].broadcast];
-        return Delivery{first[i].at, notice.from, notice.number, first[i].at - notice.departed};
+        const Notice& notice = notices[votes[i].broadcast];
+        return Delivery{begins[i], notice.from, notice.number, begins[i] - notice.departed};
       };
       if (stream_.wants(EventKind::delivered)) {
-        stream_.keep_run(self.log, self.id, taken, nth,
-                         [&](std::size_t i) { return state_.broadcasts[first[i].broadcast].body->type; });
+        stream_.keep_run(self.log, self.id, counted, nth,
+                         [&](std::size_t i) { return state_.broadcasts[votes[i].broadcast].body->type; });
       }
-      stream_.delivered(self.log, taken, nth, metrics_.latency);
-      metrics_.messages_delivered += taken;
-      now_ = first[taken - 1].at;
+      stream_.delivered(self.log, counted, nth, metrics_.latency);
+      metrics_.messages_delivered += counted;
     }
+    last_event_ = std::max(last_event_, begins[counted - 1]);
   }
 
   using Mechanics::carried;
@@ -649,6 +724,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   WindowState& state_;
   const bool calm_;
+  const bool counts_ahead_;  ///< see counting_horizon()
   const AgentRange agents_;
   Agenda agenda_;
   SingleMessages messages_;
@@ -668,18 +744,19 @@ class WindowWorker : public Mechanics<WindowWorker> {
   Arrivals arrivals_;
 
   Backlog::Words::Store words_;
+  WaitingBroadcasts waiting_;
 
   // The agent that runs.
   AgentId running_ = kNobody;
-  EventQueue own_;          ///< what it has still to do of its own in the window
-  Arrivals::Found found_;   ///< what arrives
-  std::size_t landed_ = 0;  ///< of that
+  bool may_go_down_ = false;  ///< its host has an outage at some time; known only while it runs with broadcasts
+  EventQueue own_;            ///< what it has still to do of its own in the window
+  Arrivals::Found found_;     ///< what arrives
+  std::size_t landed_ = 0;    ///< of that
   PendingArrivalQueue
       pending_;  ///< what has landed, in the order in which the link lets it through: of earlier windows, too
   PendingArrivalQueue lost_;  ///< by link rules, in the order in which it would have arrived
-  static constexpr std::size_t kOfferedLeast = 4;
-  std::size_t offered_most_ = kOfferedLeast;
-  std::array<Ballot, 128> run_;  ///< that its protocol is offered
+  VoteBatch batch_;
+  std::array<PendingArrival, VoteBatch::kOfferedMost> peeked_;  ///< of its queued broadcasts
 };
 
 }  // namespace conclave

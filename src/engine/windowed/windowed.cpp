@@ -54,6 +54,11 @@ WindowedExecutor::~WindowedExecutor() = default;
 /// It never asks anything of SimGrid: see why_not().
 void WindowedExecutor::finished(Ticket, Time, bool) {}
 
+void WindowedExecutor::conclude() {
+  const Time until = last_event();
+  for (const auto& worker : workers_) worker->count_unfinished_waits(until);
+}
+
 Time WindowedExecutor::last_event() const {
   Time last;
   for (const auto& worker : workers_) last = std::max(last, worker->last_event());
@@ -224,6 +229,15 @@ Lane& WindowedExecutor::lane_of(const Broadcast& broadcast, Duration turn) {
   return state_.lanes.emplace_back(std::move(lane));
 }
 
+/// Frees the slot of a broadcast that has passed all links. False if it still waits for a busy agent.
+bool WindowedExecutor::release(std::uint32_t slot) {
+  if (std::any_of(workers_.begin(), workers_.end(), [&](const auto& worker) { return worker->holds(slot); }))
+    return false;
+  state_.broadcasts[slot].body.reset();
+  state_.broadcasts.give_back(slot);
+  return true;
+}
+
 /// Lets go of the broadcasts that no receiver still waits for.
 void WindowedExecutor::drop_landed(Time before) {
   Time busy_until;
@@ -246,9 +260,11 @@ void WindowedExecutor::drop_landed(Time before) {
   }
   for (; !late_.empty() && late_.begin()->first < before; late_.erase(late_.begin()))
     landed_.push_back({busy_until, late_.begin()->second});
-  for (; !landed_.empty() && landed_.front().busy_until < before; landed_.pop_front()) {
-    state_.broadcasts[landed_.front().broadcast].body.reset();
-    state_.broadcasts.give_back(landed_.front().broadcast);
+  for (; !landed_.empty() && landed_.front().busy_until < before; landed_.pop_front())
+    held_.push_back(landed_.front().broadcast);
+  if (held_.size() > 2 * still_held_) {  // so each broadcast costs two checks on average
+    std::erase_if(held_, [this](std::uint32_t slot) { return release(slot); });
+    still_held_ = held_.size();
   }
   // Lanes of sizes that are no longer sent would only be walked past.
   constexpr std::size_t kLanesKept = 16;

@@ -44,6 +44,7 @@ class WindowedExecutor final : public Executor {
 
   void run_until(Time horizon) override;
   void finished(Ticket ticket, Time at, bool completed) override;
+  void conclude() override;
   Time now() const override { return now_; }
   bool interrupted() const override { return interrupted_; }
   Time last_event() const override;
@@ -59,6 +60,7 @@ class WindowedExecutor final : public Executor {
   void put_in_flight(Broadcast&& broadcast, std::int64_t at_once);
   bool worth_a_lane(const Broadcast& broadcast, Duration turn, std::int64_t at_once) const;
   void drop_landed(Time before);
+  bool release(std::uint32_t slot);
 
   WindowState state_;
   const RouteExtremes extremes_;
@@ -77,6 +79,9 @@ class WindowedExecutor final : public Executor {
     std::uint32_t broadcast;
   };
   std::deque<Landed> landed_;  ///< ascending
+  /// Broadcasts that have passed all links, but waited for a busy agent when they were last checked.
+  std::vector<std::uint32_t> held_;
+  std::size_t still_held_ = 0;  ///< of those, after the last check
   std::vector<std::unique_ptr<WindowWorker>> workers_;
   std::vector<WindowWorker*> ran_;  ///< in this window
   /// That their agents took. Before the first window: all are about to start.

@@ -258,7 +258,7 @@ std::uint32_t Pbft::tally_of(const Message& message) const {
     return book && book->holds(group_.replicas.rank(message.from), vote) ? book->tally() : 0;
   };
   if (const auto* prepare = message.body->as<PbftPrepare>()) return number(*prepare);
-  if (const auto* commit = message.body->as<PbftCommit>()) return number(*commit);
+  if (const auto* commit = message.body->as<PbftCommit>(); commit && !macs_) return number(*commit);
   return 0;
 }
 

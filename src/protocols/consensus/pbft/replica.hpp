@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/absorber.hpp"
 #include "core/derivation.hpp"
 #include "core/quorum.hpp"
+#include "core/verifying_absorber.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/pbft/certificates.hpp"
 #include "protocols/consensus/pbft/heard.hpp"
@@ -42,7 +42,7 @@ struct Choices<NewViewForm> {
                                                                         {NewViewForm::digests, "digests"}};
 };
 
-class Pbft final : public Protocol, public Absorber {
+class Pbft final : public Protocol, public VerifyingAbsorber {
  public:
   struct Options {
     std::optional<std::uint32_t> f;
@@ -73,6 +73,7 @@ class Pbft final : public Protocol, public Absorber {
   void step(const View& view, const Input& input, Outbox& out) override;
   std::uint32_t tally_of(const Message& message) const override;
   std::size_t absorb(std::span<const Ballot> run) override;
+  std::uint32_t verifications(std::uint32_t) const override { return 1; }
 
  private:
   enum Timer : std::uint32_t { kViewTimer, kResendTimer, kBatchTimer, kLinkTimer, kAssemblyTimer };

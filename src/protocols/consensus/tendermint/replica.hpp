@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/absorber.hpp"
 #include "core/derivation.hpp"
 #include "core/protocol.hpp"
+#include "core/verifying_absorber.hpp"
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
@@ -23,7 +23,7 @@
 
 namespace conclave {
 
-class Tendermint final : public Protocol, public Absorber {
+class Tendermint final : public Protocol, public VerifyingAbsorber {
  public:
   using Options = TendermintOptions;
 
@@ -34,6 +34,7 @@ class Tendermint final : public Protocol, public Absorber {
   void step(const View& view, const Input& input, Outbox& out) override;
   std::uint32_t tally_of(const Message& message) const override;
   std::size_t absorb(std::span<const Ballot> run) override;
+  std::uint32_t verifications(std::uint32_t tally) const override { return tally == too_late_ ? 0 : 1; }
 
  private:
   enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk };
