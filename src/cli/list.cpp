@@ -14,14 +14,15 @@
 #include "words/auction/bidding_strategy.hpp"
 #include "words/auction/rules.hpp"
 #include "words/consensus/data_context.hpp"
+#include "words/hierarchy/scheduler.hpp"
 
 namespace conclave {
 
 namespace {
 
-constexpr std::array kKinds = {ProtocolKind::kName, LayerKind::kName,     BehaviourKind::kName,  LinkKind::kName,
-                               CheckerKind::kName,  OutcomeKind::kName,   ScoringKind::kName,    MechanismKind::kName,
-                               StrategyKind::kName, CriterionKind::kName, DataContextKind::kName};
+constexpr std::array kKinds = {ProtocolKind::kName, LayerKind::kName,     BehaviourKind::kName,   LinkKind::kName,
+                               CheckerKind::kName,  OutcomeKind::kName,   ScoringKind::kName,     MechanismKind::kName,
+                               StrategyKind::kName, CriterionKind::kName, DataContextKind::kName, SchedulerKind::kName};
 
 void print_table(const std::vector<ComponentInfo>& rows) {
   const Style style(colour_allowed(stdout));
@@ -72,7 +73,7 @@ void add_list(const Command& app) {
   command
       .option("KIND", wanted->kind,
               "kind of component: protocol, layer, behaviour, link, checker, outcome, scoring, mechanism, strategy, "
-              "criterion or context "
+              "criterion, context or scheduler "
               "(default: all)")
       .such_as([] { return std::vector<std::string>(kKinds.begin(), kKinds.end()); });
   command.flag("--json", wanted->json, "print one JSON array");

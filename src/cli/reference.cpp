@@ -100,6 +100,7 @@ std::string family_reference(std::string_view family) {
                                                                    {"criterion", "Criteria"},
                                                                    {"strategy", "Bidding strategies"},
                                                                    {"context", "Validity predicates"},
+                                                                   {"scheduler", "Schedulers"},
                                                                    {"behaviour", "Behaviours"},
                                                                    {"link", "Link rules"},
                                                                    {"checker", "Checkers"},

@@ -37,7 +37,7 @@ class AssignmentCertificate final : public Checker {
     const std::string problem = judge(*certified);
     judged_++;
     proven_ += problem.empty() && !certified->role_duals.empty();
-    if (!problem.empty() && roster_.honest(event.agent))
+    if (!problem.empty() && roster_.truthful(event.agent))
       violation_.note(fmt::format("{}, the {} of {} at {:.6f} s", problem, certified->stage, roster_.name(event.agent),
                                   seconds(event.time)),
                       {{event.agent}, {}, {event}});

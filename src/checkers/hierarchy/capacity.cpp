@@ -34,7 +34,7 @@ class Capacity final : public Checker {
     if (violation_) return;
     if (const auto* profile = event.record->as<ProfileDeclared>())
       profiles_[event.agent] = {profile->capacity, profile->roles_max};
-    if (!roster_.honest(event.agent)) return;
+    if (!roster_.truthful(event.agent)) return;
     if (const auto* certified = event.record->as<AssignmentCertified>()) on_certified(event, *certified);
     if (const auto* given = event.record->as<RoleAssigned>()) on_assigned(event, *given);
     if (const auto* left = event.record->as<RoleUnassigned>()) left_empty_.insert({left->epoch, left->role});

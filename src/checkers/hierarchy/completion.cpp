@@ -1,17 +1,18 @@
-// Completion: every task of every job that an honest owner submits is completed or reported as failed, once, within a
+// Completion: every task of every job that a truthful owner submits is completed or reported as failed, once, within a
 // bound, and the results add up. Under one epoch a task is settled once; the owner accepts the end of a job once. The
 // bound counts from the job, or from heal_at when the network was still broken then; jobs that are due after the end
-// are not judged, and a run in which nothing could be judged does not hold.
+// are not judged, and a run in which nothing could be judged does not hold. If the owner is down before a job is due,
+// the bound counts from its return. An owner that restarts without its state has forgotten its jobs.
 
 #include <fmt/core.h>
 
 #include <map>
-#include <set>
 #include <tuple>
 
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -33,10 +34,16 @@ class Completion final : public Checker {
   };
 
   Completion(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), heal_at_(facts.heal_at), within_(options.within), failed_most_(options.failed_most) {}
+      : roster_(facts.roster),
+        faults_(facts.roster),
+        heal_at_(facts.heal_at),
+        within_(options.within),
+        failed_most_(options.failed_most) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent) || violation_) return;
+    if (faults_.observe(event) || !roster_.truthful(event.agent) || violation_) return;
     dispatch<JobSubmitted, TaskSettled, JobFinished, JobAccepted>(
         *event.record, Overload{
                            [&](const JobSubmitted& job) {
@@ -50,7 +57,7 @@ class Completion final : public Checker {
 
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [id, job] : jobs_) {
-      const Time due = std::max(job.since.time, heal_at_) + within_;
+      const Time due = deadline(job);
       if (job.accepted || due > end.at || violation_) continue;
       violation_.note(fmt::format("job {} of {} tasks, submitted at {:.6f} s, has not ended by {:.6f} s", id, job.tasks,
                                   seconds(job.since.time), seconds(due)),
@@ -69,9 +76,21 @@ class Completion final : public Checker {
     bool accepted = false;
   };
 
+  /// kNever if the owner is still down, or has lost the job with its state.
+  Time deadline(const Job& job) const {
+    Time due = std::max(job.since.time, heal_at_) + within_;
+    for (const Downtime& down : faults_.downtimes(job.since.agent)) {
+      if (down.window.from > due || down.window.until <= job.since.time) continue;
+      if (down.window.until == kNever || down.state_lost) return kNever;
+      due = std::max(due, down.window.until + within_);
+    }
+    return due;
+  }
+
   void on_settled(const Event& event, const TaskSettled& task) {
-    if (!settled_.emplace(task.epoch, task.job, task.task).second)
-      fail(event, task.job, fmt::format("settles task {} of job {} twice", task.task, task.job));
+    const auto [first, fresh] = settled_.try_emplace({task.epoch, task.job, task.task}, event);
+    if (!fresh)
+      fail(event, task.job, fmt::format("settles task {} of job {} twice", task.task, task.job), {first->second});
   }
 
   void on_finished(const Event& event, const JobFinished& finished) {
@@ -95,22 +114,24 @@ class Completion final : public Checker {
     if (failed_most_ && accepted.failed > *failed_most_)
       return fail(event, accepted.job,
                   fmt::format("is told that {} tasks of job {} failed", accepted.failed, accepted.job));
-    if (event.time > std::max(job->second.since.time, heal_at_) + within_)
+    if (event.time > deadline(job->second))
       fail(event, accepted.job,
            fmt::format("hears of the end of job {}, submitted at {:.6f} s, too late", accepted.job,
                        seconds(job->second.since.time)));
   }
 
-  void fail(const Event& event, std::uint64_t job, const std::string& what) {
-    violation_.note(roster_, event, what, {{}, {{"job", job}}, {}});
+  void fail(const Event& event, std::uint64_t job, const std::string& what, std::vector<EventPlace> earlier = {}) {
+    if (const auto known = jobs_.find(job); known != jobs_.end()) earlier.insert(earlier.begin(), known->second.since);
+    violation_.note(roster_, event, what, {{}, {{"job", job}}, std::move(earlier)});
   }
 
   const Roster& roster_;
+  FaultTimeline faults_;
   const Time heal_at_;
   const Duration within_;
   const std::optional<std::uint32_t> failed_most_;
   std::map<std::uint64_t, Job> jobs_;
-  std::set<std::tuple<Epoch, std::uint64_t, std::uint32_t>> settled_;
+  std::map<std::tuple<Epoch, std::uint64_t, std::uint32_t>, EventPlace> settled_;
   std::uint64_t accepted_ = 0;
   std::uint64_t completed_ = 0;
   std::uint64_t failed_ = 0;

@@ -1,9 +1,13 @@
 // Prediction: whoever begins a job has said before what it expects of it, and before anybody has begun a task of it.
 // Nothing expected is below what no schedule can beat. `error` bounds how far the measured makespan may be from the
 // first one that was predicted, whatever has been reorganised on the way; an order of magnitude is always too much.
+//
+// The time for which the predicting root is down does not count, until a successor has taken the job over. The default
+// bound also allows for the work of jobs that start later, which may overtake and which no prediction can know.
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <set>
@@ -11,6 +15,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -31,12 +36,16 @@ class Prediction final : public Checker {
     }
   };
 
-  Prediction(const Options& options, const RunFacts& facts) : roster_(facts.roster), error_(options.error) {}
+  Prediction(const Options& options, const RunFacts& facts)
+      : roster_(facts.roster), faults_(facts.roster), error_(options.error) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
-    if (const auto* said = event.record->as<PerformancePredicted>(); said && !roster_.honest(event.agent))
+    if (faults_.observe(event)) return;
+    if (const auto* said = event.record->as<PerformancePredicted>(); said && !roster_.truthful(event.agent))
       known_.insert(said->job);
-    if (!roster_.honest(event.agent) || violation_) return;
+    if (!roster_.truthful(event.agent) || violation_) return;
     dispatch<PerformancePredicted, TaskStarted, JobStarted, JobFinished>(
         *event.record, Overload{
                            [&](const PerformancePredicted& said) { on_predicted(event, said); },
@@ -63,7 +72,10 @@ class Prediction final : public Checker {
     if (said.makespan < said.lower)
       return fail(event, fmt::format("expects job {} to be done before it can be", said.job));
     predicted_.insert({said.epoch, said.job});
-    first_.try_emplace(said.job, Expectation{said.makespan, event.time});
+    const auto [own, fresh] =
+        first_.try_emplace(said.job, Expectation{said.makespan, event.time, event.agent, work_ + said.lower});
+    if (fresh) work_ += said.lower;
+    if (own->second.root != event.agent) own->second.taken_over = std::min(own->second.taken_over, event.time);
   }
 
   void on_started(const Event& event, const JobStarted& job) {
@@ -75,13 +87,19 @@ class Prediction final : public Checker {
     finished_++;
     const auto said = first_.find(job.job);
     if (said == first_.end()) return;
-    const auto [expected, since] = said->second;
-    const Duration taken = event.time - since;
+    const Expectation& first = said->second;
+    const Duration expected = first.makespan, later_work = work_ - first.work_before;
+    Duration taken = event.time - first.since;
+    for (const Downtime& down : faults_.downtimes(first.root)) {
+      const Time until = std::min({down.window.until, first.taken_over, event.time});
+      taken -= std::max(Duration(), until - std::max(down.window.from, first.since));
+    }
     if (taken.count() <= 0) return;
     const std::int64_t thousandths =
         std::abs((expected - taken).count()) / std::max<std::int64_t>(1, taken.count() / 1000);
     worst_ = std::max(worst_, thousandths);
-    const bool off = error_ ? static_cast<double>(thousandths) > error_->value() * 1000 : taken / kTimesMost > expected;
+    const bool off = error_ ? static_cast<double>(thousandths) > error_->value() * 1000
+                            : (taken - later_work) / kTimesMost > expected;
     if (off)
       fail(event, fmt::format("took {:.6f} s for job {}, where {:.6f} s were expected", seconds(taken), job.job,
                               seconds(expected)));
@@ -90,11 +108,16 @@ class Prediction final : public Checker {
   void fail(const Event& event, const std::string& what) { violation_.note(roster_, event, what); }
 
   const Roster& roster_;
+  FaultTimeline faults_;
   const std::optional<Probability> error_;
   struct Expectation {
     Duration makespan;
     Time since;  ///< when it was said, which is when the job began
+    AgentId root;
+    Duration work_before;      ///< `work_` with this job
+    Time taken_over = kNever;  ///< when another root first predicted the job
   };
+  Duration work_{};                             ///< the sum of the lower bounds of all jobs so far
   std::map<std::uint64_t, Expectation> first_;  ///< by job
   std::set<std::pair<Epoch, std::uint64_t>> predicted_;
   std::set<std::uint64_t> known_;

@@ -10,6 +10,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "core/units.hpp"
 #include "words/hierarchy/events.hpp"
 
@@ -35,7 +36,9 @@ class Reorganisations final : public Checker {
   Reorganisations(const Options& options, const RunFacts& facts) : roster_(facts.roster), options_(options) {}
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent) || violation_) return;
+    if (!roster_.truthful(event.agent) || violation_) return;
+    members_ = members_ || event.record->as<ProfileDeclared>();
+    if (last_ && event.agent == last_root_ && FaultTimeline::loses_state(event)) last_.reset();
     const auto* change = event.record->as<Reorganised>();
     if (!change) return;
     all_++;
@@ -52,11 +55,12 @@ class Reorganisations final : public Checker {
     if (last_ && event.time - *last_ < options_.calm)
       fail(event, fmt::format("changes the organisation of its own will {} after it did so before",
                               rounded(event.time - *last_)));
-    last_ = event.time;
+    last_ = event.time, last_root_ = event.agent;
   }
 
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(all_);
+    if (all_ == 0 && members_) return {true, "0 changes, 0 of them of the root's own will"};  // upper bounds hold
     if (all_ == 0) return {false, "nothing has been changed, so nothing could be judged", 0};
     return {true, fmt::format("{} changes, {} of them of the root's own will", all_, voluntary_), all_};
   }
@@ -68,6 +72,8 @@ class Reorganisations final : public Checker {
   const Options options_;
   std::deque<Time> recent_;
   std::optional<Time> last_;
+  AgentId last_root_ = kNobody;
+  bool members_ = false;  ///< the run has a hierarchy
   std::uint64_t all_ = 0;
   std::uint64_t voluntary_ = 0;
   Violation violation_;

@@ -14,6 +14,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -33,7 +34,8 @@ class RoleHolder final : public Checker {
   RoleHolder(const Options& options, const RunFacts& facts) : roster_(facts.roster), exclusive_(options.exclusive) {}
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent) || violation_) return;
+    if (!roster_.truthful(event.agent) || violation_) return;
+    if (FaultTimeline::loses_state(event)) obeyed_.erase(event.agent), accepted_.erase(event.agent);
     dispatch<MemberJoined, LeaderElected, TaskStarted, TaskSettled, JobAccepted>(
         *event.record, Overload{
                            [&](const MemberJoined& joined) { on_joined(event, joined); },
@@ -54,37 +56,52 @@ class RoleHolder final : public Checker {
   }
 
  private:
+  struct Obeyed {
+    Epoch epoch;
+    EventPlace joined;
+  };
+
   void on_joined(const Event& event, const MemberJoined& joined) {
-    const auto [known, fresh] = holders_.try_emplace({joined.epoch, joined.position}, event.agent);
-    if (!fresh && known->second != event.agent)
-      return fail(event, fmt::format("takes place {}, which {} holds in the same epoch", joined.position,
-                                     roster_.name(known->second)));
-    if (joined.epoch < obeyed_[event.agent]) return fail(event, "takes a place by the order of an epoch that is over");
-    obeyed_[event.agent] = joined.epoch;
+    const EventPlace& holder = holders_.try_emplace({joined.epoch, joined.position}, event).first->second;
+    if (holder.agent != event.agent)
+      return fail(
+          event,
+          fmt::format("takes place {}, which {} holds in the same epoch", joined.position, roster_.name(holder.agent)),
+          {{holder.agent}, {}, {holder}});
+    Obeyed& obeyed = obeyed_[event.agent];
+    if (joined.epoch < obeyed.epoch)
+      return fail(event, "takes a place by the order of an epoch that is over", {{}, {}, {obeyed.joined}});
+    obeyed = {joined.epoch, event};
     if (joined.manager == kNobody) on_root(event, joined.epoch.term);
   }
 
   void on_root(const Event& event, std::uint64_t term) {
-    const auto [known, fresh] = roots_.try_emplace(term, event.agent);
-    if (!fresh && known->second != event.agent)
-      fail(event, fmt::format("is the root of term {}, which {} is too", term, roster_.name(known->second)));
+    const EventPlace& root = roots_.try_emplace(term, event).first->second;
+    if (root.agent != event.agent)
+      fail(event, fmt::format("is the root of term {}, which {} is too", term, roster_.name(root.agent)),
+           {{root.agent}, {}, {root}});
     newest_ = std::max(newest_, term);
   }
 
   void on_task(const Event& event, const TaskStarted& task) {
     begun_++;
-    if (task.epoch < obeyed_[event.agent])
-      fail(event, fmt::format("begins task {} of job {} by an order of {}, whose epoch is over", task.task, task.job,
-                              roster_.name(task.manager)));
+    if (const Obeyed& obeyed = obeyed_[event.agent]; task.epoch < obeyed.epoch)
+      fail(event,
+           fmt::format("begins task {} of job {} by an order of {}, whose epoch is over", task.task, task.job,
+                       roster_.name(task.manager)),
+           {{}, {}, {obeyed.joined}});
   }
 
   void on_settled(const Event& event, const TaskSettled& task) {
     const auto root = roots_.find(task.epoch.term);
-    if (root == roots_.end() || root->second != event.agent)
+    if (root == roots_.end() || root->second.agent != event.agent)
       return fail(event, fmt::format("settles task {} in a term that is not its own", task.task));
-    if (exclusive_ && task.epoch.term < newest_)
-      fail(event, fmt::format("settles task {} of job {} as root of term {} although {} leads term {}", task.task,
-                              task.job, task.epoch.term, roster_.name(roots_.at(newest_)), newest_));
+    if (!exclusive_ || task.epoch.term >= newest_) return;
+    const EventPlace& successor = roots_.at(newest_);
+    fail(event,
+         fmt::format("settles task {} of job {} as root of term {} although {} leads term {}", task.task, task.job,
+                     task.epoch.term, roster_.name(successor.agent), newest_),
+         {{successor.agent}, {}, {root->second, successor}});
   }
 
   void on_accepted(const Event& event, const JobAccepted& job) {
@@ -93,13 +110,15 @@ class RoleHolder final : public Checker {
     accepted = job.epoch;
   }
 
-  void fail(const Event& event, const std::string& what) { violation_.note(roster_, event, what); }
+  void fail(const Event& event, const std::string& what, Subject behind = {}) {
+    violation_.note(roster_, event, what, std::move(behind));
+  }
 
   const Roster& roster_;
   const bool exclusive_;
-  std::map<std::pair<Epoch, std::uint32_t>, AgentId> holders_;
-  std::map<std::uint64_t, AgentId> roots_;
-  std::map<AgentId, Epoch> obeyed_;
+  std::map<std::pair<Epoch, std::uint32_t>, EventPlace> holders_;
+  std::map<std::uint64_t, EventPlace> roots_;
+  std::map<AgentId, Obeyed> obeyed_;
   std::map<AgentId, Epoch> accepted_;
   std::uint64_t newest_ = 0;
   std::uint64_t begun_ = 0;

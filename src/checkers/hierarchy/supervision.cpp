@@ -11,6 +11,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_timeline.hpp"
 #include "core/units.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/restarts.hpp"
@@ -37,7 +38,12 @@ class SupervisionJudge final : public Checker {
       : roster_(facts.roster), restarts_(options.restarts), period_(options.period) {}
 
   void observe(const Event& event) override {
-    if (!roster_.honest(event.agent) || violation_) return;
+    if (!roster_.truthful(event.agent) || violation_) return;
+    members_ = members_ || event.record->as<ProfileDeclared>();
+    if (FaultTimeline::loses_state(event)) {  // it counts its incidents from the start again
+      close(event.agent, managers_[event.agent]);
+      managers_.erase(event.agent);
+    }
     if (const auto* joined = event.record->as<MemberJoined>())
       managers_[event.agent].reports = joined->manager == kNobody ? kAboveAll : joined->reports;
     if (const auto* stopped = event.record->as<WorkStopped>()) on_stopped(event, *stopped);
@@ -47,6 +53,7 @@ class SupervisionJudge final : public Checker {
   Verdict conclude(const RunEnd&) override {
     for (auto& [manager, own] : managers_) close(manager, own);
     if (violation_) return violation_.verdict(incidents_);
+    if (incidents_ == 0 && members_) return {true, "no manager has lost a report"};  // upper bounds hold
     if (incidents_ == 0) return {false, "no manager has lost a report", 0};
     return {
         true,
@@ -110,6 +117,7 @@ class SupervisionJudge final : public Checker {
   const std::optional<std::uint32_t> restarts_;
   const Duration period_;
   std::map<AgentId, Manager> managers_;
+  bool members_ = false;  ///< the run has a hierarchy
   std::uint64_t incidents_ = 0;
   std::uint64_t given_up_ = 0;
   std::size_t most_ = 0;

@@ -1,19 +1,24 @@
 // Tree: the organisation is one tree. From what members say of their places: whoever reports to somebody is reported to
 // it by nobody else; nobody is above itself; no manager has more reports than the structure allows; and those who take
-// their places stand under the newest root within a bound. A member is held to this once it has joined.
+// their places stand under the newest root within a bound.
 //
-// An orphan is an honest live member whose manager is gone: it must have found its place again within `orphaned`, which
-// is detection plus hand-over.
+// An orphan is a truthful live member whose manager is gone: it must have found its place again within `orphaned`,
+// which is detection plus hand-over.
+//
+// A live member must not stay outside the tree for longer than `outside`, unless the root has decided so: it has no
+// role for the member, or has dismissed it. The time does not run while the member is cut off from the root.
 
 #include <fmt/core.h>
 
 #include <map>
+#include <optional>
 #include <set>
 
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_events.hpp"
+#include "core/estimate.hpp"
+#include "core/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -23,38 +28,62 @@ class Tree final : public Checker {
  public:
   struct Options {
     Duration orphaned = std::chrono::seconds(2);
+    std::optional<Duration> outside;
     static const ParamTable& params() {
       static const auto table =
-          Params<Options>().add("orphaned", &Options::orphaned, "longest time without a live manager",
-                                {.least = std::chrono::nanoseconds(1)});
+          Params<Options>()
+              .add("orphaned", &Options::orphaned, "longest time without a live manager",
+                   {.least = std::chrono::nanoseconds(1)})
+              .add("outside", &Options::outside,
+                   "longest time that a live member may stay without a place. By default `orphaned` plus the members' "
+                   "`calm`, `join_within` and 20 heartbeats",
+                   {.least = std::chrono::nanoseconds(1)});
       return table;
     }
   };
 
   Tree(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), heal_at_(facts.heal_at), orphaned_(options.orphaned) {}
+      : roster_(facts.roster),
+        estimate_(facts.estimate),
+        faults_(facts.roster),
+        heal_at_(facts.heal_at),
+        orphaned_(options.orphaned),
+        outside_most_(options.outside) {}
 
-  EventKinds interests() const override { return {EventKind::emitted, EventKind::stopped, EventKind::restarted}; }
+  EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::dropped}; }
 
   void observe(const Event& event) override {
     if (violation_) return;
-    if (event.kind == EventKind::stopped) return gone(event.agent, event.time);
-    if (event.kind == EventKind::restarted) return void(gone_.erase(event.agent));
-    if (const auto* fault = event.record->as<FaultInjected>()) return on_fault(event, *fault);
+    if (event.kind == EventKind::dropped) return on_dropped(event);
+    if (faults_.observe(event)) {
+      if (const auto place = places_.find(event.agent); place != places_.end() && FaultTimeline::loses_state(event))
+        place->second.epoch = {};
+      return;
+    }
     // Whoever has designed it: honest managers are held to what they were told.
     if (const auto* designed = event.record->as<StructureDesigned>()) span_ = std::max(span_, designed->span);
-    if (!roster_.honest(event.agent)) return;
-    if (const auto* ready = event.record->as<StructureReady>()) ready_ = ready_ || ready->members > 0;
+    note_membership(event);
+    if (!roster_.truthful(event.agent)) return;
+    if (const auto* ready = event.record->as<StructureReady>(); ready && ready->members > 0)
+      ready_since_ = std::min(ready_since_, event.time);
     if (const auto* joined = event.record->as<MemberJoined>()) on_joined(event, *joined);
   }
 
   Verdict conclude(const RunEnd& end) override {
     if (violation_) return violation_.verdict(places_.size());
-    if (!ready_) return {false, "no organisation was ever in place", 0};
-    for (const auto& [agent, place] : places_)
-      if (const std::string problem = alive(agent) ? judge(agent, place, end.at) : ""; !problem.empty())
+    if (ready_since_ == kNever) return {false, "no organisation was ever in place", 0};
+    std::size_t inside = 0;
+    for (const auto& [agent, place] : places_) {
+      if (!faults_.live(agent, end.at)) continue;
+      inside += !outside_.contains(agent);
+      const bool just_back = faults_.up_since(agent, end.at) + orphaned_ > end.at && !faults_.downtimes(agent).empty();
+      if (const std::string problem = just_back ? "" : judge(agent, place, end.at); !problem.empty())
         return {false, problem, places_.size(), {{agent}, {}, {place.joined}}};
-    return {true, fmt::format("{} members in one tree, at most {} reports each", places_.size(), most_reports_),
+    }
+    for (const auto& [agent, outside] : outside_)
+      if (const std::string problem = judge_outside(agent, outside, end.at); !problem.empty())
+        return {false, problem, places_.size(), {{agent}, {}, {outside.left}}};
+    return {true, fmt::format("{} members in one tree, at most {} reports each", inside, most_reports_),
             places_.size()};
   }
 
@@ -66,13 +95,73 @@ class Tree final : public Checker {
     EventPlace joined;
   };
 
-  bool alive(AgentId agent) const { return roster_.honest(agent) && !gone_.contains(agent); }
+  struct Outside {
+    EventPlace left;  ///< its place; or its start
+    Time cut_off{};   ///< when a message between it and the root last met a partition or a link that was off
+  };
 
-  void gone(AgentId agent, Time at) { gone_.emplace(agent, at); }
+  void on_dropped(const Event& event) {
+    const auto reason = static_cast<DropReason>(event.amount);
+    if (reason != DropReason::partition && reason != DropReason::link_off) return;
+    if (event.agent != root_ && event.peer != root_) return;
+    const auto member = outside_.find(event.agent == root_ ? event.peer : event.agent);
+    if (member != outside_.end()) member->second.cut_off = event.time;
+  }
 
-  void on_fault(const Event& event, const FaultInjected& fault) {
-    if (fault.what == "crashed") gone(event.agent, event.time);
-    if (fault.what.starts_with("recovered")) gone_.erase(event.agent);
+  void note_membership(const Event& event) {
+    dispatch<ProfileDeclared, PlaceLeft, MemberJoined, AssignmentCertified, RoleAssigned, MemberDeclined, MemberAccused,
+             AbilityObserved, JobSubmitted>(
+        *event.record,
+        Overload{
+            [&](const ProfileDeclared&) { outside_[event.agent] = {event}; },
+            [&](const PlaceLeft&) { outside_.try_emplace(event.agent, Outside{event}); },
+            [&](const MemberJoined& joined) {
+              outside_.erase(event.agent);
+              if (joined.manager == kNobody) truthful_root_ = roster_.truthful(event.agent);
+            },
+            [&](const AssignmentCertified& offer) { unwanted_.insert(offer.agents.begin(), offer.agents.end()); },
+            [&](const RoleAssigned& role) { unwanted_.erase(role.holder); },
+            [&](const MemberDeclined& declined) { unwanted_.insert(declined.member); },
+            [&](const MemberAccused& accusation) { unwanted_.insert(accusation.accused); },
+            [&](const AbilityObserved& seen) { unwanted_.insert(seen.agent); },
+            [&](const JobSubmitted&) { last_job_ = event.time; },
+        });
+  }
+
+  Duration outside_most(const Group& group) const {
+    if (outside_most_) return *outside_most_;
+    const Value* options = estimate_.options(group.name, "hierarchy_member");
+    const auto option = [&](std::string_view name, Duration otherwise) {
+      const Value* value = options ? options->find(name) : nullptr;
+      Diagnostics none;  // the members have read it already
+      return value ? ParamType<Duration>::read(*value, none).value_or(otherwise) : otherwise;
+    };
+    return orphaned_ + option("calm", std::chrono::seconds(5)) + option("join_within", std::chrono::seconds(1)) +
+           20 * option("heartbeat", std::chrono::milliseconds(100));
+  }
+
+  /// Why a member should have a place at the end; empty if it need not.
+  std::string judge_outside(AgentId agent, const Outside& outside, Time end) const {
+    if (root_ == kNobody || !truthful_root_ || !faults_.live(agent, end) || unwanted_.contains(agent)) return {};
+    const Group& group = roster_.group_of(root_);
+    if (!group.agents.contains(agent)) return {};
+    Time since = std::max({outside.left.time, outside.cut_off, heal_at_, ready_since_, faults_.up_since(agent, end)});
+    if (outside_.contains(root_) || faults_.down(root_, end)) {
+      // A root that knows no organisation builds one only for a job.
+      if (last_job_ < since) return {};
+      since = last_job_;
+    }
+    const Time due = since + outside_most(group);
+    if (due > end) return {};
+    return fmt::format("{} is live and has had no place since {:.6f} s; it should have had one by {:.6f} s",
+                       roster_.name(agent), seconds(outside.left.time), seconds(due));
+  }
+
+  /// The start of the agent's current downtime, if it is down.
+  std::optional<Time> down_since(AgentId agent, Time at) const {
+    for (const Downtime& down : faults_.downtimes(agent))
+      if (down.window.contains(at)) return down.window.from;
+    return std::nullopt;
   }
 
   void on_joined(const Event& event, const MemberJoined& joined) {
@@ -92,13 +181,14 @@ class Tree final : public Checker {
     if (agent == root_) return {};
     AgentId at = place.manager;
     std::set<AgentId> path{agent};
-    while (at != kNobody && roster_.honest(at)) {
+    while (at != kNobody && roster_.truthful(at)) {
       if (!path.insert(at).second) return fmt::format("{} is above itself", roster_.name(agent));
-      if (const auto dead = gone_.find(at); dead != gone_.end()) {
-        const Time due = std::max(dead->second, heal_at_) + orphaned_;
+      if (const std::optional<Time> dead = down_since(at, end)) {
+        const Time due = std::max(*dead, heal_at_) + orphaned_;
         if (due > end) return {};
+        if (!roster_.honest(at)) return judge_faulty(agent, at, end);  // the same failure, in its released words
         return fmt::format("{} stands below {}, which is gone since {:.6f} s, and has no other place by {:.6f} s",
-                           roster_.name(agent), roster_.name(at), seconds(dead->second), seconds(due));
+                           roster_.name(agent), roster_.name(at), seconds(*dead), seconds(due));
       }
       if (at == root_) return {};
       const auto above = places_.find(at);
@@ -113,31 +203,37 @@ class Tree final : public Checker {
 
   /// A faulty manager may stand in the tree as long as it is not gone.
   std::string judge_faulty(AgentId agent, AgentId manager, Time end) const {
-    const auto dead = gone_.find(manager);
-    if (dead == gone_.end() || std::max(dead->second, heal_at_) + orphaned_ > end) return {};
+    const std::optional<Time> dead = down_since(manager, end);
+    if (!dead || std::max(*dead, heal_at_) + orphaned_ > end) return {};
     return fmt::format("{} stands below {}, which has crashed at {:.6f} s", roster_.name(agent), roster_.name(manager),
-                       seconds(dead->second));
+                       seconds(*dead));
   }
 
   void fail(const Event& event, const std::string& what) { violation_.note(roster_, event, what); }
 
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
+  FaultTimeline faults_;
   const Time heal_at_;
   const Duration orphaned_;
-  std::map<AgentId, Place> places_;
-  std::map<AgentId, Time> gone_;
+  const std::optional<Duration> outside_most_;
+  std::map<AgentId, Place> places_;  ///< the last one of each
+  std::map<AgentId, Outside> outside_;
+  std::set<AgentId> unwanted_;  ///< a root has considered them and given them no role, or they were accused
+  Time last_job_;
+  bool truthful_root_ = true;
   std::uint32_t span_ = 0;
   std::uint32_t most_reports_ = 0;
-  bool ready_ = false;
+  Time ready_since_ = kNever;
   Epoch newest_;
   AgentId root_ = kNobody;
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<Tree>({.name = "tree",
-                               .family = "hierarchy",
-                               .summary = "the members form one tree within its span, and orphans get a new manager"});
+const bool registered = CheckerCatalog::add<Tree>(
+    {.name = "tree",
+     .family = "hierarchy",
+     .summary = "all live members form one tree within its span, and orphans get a new manager"});
 
 }  // namespace
 }  // namespace conclave

@@ -15,6 +15,7 @@
 #include "core/median.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
+#include "outcomes/hierarchy/job_progress.hpp"
 #include "outcomes/values.hpp"
 #include "words/hierarchy/events.hpp"
 
@@ -110,15 +111,17 @@ bool is_at_work(const RoleAssigned& role) {
 
 class HierarchyOutcome final : public Outcome {
  public:
-  HierarchyOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  HierarchyOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), progress_(facts) {}
 
   EventKinds interests() const override {
-    return {EventKind::emitted, EventKind::delivered, EventKind::sent, EventKind::stopped, EventKind::restarted};
+    return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent};
   }
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::delivered) return count(event);
     if (event.kind == EventKind::sent) return count_hand_over(event);
+    progress_.observe(event);
+    if (event.kind == EventKind::requested) return;
     if (event.kind == EventKind::stopped) return on_stopped(event);
     if (event.kind == EventKind::restarted) return on_restarted(event);
     if (note_care(event)) return;
@@ -130,7 +133,7 @@ class HierarchyOutcome final : public Outcome {
                            [&](const TaskAnalysed& job) { jobs_[job.job].analysed = event.record; },
                            [&](const StructureDesigned& designed) { on_designed(event, designed); },
                            [&](const RoleAssigned& role) { on_assigned(event, role); },
-                           [&](const RoleUnassigned&) { unassigned_.push_back(event.record); },
+                           [&](const RoleUnassigned& role) { on_unassigned(event, role); },
                            [&](const AssignmentCertified& certified) { on_certified(certified); },
                            [&](const PerformancePredicted& said) {
                              if (RecordPtr& first = jobs_[said.job].predicted; !first) first = event.record;
@@ -163,6 +166,7 @@ class HierarchyOutcome final : public Outcome {
         idle.push_back(roster_.name(agent));
     out["profiles"] = profiles(end.at);
     out["fallbacks_executed"] = fallbacks_;
+    out["results_lost"] = progress_.results_lost();
     out["designs"] = designs_;
     out["places_taken"] = joins_;
     out["places_shared_ns"] = places_.shared(end.at).count();
@@ -174,9 +178,9 @@ class HierarchyOutcome final : public Outcome {
 
   std::string summary(const RunEnd&) const override {
     if (jobs_.empty()) return {};
-    std::uint64_t accepted = 0;
-    for (const auto& [id, job] : jobs_) accepted += job.accepted != nullptr;
-    std::string text = fmt::format("{} of {} jobs done", accepted, jobs_.size());
+    const WorkCount jobs = progress_.jobs(), tasks = progress_.tasks();
+    std::string text = fmt::format("{} of {} jobs done", jobs.completed, jobs.offered);
+    if (tasks.failed > 0) text += fmt::format(" ({} of {} tasks failed)", tasks.failed, tasks.offered);
     if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr)
       text += fmt::format(" by a {} of {} members, span {}, {} levels", s->structure, s->members, s->span, s->levels);
     if (changes_ > 0) text += fmt::format(" · {} reorganisations took {}", changes_, rounded(down_));
@@ -184,10 +188,16 @@ class HierarchyOutcome final : public Outcome {
     if (first.predicted && first.makespan)
       text += fmt::format(" · makespan {} predicted, {} measured",
                           rounded(first.predicted->as<PerformancePredicted>()->makespan), rounded(*first.makespan));
+    if (const std::vector<Duration> latencies = progress_.latencies(); !latencies.empty())
+      text += fmt::format(" · job latency from offer to result {} median, {} worst", rounded(median(latencies)),
+                          rounded(*std::max_element(latencies.begin(), latencies.end())));
     if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr; s && !s->quicker.empty())
       text += fmt::format(" · a faster structure is {}", s->quicker);
     return text;
   }
+
+  std::vector<WorkCount> work(const RunEnd&) const override { return {progress_.jobs(), progress_.tasks()}; }
+  std::vector<std::string> causes(const RunEnd& end) const override { return progress_.causes(end); }
 
  private:
   struct TaskRun {
@@ -217,16 +227,21 @@ class HierarchyOutcome final : public Outcome {
     bool open = false;
   };
 
+  /// Of the message inside the envelopes of delivery layers.
+  static std::string_view kind_of(const Event& event) {
+    return event.record ? event.record->innermost().type->name : event.type->name;
+  }
+
   /// Messages of the work: what the prediction is about. While several jobs are open they share them.
   void count(const Event& event) {
-    const std::string_view kind = event.type->name;
+    const std::string_view kind = kind_of(event);
     if (kind != "hierarchy_delegate" && kind != "hierarchy_result" && kind != "hierarchy_report") return;
     messages_++;
   }
 
   /// Messages that exist only because places change hands.
   void count_hand_over(const Event& event) {
-    const std::string_view kind = event.type->name;
+    const std::string_view kind = kind_of(event);
     const bool place = kind == "hierarchy_charter" || kind == "hierarchy_joined" || kind == "hierarchy_constitution";
     if (!place || changes_ == 0) return;
     hand_over_messages_++;
@@ -268,8 +283,9 @@ class HierarchyOutcome final : public Outcome {
   }
 
   void on_fault(const Event& event, const FaultInjected& fault) {
-    if (fault.what == "crashed") leave(event.agent, event.time);
-    if (fault.what.starts_with("recovered")) come_back(event.agent, event.time);
+    if (fault.what == "crashed") on_stopped(event);
+    if (fault.what.starts_with("recovered")) on_restarted(event);
+    if (FaultTimeline::loses_state(event)) on_left(event);
   }
 
   void leave(AgentId agent, Time now) {
@@ -340,7 +356,7 @@ class HierarchyOutcome final : public Outcome {
   void on_joined(const Event& event, const MemberJoined& joined) {
     joins_++;
     placeless_.erase(event.agent);
-    if (roster_.honest(event.agent)) places_.take(event.agent, joined.position, event.time);
+    if (roster_.truthful(event.agent)) places_.take(event.agent, joined.position, event.time);
   }
 
   void on_left(const Event& event) {
@@ -357,6 +373,7 @@ class HierarchyOutcome final : public Outcome {
     roles_.clear(), unassigned_.clear(), weights_.clear(), designed_roles_.clear();
     attendance_.all_go(event.time);
     design_ = designed.epoch;
+    certifying_ = true;
   }
 
   void on_assigned(const Event& event, const RoleAssigned& role) {
@@ -367,8 +384,18 @@ class HierarchyOutcome final : public Outcome {
     if (role.epoch == design_) designed_roles_[role.position] = role.role;
   }
 
+  /// A role that a later job needs, and that the design did not plan for, counts as empty places.
+  void on_unassigned(const Event& event, const RoleUnassigned& role) {
+    constexpr std::uint64_t kEmptyPlace = 10'000;  // the penalty of an assignment, for each unit of criticality
+    unassigned_.push_back(event.record);
+    if (role.epoch == design_ && certifying_) return;
+    const std::uint64_t each = role.criticality * kEmptyPlace;
+    weights_.try_emplace(role.role, Weight{each, each * role.count});
+  }
+
   /// Empty places count as what nobody does, the more the more critical the role is.
   void on_certified(const AssignmentCertified& certified) {
+    certifying_ = certified.stage != "workers";
     for (std::size_t role = 0; role < certified.roles.size(); role++) {
       Weight& weight = weights_[certified.roles[role]];
       weight = {certified.penalties[role], weight.all + certified.counts[role] * certified.penalties[role]};
@@ -417,6 +444,7 @@ class HierarchyOutcome final : public Outcome {
                     {"accepted", value_of(job.accepted)},
                     {"predicted", value_of(job.predicted)}};
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();
+    if (const auto latency = progress_.latency(id)) out["latency_ns"] = latency->count();
     if (job.makespan) out["measured"] = measured(job);
     if (!job.workers.empty()) out["tasks"] = schedule(job);
     return out;
@@ -444,7 +472,6 @@ class HierarchyOutcome final : public Outcome {
     OrderedJson out{{"makespan_ns", job.makespan->count()},
                     {"load_mean", total.count() / std::max<std::int64_t>(1, job.attendance.count() / 1000)},
                     {"load_max", most.count() / whole}};
-    // Inside of delivery layers they travel in envelopes and are not known as what they are.
     if (job.messages > 1) out["messages"] = job.messages;
     return out;
   }
@@ -528,6 +555,7 @@ class HierarchyOutcome final : public Outcome {
   }
 
   const Roster& roster_;
+  JobProgress progress_;
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;
@@ -538,6 +566,7 @@ class HierarchyOutcome final : public Outcome {
   std::vector<RecordPtr> unassigned_;
   std::map<AgentId, Duration> busy_;
   std::set<AgentId> placeless_;  ///< members that have left a place and taken no other
+  bool certifying_ = false;      ///< the certificates of the last design are still to come
   Epoch last_change_;
   Epoch design_;                                         ///< the last one that was made anew
   std::map<std::uint32_t, std::string> designed_roles_;  ///< in that design, by position

@@ -13,7 +13,15 @@ namespace conclave {
 inline constexpr std::uint64_t kBulkBytes = 1 << 12;
 
 /// Names of what a member of a hierarchy has under way.
-enum HierarchyWork : std::uint32_t { kComputation, kOrderSent, kResultSent, kLoanSent };
+enum HierarchyWork : std::uint32_t { kComputation, kOrderSent, kResultSent, kLoanSent, kDataSent };
+
+/// The largest result of a task.
+inline constexpr std::uint64_t kResultBytesMax = std::uint64_t{1} << 40;
+
+/// Whether an input of this size goes from worker to worker, and so not with the order.
+constexpr bool travels_directly(std::uint64_t bytes, bool direct_data) {
+  return direct_data && bytes > kBulkBytes;
+}
 
 /// Bytes whose content does not matter. A Filler alone holds no more than 4 GiB.
 inline std::vector<Filler> payload(std::uint64_t bytes) {

@@ -45,7 +45,7 @@ void Exchange::send(const View& view, Loan& loan, Epoch epoch, Outbox& out) {
   loan.failed = false;
   HierarchyDelegate copy = *loan.order;
   copy.epoch = epoch;
-  const std::uint64_t bytes = bytes_taken(copy.task);  // also what this team has made, and was not sent for that
+  const std::uint64_t bytes = input_bytes(copy.task);  // also what this team has made, and was not sent for that
   copy.input = payload(bytes);
   if (send_data(loan.peer, share(std::move(copy)), bytes, {.name = kLoanSent, .id = transfers_ + 1}, out))
     loan.transfer = ++transfers_;
@@ -54,9 +54,19 @@ void Exchange::send(const View& view, Loan& loan, Epoch epoch, Outbox& out) {
 void Exchange::repeat(const View& view, Duration after, Epoch epoch, Outbox& out) {
   for (auto& [name, loan] : lent_) {
     const bool small =
-        bytes_taken(loan.order->task) <= kBulkBytes;  // what is large gets there, or is known to have failed
+        input_bytes(loan.order->task) <= kBulkBytes;  // what is large gets there, or is known to have failed
     if (loan.failed || (small && view.now - loan.at >= after)) send(view, loan, epoch, out);
   }
+}
+
+std::uint64_t Exchange::input_bytes(const JobTask& task) const {
+  std::uint64_t bytes = 0;
+  for (const std::uint64_t input : task.takes) bytes += travels_directly(input, direct_data_) ? 0 : input;
+  return bytes;
+}
+
+void Exchange::restart() {
+  for (auto& [name, loan] : lent_) loan.transfer = 0, loan.failed = true;  // its result may have been lost too
 }
 
 void Exchange::arrived(std::uint64_t transfer, bool completed) {

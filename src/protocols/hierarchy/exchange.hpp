@@ -17,6 +17,9 @@ namespace conclave {
 
 class Exchange {
  public:
+  Exchange() = default;
+  explicit Exchange(bool direct_data) : direct_data_(direct_data) {}
+
   /// Peers, ascending. What had been lent to others than these is returned: it has to be done otherwise.
   std::vector<OrderPtr> reset(std::vector<AgentId> peers);
   bool has(AgentId peer) const;
@@ -34,6 +37,10 @@ class Exchange {
   void arrived(std::uint64_t transfer, bool completed);
   /// A peer says how a task that it had been lent has ended. False if it had not been lent it.
   bool settle(AgentId peer, TaskName name);
+  /// The task is recalled: it is not lent again.
+  void forget(TaskName name) { lent_.erase(name); }
+  /// Transfers have ended with the host.
+  void restart();
   /// False if it has that loan already.
   bool borrow(AgentId peer, TaskName name);
   /// Whom the result of a task is owed to, if it is borrowed; forgets that.
@@ -53,6 +60,9 @@ class Exchange {
   };
   void send(const View& view, Loan& loan, Epoch epoch, Outbox& out);
 
+  std::uint64_t input_bytes(const JobTask& task) const;
+
+  bool direct_data_ = false;
   std::vector<AgentId> peers_;
   std::map<TaskName, Loan> lent_;
   std::map<TaskName, std::vector<AgentId>> borrowed_;  ///< creditors, in the order of their loans; no list is empty

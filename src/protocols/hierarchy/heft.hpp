@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "protocols/hierarchy/prediction.hpp"
+#include "words/hierarchy/scheduler.hpp"
 
 namespace conclave {
 
@@ -16,5 +17,18 @@ std::vector<Duration> upward_ranks(const std::vector<JobTask>& tasks, const std:
 /// between tasks that are there already. Requires workers among the nodes, who report to the root.
 std::vector<AgentId> plan_by_heft(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
                                   const PredictionFacts& facts);
+
+SchedulingProblem scheduling_problem(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
+                                     const PredictionFacts& facts);
+/// `speed` is assumed if the problem has no workers.
+std::vector<Duration> upward_ranks(const SchedulingProblem& problem, std::uint64_t speed = 1);
+/// Requires workers. Without `insertion`, a task goes after all that its worker has already.
+std::vector<AgentId> plan_by_heft(const SchedulingProblem& problem, bool insertion = true);
+
+/// Tasks times members of a job that is planned task by task.
+inline constexpr std::uint64_t kPlannedMost = 100'000;
+/// A HEFT schedule to be used only if it is faster. None if an estimate is uncertain, or tasks times members exceed
+/// `plan_up_to`.
+JobSchedule tentative_heft(const SchedulingProblem& problem, std::uint64_t plan_up_to);
 
 }  // namespace conclave

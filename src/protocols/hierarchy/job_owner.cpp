@@ -60,6 +60,11 @@ class JobOwner final : public Protocol {
       diagnostics.error(key ? key->at : written.at, fmt::format("there is no group `{}`", options.members),
                         suggestion(options.members, names));
     }
+    if (options.members == deployment.group.name) {
+      const Value* key = written.find("members");
+      diagnostics.error(key ? key->at : written.at, fmt::format("`{}` are owners and execute no jobs", options.members),
+                        "expected a group that runs `hierarchy_member`");
+    }
     const Value* job = written.find("job");
     for (const TaskSection& task : options.job.graph)
       if (!task.takes.empty() && task.takes.size() != task.after.size())

@@ -1,11 +1,15 @@
 // The work of one agent: tasks one after the other, in the order of arrival, computed on its host. Who has less of a
 // skill than its role needs takes longer in that proportion. A long task is computed in pieces: nobody can stop a
 // computation, and a task that is called off must not keep the machine busy for long.
+//
+// With several cores as many tasks run at once. With direct data a task waits for its inputs, and later ones overtake
+// it.
 #pragma once
 
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "core/protocol.hpp"
@@ -19,7 +23,8 @@ inline constexpr std::uint64_t kSlowdownMax = 100;
 
 class Labour {
  public:
-  Labour(Profile truth, std::vector<std::uint32_t> needs) : truth_(std::move(truth)), needs_(std::move(needs)) {}
+  Labour(Profile truth, std::vector<std::uint32_t> needs, std::uint32_t cores = 1, bool direct_data = false)
+      : truth_(std::move(truth)), needs_(std::move(needs)), cores_(cores), direct_data_(direct_data) {}
 
   /// Queues a task. False if it has it already, or has done it.
   bool take(const View& view, AgentId manager, const OrderPtr& order, Outbox& out);
@@ -28,8 +33,8 @@ class Labour {
   /// Forgets a task; the computation may go on, but nobody waits for it. If it was under way, returns how much work it
   /// would have been; otherwise null.
   ResultPtr drop(const View& view, TaskName name, Outbox& out);
-  /// Removes and returns the queued tasks after the first `kept`, except those that fall to it as a manager.
-  /// Requires kept >= 1.
+  /// Removes and returns the queued tasks after the first `kept`, except those that are under way or fall to it as a
+  /// manager.
   std::vector<OrderPtr> shed(std::size_t kept);
   /// What it has is its by the order of this epoch now.
   void renew(AgentId manager, Epoch epoch);
@@ -41,24 +46,37 @@ class Labour {
   std::vector<TaskName> held() const;
   /// After an outage: what was under way begins again.
   void restart(const View& view, Outbox& out);
+  std::uint32_t cores() const { return cores_; }
+  /// The inputs that must come from other workers first, as indices into the task's `after`.
+  std::vector<std::uint32_t> missing_inputs(const HierarchyDelegate& order) const;
+  /// The result of another worker has arrived.
+  void receive(const View& view, TaskName result, Outbox& out);
+  /// The tasks that are not under way.
+  std::vector<OrderPtr> queued() const;
   bool idle() const { return queue_.empty(); }
 
  private:
   struct Item {
     AgentId manager;
     OrderPtr order;
+    std::uint64_t computation = 0;  ///< that is under way; 0 if the task has not begun
+    std::uint64_t left = 0;         ///< work that has not been begun
+    Time began{};
   };
-  void begin(const View& view, Outbox& out);
-  void compute(Outbox& out);
+  void fill_cores(const View& view, Outbox& out);
+  void begin(const View& view, Item& item, Outbox& out);
+  void compute(Item& item, Outbox& out);
   std::uint64_t flops_of(const HierarchyDelegate& order) const;
 
   Profile truth_;
   std::vector<std::uint32_t> needs_;  ///< by kind of task
-  std::deque<Item> queue_;            ///< the first is under way
-  Time began_{};
+  std::uint32_t cores_;
+  bool direct_data_;
+  std::deque<Item> queue_;
+  std::uint32_t running_ = 0;
   std::uint64_t oldest_ = 0;  ///< job of which results are kept
   std::uint64_t computations_ = 0;
-  std::uint64_t left_ = 0;  ///< work of the first task that has not been begun
+  std::set<TaskName> received_;
   std::map<TaskName, ResultPtr> done_;
 };
 

@@ -21,6 +21,8 @@ class TaskLedger {
   const HierarchyJob& job() const { return *job_; }
   Time began() const { return began_; }
   Duration urgency_of(std::uint32_t task) const { return urgency_[task]; }
+  const std::vector<Duration>& urgencies() const { return urgency_; }
+  const std::vector<std::uint32_t>& successors_of(std::uint32_t task) const { return successors_[task]; }
   /// Of a task's input: what it needs of the result of each predecessor.
   std::vector<std::uint64_t> input_bytes(std::uint32_t task) const;
 

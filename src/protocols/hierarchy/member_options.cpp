@@ -15,6 +15,11 @@ void add_plan(Params<MemberOptions>& table) {
   table.add("structure", &O::structure, "shape of the organisation")
       .add("span", &O::span, "subordinates per manager; 0 chooses the best for `latency` and `message_cost`",
            {.most = 1'000'000})
+      .add("scheduler", &O::scheduler,
+           "decides the order of tasks and their workers; by default `adaptive`, and `heft` for `structure: heft`")
+      .add("data", &O::data,
+           "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
+      .add("all_cores", &O::all_cores, "a worker runs one task on each core of its host, instead of one at a time")
       .add("assignment", &O::assignment, "method that assigns roles to agents")
       .add("fallback", &O::fallback,
            "for tasks whose role no agent can take: any worker does them, the lowest manager does them, or they are "
@@ -26,7 +31,8 @@ void add_plan(Params<MemberOptions>& table) {
            {.least = 1, .most = kAbilityMost})
       .add("lead_least", &O::lead_least, "minimum leadership ability of a manager", {.most = kAbilityMost})
       .add("resources", &O::resources, "number of resources that roles demand and agents have", {.most = 8})
-      .add("window", &O::window, "tasks that a subordinate is given at once, per worker in its branch",
+      .add("window", &O::window,
+           "tasks that a subordinate is given at once, per worker in its branch, or per core with `all_cores`",
            {.least = 1, .most = 1000})
       .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed")
       .add("speed", &O::speed, "speed that the root assumes for a worker that has not declared one",
@@ -164,6 +170,74 @@ std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group)
   return electors;
 }
 
+std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment) {
+  if (options.scheduler) return options.scheduler->chosen.make(deployment);
+  const auto plain = [](std::string_view name) {
+    Diagnostics none;
+    return SchedulerCatalog::configure(name, Value::map(), none);
+  };
+  static const SchedulerCatalog::Chosen heft = plain("heft"), adaptive = plain("adaptive");
+  return (options.structure == StructureKind::heft ? heft : adaptive).make(deployment);
+}
+
+namespace {
+
+/// Of the options of one owner that offers jobs to this group.
+void warn_about_owner(const MemberOptions& options, const Group& owners, const Value& owner, std::uint32_t members,
+                      Derivation& derivation) {
+  Diagnostics none;  // the owner has read them already
+  const std::uint32_t offered = ParamType<std::uint32_t>::read(*owner.find("electors"), none).value_or(0);
+  if (offered < std::min(options.electors, members))
+    derivation.warn("electors",
+                    fmt::format("is {}, but `{}` offers its jobs to only the first {}: another root gets none",
+                                options.electors, owners.name, offered));
+  if (options.roles.empty()) return;
+  const JobSection job = ParamType<JobSection>::read(*owner.find("job"), none).value_or(JobSection());
+  const auto matches = [&](const TaskSection& task) {
+    const auto named = [&](const RoleSection& role) { return role.skill == task.skill; };
+    return task.skill.empty() || std::any_of(options.roles.begin(), options.roles.end(), named);
+  };
+  if (!job.graph.empty() && std::none_of(job.graph.begin(), job.graph.end(), matches))
+    derivation.warn("roles",
+                    fmt::format("match no task of `{}`, so any worker may do any task; the first needs `{:.60}`",
+                                owners.name, job.graph.front().skill));
+}
+
+void check_combinations(const MemberOptions& options, const Deployment& deployment, const Value& written,
+                        Diagnostics& diagnostics) {
+  const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
+  if (options.scheduler) {
+    const SchedulerCatalog::Chosen& scheduler = options.scheduler->chosen;
+    scheduler.check(deployment, diagnostics);
+    if (options.structure == StructureKind::heft && scheduler.name != "heft")
+      diagnostics.error(at("scheduler"), fmt::format("`structure: heft` cannot use the scheduler `{}`", scheduler.name),
+                        "expected `structure: flat`, which has the same shape");
+  }
+  if (options.enforce_deadlines && options.heartbeat == Duration())
+    diagnostics.error(at("enforce_deadlines"), "deadlines are checked at heartbeats, and `heartbeat` is 0s",
+                      "expected a `heartbeat` above 0s, or `enforce_deadlines: false`");
+  if (options.enforce_deadlines && deployment.group.agents.count > 1 && is_given(written, "task_timeout") &&
+      options.task_timeout == Duration())
+    diagnostics.error(at("task_timeout"), "`task_timeout: 0s` disables the deadlines that `enforce_deadlines` asks for",
+                      "expected only one of the two");
+}
+
+}  // namespace
+
+void warn_about_options(const MemberOptions& options, const Deployment& deployment, Derivation& derivation) {
+  const std::uint32_t members = deployment.group.agents.count;
+  if (options.heartbeat == Duration() && options.task_timeout > Duration())
+    derivation.warn("task_timeout", "has no effect, because it is checked at heartbeats and `heartbeat` is 0s");
+  const bool flat = options.structure == StructureKind::flat || options.structure == StructureKind::heft;
+  if (flat && options.span > 0 && options.span + 1 < members)
+    derivation.warn("span", fmt::format("has no effect with `structure: {}`", name(options.structure)));
+  for (const Group& group : deployment.roster.groups()) {
+    const Value* owner = deployment.estimate.options(group.name, "job_owner");
+    if (owner && owner->find("members")->text == deployment.group.name)
+      warn_about_owner(options, group, *owner, members, derivation);
+  }
+}
+
 void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,
                   Diagnostics& diagnostics) {
   const auto complain = [&](std::string_view key, std::string problem, std::string hint = {}) {
@@ -171,6 +245,7 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
     diagnostics.error(value ? value->at : written.at, std::move(problem), std::move(hint));
   };
   const std::uint32_t members = deployment.group.agents.count;
+  check_combinations(options, deployment, written, diagnostics);
   if (options.electors > members && written.find("electors"))
     complain("electors", fmt::format("{} electors in a group of {}", options.electors, members));
   if (options.roles.size() > 31) complain("roles", "more than 31 roles");

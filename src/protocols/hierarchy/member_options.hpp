@@ -5,12 +5,14 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/derivation.hpp"
 #include "protocols/hierarchy/oversight.hpp"
 #include "protocols/hierarchy/planning.hpp"
 #include "protocols/hierarchy/prediction.hpp"
 #include "protocols/hierarchy/profile.hpp"
 #include "protocols/hierarchy/succession.hpp"
 #include "protocols/hierarchy/supervision.hpp"
+#include "words/hierarchy/scheduler.hpp"
 
 namespace conclave {
 
@@ -22,6 +24,14 @@ struct MachineSection {
   std::optional<Bandwidth> bandwidth;
   std::uint32_t site = 0;
   static const ParamTable& params();
+};
+
+/// The way of a large result to the tasks that need it.
+enum class DataPath { root, direct };
+template <>
+struct Choices<DataPath> {
+  static constexpr std::pair<DataPath, std::string_view> kNames[] = {{DataPath::root, "root"},
+                                                                     {DataPath::direct, "direct"}};
 };
 
 struct MemberOptions {
@@ -64,6 +74,9 @@ struct MemberOptions {
   Duration probation = std::chrono::seconds(30);
   bool enforce_deadlines = false;
   bool pace = true;
+  std::optional<SchedulerChoice> scheduler;
+  DataPath data = DataPath::root;
+  bool all_cores = false;
   static const ParamTable& params();
 };
 
@@ -76,7 +89,11 @@ Profile own_profile(const MemberOptions& options, const Deployment& deployment);
 /// What the member believes of links: what it is told, or its own one's.
 Bandwidth bandwidth_of(const MemberOptions& options);
 std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group);
+/// The scheduler that is written, or the default for the structure.
+std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment);
 
+/// Warns about options that have no effect beside others.
+void warn_about_options(const MemberOptions& options, const Deployment& deployment, Derivation& derivation);
 void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,
                   Diagnostics& diagnostics);
 

@@ -103,6 +103,9 @@ struct OrgNode {
   std::uint64_t speed = 0;             ///< operations a second that its machine gives it, as the root expects
   std::uint64_t link = 0;              ///< bits a second of its link; 0 if unknown
   std::vector<std::uint32_t> paces{};  ///< at each kind of task, in thousandths of who is able; all able if empty
+  // Not among the fields. The root takes both from the profile, and managers get `cores` from HierarchyCores.
+  std::uint32_t cores = 1;    ///< tasks that it runs at once, each at `speed`
+  std::uint32_t machine = 0;  ///< see Machine::number
   static void fields(auto& self, auto& field) {
     field("position", self.position);
     field("holder", self.holder);
@@ -124,12 +127,28 @@ struct HierarchyCharter : RecordOf<HierarchyCharter> {
   std::vector<OrgNode> nodes;
   std::vector<AgentId> peers;  ///< leaders of other teams, with whom work may be exchanged; ascending
   bool teams = false;          ///< there are such leaders: all work is shared out among them at once
+  Meaning meaning() const {
+    if (!manager || manager->position != 0) return {};
+    return {MessageRole::new_view, "charter", epoch.term, epoch.revision};
+  }
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("manager", self.manager);
     field("nodes", self.nodes);
     field("peers", self.peers);
     field("teams", self.teams);
+  }
+};
+
+/// An envelope around a charter in which some worker uses several cores.
+struct HierarchyCores : RecordOf<HierarchyCores> {
+  static constexpr std::string_view kName = "hierarchy_cores";
+  std::vector<std::uint32_t> cores;  ///< by node of the charter
+  RecordPtr body;
+  Meaning meaning() const { return body ? body->meaning() : Meaning(); }
+  static void fields(auto& self, auto& field) {
+    field("cores", self.cores);
+    field("body", self.body);
   }
 };
 
@@ -155,6 +174,11 @@ struct HierarchyBeat : RecordOf<HierarchyBeat> {
   AgentId under = kNobody;     ///< its manager, as it believes
   Duration lag{};              ///< how much too late it or somebody below it comes to its beats
   std::vector<TaskName> held;  ///< said to the manager only: tasks that are somewhere in its charge
+  /// An elector without a place has no manager either, but the root's charters of that term have a higher slot.
+  Meaning meaning() const {
+    if (under != kNobody || epoch.term == 0) return {};
+    return {MessageRole::none, "heartbeat", epoch.term};
+  }
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("sent", self.sent);

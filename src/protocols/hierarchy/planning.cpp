@@ -4,6 +4,7 @@
 
 #include <Eigen/Core>
 #include <algorithm>
+#include <bit>
 #include <optional>
 #include <set>
 
@@ -49,8 +50,14 @@ struct Wanted {
 
 class Planner {
  public:
-  Planner(AgentId root, Epoch epoch, const Profiles& profiles, const PlanningRules& rules, const Incumbency& incumbency)
-      : root_(root), epoch_(epoch), profiles_(profiles), rules_(rules), incumbency_(incumbency) {}
+  Planner(AgentId root, Epoch epoch, const Profiles& profiles, const PlanningRules& rules, const Incumbency& incumbency,
+          std::optional<std::set<AgentId>> specialists = std::nullopt)
+      : root_(root),
+        epoch_(epoch),
+        profiles_(profiles),
+        rules_(rules),
+        incumbency_(incumbency),
+        specialists_(std::move(specialists)) {}
 
   JobPlan plan(const std::vector<JobTask>& tasks) {
     const Shape shape = choose_shape();
@@ -141,11 +148,16 @@ class Planner {
             .demand = std::vector<std::uint32_t>(rules_.resources)};
   }
 
+  bool specialist(AgentId agent) const { return specialists_ && specialists_->contains(agent); }
+
   AgentId best_leader(const Wanted& role) const {
+    const auto merit = [&](AgentId agent) {
+      return std::pair(!specialist(agent), profiles_.at(agent).abilities[kLead]);
+    };
     AgentId best = kNobody;
     for (const auto& [agent, profile] : profiles_)
       if (!placed_.contains(agent) && site_of(agent) == role.site.value_or(site_of(agent)) &&
-          (best == kNobody || profile.abilities[kLead] > profiles_.at(best).abilities[kLead]))
+          (best == kNobody || merit(agent) > merit(best)))
         best = agent;
     return best;
   }
@@ -192,7 +204,8 @@ class Planner {
       count = std::min({count, std::max<std::uint64_t>(1, workers), role.most > 0 ? std::uint64_t{role.most} : count});
       if (work[kind] > 0)
         wanted.push_back({role.skill, static_cast<std::uint32_t>(kind) + 1, role.needs, role.least, role.criticality,
-                          count, 1u << kind, role.demand, std::min<std::uint64_t>(count, role.fewest)});
+                          count, 1u << kind, role.demand,
+                          std::min<std::uint64_t>(count, std::max(role.fewest, specialists_ ? 1u : 0u))});
       if (work[kind] > 0) wanted.back().demand.resize(rules_.resources);
     }
     share_rest(wanted, work, slots, workers);
@@ -320,6 +333,7 @@ class Planner {
 
   bool passes(const Wanted& role, AgentId agent) const {
     const Profile& profile = profiles_.at(agent);
+    if (role.mask == 0 && specialist(agent)) return false;
     if (profile.abilities[role.skill] < role.least || role.site.value_or(site_of(agent)) != site_of(agent))
       return false;
     for (std::size_t k = 0; role.mask != 0 && k < rules_.resources; k++)
@@ -408,6 +422,8 @@ class Planner {
   const Profiles& profiles_;
   const PlanningRules& rules_;
   const Incumbency& incumbency_;
+  /// In a second attempt, which gives every role one holder first: the agents that must not manage.
+  const std::optional<std::set<AgentId>> specialists_;
   JobPlan plan_;
   std::uint32_t kinds_ = 0;                         ///< of tasks, as bits
   std::map<std::uint32_t, std::uint32_t> sites_{};  ///< those that have managers of their own, counted from 1
@@ -415,11 +431,46 @@ class Planner {
   std::map<std::uint32_t, std::uint32_t> index_;  ///< of the node at a position
 };
 
+/// The kinds of the tasks whose roles have no holder, as bits.
+std::uint32_t kinds_without_holder(const JobPlan& plan, const std::vector<JobTask>& tasks, const PlanningRules& rules) {
+  std::uint32_t kinds = 0;
+  for (const JobTask& task : tasks)
+    if (task.kind < rules.roles.size()) kinds |= 1u << task.kind;
+  for (const OrgNode& node : plan.nodes) kinds &= ~node.skills;
+  return kinds;
+}
+
+/// For each of these kinds, the most able agent besides the root, if one may hold the role.
+std::set<AgentId> specialists_for(std::uint32_t kinds, AgentId root, const Profiles& profiles,
+                                  const PlanningRules& rules) {
+  std::set<AgentId> specialists;
+  for (std::size_t kind = 0; kind < rules.roles.size(); kind++) {
+    if (!(kinds >> kind & 1)) continue;
+    const RoleSection& role = rules.roles[kind];
+    AgentId best = kNobody;
+    for (const auto& [agent, profile] : profiles) {
+      bool fits = agent != root && !specialists.contains(agent) && profile.abilities[kind + 1] >= role.least;
+      for (std::size_t k = 0; fits && k < role.demand.size(); k++) fits = profile.capacity[k] >= role.demand[k];
+      if (fits && (best == kNobody || profile.abilities[kind + 1] > profiles.at(best).abilities[kind + 1]))
+        best = agent;
+    }
+    if (best != kNobody) specialists.insert(best);
+  }
+  return specialists;
+}
+
 }  // namespace
 
 JobPlan make_plan(AgentId root, Epoch epoch, const Profiles& profiles, const std::vector<JobTask>& tasks,
                   const PlanningRules& rules, const Incumbency& incumbency) {
-  return Planner(root, epoch, profiles, rules, incumbency).plan(tasks);
+  JobPlan plan = Planner(root, epoch, profiles, rules, incumbency).plan(tasks);
+  // An able agent may have become a manager, or may have been cheaper in a role that others hold too.
+  const std::uint32_t vacant = kinds_without_holder(plan, tasks, rules);
+  std::set<AgentId> specialists = specialists_for(vacant, root, profiles, rules);
+  if (specialists.empty()) return plan;
+  JobPlan second = Planner(root, epoch, profiles, rules, incumbency, std::move(specialists)).plan(tasks);
+  const bool better = std::popcount(kinds_without_holder(second, tasks, rules)) < std::popcount(vacant);
+  return better ? std::move(second) : std::move(plan);
 }
 
 }  // namespace conclave

@@ -3,6 +3,7 @@
 // after the other, what comes in shares the link. Data are not sent twice to the same branch.
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include "core/units.hpp"
@@ -16,11 +17,29 @@ struct PredictionFacts {
   Duration message{};
   Bandwidth bandwidth{1'000'000'000};
   ComputeSpeed speed{1'000'000'000};
+  bool direct_data = false;  ///< large results stay with their workers, unless no task needs them
+  bool all_cores = false;
 };
 
 /// A node without a speed has that of `facts`. `plan` says by task who does it, if that is fixed.
+/// `urgencies` are the upward ranks if empty.
 PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<JobTask>& tasks,
                              const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
-                             const std::vector<AgentId>& plan = {});
+                             const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {});
+
+/// What a set of tasks demands of an organisation.
+struct TaskTotals {
+  std::map<std::uint32_t, double> flops;  ///< by kind
+  double bytes = 0;                       ///< of the results that come to the root
+  std::uint64_t tasks = 0;
+  void add(std::uint32_t kind, std::uint64_t work, std::uint64_t result) {
+    flops[kind] += static_cast<double>(work), bytes += static_cast<double>(result), tasks++;
+  }
+};
+
+/// The time for both sets at the busiest resource that `own` needs: all workers, the holders of one role, the root's
+/// link, or its handling of messages.
+Duration time_behind(const TaskTotals& own, const TaskTotals& ahead, const std::vector<OrgNode>& nodes,
+                     const PredictionFacts& facts);
 
 }  // namespace conclave

@@ -18,6 +18,9 @@ inline constexpr std::uint32_t kAbilityMost = 100;
 /// Index of the skill that managers need.
 inline constexpr std::uint32_t kLead = 0;
 
+/// Cores that a member uses at most.
+inline constexpr std::uint32_t kCoresMax = 65'536;
+
 /// The host of an agent, as the agent knows it.
 struct Machine {
   std::uint32_t number = 0;  ///< agents of one number share the machine; 0: it has this one alone

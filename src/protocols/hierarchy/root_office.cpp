@@ -4,8 +4,6 @@
 
 #include <algorithm>
 
-#include "protocols/hierarchy/heft.hpp"
-
 namespace conclave {
 
 namespace {
@@ -16,8 +14,6 @@ constexpr std::uint32_t kTasksSeen = 3;
 constexpr double kOffPlainly = 2.5;
 /// Whoever wants a certain structure is told of a quicker one in groups up to this size.
 constexpr std::size_t kComparedMost = 500;
-/// Tasks times members of a job that is planned task by task.
-constexpr std::size_t kPlannedMost = 100'000;
 /// Skill of those who do what nobody is for; no role has this bit.
 constexpr std::uint32_t kAnything = 1u << 31;
 
@@ -38,6 +34,7 @@ void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
 
 bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
   if (!well_formed(job->tasks) || closed_.contains(job->job) || jobs_.size() >= kJobsMax) return false;
+  latest_job_ = job;
   return jobs_.try_emplace(job->job, Offer{owner, job}).second;
 }
 
@@ -48,6 +45,10 @@ void RootOffice::note_closed(const ReportPtr& report) {
   if (closed_.size() > kJobsMax) closed_.erase(closed_.begin());
   ledgers_.erase(job), schedules_.erase(job);
   analysed_.erase(job);
+  const TaskName first{job, 0}, end{job + 1, 0};
+  holders_.erase(holders_.lower_bound(first), holders_.lower_bound(end));
+  repeated_.erase(repeated_.lower_bound(first), repeated_.lower_bound(end));
+  parked_.erase(parked_.lower_bound(first), parked_.lower_bound(end));
 }
 
 bool RootOffice::tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbox& out) const {
@@ -59,7 +60,23 @@ bool RootOffice::tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbo
   return true;
 }
 
+bool RootOffice::needs_no_worker(TaskName name) const {
+  const auto ledger = ledgers_.find(name.job);
+  if (ledger == ledgers_.end()) return false;
+  return parked_.contains(name) || (ledger->second.settled(name.task) && !repeated_.contains(name));
+}
+
+/// Of the open jobs, as bits.
+std::uint32_t RootOffice::needed_kinds() const {
+  std::uint32_t kinds = 0;
+  for (const auto& [id, offer] : jobs_)
+    for (const JobTask& task : offer.job->tasks)
+      if (task.kind < rules_.roles.size()) kinds |= 1u << task.kind;
+  return kinds;
+}
+
 std::vector<JobTask> RootOffice::all_tasks() const {
+  if (jobs_.empty()) return latest_job_->tasks;
   std::vector<JobTask> all;
   for (const auto& [id, offer] : jobs_) all.insert(all.end(), offer.job->tasks.begin(), offer.job->tasks.end());
   return all;
@@ -67,32 +84,17 @@ std::vector<JobTask> RootOffice::all_tasks() const {
 
 /// Of a first job. A root that leads badly takes longer for each message.
 PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                                        const std::vector<AgentId>& plan) const {
+                                        const std::vector<AgentId>& plan,
+                                        const std::vector<Duration>& urgencies) const {
   PredictionFacts facts = facts_;
   facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
-  return predict(epoch, job.job, job.tasks, nodes, facts, plan);
-}
-
-/// Decides whether to go by a schedule or as things come, whichever should be done sooner, and says what it expects.
-/// Where estimates are unsure a schedule is worth nothing; where there is much to plan it takes too long.
-PerformancePredicted RootOffice::schedule(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes) {
-  const bool wanted = structure_ == StructureKind::heft;
-  const bool sure =
-      std::all_of(job.tasks.begin(), job.tasks.end(), [](const JobTask& t) { return t.uncertainty == 0; });
-  const auto works = [](const OrgNode& node) { return node.skills != 0; };
-  if (std::none_of(nodes.begin(), nodes.end(), works)) return expect(epoch, job, nodes);
-  if (!wanted && (!sure || job.tasks.size() * nodes.size() > kPlannedMost)) return expect(epoch, job, nodes);
-  std::vector<AgentId> plan = plan_by_heft(job.tasks, nodes, facts_);
-  const PerformancePredicted planned = expect(epoch, job, nodes, plan), free = expect(epoch, job, nodes);
-  if (!wanted && planned.makespan >= free.makespan) return free;
-  schedules_[job.job] = std::move(plan);
-  return planned;
+  return predict(epoch, job.job, job.tasks, nodes, facts, plan, urgencies);
 }
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
 JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   const std::vector<JobTask> tasks = all_tasks();
-  const HierarchyJob& job = *jobs_.begin()->second.job;
+  const HierarchyJob& job = jobs_.empty() ? *latest_job_ : *jobs_.begin()->second.job;
   const auto plan_as = [&](StructureKind structure) {
     PlanningRules rules = rules_;
     rules.structure = structure;
@@ -180,9 +182,7 @@ bool RootOffice::near(AgentId agent, AgentId manager) const {
 void RootOffice::cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said, Outbox& out) {
   std::uint32_t covered = 0;
   for (const OrgNode& node : nodes) covered |= node.skills;
-  needed_ = 0;
-  for (const JobTask& task : all_tasks())
-    if (task.kind < rules_.roles.size()) needed_ |= 1u << task.kind;
+  needed_ = needed_kinds();
   const std::uint32_t uncovered = needed_ & ~covered;
   for (std::size_t kind = 0; !said && kind < rules_.roles.size(); kind++) {
     if (!((uncovered & ~uncovered_) >> kind & 1)) continue;
@@ -223,16 +223,17 @@ void RootOffice::say_role(Epoch epoch, const OrgNode& node, Outbox& out) const {
     }
 }
 
-std::uint32_t RootOffice::skills_for(AgentId agent) const {
+std::uint32_t RootOffice::skills_for(AgentId agent, std::uint32_t full) const {
   const Profile& profile = profiles_.at(agent);
   std::vector<std::uint32_t> left = profile.capacity;
   std::uint32_t skills = 0, roles = 0;
   const std::uint32_t needed = needed_ == 0 ? ~0u : needed_;  // between jobs anything may be wanted next
-  // What nobody works at comes first.
-  for (const bool uncovered : {true, false})
+  // What nobody works at comes first, then what it did before, so that the designed mix of roles returns with it.
+  const auto before = incumbency_.skills.find(agent);
+  for (const std::uint32_t preferred : {uncovered_, before == incumbency_.skills.end() ? 0 : before->second, ~0u})
     for (std::uint32_t kind = 0; kind < rules_.roles.size() && roles < profile.roles_max; kind++) {
       const RoleSection& role = rules_.roles[kind];
-      const bool wanted = (uncovered_ >> kind & 1) == uncovered && (needed >> kind & 1) && !(skills >> kind & 1);
+      const bool wanted = (preferred & needed & ~full & ~skills) >> kind & 1;
       if (!wanted || profile.abilities[kind + 1] < role.least || (excluded_by(rules_.roles, kind) & skills)) continue;
       bool fits = true;
       for (std::size_t k = 0; k < role.demand.size(); k++) fits = fits && left[k] >= role.demand[k];
@@ -256,6 +257,10 @@ void RootOffice::rate(std::vector<OrgNode>& nodes) const {
         machine.number == 0 ? 1 : std::max<std::uint64_t>(machine.cores, sharing[machine.number]);
     const std::uint64_t cores = machine.number == 0 ? 1 : machine.cores;
     node.speed = machine.speed == 0 ? facts_.speed.flops : std::max<std::uint64_t>(1, machine.speed / workers * cores);
+    node.machine = machine.number;
+    node.cores = facts_.all_cores ? std::clamp(machine.cores, 1u, kCoresMax) : 1;
+    if (node.cores > 1 && machine.speed > 0)  // all who share the machine use all of its cores
+      node.speed = std::max<std::uint64_t>(1, machine.speed / (machine.number == 0 ? 1 : sharing[machine.number]));
     node.paces.clear();
     for (std::size_t kind = 0; kind < rules_.roles.size(); kind++)
       node.paces.push_back(std::clamp(profile.abilities[kind + 1] * 1000 / rules_.roles[kind].needs, 10u, 1000u));
@@ -300,6 +305,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 void RootOffice::forget_progress() {
   ledgers_.clear(), schedules_.clear();
   failures_.clear();
+  holders_.clear(), repeated_.clear(), parked_.clear();
   finished_.clear();
 }
 
@@ -309,11 +315,13 @@ void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<Org
   for (const auto& [id, offer] : jobs_) {
     if (ledgers_.contains(id)) continue;
     if (now.empty()) rate(now = nodes);
+    JobSchedule plan = plan_job(view, *offer.job, now);
+    std::vector<Duration> urgencies;
+    for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
     TaskLedger& ledger =
-        ledgers_.emplace(id, TaskLedger(offer.owner, offer.job, view.now, upward_ranks(offer.job->tasks, now, facts_)))
-            .first->second;
+        ledgers_.emplace(id, TaskLedger(offer.owner, offer.job, view.now, std::move(urgencies))).first->second;
     if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
-    out.emit(schedule(epoch, *offer.job, now));
+    out.emit(schedule(epoch, ledger, now, std::move(plan)));
     out.emit(JobStarted{.epoch = epoch, .job = id});
     release(view, epoch, ledger, team, out);
   }
@@ -333,6 +341,20 @@ void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team
   if (ledger.over()) close(view, epoch, ledger, out);
 }
 
+/// Of a task's result: the bytes that come up to the root. With direct data, the root needs only what it forwards to
+/// successors with their orders, and the results of tasks that have none.
+std::uint64_t RootOffice::result_bytes(const TaskLedger& ledger, std::uint32_t task) const {
+  const std::vector<JobTask>& tasks = ledger.job().tasks;
+  if (!travels_directly(tasks[task].bytes, facts_.direct_data) || ledger.successors_of(task).empty())
+    return tasks[task].bytes;
+  std::uint64_t forwarded = 0;
+  for (const std::uint32_t later : ledger.successors_of(task))
+    for (std::size_t i = 0; i < tasks[later].takes.size(); i++)
+      if (tasks[later].after[i] == task && tasks[later].takes[i] <= kBulkBytes)
+        forwarded = std::max(forwarded, tasks[later].takes[i]);
+  return forwarded;
+}
+
 OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const {
   HierarchyDelegate order;
   order.epoch = epoch;
@@ -346,6 +368,7 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
   if (planned != schedules_.end() && !failures_.contains(order.name)) order.only = planned->second[task];
   order.task.skill.clear();  // of use to who plans
   order.task.takes = ledger.input_bytes(task);
+  order.task.bytes = result_bytes(ledger, task);
   return share(std::move(order));
 }
 
@@ -364,6 +387,7 @@ void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& re
   const auto known = ledgers_.find(result.name.job);
   if (known == ledgers_.end()) return;
   TaskLedger& ledger = known->second;
+  if (facts_.direct_data) note_holder(epoch, ledger, result, team, out);
   if (ledger.settled(result.name.task)) return;
   const std::uint32_t kind = ledger.job().tasks[result.name.task].kind;
   const bool nobody = uncovered(kind) && rules_.fallback == Fallback::report;

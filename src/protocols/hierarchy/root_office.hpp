@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/protocol.hpp"
+#include "protocols/hierarchy/data_messages.hpp"
 #include "protocols/hierarchy/ledger.hpp"
 #include "protocols/hierarchy/organisation.hpp"
 #include "protocols/hierarchy/planning.hpp"
@@ -22,8 +23,13 @@ inline constexpr std::size_t kJobsMax = 1000;
 
 class RootOffice {
  public:
-  RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries)
-      : rules_(std::move(rules)), facts_(facts), retries_(retries), structure_(rules_.structure) {}
+  /// Borrows the scheduler. Without one it schedules as `adaptive` does.
+  RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler = nullptr)
+      : rules_(std::move(rules)),
+        facts_(facts),
+        retries_(retries),
+        scheduler_(scheduler),
+        structure_(rules_.structure) {}
 
   /// What has been seen of it counts more than what it claims.
   void note_profile(AgentId agent, Profile profile);
@@ -39,16 +45,22 @@ class RootOffice {
   /// Tells the owner again, if that is a job that is over. False if it is not.
   bool tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbox& out) const;
   bool has_jobs() const { return !jobs_.empty(); }
+  /// Between jobs it plans for the latest one.
+  bool can_plan() const { return latest_job_ != nullptr; }
   std::uint32_t ability_to_lead(AgentId agent) const { return profiles_.at(agent).abilities[kLead]; }
 
-  /// An organisation for the jobs that are there. Requires one.
+  /// An organisation for the jobs that are there. Requires can_plan().
   std::vector<OrgNode> found(const View& view, Epoch epoch, Outbox& out);
   /// Has those work who have no reports. Signs the appointment of every manager that has none for this epoch, and says
   /// who has a role that it had not `before`. Works out which kinds of tasks nobody is for.
   void appoint(const View& view, Epoch epoch, std::vector<OrgNode>& nodes, const std::vector<OrgNode>& before,
                Outbox& out);
-  /// The kinds of tasks that an agent without a place may work at, as bits.
-  std::uint32_t skills_for(AgentId agent) const;
+  /// The kinds of tasks that an agent without a place may work at, as bits. None is among `full`.
+  std::uint32_t skills_for(AgentId agent, std::uint32_t full = 0) const;
+  /// The roles that have their maximum number of holders, as bits.
+  std::uint32_t full_roles(const std::vector<OrgNode>& nodes) const;
+  /// True if a new design would fill a role that the open jobs need and that is vacant in these nodes.
+  bool can_refill(AgentId root, const std::vector<OrgNode>& nodes) const;
   /// Whether an agent may report to that manager: sites far apart have managers of their own.
   bool near(AgentId agent, AgentId manager) const;
   struct Change {
@@ -84,6 +96,12 @@ class RootOffice {
   void begin_jobs(const View& view, Epoch epoch, const std::vector<OrgNode>& nodes, Team& team, Outbox& out);
   /// A task has ended. Whatever has come to its end by that is said.
   void settle(const View& view, Epoch epoch, const HierarchyResult& result, Team& team, Outbox& out);
+  bool closed(std::uint64_t job) const { return closed_.contains(job); }
+  /// True if the task of an open job needs no worker now: it is settled, or it waits for a lost input.
+  bool needs_no_worker(TaskName name) const;
+  /// Has the inputs of a task sent to its worker, or computed again if they are lost.
+  void locate(const View& view, Epoch epoch, AgentId worker, const HierarchyLocate& wanted, Team& team, Outbox& out);
+  void forget_result(AgentId holder, TaskName result);
   /// Somebody has been overtaken at a task, which would have been so much work for it.
   void note_effort(const HierarchyResult& effort, Outbox& out);
   /// Agents that have been seen since the last call to lack the least ability for what they work at.
@@ -101,8 +119,26 @@ class RootOffice {
   std::vector<JobTask> all_tasks() const;
   JobPlan choose_plan(AgentId root, Epoch epoch) const;
   PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                              const std::vector<AgentId>& plan = {}) const;
-  PerformancePredicted schedule(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes);
+                              const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {}) const;
+  std::uint32_t needed_kinds() const;
+  std::uint64_t result_bytes(const TaskLedger& ledger, std::uint32_t task) const;
+
+  // root_office_scheduling.cpp
+  JobSchedule plan_job(const View& view, const HierarchyJob& job, const std::vector<OrgNode>& nodes) const;
+  PerformancePredicted schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
+                                JobSchedule plan);
+  void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
+
+  // root_office_vacancies.cpp
+  std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes) const;
+  std::pair<std::uint32_t, std::uint32_t> vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const;
+
+  // root_office_data.cpp
+  AgentId holder_of(TaskName result) const;
+  bool same_host(AgentId one, AgentId other) const;
+  void note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team, Outbox& out);
+  void resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team, Outbox& out);
+
   void say_role(Epoch epoch, const OrgNode& node, Outbox& out) const;
   /// Notes how fast each will be at what: by what it can do and by its machine, which it may share with others that
   /// work.
@@ -118,6 +154,8 @@ class RootOffice {
   PlanningRules rules_;
   const PredictionFacts facts_;
   const std::uint32_t retries_;
+  Scheduler* const scheduler_;
+  HierarchyJobPtr latest_job_;
   StructureKind structure_;      ///< as designed last
   std::set<std::uint32_t> far_;  ///< likewise: sites that have managers of their own
   Profiles profiles_;
@@ -142,6 +180,9 @@ class RootOffice {
   std::map<AgentId, std::uint32_t> done_;
   std::map<std::uint64_t, std::vector<AgentId>> schedules_;  ///< by job: who should do each task, if that is planned
   std::map<TaskName, std::uint32_t> failures_;
+  std::map<TaskName, AgentId> holders_;  ///< of results, with direct data
+  std::set<TaskName> repeated_;          ///< settled, and executed again because the result is lost
+  std::set<TaskName> parked_;            ///< recalled because an input is lost
   std::uint32_t span_ = 0;
   bool uncovered(std::uint32_t kind) const { return kind < 32 && (uncovered_ >> kind & 1); }
   std::uint32_t uncovered_ = 0;  ///< kinds of tasks that nobody is for, as bits

@@ -20,6 +20,7 @@ std::optional<std::uint32_t> Succession::rank(AgentId agent) const {
 
 Epoch Succession::next_term(const View& view, Epoch known) const {
   const std::uint64_t k = electors_.size();
+  known.term = std::max(known.term, term_floor_);
   return {(std::max(known.term, granted_.term) / k + 1) * k + *rank(view.self), 1};
 }
 
@@ -161,8 +162,8 @@ std::optional<Epoch> Succession::on_timer(const View& view, TimerKey key, Epoch 
 }
 
 void Succession::renew(Epoch epoch, Time now) {
-  if (epoch.term < granted_.term) return;
-  granted_ = epoch;
+  // Its own failed candidacy may have been for a later term. It confirms this root's lease all the same.
+  if (epoch.term >= granted_.term) granted_ = epoch;
   promised_until_ = now + rules_.lease + rules_.lease / 1000 * rules_.drift;
 }
 

@@ -71,6 +71,12 @@ class Succession {
   /// Somebody leads: the election is over.
   void settled(Outbox& out);
 
+  /// The elector has restarted without its state, so it does not know which terms it has used. It continues above them
+  /// all, with a round that is the time in microseconds. No election is that quick.
+  void skip_used_terms(Time now) {
+    term_floor_ = (static_cast<std::uint64_t>(nanoseconds(now)) / 1000 + 1) * electors_.size();
+  }
+
   /// A root has been heard from: its lease is renewed here.
   void renew(Epoch epoch, Time now);
   /// Until when a root that has said something at these times, and been answered by others, may act. `echoes` are the
@@ -87,6 +93,7 @@ class Succession {
   const Rules rules_;
   const std::vector<AgentId> electors_;
   const std::uint32_t first_timer_;
+  std::uint64_t term_floor_ = 0;
   bool calling_ = false;
   bool answered_ = false;  ///< bully: somebody before me lives
   Epoch candidacy_;

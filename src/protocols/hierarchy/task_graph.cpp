@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <numeric>
 
+#include "protocols/hierarchy/bulk.hpp"
+
 namespace conclave {
 
 namespace {
 
-constexpr ByteCount kResultMost{std::uint64_t{1} << 40};
+constexpr ByteCount kResultMost{kResultBytesMax};
 
 }  // namespace
 

@@ -9,10 +9,14 @@
 //
 // Data stay where they have been: who has made or been sent a result is not sent it again. Large data leave one after
 // the other, as far as one report's link fills this manager's: if they shared it, all would be late.
+//
+//   team.cpp             who is in the team, and the queue of waiting tasks
+//   team_dispatch.cpp    who gets which task
+//   team_transfers.cpp   when orders and their data leave
+//   team_results.cpp     results, recalls and overdue tasks
 #pragma once
 
 #include <functional>
-#include <list>
 #include <map>
 #include <set>
 #include <tuple>
@@ -21,7 +25,9 @@
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/pending_orders.hpp"
 #include "protocols/hierarchy/workforce.hpp"
+#include "words/hierarchy/scheduler.hpp"
 
 namespace conclave {
 
@@ -31,7 +37,9 @@ class Team {
     std::uint32_t window = 2;
     Duration latency{};  ///< of a message to a report
     Bandwidth bandwidth{1'000'000'000};
-    bool recalls = true;  ///< those who have what another has done are told to drop it
+    bool recalls = true;             ///< those who have what another has done are told to drop it
+    bool direct_data = false;        ///< workers fetch large inputs themselves
+    Scheduler* scheduler = nullptr;  ///< borrowed; asked for each task that has no planned worker, if set
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer) : rules_(rules), transfer_(transfer) {}
@@ -66,7 +74,10 @@ class Team {
   /// A report says that a task has ended. False if that is news of yesterday: another has done it.
   bool settle(const View& view, AgentId report, const HierarchyResult& result, Outbox& out);
   /// Drops a task, here and below.
-  void recall(const View& view, TaskName name, Outbox& out);
+  void recall(const View& view, TaskName name, Outbox& out, Epoch epoch = {});
+  /// Call after note_held(). Recalls tasks that the report has without an order of this manager, once several of its
+  /// heartbeats in a row have listed them although they were `obsolete`.
+  void recall_obsolete(AgentId report, const std::function<bool(TaskName)>& obsolete, Epoch epoch, Outbox& out);
   /// A transfer of an order has ended; others may leave.
   void arrived(const View& view, const WorkFinished& transfer, Epoch epoch, Outbox& out);
   /// Transfers have ended with the host, and so have pauses.
@@ -116,12 +127,6 @@ class Team {
     bool finished = false;           ///< its result is on its way
     bool over = false;               ///< another has done it
   };
-  /// An order that has not left, and how large its data were when it was given.
-  struct Parcel {
-    AgentId to;
-    TaskName name;
-    std::uint64_t bytes = 0;
-  };
   struct Shipment {
     AgentId to;
     OrderPtr order;
@@ -133,16 +138,18 @@ class Team {
     std::set<AgentId> coming;
   };
   struct Report {
+    AgentId agent = kNobody;
     std::uint32_t members = 0;           ///< below it and itself, as planned
     std::uint32_t workers = 0;           ///< likewise
     std::uint64_t link = 0;              ///< bits a second; 0 if unknown
     std::vector<std::uint32_t> by_kind;  ///< workers for each kind of task
     std::vector<std::uint32_t> given_by_kind;
     std::map<TaskName, Given> given;
-    std::set<TaskName> missed;        ///< that it has kept too long
-    std::vector<TaskName> inherited;  ///< that it has by the order of somebody else
-    Duration had{};                   ///< work that it has been given so far
-    Duration over{};                  ///< of that, what it has no more
+    std::set<TaskName> missed;                   ///< that it has kept too long
+    std::vector<TaskName> inherited;             ///< that it has by the order of somebody else
+    std::map<TaskName, std::uint32_t> obsolete;  ///< of those: heartbeats that have listed them since
+    Duration had{};                              ///< work that it has been given so far
+    Duration over{};                             ///< of that, what it has no more
     bool joined = false;
     std::uint32_t members_joined = 0;
     Time settled{};  ///< when it last said that a task has ended
@@ -158,6 +165,18 @@ class Team {
   using Rank = std::tuple<std::uint64_t, TaskName>;  ///< urgency, most first; name
   using GivenTasks = std::map<TaskName, Given>;
 
+  static constexpr std::uint32_t kKinds = 32;
+  /// Bytes that travel for a task.
+  static std::uint64_t volume(const HierarchyDelegate& order) { return order.task.bytes + bytes_taken(order.task); }
+  /// By kind of task: a count. Most have few kinds, and a team may have thousands of reports.
+  static std::uint32_t count_at(const std::vector<std::uint32_t>& counts, std::uint32_t kind) {
+    return kind < counts.size() ? counts[kind] : 0;
+  }
+  static std::uint32_t& counted(std::vector<std::uint32_t>& counts, std::uint32_t kind) {
+    if (kind >= counts.size()) counts.resize(kind + 1);
+    return counts[kind];
+  }
+
   void wait(const OrderPtr& order) { queue_.emplace(Rank{~order->urgency, order->name}, order); }
   bool full() const { return given_ >= std::size_t{rules_.window} * workers_; }
 
@@ -166,10 +185,13 @@ class Team {
   static Workforce::Work work_of(const HierarchyDelegate& order);
   /// Who would have it done soonest, except for those below `but`; if asked for, of those who may be given it now.
   Workforce::Choice soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now);
+  Workforce::Choice ask_scheduler(const View& view, const HierarchyDelegate& order);
+  Workforce::Choice choose(const View& view, const HierarchyDelegate& order);
+  Time arrival_time(const View& view, std::uint64_t bytes) const;
   bool has_room_for(const Workforce::Choice& choice, const HierarchyDelegate& order) const;
   Workforce::Choice or_now(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best);
   bool follows_plan(const HierarchyDelegate& order) const;
-  std::uint64_t missing_bytes(const HierarchyDelegate& order, AgentId report) const;
+  std::uint64_t missing_bytes(const HierarchyDelegate& order, AgentId report, bool with_order = false) const;
   bool any_coming(const HierarchyDelegate& order, AgentId report) const;
   void give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice);
   void send_waiting(const View& view, Epoch epoch, Outbox& out);
@@ -188,9 +210,8 @@ class Team {
   std::uint32_t transfer_;
   std::uint64_t transfers_ = 0;
   std::map<std::uint64_t, Shipment> under_way_;  ///< by transfer
-  std::list<Parcel> leaving_;                    ///< in the order in which they were given
-  std::uint64_t leaving_bytes_ = 0;              ///< of them
-  std::uint64_t link_taken_ = 0;                 ///< by what is under way, in bits a second
+  PendingOrders leaving_;
+  std::uint64_t link_taken_ = 0;  ///< by what is under way, in bits a second
   std::map<AgentId, Report> reports_;
   Workforce workforce_;
   std::map<AgentId, Load> loads_;

@@ -31,8 +31,8 @@ void Workforce::take(AgentId worker, const Worker& what) {
   from(alike_, alike);
 }
 
-void Workforce::add(AgentId worker, Kind kind, Time free) {
-  const auto [known, fresh] = workers_.emplace(worker, Worker{std::move(kind), free});
+void Workforce::add(AgentId worker, Kind kind, Time free, std::uint32_t cores) {
+  const auto [known, fresh] = workers_.emplace(worker, Worker{std::move(kind), free, cores});
   if (fresh) put(worker, known->second);
 }
 
@@ -48,6 +48,33 @@ void Workforce::set_free(AgentId id, Time free) {
   take(id, known->second);
   known->second.free = free;
   put(id, known->second);
+}
+
+std::uint32_t Workforce::cores(AgentId id) const {
+  const auto known = workers_.find(id);
+  return known == workers_.end() ? 1 : known->second.cores;
+}
+
+Time Workforce::book(AgentId id, Time done) {
+  Worker& worker = workers_.at(id);
+  if (worker.cores > 1) worker.ends.insert(done);
+  set_free(id, worker.cores > 1 ? first_free(worker, worker.free) : done);
+  return worker.free;
+}
+
+Time Workforce::release(AgentId id, Time done, Time now) {
+  const auto known = workers_.find(id);
+  if (known == workers_.end()) return now;
+  std::multiset<Time>& ends = known->second.ends;
+  if (const auto end = ends.find(done); end != ends.end()) ends.erase(end);
+  return first_free(known->second, now);
+}
+
+std::vector<AgentId> Workforce::able_workers(const Work& work) const {
+  std::vector<AgentId> all;
+  for (const auto& [id, worker] : workers_)
+    if (able(worker.kind, work)) all.push_back(id);
+  return all;
 }
 
 void Workforce::set_speed(AgentId id, std::uint64_t speed) {

@@ -51,7 +51,7 @@ class Workforce {
   };
 
   void clear() { groups_.clear(), alike_.clear(), workers_.clear(); }
-  void add(AgentId worker, Kind kind, Time free);
+  void add(AgentId worker, Kind kind, Time free, std::uint32_t cores = 1);
   bool has(AgentId worker) const { return workers_.contains(worker); }
   bool can(AgentId worker, const Work& work) const {
     const auto known = workers_.find(worker);
@@ -59,6 +59,15 @@ class Workforce {
   }
   const Kind& kind(AgentId worker) const { return workers_.at(worker).kind; }
   void set_free(AgentId worker, Time free);
+  /// 1 for an agent that is no worker here.
+  std::uint32_t cores(AgentId worker) const;
+  /// The worker has one more task, until `done`. Returns when its first core is free. Requires has().
+  Time book(AgentId worker, Time done);
+  /// Undoes book(), except for the time at which the worker is free. Returns that time as it follows from the other
+  /// tasks of a worker with several cores, and `now` if a core is idle.
+  Time release(AgentId worker, Time done, Time now);
+  /// Those that may do the work, ascending.
+  std::vector<AgentId> able_workers(const Work& work) const;
   void set_speed(AgentId worker, std::uint64_t speed);
 
   /// That worker, to which the work could come then.
@@ -96,8 +105,14 @@ class Workforce {
   struct Worker {
     Kind kind;
     Time free;
+    std::uint32_t cores = 1;
+    std::multiset<Time> ends{};  ///< of its tasks, if it has several cores
   };
 
+  /// With c cores, the next task starts when all but c - 1 of the others have ended.
+  static Time first_free(const Worker& worker, Time idle) {
+    return worker.ends.size() < worker.cores ? idle : *std::prev(worker.ends.end(), worker.cores);
+  }
   static bool able(const Kind& kind, const Work& work) {
     return !work.by_role || (work.kind < 32 && (kind.skills >> work.kind & 1));
   }

@@ -237,6 +237,24 @@ struct MemberJoined : RecordOf<MemberJoined> {
   }
 };
 
+/// A root gives no place to a member that has asked for one, because no role that the jobs need is open to it.
+struct MemberDeclined : RecordOf<MemberDeclined> {
+  static constexpr std::string_view kName = "member_declined";
+  AgentId member = kNobody;
+  static void fields(auto& self, auto& field) { field("member", self.member); }
+};
+
+/// A root has lost the only copy of a result that later tasks need, and has the task executed again.
+struct ResultLost : RecordOf<ResultLost> {
+  static constexpr std::string_view kName = "result_lost";
+  std::uint64_t job = 0;
+  std::uint32_t task = 0;
+  static void fields(auto& self, auto& field) {
+    field("job", self.job);
+    field("task", self.task);
+  }
+};
+
 /// A root has heard from everybody below it.
 struct StructureReady : RecordOf<StructureReady> {
   static constexpr std::string_view kName = "structure_ready";

@@ -1,8 +1,8 @@
 # What is expected of a job is said when it has begun.
 set(source src/protocols/hierarchy/root_office.cpp)
-replace([[    out.emit(schedule(epoch, *offer.job, now));
+replace([[    out.emit(schedule(epoch, ledger, now, std::move(plan)));
     out.emit(JobStarted{.epoch = epoch, .job = id});]]
         [[    out.emit(JobStarted{.epoch = epoch, .job = id});
-    out.emit(schedule(epoch, *offer.job, now));]])
+    out.emit(schedule(epoch, ledger, now, std::move(plan)));]])
 set(scenario scenarios/hierarchy/tree.yaml)
 set(checker prediction)

@@ -81,6 +81,14 @@ void HierarchyMember::on_report_beat(const View& view, AgentId from, const Hiera
     pulse_.note(from, beat.lag);
     team_.note_held(from, beat.held);
   }
+  if (beat.under == view.self && rooted()) {
+    // With a task timeout, copies go on until their job ends, so that a member that only claims to work is detected.
+    const bool at_once = options_.task_timeout == Duration() || options_.data == DataPath::direct;
+    const auto obsolete = [&](TaskName name) {
+      return office_.closed(name.job) || (at_once && office_.needs_no_worker(name));
+    };
+    team_.recall_obsolete(from, obsolete, known_, out);
+  }
   retransmit_to(view, from, beat, out);
 }
 

@@ -4,6 +4,7 @@
 //   somebody goes          its place is filled from below
 //   somebody comes         it gets a place in a team that has room; where none has, the root designs anew
 //   another job            the root designs anew if that gains more than the hand-over costs, and not again soon after
+//   a role is vacant       the root designs anew if that fills it
 //   a manager is late      the root halves the span
 //
 // Every change is an epoch. Electors get a copy of the organisation, in case that one of them has to take over.
@@ -57,6 +58,7 @@ void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobP
   if (!rooted()) return found(view, out);
   if (!ready_) return;
   waiting_.empty() ? reconsider(view, out) : found(view, out);
+  if (ready_) refill_roles(view, out);
   if (ready_) {
     office_.begin_jobs(view, known_, nodes_, team_, out);
     close_jobs(view, out);
@@ -71,7 +73,7 @@ void HierarchyMember::registration_over(const View& view, Outbox& out) {
 
 /// Again, if somebody has come for whom there is no room in the organisation as it is.
 void HierarchyMember::found(const View& view, Outbox& out) {
-  if (!registered_ || !leads_ || !office_.has_jobs()) return;
+  if (!registered_ || !leads_ || !office_.can_plan()) return;
   if (placed()) {
     if (waiting_.empty()) return;
     if (!may_change(view)) return out.set_timer({.name = kRegister}, *changed_at_ + options_.calm - view.now);
@@ -94,16 +96,24 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
     const bool had_one = place_of(nodes, each) != nodes.size();
     nodes = with_newcomer(without(std::move(nodes), each), each);
     if (had_one || place_of(nodes, each) != nodes.size()) about = each;
+    if (place_of(nodes, each) != nodes.size() || waiting_.contains(each)) {
+      declined_.erase(each);
+    } else if (declined_.insert(each).second) {
+      out.emit(MemberDeclined{.member = each});
+    }
   }
-  if (!waiting_.empty() && office_.has_jobs() && may_change(view)) return found(view, out);
+  if (!waiting_.empty() && office_.can_plan() && may_change(view)) return found(view, out);
   if (about != kNobody) reorganise(view, std::move(nodes), "somebody has come", about, out);
   found(view, out);  // when it may
 }
 
 /// With a place for the agent if there is room and it can do anything; otherwise it waits for one.
 std::vector<OrgNode> HierarchyMember::with_newcomer(std::vector<OrgNode> nodes, AgentId agent) {
-  const std::uint32_t skills = office_.skills_for(agent);
-  if (skills == 0) return nodes;
+  const std::uint32_t skills = office_.skills_for(agent, office_.full_roles(nodes));
+  if (skills == 0) {
+    waiting_.erase(agent);
+    return nodes;
+  }
   const auto near = [&](AgentId manager) { return office_.near(agent, manager); };
   nodes = with_worker(std::move(nodes), agent, skills, office_.ability_to_lead(agent), office_.span(nodes_), near);
   place_of(nodes, agent) == nodes.size() ? void(waiting_.insert(agent)) : void(waiting_.erase(agent));
@@ -135,6 +145,11 @@ void HierarchyMember::reconsider(const View& view, Outbox& out) {
   enact(view, office_.found(view, known_, out), out);
 }
 
+/// Before jobs begin: they may need a role that the jobs before them did not.
+void HierarchyMember::refill_roles(const View& view, Outbox& out) {
+  if (office_.can_refill(view.self, nodes_)) reorganise(view, nodes_, "a job needs a vacant role", kNobody, out);
+}
+
 /// A manager that comes to its beats too late has more to hear than it can: the root halves the span, if that has gone
 /// on for a while and the last such change is long enough ago.
 void HierarchyMember::ease(const View& view, Duration lag, Outbox& out) {
@@ -158,6 +173,10 @@ void HierarchyMember::ease(const View& view, Duration lag, Outbox& out) {
 
 /// The organisation is this from now on: managers that have none get an appointment, electors a copy.
 void HierarchyMember::enact(const View& view, std::vector<OrgNode> nodes, Outbox& out) {
+  if (office_.can_refill(view.self, nodes)) {
+    nodes = office_.found(view, known_, out);
+    waiting_.clear();
+  }
   office_.appoint(view, known_, nodes, constitution_, out);
   teams_ = office_.in_teams();
   HierarchyConstitution constitution;

@@ -82,6 +82,7 @@ void HierarchyMember::keep_lease(const View& view, Outbox& out) {
   std::vector<Time> echoes;
   for (const auto& [agent, time] : echoes_) echoes.push_back(time);
   const Time end = succession_.lease_end(std::move(echoes), view.now);
+  lease_end_ = end;
   end > view.now ? out.set_timer({.name = kLease}, end - view.now) : out.set_timer({.name = kLease}, Duration(1));
 }
 

@@ -14,10 +14,11 @@
 // Without faults a tree of n members over L levels is in place after 2 (n - 1) messages and 2 L delays, and a task that
 // is done at depth l takes 2 l messages. The chapters:
 //
-//   founding.cpp     the root designs an organisation, and changes it for those who come and for new jobs
+//   formation.cpp    the root designs an organisation, and changes it for those who come and for new jobs
 //   places.cpp       everybody takes a place and hands on those of the others
 //   work.cpp         orders go down, results come up
-//   care.cpp         who is missed, and what becomes of the work of the lost
+//   direct_data.cpp  large results go from worker to worker
+//   failure_handling.cpp   who is missed, and what becomes of the work of the lost
 //   retransmission.cpp   what is sent again after a loss
 //   trust.cpp        who keeps, favours or blames, and has to go
 //   leadership.cpp   who stands at the root
@@ -58,8 +59,11 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
     : options_(options),
       profile_(own_profile(options, deployment)),
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
+      scheduler_(make_scheduler(options, deployment)),
       team_(new_team()),
-      labour_(labour_profile(profile_, deployment), needs_of(options)),
+      exchange_(options.data == DataPath::direct),
+      labour_(labour_profile(profile_, deployment), needs_of(options),
+              options.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, options.data == DataPath::direct),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi}, kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
       discipline_({options.heartbeat, options.calm, options.probation}),
@@ -70,8 +74,10 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
                    .ring = ring_of(std::min(options.electors, deployment.group.agents.count), options.ring,
                                    Stream(deployment.seed, "ring"))},
                   electors_of(options, deployment.group.agents), kElection),
-      office_(planning_of(options), {options.latency, options.message_cost, bandwidth_of(options), options.speed},
-              options.retries),
+      office_(planning_of(options),
+              {options.latency, options.message_cost, bandwidth_of(options), options.speed,
+               options.data == DataPath::direct, options.all_cores},
+              options.retries, scheduler_.get()),
       root_(succession_.electors().front()) {}
 
 void HierarchyMember::check(const Options& options, const Deployment& deployment, const Value& written,
@@ -81,6 +87,7 @@ void HierarchyMember::check(const Options& options, const Deployment& deployment
 
 void HierarchyMember::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   derive_timers(options, deployment, derivation);
+  warn_about_options(options, deployment, derivation);
 }
 
 void HierarchyMember::step(const View& view, const Input& input, Outbox& out) {
@@ -100,11 +107,8 @@ void HierarchyMember::start(const View& view, Outbox& out) {
     out.set_timer({.name = kRegister}, options_.register_for);
   }
   declare(out);
-  const bool lost_state = view.now > kStartOfRun;
-  homeless_ = lost_state;  // the root may believe that it has had a place
-  if (view.self == root_ && lost_state && succession_.kind() == ElectionKind::lease) {
-    root_ = kNobody;  // it has used the first term already, so it needs a majority for a new one
-    call_election(view, out);
+  if (view.now > kStartOfRun) {
+    start_without_state(view, out);
   } else if (view.self == root_) {
     leads_ = true;
     known_ = root_epoch_ = {succession_.electors().size(), 1};  // round 1 of the elector of rank 0
@@ -114,6 +118,17 @@ void HierarchyMember::start(const View& view, Outbox& out) {
   }
   neighbours_changed(view, out);
   set_beat(view, out);
+}
+
+void HierarchyMember::start_without_state(const View& view, Outbox& out) {
+  homeless_ = true;  // the root may believe that it has had a place
+  succession_.skip_used_terms(view.now);
+  if (view.self != root_) return;
+  root_ = kNobody;  // it has used the first term already
+  // Without a lease it would depose a successor that knows the organisation, so it listens for one first.
+  const bool listens =
+      succession_.kind() != ElectionKind::lease && succession_.electors().size() > 1 && oversight_.on();
+  listens ? out.set_timer({.name = kRootSearch}, 2 * options_.timeout) : call_election(view, out);
 }
 
 /// Timers are gone with the host; what it knows is as it was, and may be out of date: others will say so.
@@ -126,7 +141,10 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (!placed()) declare(out);
   if (!removals_.empty()) out.set_timer({.name = kRemoval}, Duration());
   if (placed() && !ready_) out.set_timer({.name = kJoin}, options_.join_within);
-  results_sent_.clear();
+  results_sent_.clear(), data_sent_.clear();
+  exchange_.restart();
+  if (elector(view.self) && root_ == kNobody && !succession_.under_way())
+    out.set_timer({.name = kRootSearch}, 2 * options_.timeout);
   team_.restart(view);
   labour_.restart(view, out);
   give_out(view, out);
@@ -155,6 +173,7 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
     case kLease: return step_down(view, "its lease has run out", out);
     case kBackoff: return resume(view, key.id, out);
     case kRemoval: return apply_removals(view, out);
+    case kRootSearch: return root_ == kNobody ? call_election(view, out) : void();
     default:
       if (const auto won = succession_.on_timer(view, key, known_, out)) lead(view, *won, out);
   }
@@ -165,6 +184,7 @@ void HierarchyMember::on_work(const View& view, const WorkFinished& work, Outbox
     case kOrderSent: return team_.arrived(view, work, place_epoch_, out);
     case kLoanSent: return exchange_.arrived(work.key.id, work.completed);
     case kResultSent: results_sent_.erase(work.key.id); return;
+    case kDataSent: data_sent_.erase(work.key.id); return;
     default:
       if (const ResultPtr result = labour_.finish(view, work, out)) report(view, result, out);
   }
@@ -172,12 +192,15 @@ void HierarchyMember::on_work(const View& view, const WorkFinished& work, Outbox
 
 void HierarchyMember::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
+  // After a pause, messages can come before the overdue timer.
+  if (leads_ && view.now > lease_end_ && !message.body->as<HierarchyBeat>())
+    step_down(view, "its lease has run out", out);
   if (!team_.empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
   if (oversight_.heard(view, from, out) && from == manager_) out.cancel_timer({.name = kOrphan});
   if (from == manager_ && !message.body->as<HierarchyReleased>()) note_manager_contact(view.now);
   const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
                               HierarchyLoss, HierarchyReleased, HierarchyRecall, HierarchySteal, HierarchyNothing,
-                              HierarchyFinished, HierarchyRollCall, HierarchyAlarmQuery>(
+                              HierarchyFinished, HierarchyRollCall, HierarchyAlarmQuery, HierarchyCores>(
       *message.body, Overload{
                          [&](const HierarchyDelegate&) {
                            on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
@@ -187,6 +210,7 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
                          },
                          [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
                          [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
+                         [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
                          [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
                          [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
                          [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
@@ -199,7 +223,7 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
                          [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
                          [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
                      });
-  if (!known && elector(view.self)) hear_elector(view, message, out);
+  if (!known && !hear_data(view, message, out) && elector(view.self)) hear_elector(view, message, out);
 }
 
 void HierarchyMember::hear_elector(const View& view, const Message& message, Outbox& out) {

@@ -32,6 +32,7 @@ class HierarchyMember final : public Protocol {
  private:
   enum Timer : std::uint32_t { kRegister, kJoin, kBeat, kSilence, kOrphan, kLease, kBackoff, kElection };
   static constexpr std::uint32_t kRemoval = kElection + 2;  // after the two timers of Succession
+  static constexpr std::uint32_t kRootSearch = kRemoval + 1;
 
   // member.cpp
   void start(const View& view, Outbox& out);
@@ -40,9 +41,10 @@ class HierarchyMember final : public Protocol {
   void on_work(const View& view, const WorkFinished& work, Outbox& out);
   void hear(const View& view, const Message& message, Outbox& out);
   void hear_elector(const View& view, const Message& message, Outbox& out);
+  void start_without_state(const View& view, Outbox& out);
   void declare(Outbox& out) const;
 
-  // founding.cpp
+  // formation.cpp
   void on_profile(const View& view, AgentId from, const HierarchyProfile& profile, Outbox& out);
   void on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out);
   void registration_over(const View& view, Outbox& out);
@@ -51,12 +53,14 @@ class HierarchyMember final : public Protocol {
   std::vector<OrgNode> with_newcomer(std::vector<OrgNode> nodes, AgentId agent);
   void reorganise(const View& view, std::vector<OrgNode> nodes, std::string reason, AgentId about, Outbox& out);
   void reconsider(const View& view, Outbox& out);
+  void refill_roles(const View& view, Outbox& out);
   void ease(const View& view, Duration lag, Outbox& out);
   bool may_change(const View& view) const { return !changed_at_ || view.now - *changed_at_ >= options_.calm; }
   void enact(const View& view, std::vector<OrgNode> nodes, Outbox& out);
 
   // places.cpp
   void on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out);
+  void on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out);
   bool entitled(const View& view, AgentId from, const HierarchyCharter& charter) const;
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
@@ -91,7 +95,12 @@ class HierarchyMember final : public Protocol {
   std::vector<TaskName> held() const;
   Team new_team() const;
 
-  // care.cpp
+  // direct_data.cpp
+  void request_inputs(const HierarchyDelegate& order, Outbox& out) const;
+  bool hear_data(const View& view, const Message& message, Outbox& out);
+  void on_fetch(const View& view, AgentId from, const HierarchyFetch& fetch, Outbox& out);
+
+  // failure_handling.cpp
   void neighbours_changed(const View& view, Outbox& out);
   void set_beat(const View& view, Outbox& out);
   void beat(const View& view, Outbox& out);
@@ -139,6 +148,7 @@ class HierarchyMember final : public Protocol {
   const MemberOptions options_;
   const Profile profile_;
   const Duration transit_;  ///< the largest one-way latency between members
+  const std::unique_ptr<Scheduler> scheduler_;
 
   // Its place.
   Epoch known_;  ///< the highest epoch that it has obeyed or heard of from a root
@@ -161,7 +171,8 @@ class HierarchyMember final : public Protocol {
   Team team_;
   Exchange exchange_;
   Labour labour_;
-  std::map<std::uint64_t, TaskName> results_sent_;  ///< by transfer: those that are on their way
+  std::map<std::uint64_t, TaskName> results_sent_;                   ///< by transfer: those that are on their way
+  std::map<std::uint64_t, std::pair<AgentId, TaskName>> data_sent_;  ///< likewise, to other workers
   std::uint64_t results_ = 0;
 
   // Care and discipline.
@@ -185,9 +196,11 @@ class HierarchyMember final : public Protocol {
   // The root's.
   bool leads_ = false;
   std::map<AgentId, Time> echoes_;  ///< by elector: the latest beat of this root that it confirms
+  Time lease_end_ = kFarFuture;
   bool registered_ = false;         ///< time for profiles is over
   std::set<AgentId> newcomers_;     ///< they have come since, and get a place soon
   std::set<AgentId> waiting_;       ///< for whom there is no room
+  std::set<AgentId> declined_;      ///< for whom there is no role, and of whom that has been said
   std::optional<Time> changed_at_;  ///< the last change that was not forced
   /// Members that are known to have had a place. They ask for a new one without a roll call.
   std::set<AgentId> once_placed_;

@@ -53,6 +53,15 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
   take_place(view, from, charter.epoch, charter.nodes, charter.peers, out);
 }
 
+void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out) {
+  const auto* enclosed = envelope.body ? envelope.body->as<HierarchyCharter>() : nullptr;
+  if (!enclosed || enclosed->nodes.size() != envelope.cores.size()) return;
+  HierarchyCharter charter = *enclosed;
+  for (std::size_t i = 0; i < charter.nodes.size(); i++)
+    charter.nodes[i].cores = std::clamp(envelope.cores[i], 1u, kCoresMax);
+  on_charter(view, from, charter, out);
+}
+
 /// Whether the elector whose term it is has appointed the sender for it.
 bool HierarchyMember::entitled(const View& view, AgentId from, const HierarchyCharter& charter) const {
   const AppointmentPtr& manager = charter.manager;
@@ -78,7 +87,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   for (const OrderPtr& order : exchange_.reset(std::move(peers))) team_.enqueue(order);
   if (team_.empty() && manager != kNobody) keep_one_window();
   if (!team_.empty())  // a root that began a job alone has taken all of it
-    for (const OrderPtr& order : labour_.shed(options_.window)) team_.enqueue(order);
+    for (const OrderPtr& order : labour_.shed(std::size_t{options_.window} * labour_.cores())) team_.enqueue(order);
   labour_.renew(manager, epoch);
   out.emit(MemberJoined{.epoch = epoch,
                         .position = nodes_[0].position,
@@ -99,7 +108,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
 /// notices from its answer and gives to others.
 void HierarchyMember::keep_one_window() {
   std::vector<OrderPtr> orders = team_.give_away_all();
-  orders.resize(std::min<std::size_t>(orders.size(), options_.window));
+  orders.resize(std::min<std::size_t>(orders.size(), std::size_t{options_.window} * labour_.cores()));
   for (const OrderPtr& order : orders) team_.enqueue(order);
 }
 
@@ -129,7 +138,12 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
     charter.peers = leaders_of(branches_);
     std::erase(charter.peers, branch[0].holder);
   }
-  out.send(branch[0].holder, share(std::move(charter)));
+  if (std::all_of(branch.begin(), branch.end(), [](const OrgNode& node) { return node.cores == 1; }))
+    return out.send(branch[0].holder, share(std::move(charter)));
+  HierarchyCores envelope;
+  for (const OrgNode& node : branch) envelope.cores.push_back(node.cores);
+  envelope.body = share(std::move(charter));
+  out.send(branch[0].holder, share(std::move(envelope)));
 }
 
 void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out) {
@@ -151,6 +165,8 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
     if (team_.members() == nodes_.size())
       for (const OrgNode& node : nodes_) once_placed_.insert(node.holder);
     out.emit(StructureReady{.epoch = known_, .members = team_.members()});
+    refill_roles(view, out);
+    if (!ready_) return;
     office_.begin_jobs(view, known_, nodes_, team_, out);
     close_jobs(view, out);
     return give_out(view, out);

@@ -3,6 +3,8 @@
 //   order     a subordinate's heartbeat does not list the task, although the order has had time to arrive
 //   charter   the subordinate has not joined, and is silent or its answer was lost
 //   loan      the peer has not returned a result
+//   locate    a task still lacks an input from another worker
+//   recall    heartbeats go on listing a task that is settled (failure_handling.cpp)
 //   profile   the member has lost its place, or the root lacks the profile and asks for it in a roll call
 //
 // The time that messages wait at the member's own link is added to every deadline, and a congested member sends
@@ -31,6 +33,8 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   if (beats_ < kBeatsPerRetry) return;
   beats_ = 0;
   if (homeless_) declare(out);
+  if (options_.data == DataPath::direct)
+    for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
   if (leads_ && registered_) call_roll(view, out);
 }
 

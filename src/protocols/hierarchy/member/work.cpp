@@ -10,7 +10,8 @@ namespace conclave {
 
 Team HierarchyMember::new_team() const {
   // With a limit on time nobody is recalled, so that who only claims to work is found by it.
-  return Team({options_.window, options_.latency, bandwidth_of(options_), options_.task_timeout.count() == 0},
+  return Team({options_.window, options_.latency, bandwidth_of(options_), options_.task_timeout.count() == 0,
+               options_.data == DataPath::direct, scheduler_->chooses() ? scheduler_.get() : nullptr},
               kOrderSent);
 }
 
@@ -37,10 +38,13 @@ void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& o
 
 void HierarchyMember::do_myself(const View& view, const OrderPtr& order, Outbox& out) {
   if (const ResultPtr done = labour_.done(order->name)) return report(view, done, out);
-  if (!(order->epoch < place_epoch_)) return void(labour_.take(view, manager_, order, out));
-  HierarchyDelegate anew = *order;
-  anew.epoch = place_epoch_;
-  labour_.take(view, manager_, share(std::move(anew)), out);
+  OrderPtr current = order;
+  if (order->epoch < place_epoch_) {
+    HierarchyDelegate anew = *order;
+    anew.epoch = place_epoch_;
+    current = share(std::move(anew));
+  }
+  if (labour_.take(view, manager_, current, out)) request_inputs(*current, out);
 }
 
 void HierarchyMember::give_out(const View& view, Outbox& out) {
@@ -64,7 +68,8 @@ void HierarchyMember::on_recall(const View& view, AgentId from, const HierarchyR
   if (from != manager_) return;
   for (const TaskName name : recall.names) {
     if (const ResultPtr effort = labour_.drop(view, name, out)) out.send(manager_, effort);
-    team_.recall(view, name, out);
+    team_.recall(view, name, out, place_epoch_);
+    exchange_.forget(name);
   }
 }
 
@@ -95,8 +100,10 @@ void HierarchyMember::on_effort(const View& view, AgentId from, const ResultPtr&
 
 /// Those who cannot do what they work at get other work, if there is any for them.
 void HierarchyMember::move_unfit(const View& view, Outbox& out) {
-  for (const AgentId agent : office_.take_unfit())
+  for (const AgentId agent : office_.take_unfit()) {
+    declined_.insert(agent);  // AbilityObserved has said why it may stay outside
     reorganise(view, with_newcomer(without(nodes_, agent), agent), "somebody cannot do what it works at", agent, out);
+  }
 }
 
 /// A result is its worker's own, and true: whoever passes on what is not, lies or has not looked.

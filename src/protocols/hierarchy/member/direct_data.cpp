@@ -1,0 +1,51 @@
+// Large results that go from worker to worker (data_messages.hpp). A worker asks for the inputs of a task as soon as it
+// has the order, and again with the other periodic retransmissions. Meanwhile it computes its other tasks.
+
+#include <algorithm>
+
+#include "protocols/hierarchy/member/member.hpp"
+
+namespace conclave {
+
+void HierarchyMember::request_inputs(const HierarchyDelegate& order, Outbox& out) const {
+  HierarchyLocate locate;
+  locate.name = order.name;
+  locate.inputs = labour_.missing_inputs(order);
+  if (placed() && !locate.inputs.empty()) out.send(succession_.owner(place_epoch_), share(std::move(locate)));
+}
+
+/// False if the message is of another kind.
+bool HierarchyMember::hear_data(const View& view, const Message& message, Outbox& out) {
+  const AgentId from = message.from;
+  if (options_.data != DataPath::direct || !view.peers.contains(from)) return false;
+  return dispatch<HierarchyLocate, HierarchyFetch, HierarchyData, HierarchyDataLost>(
+      *message.body, Overload{
+                         [&](const HierarchyLocate& locate) {
+                           if (!rooted() || new_term_) return;  // the results of the last term are still coming in
+                           office_.locate(view, known_, from, locate, team_, out);
+                           give_out(view, out);
+                         },
+                         [&](const HierarchyFetch& fetch) { on_fetch(view, from, fetch, out); },
+                         [&](const HierarchyData& data) { labour_.receive(view, data.name, out); },
+                         [&](const HierarchyDataLost& lost) { office_.forget_result(from, lost.name); },
+                     });
+}
+
+void HierarchyMember::on_fetch(const View& view, AgentId from, const HierarchyFetch& fetch, Outbox& out) {
+  if (!elector(from) || !view.peers.contains(fetch.to) || fetch.bytes > kResultBytesMax) return;
+  if (!labour_.done(fetch.name)) {
+    HierarchyDataLost lost;
+    lost.name = fetch.name;
+    return out.send(from, share(std::move(lost)));
+  }
+  const std::pair wanted(fetch.to, fetch.name);
+  if (std::any_of(data_sent_.begin(), data_sent_.end(), [&](const auto& sent) { return sent.second == wanted; }))
+    return;
+  HierarchyData data;
+  data.name = fetch.name;
+  data.content = payload(fetch.bytes);
+  if (send_data(fetch.to, share(std::move(data)), fetch.bytes, {.name = kDataSent, .id = results_ + 1}, out))
+    data_sent_[++results_] = wanted;
+}
+
+}  // namespace conclave

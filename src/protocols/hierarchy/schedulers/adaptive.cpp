@@ -1,0 +1,36 @@
+// The default scheduler: online earliest finish time, or a static HEFT schedule if that is predicted to end earlier.
+
+#include "protocols/hierarchy/heft.hpp"
+#include "words/hierarchy/scheduler.hpp"
+
+namespace conclave {
+namespace {
+
+class AdaptiveScheduler final : public Scheduler {
+ public:
+  struct Options {
+    std::uint64_t plan_up_to = kPlannedMost;
+    static const ParamTable& params() {
+      static const auto table = Params<Options>().add(
+          "plan_up_to", &Options::plan_up_to, "largest product of tasks and members for which it computes a schedule");
+      return table;
+    }
+  };
+  AdaptiveScheduler(const Options& options, const Deployment&) : plan_up_to_(options.plan_up_to) {}
+
+  JobSchedule plan(const SchedulingProblem& problem) override { return tentative_heft(problem, plan_up_to_); }
+
+ private:
+  const std::uint64_t plan_up_to_;
+};
+
+const bool registered = SchedulerCatalog::add<AdaptiveScheduler>(
+    {.name = "adaptive",
+     .family = "hierarchy",
+     .summary = "earliest finish time, or a HEFT schedule if that is predicted to be faster",
+     .about = "This is the default. The root computes a HEFT schedule only if all estimates are exact and the job is "
+              "small enough.",
+     .example = "hierarchy_member: { scheduler: { adaptive: { plan_up_to: 1000000 } } }"});
+
+}  // namespace
+}  // namespace conclave

@@ -1,0 +1,129 @@
+// Task schedulers: the component that decides in which order the tasks of a hierarchy run, and on which workers.
+//
+// A scheduler has two hooks, and overrides one or both:
+//
+//   plan()     at the root, once before a job starts: priorities, and optionally a static schedule
+//   choose()   at each manager, for each ready task that has no planned worker: an online decision
+//
+// Failure handling, retransmission and speculative re-execution stay with the hierarchy. Every member has its own
+// instance. The inputs are plain data and contain only estimates, never the actual work of a task.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/component.hpp"
+#include "core/ids.hpp"
+#include "core/time.hpp"
+#include "core/units.hpp"
+
+namespace conclave {
+
+struct SchedulingTask {
+  std::uint64_t flops = 0;           ///< estimated work
+  std::uint32_t uncertainty = 0;     ///< of that estimate, in thousandths
+  std::uint32_t kind = 0;            ///< index of the required role; UINT32_MAX if any worker may do the task
+  std::uint64_t bytes = 0;           ///< size of its result
+  std::vector<std::uint32_t> after;  ///< predecessors, all with a lower index
+  std::vector<std::uint64_t> takes;  ///< bytes that it needs from each predecessor
+  std::string name;
+};
+
+struct SchedulingWorker {
+  AgentId agent = kNobody;
+  std::uint64_t speed = 1;           ///< operations per second of one core
+  std::uint32_t cores = 1;           ///< tasks that it runs at once
+  std::uint32_t machine = 0;         ///< workers with the same number share a host; 0: not shared
+  std::uint32_t skills = 0;          ///< bit k is set if it holds the role for tasks of kind k
+  std::vector<std::uint32_t> paces;  ///< by kind: thousandths of `speed` that it reaches; empty if always 1000
+};
+
+/// A job, and the organisation that will execute it.
+struct SchedulingProblem {
+  std::uint64_t job = 0;
+  std::vector<SchedulingTask> tasks;
+  std::vector<SchedulingWorker> workers;  ///< never empty in a call of plan()
+  std::uint32_t members = 0;              ///< workers and managers
+  Duration latency{};                     ///< one-way, between two members
+  Duration message_cost{};
+  Bandwidth bandwidth{1'000'000'000};
+  bool direct_data = false;  ///< large results go from worker to worker instead of through the root
+
+  /// True if the worker holds the task's role, or if the task needs none.
+  bool qualified(std::size_t task, std::size_t worker) const;
+  /// The estimated computation time. Both arguments are indices.
+  Duration duration(std::size_t task, std::size_t worker) const;
+  /// The estimated time from the end of a task until its successor can start on another host with `bytes` of its
+  /// result.
+  Duration communication(std::uint64_t bytes) const;
+};
+
+struct JobSchedule {
+  /// By task: ready tasks with a higher priority go first, also across jobs. If empty, the upward ranks in nanoseconds.
+  std::vector<std::uint64_t> priorities{};
+  /// By task: its worker, or kNobody to decide online. If empty, all are decided online. A task is also decided online
+  /// if its worker fails, lacks the role, or turns out much slower or faster than declared.
+  std::vector<AgentId> workers{};
+  /// Use `workers` only if the root predicts an earlier end with them than without.
+  bool only_if_faster = false;
+};
+
+/// A task whose predecessors are complete.
+struct ReadyTask {
+  std::uint64_t job = 0;
+  std::uint32_t task = 0;
+  std::uint64_t flops = 0;
+  std::uint32_t kind = 0;
+  std::uint64_t priority = 0;
+  Time now;
+};
+
+/// A worker below the deciding manager that may do the task, and whose branch has room for it.
+struct WorkerCandidate {
+  AgentId agent = kNobody;
+  std::uint32_t tasks = 0;  ///< that this manager has assigned to it and that have not ended
+  Time start;               ///< estimated: a core is free and the input has arrived
+  Time finish;              ///< estimated
+};
+
+class Scheduler {
+ public:
+  virtual ~Scheduler() = default;
+
+  /// A list of the wrong length, or an agent that is no worker, ends the run with a UserError.
+  virtual JobSchedule plan(const SchedulingProblem&) { return {}; }
+
+  /// True if managers should call choose(). Otherwise they pick the earliest finish time from an index, without listing
+  /// the candidates. Must not change during a run.
+  virtual bool chooses() const { return false; }
+  /// Returns an index into `candidates`, which is not empty and is sorted by agent. An invalid index ends the run with
+  /// a UserError. In a tree, each manager on the way down chooses again within its own branch.
+  virtual std::size_t choose(const ReadyTask&, const std::vector<WorkerCandidate>& /*candidates*/) { return 0; }
+};
+
+struct SchedulerKind {
+  static constexpr std::string_view kName = "scheduler";
+  using Product = Scheduler;
+  using Context = Deployment;
+};
+using SchedulerCatalog = Catalog<SchedulerKind>;
+extern template class Catalog<SchedulerKind>;
+
+/// A scheduler as a scenario writes it: `heft`, or `heft: { insertion: false }`.
+struct SchedulerChoice {
+  SchedulerCatalog::Chosen chosen;
+};
+
+template <>
+struct ParamType<SchedulerChoice> {
+  static std::string name();
+  static std::string schema();
+  static std::optional<SchedulerChoice> read(const Value& value, Diagnostics& diagnostics);
+  static Value write(const SchedulerChoice& choice);
+};
+
+}  // namespace conclave
