@@ -59,7 +59,7 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
     if (has_family(scenario, source.family)) options.observers.push_back(sources.emplace_back(source.make()).get());
 
   std::optional<TimeSeries> series;
-  if (scenario.over_time) options.observers.push_back(&series.emplace(*scenario.over_time, scenario.roster));
+  if (scenario.over_time) options.observers.push_back(&series.emplace(*scenario.over_time, facts));
 
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;

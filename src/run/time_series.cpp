@@ -96,8 +96,21 @@ OrderedJson WorkSeries::value(Time until) const {
           {"steps", std::move(list)}};
 }
 
+TimeSeries::TimeSeries(const OverTimeSection& steps, const RunFacts& facts) : steps_(steps), roster_(facts.roster) {
+  for (const MakeWorkSource make : work_sources()) sources_.push_back(make(facts));
+}
+
+EventKinds TimeSeries::interests() const {
+  EventKinds kinds{EventKind::emitted};
+  for (const auto& source : sources_) kinds = kinds | source->interests();
+  return kinds;
+}
+
 void TimeSeries::observe(const Event& event) {
   now_ = event.time;
+  for (const auto& source : sources_)
+    if (source->interests().contains(event.kind) && source->observe(event, *this)) last_ = now_;
+  if (event.kind != EventKind::emitted) return;
   for (const WorkTracker track : work_trackers())
     if (track(event, roster_, *this)) last_ = now_;
 }

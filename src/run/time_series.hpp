@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <string_view>
 #include <vector>
@@ -11,6 +12,7 @@
 #include "core/checker.hpp"
 #include "core/duration_histogram.hpp"
 #include "core/reporting.hpp"
+#include "core/work_source.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -57,9 +59,9 @@ class WorkSeries {
 
 class TimeSeries final : public Observer, private WorkLog {
  public:
-  TimeSeries(const OverTimeSection& steps, const Roster& roster) : steps_(steps), roster_(roster) {}
+  TimeSeries(const OverTimeSection& steps, const RunFacts& facts);
 
-  EventKinds interests() const override { return {EventKind::emitted}; }
+  EventKinds interests() const override;
   void observe(const Event& event) override;
 
   /// An object for each kind of work that there was. It covers the steps until all work was done, or the run
@@ -74,6 +76,7 @@ class TimeSeries final : public Observer, private WorkLog {
 
   const OverTimeSection steps_;
   const Roster& roster_;
+  std::vector<std::unique_ptr<WorkSource>> sources_;
   std::map<std::string_view, WorkSeries> work_;
   Time now_ = kStartOfRun;   ///< of the event that is being observed
   Time last_ = kStartOfRun;  ///< of the last event about work

@@ -37,6 +37,18 @@ ClientRequestPtr Service::find(const Digest& digest) const {
   return arrival == arrival_of_.end() ? nullptr : queue_.at(arrival->second);
 }
 
+ClientRequestPtr Service::find(const RequestName& name) const {
+  const auto known = sessions_.find(ClientSession::of(name.first, name.second));
+  if (known == sessions_.end() || !known->second.arrival) return nullptr;
+  const ClientRequestPtr& request = queue_.at(*known->second.arrival);
+  return request->number == name.second ? request : nullptr;
+}
+
+bool Service::lacks(const RequestName& name) const {
+  const auto known = sessions_.find(ClientSession::of(name.first, name.second));
+  return known == sessions_.end() || news(known->second, ClientRequest{.client = name.first, .number = name.second});
+}
+
 void Service::reply(AgentId to, const std::shared_ptr<const ClientReply>& reply, Outbox& out) const {
   if (reply_bytes_ == 0) return out.send(to, reply);
   out.send(to, share(ClientAnswer{.reply = reply, .content = {reply_bytes_}}));

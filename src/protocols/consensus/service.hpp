@@ -73,6 +73,10 @@ class Service {
   bool waits(const ClientRequestPtr& request) const;
   /// The waiting request with this digest, or nullptr.
   ClientRequestPtr find(const Digest& digest) const;
+  /// The waiting request of this name, or nullptr.
+  ClientRequestPtr find(const RequestName& name) const;
+  /// True if neither this request nor a later one of its session waits or has been executed.
+  bool lacks(const RequestName& name) const;
   /// When the request that has waited longest arrived, as a count of arrivals; nothing if none waits.
   std::optional<std::uint64_t> oldest_arrival() const {
     return queue_.empty() ? std::nullopt : std::optional(queue_.begin()->first);

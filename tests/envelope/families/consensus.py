@@ -35,13 +35,44 @@ REQUESTS = 20
 VOTE_BYTES = 300
 
 
+def may_lose_state(protocol: Protocol, n: int) -> int:
+    """Replicas that can lose their state without risk. Two of Raft's majorities share two replicas only if n is even."""
+    return (n - 1) // 3 if protocol.byzantine else 1 - n % 2
+
+
+def add_lost_state(draft: Draft, most: int) -> None:
+    """Turns permanent crashes into restarts without state."""
+    for fault in [fault for fault in draft.faults if fault.get("behaviour") == "crash"][:most]:
+        length = draft.random.choice([0.3, 4])
+        fault.update(behaviour="crash_recover", lasts=duration(length), state="lost")
+        draft.features.add("lost state")
+        draft.longest_fault = max(draft.longest_fault, length)
+
+
+def add_long_absence(draft: Draft, protocol: Protocol, n: int, tolerated: int, workload_for: float) -> None:
+    """One replica misses more than its peers keep. Then so many others crash that no quorum is left without it."""
+    draft.groups[0][protocol.name] = {"checkpoint": 2, "window": 16} if protocol.name == "pbft" else {"history": 2}
+    absent, *crashed = draft.random.sample(range(n), 1 + tolerated)
+    state = draft.random.choice(["kept", "lost"]) if may_lose_state(protocol, n) else "kept"
+    draft.faults.append({"behaviour": "crash_recover", "agents": f"replica[{absent}]", "at": duration(0.05 * workload_for),
+                         "until": duration(0.7 * workload_for), "state": state})
+    draft.faults += [{"behaviour": "crash", "agents": f"replica[{rank}]", "at": duration(0.8 * workload_for)} for rank in crashed]
+    draft.faulty.update(crashed)
+    draft.features.add("long absence")
+    draft.healed = max(draft.healed, 0.8 * workload_for)
+    draft.longest_fault = max(draft.longest_fault, 0.65 * workload_for)
+
+
 def generate(draft: Draft) -> Case:
     protocol = draft.random.choice(PROTOCOLS)
     layers = draft.random.choice(LAYERS)
-    n = draft.random.choice([4, 4, 7, 10] if layers else [4, 7, 16, 31])
+    long_absence = draft.seed % 8 == 0
+    n = draft.random.choice([4, 7] if long_absence else [4, 4, 7, 10] if layers else [4, 7, 16, 31])
     clients = draft.random.choice([1, 1, 3])
     payload = draft.payload([100, 10_000, 500_000], n * clients)
     every = max(0.01, draft.interval(clients * n * (payload + 6 * VOTE_BYTES), 4 * clients * n, 4 * clients * n))
+    if long_absence:  # a slot for each request, and time for a new leader
+        every = max(every, 10 * draft.network.delay, 0.5)
     outstanding = draft.random.choice([1, 8])
     draft.add_group("replica", n, [*layers, protocol.name])
     draft.add_group("client", clients, [*layers, "consensus_client"], consensus_client={"outstanding": outstanding},
@@ -49,7 +80,13 @@ def generate(draft: Draft) -> Case:
     busy_for = REQUESTS * max(every, 8 * draft.network.delay / outstanding)
     # Each faulty leader in a row doubles the view timeout, so more than three of them would need a much longer run.
     tolerated = min(3, (n - 1) // (3 if protocol.byzantine else 2))
-    add_faults(draft, FaultModel("replica", n, tolerated, protocol.byzantine), busy_for)
+    if long_absence:
+        add_faults(draft, FaultModel("replica", n, 0, interruptions=False), busy_for)
+        add_long_absence(draft, protocol, n, tolerated, REQUESTS * every)
+    else:
+        add_faults(draft, FaultModel("replica", n, tolerated, protocol.byzantine), busy_for)
+    if draft.seed % 8 in (4, 6):
+        add_lost_state(draft, may_lose_state(protocol, n))
     # A faulty leader may cost every request a timeout. After a long fault, timers have backed off to about its length.
     stop_at = draft.healed + 2 * draft.longest_fault + (10 if draft.faulty else 4) * busy_for + (180 if draft.faulty else 60)
 

@@ -27,7 +27,7 @@
 //   hotstuff.cpp   propose, vote, certify, lock, commit: algorithm 4
 //   options.cpp    the options, and the defaults that follow from the deployment
 //   views.cpp      who waits for a view and who gives it up: algorithm 5, with pacemaker.hpp
-//   recovery.cpp   requests and blocks that a replica lacks
+//   recovery.cpp   requests, blocks and state that a replica lacks
 //   retransmission.cpp   proposals and votes that the network has lost
 //   evidence.cpp   what proves that somebody lies
 //
@@ -75,14 +75,21 @@ HotStuff::HotStuff(const Options& options, const Deployment& deployment)
       tree_(options.history),
       pacemaker_({options.reign, options.leaders}, n_, options.timeout, options.timeout_max),
       votes_(n_),
-      service_(options.reply) {}
+      service_(options.reply),
+      transfer_({f_, options.history, options.state, {kTransferTimer}}, pacing_, deployment) {}
 
 void HotStuff::step(const View& view, const Input& input, Outbox& out) {
   match(
-      input, [&](const Start&) { announce_view(view, out); }, [&](const Message& message) { hear(view, message, out); },
+      input,
+      [&](const Start&) {
+        announce_view(view, out);
+        if (view.now > kStartOfRun) rejoin(view, out);
+      },
+      [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) {
         if (timer.key.name == kFetchTimer) return ask_next(view, out);
         if (timer.key.name == kResendTimer) return resend(view, out);
+        if (timer.key.name == kTransferTimer) return transfer_.on_timer(view, tree_.root().height, out);
         if (timer.key.name == kAwaitTimer)
           return awaited_ ? fetch(awaited_->proposal().name(), awaited_->from(), out) : void();
         timer_running_ = false;
@@ -92,6 +99,8 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         timer_running_ = false;
         fetch_.reset();
         awaited_.reset();
+        transfer_.restart();
+        rejoin(view, out);
       });
   while (leads_with_work(view)) propose(view, out);
   for (const Effect& answer : answers_.effects()) out.put(answer);  // clients can wait, the next view cannot
@@ -105,8 +114,8 @@ void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
   }
   const AgentId from = message.from;
   if (!view.peers.contains(from)) return;
-  dispatch<HotStuffVote, HotStuffProposal, HotStuffShortProposal, HotStuffNewView, HotStuffFetch, HotStuffBlocks,
-           HotStuffStatus>(
+  const bool handled = dispatch<HotStuffVote, HotStuffProposal, HotStuffShortProposal, HotStuffNewView, HotStuffFetch,
+                                HotStuffBlocks, HotStuffStatus, HotStuffRejoin>(
       *message.body, Overload{
                          [&](const HotStuffVote&) {
                            on_vote(view, from, std::static_pointer_cast<const HotStuffVote>(message.body), out);
@@ -120,7 +129,12 @@ void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
                          [&](const HotStuffFetch& fetch) { on_fetch(view, from, fetch, out); },
                          [&](const HotStuffBlocks& answer) { on_blocks(view, from, answer, out); },
                          [&](const HotStuffStatus& status) { on_status(view, from, status, out); },
+                         [&](const HotStuffRejoin& asked) { on_rejoin(view, from, asked, out); },
                      });
+  if (handled) return;
+  relay_.hear(view, message, service_, pacing_, out);
+  if (const auto snapshot = transfer_.hear(view, message, tree_.root().height, out))
+    install(view, *snapshot, from, out);
 }
 
 void HotStuff::on_request(const View& view, const ClientRequestPtr& request, Outbox& out) {
@@ -166,7 +180,7 @@ void HotStuff::on_proposal(const View& view, AgentId from, const HotStuffProposa
   enter_after(view, proposal.after, out);
   if (block->view != pacemaker_.view()) return;
   if (tree_.find(block->justify->block)) return accept(view, name, block, out);
-  orphan_ = block;  // learn() has asked for its ancestors
+  keep_orphan(block);  // learn() has asked for its ancestors
 }
 
 void HotStuff::accept(const View& view, const BlockName& name, const HotStuffBlockPtr& block, Outbox& out) {
@@ -275,6 +289,7 @@ void HotStuff::commit(const View& view, const BlockName& name, std::uint64_t kno
   for (const HotStuffBlockPtr& block : tree_.commit(name)) {
     out.put(Emit{block->decided()});
     service_.execute(view, block->view, block->height, block->name().digest, block->batch->requests, answers_);
+    transfer_.executed(block->height, block->view, block->name().digest, service_);
     if (!block->batch->requests.empty()) untold_ = known_by;
   }
   pacemaker_.progressed();

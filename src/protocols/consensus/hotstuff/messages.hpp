@@ -258,6 +258,13 @@ struct HotStuffStatus : RecordOf<HotStuffStatus> {
   }
 };
 
+/// The sender has been down and asks where the others are.
+struct HotStuffRejoin : RecordOf<HotStuffRejoin> {
+  static constexpr std::string_view kName = "hotstuff_rejoin";
+  std::uint64_t view = 0;
+  static void fields(auto& self, auto& field) { field("view", self.view); }
+};
+
 /// The sender lacks a block, and its ancestors above a height.
 struct HotStuffFetch : RecordOf<HotStuffFetch> {
   static constexpr std::string_view kName = "hotstuff_fetch";

@@ -42,7 +42,11 @@ const ParamTable& HotStuffOptions::params() {
           .add("retransmit", &Options::retransmit,
                "`paced`: few replicas attach a large request to their timeouts, answers to fetches have a byte limit, "
                "and a congested replica sends no blocks. `eager`: no such limits, which can cause a retry storm")
-          .add("history", &Options::history, "number of committed blocks kept for replicas that have fallen behind")
+          .add("history", &Options::history,
+               "number of committed blocks kept for replicas that have fallen behind; one that lacks more gets a "
+               "snapshot of the state")
+          .add("state", &Options::state, std::string(kStateSizeMeaning),
+               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}})
           .add("context", &Options::context,
                "external validity predicate that every request must satisfy: a component of kind context")
           .add("proposals", &Options::proposals,

@@ -41,6 +41,7 @@ struct HotStuffOptions {
   std::optional<ByteCount> batch_bytes;
   RetransmitMode retransmit = RetransmitMode::paced;
   std::optional<Duration> resend;
+  ByteCount state;
   static const ParamTable& params();
 };
 

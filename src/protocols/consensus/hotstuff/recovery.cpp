@@ -1,4 +1,5 @@
-// What a replica lacks: requests that a short proposal names, and blocks that a certificate names.
+// What a replica lacks: requests that a short proposal names, blocks that a certificate names, and the
+// state if its peers have discarded those blocks (state_transfer.hpp).
 
 #include <algorithm>
 #include <utility>
@@ -11,6 +12,8 @@ namespace {
 
 /// Blocks in one answer to a replica that has fallen behind.
 constexpr std::size_t kBlocksPerAnswer = 64;
+/// Proposals that are kept while their ancestors are being fetched.
+constexpr std::size_t kOrphansMax = 128;
 
 /// True if an answer with this many bytes takes no more blocks.
 bool fills_answer(std::uint64_t bytes, const RetransmitPacing& pacing) {
@@ -67,6 +70,7 @@ void HotStuff::ask_next(const View& view, Outbox& out) {
 
 /// Somebody else lacks a block.
 void HotStuff::on_fetch(const View& view, AgentId from, const HotStuffFetch& fetch, Outbox& out) const {
+  if (tree_.has_discarded(fetch.above)) transfer_.refer(from, out);
   HotStuffBlocks answer;
   // An empty answer makes the requester ask the next peer at once.
   if (!pacing_.congested(view)) answer.blocks = tree_.serve(fetch.block, fetch.above, kBlocksPerAnswer);
@@ -104,6 +108,7 @@ void HotStuff::on_blocks(const View& view, AgentId from, const HotStuffBlocks& a
   }
   fetch_.reset();
   out.cancel_timer({kFetchTimer});
+  const HotStuffBlockPtr orphan = adopt_orphans(view, from, out);
   update(view, *high_, from, out);
   // The certificate in a proposal binds who votes for it, also where its block has only come now.
   const auto vote_for = [&](const HotStuffBlockPtr& block) {
@@ -114,8 +119,48 @@ void HotStuff::on_blocks(const View& view, AgentId from, const HotStuffBlocks& a
     awaited_.reset();
     if (fetched->view == pacemaker_.view()) vote_for(fetched);
   }
-  const HotStuffBlockPtr orphan = std::exchange(orphan_, nullptr);
-  if (orphan && orphan->view == pacemaker_.view() && tree_.find(orphan->justify->block)) vote_for(orphan);
+  if (orphan && tree_.find(orphan->justify->block)) vote_for(orphan);
+}
+
+// A fetch takes as long as a view. A replica that kept only the latest proposal would always lack its parent, and would
+// never vote again under load.
+
+void HotStuff::keep_orphan(const HotStuffBlockPtr& block) {
+  if (!orphans_.empty() && orphans_.back()->view == block->view) return;
+  if (orphans_.size() == kOrphansMax) orphans_.erase(orphans_.begin());
+  orphans_.push_back(block);
+}
+
+/// Adds the proposals of past views to the tree, as if they had been fetched. Returns that of this view, or nullptr.
+HotStuffBlockPtr HotStuff::adopt_orphans(const View& view, AgentId from, Outbox& out) {
+  HotStuffBlockPtr current;
+  for (const HotStuffBlockPtr& block : std::exchange(orphans_, {})) {
+    if (!tree_.find(block->justify->block)) {
+      if (block->height > tree_.root().height + 1) orphans_.push_back(block);
+    } else if (block->view == pacemaker_.view()) {
+      current = block;
+    } else {
+      update(view, *block->justify, from, out);
+      tree_.insert(block->name(), block, high_->block);
+    }
+  }
+  return current;
+}
+
+/// Continues from a committed block above the root. Votes stay as they are, and the lock can only rise.
+void HotStuff::install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out) {
+  service_.restore(*snapshot.state);
+  tree_.reset({snapshot.height, snapshot.decision}, snapshot.view);
+  if (snapshot.view > locked_view_) {
+    locked_ = tree_.root();
+    locked_view_ = snapshot.view;
+  }
+  pacemaker_.progressed();
+  enter(view, snapshot.view + 1, nullptr, out);
+  awaited_.reset();
+  fetch_.reset();
+  out.cancel_timer({kFetchTimer});
+  update(view, *high_, from, out);
 }
 
 }  // namespace conclave

@@ -11,6 +11,7 @@
 #include "core/derivation.hpp"
 #include "core/protocol.hpp"
 #include "protocols/consensus/accusations.hpp"
+#include "protocols/consensus/announcements.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
 #include "protocols/consensus/hotstuff/options.hpp"
 #include "protocols/consensus/hotstuff/pacemaker.hpp"
@@ -18,6 +19,7 @@
 #include "protocols/consensus/hotstuff/tree.hpp"
 #include "protocols/consensus/hotstuff/votes.hpp"
 #include "protocols/consensus/service.hpp"
+#include "protocols/consensus/state_transfer.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
 
@@ -34,7 +36,7 @@ class HotStuff final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
-  enum Timer : std::uint32_t { kViewTimer, kFetchTimer, kAwaitTimer, kResendTimer };
+  enum Timer : std::uint32_t { kViewTimer, kFetchTimer, kAwaitTimer, kResendTimer, kTransferTimer };
 
   /// A block that is being asked for.
   struct Fetch {
@@ -75,7 +77,7 @@ class HotStuff final : public Protocol {
   void enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
   void announce_view(const View& view, Outbox& out) const;
   void enter_after(const View& view, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
-  ClientRequestPtr request_to_attach(const View& view);
+  ClientRequestPtr request_to_attach(const View& view, Outbox& out);
   void give_up(const View& view, Outbox& out);
   void on_new_view(const View& view, AgentId from, const HotStuffNewView& news, Outbox& out);
   void count_timeout(const View& view, AgentId from, const std::shared_ptr<const HotStuffTimeout>& timeout,
@@ -86,6 +88,8 @@ class HotStuff final : public Protocol {
   bool has_proposal(std::uint64_t number) const;
   void resend(const View& view, Outbox& out);
   void on_status(const View& view, AgentId from, const HotStuffStatus& status, Outbox& out);
+  void rejoin(const View& view, Outbox& out) const;
+  void on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) const;
 
   // recovery.cpp
   void on_short_proposal(const View& view, AgentId from, const std::shared_ptr<const HotStuffShortProposal>& proposal,
@@ -96,6 +100,9 @@ class HotStuff final : public Protocol {
   void ask_next(const View& view, Outbox& out);
   void on_fetch(const View& view, AgentId from, const HotStuffFetch& fetch, Outbox& out) const;
   void on_blocks(const View& view, AgentId from, const HotStuffBlocks& answer, Outbox& out);
+  void keep_orphan(const HotStuffBlockPtr& block);
+  HotStuffBlockPtr adopt_orphans(const View& view, AgentId from, Outbox& out);
+  void install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out);
 
   const std::uint32_t n_;
   const std::uint32_t f_;
@@ -137,9 +144,11 @@ class HotStuff final : public Protocol {
   // Those who are behind, and those who lie.
   std::optional<Fetch> fetch_;
   std::optional<HotStuffAwaited> awaited_;
-  HotStuffBlockPtr orphan_;                  ///< a proposal for the current view whose ancestors are being fetched
+  std::vector<HotStuffBlockPtr> orphans_;    ///< proposals whose ancestors are being fetched, by view
   std::vector<HotStuffBlockPtr> proposals_;  ///< by view
   Accusations accusations_;
+  StateTransfer transfer_;
+  RequestRelay relay_;
 };
 
 }  // namespace conclave

@@ -50,4 +50,18 @@ void HotStuff::on_status(const View& view, AgentId from, const HotStuffStatus& s
   recent_answers_.note(view, from, proposed_, sent_proposal_.bytes, pacing_);
 }
 
+// A replica that has been down may have missed the last votes before the group became idle. If it leads next, the next
+// request would wait for `resend`.
+
+void HotStuff::rejoin(const View& view, Outbox& out) const {
+  out.broadcast(view.peers, share(HotStuffRejoin{.view = pacemaker_.view()}));
+}
+
+void HotStuff::on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) const {
+  if (rejoin.view < pacemaker_.view())
+    out.send(from, share(HotStuffNewView{.view = pacemaker_.view(), .high = high_, .after = pacemaker_.after()}));
+  if (sent_vote_ && sent_vote_->view > high_->view && leader(view, sent_vote_->view + 1) == from)
+    out.send(from, sent_vote_);
+}
+
 }  // namespace conclave

@@ -62,13 +62,23 @@ std::vector<HotStuffBlockPtr> HotStuffTree::commit(const BlockName& name) {
 
 std::vector<HotStuffBlockPtr> HotStuffTree::serve(const BlockName& name, std::uint64_t above, std::size_t most) const {
   std::vector<HotStuffBlockPtr> blocks;
-  if (history_.empty() ? !find(name) : above + 1 < history_.front()->height) return blocks;
-  if (!find(name) && !remembers(name)) return blocks;
+  if (has_discarded(above) || (!find(name) && !remembers(name))) return blocks;
   for (const HotStuffBlockPtr& block : history_)
     if (block->height > above && block->height <= name.height && blocks.size() < most) blocks.push_back(block);
   for (const HotStuffBlockPtr& block : path(name))
     if (block->height > above && blocks.size() < most) blocks.push_back(block);
   return blocks;
+}
+
+bool HotStuffTree::has_discarded(std::uint64_t above) const {
+  return above < (history_.empty() ? root_.height : history_.front()->height - 1);
+}
+
+void HotStuffTree::reset(const BlockName& root, std::uint64_t view) {
+  root_ = root;
+  // Like the genesis block it has no content, and it is never sent.
+  blocks_ = {share(HotStuffBlock{.view = view, .height = root.height, .justify = genesis_certificate()})};
+  history_.clear();
 }
 
 bool HotStuffTree::remembers(const BlockName& name) const {

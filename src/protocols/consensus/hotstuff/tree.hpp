@@ -38,6 +38,10 @@ class HotStuffTree {
   std::vector<HotStuffBlockPtr> commit(const BlockName& name);
   /// The lowest blocks above a height that lead to `name`, at most `most`; empty if they are not all known.
   std::vector<HotStuffBlockPtr> serve(const BlockName& name, std::uint64_t above, std::size_t most) const;
+  /// True if the block after this height is committed and no longer kept.
+  bool has_discarded(std::uint64_t above) const;
+  /// Forgets all blocks and continues from a committed block of which only the name and the view are known.
+  void reset(const BlockName& root, std::uint64_t view);
 
  private:
   bool remembers(const BlockName& name) const;

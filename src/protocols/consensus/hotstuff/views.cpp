@@ -45,12 +45,13 @@ void HotStuff::enter_after(const View& view, const HotStuffTimeoutCertificatePtr
   enter(view, pacemaker_.after_timeout(after->view), after, out);
 }
 
-/// The request that goes with a timeout, or nullptr.
-ClientRequestPtr HotStuff::request_to_attach(const View& view) {
+/// The request that goes with a timeout, or nullptr. A large one is announced instead.
+ClientRequestPtr HotStuff::request_to_attach(const View& view, Outbox& out) {
   ClientRequestPtr request = service_.oldest();
   timeouts_sent_++;
-  if (request && pacing_.repeats(timeouts_sent_, request->bytes()) && pacing_.relays(view, request->bytes()))
-    return request;
+  if (!request || !pacing_.repeats(timeouts_sent_, request->bytes())) return nullptr;
+  if (!is_announced(request->bytes(), pacing_)) return pacing_.relays(view, request->bytes()) ? request : nullptr;
+  out.broadcast(view.peers, RequestRelay::notice(*request));
   return nullptr;
 }
 
@@ -63,7 +64,7 @@ void HotStuff::give_up(const View& view, Outbox& out) {
     timeouts_sent_ = 0;
     voted_ = std::max(voted_, number);  // the certificate that it tells of is the highest it will have voted on
   }
-  const ClientRequestPtr request = request_to_attach(view);
+  const ClientRequestPtr request = request_to_attach(view, out);
   out.broadcast(
       view.peers,
       share(HotStuffNewView{

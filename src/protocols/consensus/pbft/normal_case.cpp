@@ -42,7 +42,7 @@ void Pbft::on_request(const View& view, AgentId from, const ClientRequestPtr& re
 
 /// Proposes batches as long as there is room in the pipeline and between the watermarks.
 void Pbft::propose_waiting(const View& view, Outbox& out) {
-  if (!leads(view) || link_busy_) return;
+  if (!leads(view) || link_busy_ || recovering_) return;
   std::uint64_t queued = 0;  // bytes of this step's proposals
   while (proposed_ < executed_ + pipeline_ && proposed_ < low() + window_) {
     const std::size_t waiting = service_.waiting_since(cursor_, batch_most_);
@@ -91,6 +91,7 @@ void Pbft::on_pre_prepare(const View& view, AgentId from, const RecordPtr& body,
   if (!message.proposal || !message.batch || !message.batch->complete()) return;
   const PbftProposalPtr& proposal = message.proposal;
   if (proposal->view > view_ || (proposal->view == view_ && !active_)) return hold(from, body, proposal->view);
+  if (proposal->view == view_ && leads(view) && recovering_) return relearn_proposal(view, from, body, out);
   if (proposal->view < view_ || leads(view)) return;
   const PbftSlot* slot = slot_at(proposal->sequence);
   if (slot && slot->proposal && slot->proposal->digest == proposal->digest) return;  // sent again

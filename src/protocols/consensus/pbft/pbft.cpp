@@ -74,7 +74,8 @@ Pbft::Pbft(const Options& options, const Deployment& deployment)
       path_(deployment.estimate.between(group_.replicas, group_.replicas)),
       pacing_(options.retransmit, options.resend, deployment, deployment.group),
       rotation_(n_),
-      service_(options.reply) {}
+      service_(options.reply),
+      recovering_(deployment.instance > 0) {}
 
 void Pbft::step(const View& view, const Input& input, Outbox& out) {
   match(
@@ -88,7 +89,11 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
           case kBatchTimer: batch_timer_ = false; batch_due_ = true;
         }
       },
-      [&](const Restarted&) { on_restart(view, out); });
+      [&](const Restarted&) { on_restart(view, out); },
+      [&](const Start&) {
+        recovering_ = recovering_ && view.now > kStartOfRun;  // a twin starts with the others
+        if (recovering_) tell_status(view, out);
+      });
   propose_waiting(view, out);
   keep_time(view, out);
 }
@@ -136,7 +141,8 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
 void Pbft::keep_time(const View& view, Outbox& out) {
   const auto awaited = !active_ ? awaited_ : leads(view) ? std::nullopt : service_.oldest_arrival();
   if (awaited != awaited_) await(view, awaited, out);
-  const bool idle = active_ && !target_ && !service_.waiting() && std::max(heard_most_, accepted_) <= executed_;
+  const bool idle =
+      active_ && !recovering_ && !target_ && !service_.waiting() && std::max(heard_most_, accepted_) <= executed_;
   if (idle == resending_) watch(!idle, view, out);
 }
 

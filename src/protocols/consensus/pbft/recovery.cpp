@@ -18,6 +18,9 @@
 // But where up to f replicas have executed a slot and want no more, others have given up and f are silent, the primary
 // can be the one that is missing to the f + 1 whom everybody follows.
 //
+// A replica that has lost its state asks at once, and again until the answers bring no progress. As the primary it
+// proposes nothing meanwhile, and takes back its own earlier proposals from the backups instead of contradicting them.
+//
 // A replica that has nothing left to do is silent. It wakes up when it hears of a slot that it has not executed; a
 // single liar cannot keep it awake, as it takes f + 1 replicas that speak of later slots to call it stuck.
 
@@ -47,6 +50,13 @@ void Pbft::note_heard(std::uint32_t rank, std::uint64_t sequence) {
 /// The resend timer has fired. If nothing has moved since it was set, asks for what is missing.
 void Pbft::resend(const View& view, Outbox& out) {
   resending_ = false;
+  // Under load there is always progress. The view, the checkpoint and a window of slots take this many answers at most.
+  const std::uint64_t rounds_max = 2 + window_ / kSlotsAgainMax;
+  if (recovering_ && std::pair(view_, executed_) != progress_ && recovery_rounds_++ < rounds_max) {
+    tell_status(view, out);
+  } else {
+    recovering_ = false;
+  }
   if (!stuck()) {
     heard_most_ = 0;  // lies, or all done
     return;
@@ -93,8 +103,17 @@ void Pbft::progressed(const View& view) {
 }
 
 bool Pbft::stuck() const {
-  if (!active_ || target_ || service_.waiting() || accepted_ > executed_) return true;
+  if (!active_ || recovering_ || target_ || service_.waiting() || accepted_ > executed_) return true;
   return heard_.reached() > executed_;
+}
+
+/// Requires a complete pre-prepare of this view, which this replica leads.
+void Pbft::relearn_proposal(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
+  const auto& message = static_cast<const PbftPrePrepare&>(*body);
+  const PbftSlot* slot = slot_at(message.proposal->sequence);
+  if (!slot || slot->proposal || !is_sound(view, from, body, out)) return;
+  proposed_ = std::max(proposed_, message.proposal->sequence);
+  accept(view, message.proposal, message.batch, out);
 }
 
 void Pbft::tell_status(const View& view, Outbox& out) {

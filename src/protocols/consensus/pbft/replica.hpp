@@ -175,6 +175,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void resend(const View& view, Outbox& out);
   void progressed(const View& view);
   bool stuck() const;
+  void relearn_proposal(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   void tell_status(const View& view, Outbox& out);
   void on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out);
   void send_view_again(const View& view, AgentId to, std::uint64_t attempt, Turn turn, ByteBudget& budget,
@@ -270,6 +271,8 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   std::uint64_t attempt_ = 0;                         ///< resends in a row without progress
   Time quiet_until_{};                                ///< no STATUS before: a large transfer is under way
   RecentAnswers answers_;
+  bool recovering_ = false;  ///< it has lost its state, and its peers still tell it of further slots
+  std::uint64_t recovery_rounds_ = 0;
 
   std::set<std::pair<AgentId, Offence>> accused_;  ///< each is accused of each offence once
 };

@@ -91,7 +91,7 @@ void Raft::lead(const View& view, Outbox& out) {
                      .group_first = view.peers.first,
                      .voters = votes_.words()});
   out.emit(ViewEntered{.view = term_, .leader = view.self});
-  followers_.assign(n_, RaftFollower{.next = log_.last_index() + 1, .heard = view.now});
+  followers_.assign(n_, RaftFollower{.next = log_.last_index() + 1, .heard = view.now, .succeeded = view.now});
   holders_.clear();
   appended_.clear();
   out.cancel_timer(kElection);

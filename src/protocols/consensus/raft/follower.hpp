@@ -24,6 +24,7 @@ struct RaftFollower {
   bool probing = true;
   bool answered = true;  ///< the last probe
   Time heard{};          ///< when it last answered
+  Time succeeded{};      ///< when it last accepted a message
 
   bool full(std::uint32_t window) const { return !probing && next > match + window; }
   bool wants_more(const RaftLog& log, std::uint32_t window) const {

@@ -1,10 +1,13 @@
 // A replica's log in Raft: entries counted from 1, each with the term of the leader that made it. If two logs hold an
 // entry with the same index and term, they are equal up to there (Log Matching, section 5.3): a replica accepts entries
 // only behind an entry that it has, so this follows by induction.
+//
+// Entries up to base() have been executed and discarded. Only the term of the last of them is kept.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
+#include <deque>
 #include <vector>
 
 #include "core/digest.hpp"
@@ -25,15 +28,19 @@ class RaftLog {
     Digest digest;  ///< of the request, or no_op_digest()
   };
 
-  std::uint64_t last_index() const { return slots_.size(); }
+  std::uint64_t base() const { return base_; }
+  std::uint64_t last_index() const { return base_ + slots_.size(); }
   std::uint64_t last_term() const { return term_at(last_index()); }
-  /// 0 where the log has no entry: before its beginning and behind its end.
+  /// 0 where the log has no entry: before its base and behind its end.
   std::uint64_t term_at(std::uint64_t index) const {
-    return index == 0 || index > last_index() ? 0 : slots_[index - 1].entry.term;
+    return index == base_ ? base_term_ : index < base_ || index > last_index() ? 0 : at(index).entry.term;
   }
-  bool holds(std::uint64_t index, std::uint64_t term) const { return index <= last_index() && term_at(index) == term; }
-  /// Requires 1 <= index <= last_index().
-  const Slot& at(std::uint64_t index) const { return slots_[index - 1]; }
+  /// Discarded entries are committed, so they are those of every later leader.
+  bool holds(std::uint64_t index, std::uint64_t term) const {
+    return index < base_ || (index <= last_index() && term_at(index) == term);
+  }
+  /// Requires base() < index <= last_index().
+  const Slot& at(std::uint64_t index) const { return slots_[index - base_ - 1]; }
 
   /// Returns the new last index.
   std::uint64_t append(const RaftEntry& entry) {
@@ -41,7 +48,22 @@ class RaftLog {
     return last_index();
   }
   /// Forgets `index` and all behind it.
-  void truncate(std::uint64_t index) { slots_.resize(std::min<std::size_t>(slots_.size(), index - 1)); }
+  void truncate(std::uint64_t index) {
+    slots_.resize(std::min<std::size_t>(slots_.size(), std::max(index - 1, base_) - base_));
+  }
+  /// Discards the entries up to `index`. Requires that they are executed.
+  void compact(std::uint64_t index) {
+    for (; base_ < index; base_++) {
+      base_term_ = slots_.front().entry.term;
+      slots_.pop_front();
+    }
+  }
+  /// Replaces the log by a snapshot that ends with this entry.
+  void reset(std::uint64_t index, std::uint64_t term) {
+    slots_.clear();
+    base_ = index;
+    base_term_ = term;
+  }
   /// At most `count` entries from `index` on.
   std::vector<RaftEntry> slice(std::uint64_t index, std::uint64_t count) const {
     std::vector<RaftEntry> entries;
@@ -63,7 +85,7 @@ class RaftLog {
 
   /// Where the run of entries begins that have the term of `index`. Requires 1 <= index <= last_index().
   std::uint64_t first_of_term_at(std::uint64_t index) const {
-    while (index > 1 && term_at(index - 1) == term_at(index)) index--;
+    while (index > base_ + 1 && term_at(index - 1) == term_at(index)) index--;
     return index;
   }
   /// The last entry of a term that is not behind `until`; 0 if there is none.
@@ -74,7 +96,9 @@ class RaftLog {
   }
 
  private:
-  std::vector<Slot> slots_;
+  std::uint64_t base_ = 0;
+  std::uint64_t base_term_ = 0;
+  std::deque<Slot> slots_;
 };
 
 }  // namespace conclave

@@ -9,6 +9,7 @@
 
 #include "core/record.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "protocols/consensus/service.hpp"
 
 namespace conclave {
 
@@ -91,6 +92,41 @@ struct RaftAppendEntriesReply : RecordOf<RaftAppendEntriesReply> {
     field("conflict_index", self.conflict_index);
   }
   Meaning meaning() const { return {MessageRole::vote, "append", term, previous_index + 1}; }
+};
+
+/// InstallSnapshot (figure 13): one chunk of the state after the entry (last_index, last_term). The follower answers
+/// the last chunk as it answers entries up to that index.
+struct RaftInstallSnapshot : RecordOf<RaftInstallSnapshot> {
+  static constexpr std::string_view kName = "install_snapshot";
+  std::uint64_t term = 0;
+  std::uint64_t last_index = 0;
+  std::uint64_t last_term = 0;
+  std::uint64_t offset = 0;  ///< of the chunk, in bytes
+  Filler chunk;
+  ServiceStatePtr state;  ///< only in the last chunk
+  static void fields(auto& self, auto& field) {
+    field("term", self.term);
+    field("last_index", self.last_index);
+    field("last_term", self.last_term);
+    field("offset", self.offset);
+    field("chunk", self.chunk);
+    field("state", self.state);
+  }
+  Meaning meaning() const { return {MessageRole::none, "snapshot", term, last_index}; }
+};
+
+/// The answer to any other chunk.
+struct RaftInstallSnapshotReply : RecordOf<RaftInstallSnapshotReply> {
+  static constexpr std::string_view kName = "install_snapshot_reply";
+  std::uint64_t term = 0;
+  std::uint64_t last_index = 0;
+  std::uint64_t received = 0;  ///< bytes of that snapshot that the follower has
+  static void fields(auto& self, auto& field) {
+    field("term", self.term);
+    field("last_index", self.last_index);
+    field("received", self.received);
+  }
+  Meaning meaning() const { return {MessageRole::none, "snapshot", term, last_index}; }
 };
 
 }  // namespace conclave

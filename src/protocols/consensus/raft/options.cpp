@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <limits>
 
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/raft/replica.hpp"
@@ -36,6 +37,11 @@ const ParamTable& Raft::Options::params() {
               {.least = ByteCount{1}})
           .add("entries_in_flight", &Options::entries_in_flight,
                "maximum number of unacknowledged log entries per follower", {.least = 1})
+          .add("history", &Options::history,
+               "number of executed log entries kept for followers that have fallen behind; one that lacks more gets a "
+               "snapshot of the state")
+          .add("state", &Options::state, "size of the application state that a snapshot carries",
+               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}})
           .add("retransmit", &Options::retransmit,
                "`paced`: a silent follower gets empty probes unless the entries are small, and entries wait while the "
                "leader's link is congested. `eager`: every heartbeat repeats unacknowledged entries, which can cause a "

@@ -30,7 +30,7 @@
 // cannot reach deposes it for ever. `check_quorum` (section 6.2): a leader that has not heard from a majority for an
 // election timeout steps down; without it one that nobody can follow keeps others from looking for a better one.
 //
-// A follower passes requests on to the leader, or keeps them until it knows one. The log is kept whole: no snapshots.
+// A follower passes requests on to the leader, or keeps them until it knows one.
 //
 // The chapters:
 //
@@ -38,6 +38,7 @@
 //   options.cpp       the options, and the defaults that follow from the deployment
 //   elections.cpp     who leads a term: sections 5.2 and 5.4.1
 //   replication.cpp   its log becomes everyone's, and is executed: sections 5.3 and 5.4.2
+//   snapshots.cpp     log compaction, and followers that need the state instead of entries: section 7
 
 #include "protocols/consensus/raft/replica.hpp"
 
@@ -63,12 +64,15 @@ void Raft::on_message(const View& view, const Message& message, Outbox& out) {
   if (message.body->as<ClientRequest>())
     return on_request(view, std::static_pointer_cast<const ClientRequest>(message.body), out);
   if (!view.peers.contains(from) || from == view.self) return;
-  dispatch<RaftAppendEntries, RaftAppendEntriesReply, RaftRequestVote, RaftRequestVoteReply>(
+  dispatch<RaftAppendEntries, RaftAppendEntriesReply, RaftRequestVote, RaftRequestVoteReply, RaftInstallSnapshot,
+           RaftInstallSnapshotReply>(
       *message.body, Overload{
                          [&](const RaftAppendEntries& append) { on_append(view, from, append, out); },
                          [&](const RaftAppendEntriesReply& reply) { on_append_reply(view, from, reply, out); },
                          [&](const RaftRequestVote& question) { on_request_vote(view, from, question, out); },
                          [&](const RaftRequestVoteReply& reply) { on_vote(view, from, reply, out); },
+                         [&](const RaftInstallSnapshot& snapshot) { on_snapshot(view, from, snapshot, out); },
+                         [&](const RaftInstallSnapshotReply& reply) { on_snapshot_reply(view, from, reply, out); },
                      });
 }
 
@@ -78,6 +82,8 @@ void Raft::on_restart(const View& view, Outbox& out) {
   role_ = Role::follower;
   leader_ = kNobody;
   heard_leader_.reset();
+  transfers_.clear();
+  incoming_bytes_ = 0;
   await_leader(view, out);
 }
 
@@ -97,6 +103,7 @@ void Raft::follow(const View& view, std::uint64_t term, Outbox& out) {
     out.emit(ViewEntered{.view = term_});
   }
   if (!led) return;
+  transfers_.clear();
   leader_ = kNobody;
   out.cancel_timer(kHeartbeat);
   await_leader(view, out);

@@ -30,6 +30,8 @@ class Raft final : public Protocol {
     bool check_quorum = false;
     std::optional<ByteCount> batch_bytes;
     RetransmitMode retransmit = RetransmitMode::paced;
+    std::uint32_t history = 10'000;
+    ByteCount state;
     static const ParamTable& params();
   };
 
@@ -47,6 +49,15 @@ class Raft final : public Protocol {
     std::uint64_t executed = 0;
     Digest result;
     std::optional<Digest> subject;  ///< of what was executed
+  };
+
+  /// A snapshot for one follower. Until that follower has caught up, the leader keeps the entries after it.
+  struct Transfer {
+    std::uint64_t index = 0;  ///< of the last entry that it includes
+    std::uint64_t term = 0;
+    ServiceStatePtr state;           ///< null once it is installed
+    std::uint64_t acknowledged = 0;  ///< bytes
+    Time repeat_at{};                ///< until then the latest chunk or its answer may be in flight
   };
 
   static constexpr TimerKey kElection{.name = 0};
@@ -82,6 +93,7 @@ class Raft final : public Protocol {
   void forward(const View& view, const ClientRequestPtr& request, Outbox& out) const;
   void on_append_reply(const View& view, AgentId from, const RaftAppendEntriesReply& reply, Outbox& out);
   void on_append(const View& view, AgentId from, const RaftAppendEntries& append, Outbox& out);
+  void hear_leader(const View& view, AgentId leader, std::uint64_t term, Outbox& out);
   void meet_leader(const View& view, AgentId leader, Outbox& out);
   std::uint64_t take_over(const RaftAppendEntries& append, Outbox& out);
   void note_holder(const View& view, AgentId holder, std::uint64_t match, Outbox& out);
@@ -89,6 +101,16 @@ class Raft final : public Protocol {
   void execute_committed(const View& view, Outbox& out);
   void execute(const View& view, const RaftLog::Slot& slot, Outbox& out);
   void reply(const View& view, const ClientRequest& request, Outbox& out);
+
+  // snapshots.cpp
+  void compact(const View& view);
+  void notice_lost_log(const View& view, std::uint32_t rank, const RaftAppendEntriesReply& reply);
+  bool needs_snapshot(const RaftFollower& follower, const RaftAppendEntriesReply& reply) const;
+  void send_snapshot(const View& view, AgentId to, Outbox& out);
+  void send_chunk(const View& view, AgentId to, Transfer& transfer, Outbox& out);
+  void on_snapshot_reply(const View& view, AgentId from, const RaftInstallSnapshotReply& reply, Outbox& out);
+  void on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot& snapshot, Outbox& out);
+  void install(const RaftInstallSnapshot& snapshot, Outbox& out);
 
   const Options options_;
   const std::uint32_t n_;
@@ -114,6 +136,9 @@ class Raft final : public Protocol {
   std::map<std::uint64_t, VoteSet> holders_;           ///< who has which entry behind commit_; a leader's
   std::map<ClientSession, std::uint64_t> appended_;    ///< last request of each that this leader gave a place
   std::map<ClientSession, ClientRequestPtr> waiting_;  ///< last request of each, for a leader to come
+  std::map<std::uint32_t, Transfer> transfers_;        ///< by rank; a leader's
+  std::uint64_t incoming_index_ = 0;                   ///< of the snapshot that this follower is receiving
+  std::uint64_t incoming_bytes_ = 0;
 };
 
 }  // namespace conclave

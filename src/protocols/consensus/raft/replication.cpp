@@ -61,6 +61,10 @@ void Raft::replicate(const View& view, bool heartbeat, Outbox& out) {
   for (const AgentId id : view.peers) {
     RaftFollower& follower = followers_[view.peers.rank(id)];
     if (heartbeat && !pacing_.paced() && follower.full(window)) follower.probe_from(follower.match + 1);
+    if (follower.next <= log_.base()) {  // its answer to a probe shows whether it needs a snapshot
+      follower.probe_from(log_.last_index() + 1);
+      follower.answered = false;
+    }
     if (id == view.self || !(heartbeat || follower.wants_more(log_, window))) continue;
     const std::uint32_t count = entries_for(follower, congested);
     receivers[{count > 0 ? follower.take_turn(log_, count) : follower.next, count}].push_back(id);
@@ -107,15 +111,22 @@ void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntri
   if (reply.match > log_.last_index()) return;  // nobody has more of this log than there is: bits were flipped
   RaftFollower& follower = followers_[view.peers.rank(from)];
   follower.heard = view.now;
+  if (!reply.success) notice_lost_log(view, view.peers.rank(from), reply);
   if (reply.success) {
+    follower.succeeded = view.now;
+    if (const auto transfer = transfers_.find(view.peers.rank(from));
+        transfer != transfers_.end() && reply.match >= transfer->second.index)
+      transfer->second.state = nullptr;
     note_holder(view, from, reply.match, out);
     follower.go_on();
+  } else if (needs_snapshot(follower, reply)) {
+    return send_snapshot(view, from, out);
   } else if (!follower.back_up(reply, log_)) {
     return;
   }
   // A follower that catches up gets half the limit, so that it cannot keep new entries from the others.
   if (pacing_.paced() && view.backlog() > backlog_limit() / 2) return;
-  if (!follower.wants_more(log_, options_.entries_in_flight)) return;
+  if (follower.next <= log_.base() || !follower.wants_more(log_, options_.entries_in_flight)) return;
   const std::uint32_t count = entries_from(follower.next);
   out.send(from, append_from(follower.take_turn(log_, count), count));
 }
@@ -125,10 +136,7 @@ void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntri
 void Raft::on_append(const View& view, AgentId from, const RaftAppendEntries& append, Outbox& out) {
   RaftAppendEntriesReply reply{.term = std::max(term_, append.term), .previous_index = append.previous_index};
   if (append.term < term_) return out.send(from, share(std::move(reply)));
-  follow(view, append.term, out);
-  heard_leader_ = view.now;
-  await_leader(view, out);
-  if (leader_ != from) meet_leader(view, from, out);
+  hear_leader(view, from, append.term, out);
   reply.success = log_.holds(append.previous_index, append.previous_term);
   if (reply.success) {
     reply.match = take_over(append, out);
@@ -141,6 +149,13 @@ void Raft::on_append(const View& view, AgentId from, const RaftAppendEntries& ap
   }
   execute_committed(view, out);
   out.send(from, share(std::move(reply)));
+}
+
+void Raft::hear_leader(const View& view, AgentId leader, std::uint64_t term, Outbox& out) {
+  follow(view, term, out);
+  heard_leader_ = view.now;
+  await_leader(view, out);
+  if (leader_ != leader) meet_leader(view, leader, out);
 }
 
 void Raft::meet_leader(const View& view, AgentId leader, Outbox& out) {
@@ -197,6 +212,7 @@ void Raft::execute_committed(const View& view, Outbox& out) {
     out.emit(Decided{.view = slot.entry.term, .sequence = executed_, .digest = slot.digest});
     if (slot.entry.request) execute(view, slot, out);
   }
+  compact(view);
 }
 
 void Raft::execute(const View& view, const RaftLog::Slot& slot, Outbox& out) {

@@ -159,9 +159,15 @@ void Tendermint::decide(const View& view, TendermintPast past, const Digest& dig
   const TendermintRound::Proposed* proposed = current().find(digest);
   too_late_ = proposed ? proposed->tally(TendermintPhase::precommit) : 0;
   service_.execute(view, past.round, height_, digest, past.value->batch->requests, out);
+  transfer_.executed(height_, 0, digest, service_);  // replicas may decide one value in different rounds
   history_.push_back(std::move(past));
   if (history_.size() > options_.history) history_.pop_front();
-  height_++;
+  start_height(view, height_ + 1, out);
+}
+
+void Tendermint::start_height(const View& view, std::uint64_t height, Outbox& out) {
+  height_ = height;
+  later_.erase(later_.begin(), later_.lower_bound(height_));
   auto next = later_.extract(height_);
   rounds_ = next ? std::move(next.mapped()) : TendermintRounds{};
   locked_round_ = valid_round_ = std::nullopt;
@@ -198,6 +204,7 @@ bool Tendermint::skip_ahead(const View& view, Outbox& out) {
 
 void Tendermint::on_timer(const View& view, Timer timer, Outbox& out) {
   if (timer == kAsk) return ask(view, out);
+  if (timer == kTransfer) return transfer_.on_timer(view, height_ - 1, out);
   const bool late = (timer == kPropose && step_ == Step::propose) || (timer == kPrevote && step_ == Step::prevote) ||
                     timer == kPrecommit;
   if (!late) return;

@@ -1,4 +1,5 @@
-// Gossip: who is stuck says what it has; who has more sends it.
+// Gossip: who is stuck says what it has; who has more sends it. Large content is announced first
+// (announcements.hpp), and decisions that have been discarded are replaced by the state (state_transfer.hpp).
 
 #include "protocols/consensus/tendermint/gossip.hpp"
 
@@ -56,36 +57,56 @@ void Tendermint::ask(const View& view, Outbox& out) {
   while (asked.size() < std::min(kPeersAsked, n_ - 1))
     asked.push_back(view.peers[(next_rank + rotation_.at(next_asked_++)) % n_]);
   std::sort(asked.begin(), asked.end());
+  const ClientRequestPtr request = service_.oldest();
+  if (request && is_announced(request->bytes(), pacing_)) out.multicast(asked, RequestRelay::notice(*request));
   out.multicast(std::move(asked), status());
 }
 
 RecordPtr Tendermint::status() {
   ClientRequestPtr request = service_.oldest();
-  if (request && !pacing_.repeats(gossip_attempts_, request->bytes())) request = nullptr;
+  if (request && (!pacing_.repeats(gossip_attempts_, request->bytes()) || is_announced(request->bytes(), pacing_)))
+    request = nullptr;
   return share(TendermintStatus{.height = height_, .held = held_of(rounds_), .request = std::move(request)});
 }
 
 void Tendermint::on_status(const View& view, AgentId from, const TendermintStatus& status, Outbox& out) {
   if (status.request) on_request(view, status.request, out);
-  if (status.height > height_) return void(behind_ = true);
-  if (pacing_.congested(view) || answers_.covers(view, from, status.height)) return;
-  if (status.height < height_) return send_decisions(view, from, status.height, out);
-  TendermintGossip missing = missing_of(rounds_, status.held, view.peers);
-  std::uint64_t bytes = 0;
-  for (const TendermintProposalPtr& proposal : missing.proposals) bytes += proposal->value->batch->bytes();
-  answers_.note(view, from, status.height, bytes, pacing_);
-  if (!missing.votes.empty() || !missing.proposals.empty()) out.send(from, share(std::move(missing)));
+  answer(view, from, status.height, status.held, false, out);
 }
 
-void Tendermint::send_decisions(const View& view, AgentId to, std::uint64_t height, Outbox& out) {
+/// Sends what a peer lacks. Large content goes only to a peer that has `fetched` it.
+void Tendermint::answer(const View& view, AgentId to, std::uint64_t height, const std::vector<TendermintHeld>& held,
+                        bool fetched, Outbox& out) {
+  if (height > height_) return void(behind_ = true);
+  if (pacing_.congested(view) || answers_.covers(view, to, height)) return;
+  if (height < height_) return send_decisions(view, to, height, fetched, out);
+  TendermintGossip missing = missing_of(rounds_, held, view.peers);
+  std::uint64_t bytes = 0;
+  for (const TendermintProposalPtr& proposal : missing.proposals) bytes += proposal->value->batch->bytes();
+  if (!fetched && is_announced(bytes, pacing_)) {
+    missing.proposals.clear();
+    out.send(to, share(TendermintNotice{.height = height}));
+  } else {
+    answers_.note(view, to, height, bytes, pacing_);
+  }
+  if (!missing.votes.empty() || !missing.proposals.empty()) out.send(to, share(std::move(missing)));
+}
+
+void Tendermint::on_notice(const View& view, AgentId from, const TendermintNotice& notice, Outbox& out) {
+  if (notice.height == height_ && source_.follows(view, from, height_, pacing_))
+    out.send(from, share(TendermintFetch{.height = height_, .held = held_of(rounds_)}));
+}
+
+void Tendermint::send_decisions(const View& view, AgentId to, std::uint64_t height, bool fetched, Outbox& out) {
   const std::uint64_t first = height_ - history_.size();
-  if (height < first) return;  // forgotten: another peer may have it
+  if (height < first) return transfer_.refer(to, out);
   TendermintDecisions answer;
   std::uint64_t bytes = 0;
   for (std::uint64_t at = height; at < height_ && !is_full(answer.decisions.size(), bytes, pacing_); at++) {
     answer.decisions.push_back(proven(view, history_[at - first]));
     bytes += history_[at - first].value->batch->bytes();
   }
+  if (!fetched && is_announced(bytes, pacing_)) return out.send(to, share(TendermintNotice{.height = height}));
   answers_.note(view, to, height, bytes, pacing_);
   out.send(to, share(std::move(answer)));
 }
@@ -117,6 +138,15 @@ void Tendermint::on_decisions(const View& view, AgentId from, const TendermintDe
     decide(view, std::move(past), digest, out);
   }
   if (is_full(height_ - before, bytes, pacing_)) out.send(from, status());
+}
+
+/// Continues after the height of the snapshot, where it has not voted yet.
+void Tendermint::install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out) {
+  service_.restore(*snapshot.state);
+  history_.clear();
+  start_height(view, snapshot.height + 1, out);
+  behind_ = true;
+  out.send(from, status());
 }
 
 }  // namespace conclave

@@ -130,6 +130,24 @@ struct TendermintStatus : RecordOf<TendermintStatus> {
   }
 };
 
+/// The sender has large proposals or decisions that the receiver lacks at this height.
+struct TendermintNotice : RecordOf<TendermintNotice> {
+  static constexpr std::string_view kName = "tendermint_notice";
+  std::uint64_t height = 0;
+  static void fields(auto& self, auto& field) { field("height", self.height); }
+};
+
+/// As a status, but to one peer, which answers with content of any size.
+struct TendermintFetch : RecordOf<TendermintFetch> {
+  static constexpr std::string_view kName = "tendermint_fetch";
+  std::uint64_t height = 0;
+  std::vector<TendermintHeld> held;
+  static void fields(auto& self, auto& field) {
+    field("height", self.height);
+    field("held", self.held);
+  }
+};
+
 /// Proposals and votes of whomever that the receiver lacks.
 struct TendermintGossip : RecordOf<TendermintGossip> {
   static constexpr std::string_view kName = "tendermint_gossip";

@@ -41,7 +41,11 @@ const ParamTable& TendermintOptions::params() {
                "maximum size of the requests in a value; a larger request is proposed alone. If not set, the size that "
                "the proposer can send to all replicas in a quarter of `timeout` or half of `gossip`, whichever is less",
                {.least = ByteCount{1}})
-          .add("history", &Options::history, "number of decisions kept for replicas that have fallen behind")
+          .add("history", &Options::history,
+               "number of decisions kept for replicas that have fallen behind; one that lacks more gets a snapshot of "
+               "the state")
+          .add("state", &Options::state, std::string(kStateSizeMeaning),
+               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}})
           .add("context", &Options::context,
                "external validity predicate that every request must satisfy: a component of kind context")
           .add("reply", &Options::reply, "size of the payload of each reply to a client",

@@ -28,6 +28,7 @@ struct TendermintOptions {
   ByteCount reply;
   std::optional<ByteCount> batch_bytes;
   RetransmitMode retransmit = RetransmitMode::paced;
+  ByteCount state;
   /// The rank of who proposes in a round.
   std::uint32_t proposer(std::uint64_t height, std::uint64_t round, std::uint32_t n) const {
     return leaders.empty() ? static_cast<std::uint32_t>((height + round) % n) : leaders[round % leaders.size()];

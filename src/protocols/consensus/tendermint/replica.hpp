@@ -14,7 +14,9 @@
 #include "core/protocol.hpp"
 #include "core/verifying_absorber.hpp"
 #include "protocols/consensus/accusations.hpp"
+#include "protocols/consensus/announcements.hpp"
 #include "protocols/consensus/service.hpp"
+#include "protocols/consensus/state_transfer.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
 #include "protocols/consensus/tendermint/options.hpp"
 #include "protocols/consensus/tendermint/round.hpp"
@@ -37,7 +39,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::uint32_t verifications(std::uint32_t tally) const override { return tally == too_late_ ? 0 : 1; }
 
  private:
-  enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk };
+  enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer };
   enum class Step { propose, prevote, precommit };
 
   /// Messages for heights and rounds further ahead than this are not kept: whoever lies may send no more.
@@ -84,6 +86,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   bool wait_for_votes(Outbox& out);
   bool decide_precommitted(const View& view, Outbox& out);
   void decide(const View& view, TendermintPast past, const Digest& digest, Outbox& out);
+  void start_height(const View& view, std::uint64_t height, Outbox& out);
   bool skip_ahead(const View& view, Outbox& out);
   void on_timer(const View& view, Timer timer, Outbox& out);
   void certify(const View& view, TendermintPhase phase, std::uint32_t round, const TendermintTally::Ballot& ballot,
@@ -97,9 +100,13 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   bool lacks_decided_value() const;
   std::uint64_t gossip_bytes() const;
   void on_status(const View& view, AgentId from, const TendermintStatus& status, Outbox& out);
-  void send_decisions(const View& view, AgentId to, std::uint64_t height, Outbox& out);
+  void answer(const View& view, AgentId to, std::uint64_t height, const std::vector<TendermintHeld>& held, bool fetched,
+              Outbox& out);
+  void on_notice(const View& view, AgentId from, const TendermintNotice& notice, Outbox& out);
+  void send_decisions(const View& view, AgentId to, std::uint64_t height, bool fetched, Outbox& out);
   const TendermintDecisionPtr& proven(const View& view, TendermintPast& past) const;
   void on_decisions(const View& view, AgentId from, const TendermintDecisions& answer, Outbox& out);
+  void install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out);
 
   const AgentRange replicas_;
   const std::uint32_t n_;
@@ -134,6 +141,9 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   RecentAnswers answers_;
   std::deque<TendermintPast> history_;  ///< the last heights
   Accusations accusations_;
+  StateTransfer transfer_;
+  RequestRelay relay_;
+  SourceChoice source_;  ///< of large proposals and decisions
 };
 
 }  // namespace conclave

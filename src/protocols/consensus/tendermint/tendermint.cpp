@@ -56,11 +56,16 @@ Tendermint::Tendermint(const Options& options, const Deployment& deployment)
       pacing_(options.retransmit, options.gossip, deployment, deployment.group),
       rotation_(n_ - 1),
       furthest_(n_, 0),
-      service_(options.reply) {}
+      service_(options.reply),
+      transfer_({f_, options.history, options.state, {kTransfer}}, pacing_, deployment) {}
 
 void Tendermint::step(const View& view, const Input& input, Outbox& out) {
   match(
-      input, [&](const Start&) { announce_round(view, out); },
+      input,
+      [&](const Start&) {
+        behind_ = view.now > kStartOfRun;  // the others may have started without it
+        announce_round(view, out);
+      },
       [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) { on_timer(view, static_cast<Timer>(timer.key.name), out); },
       [&](const Restarted&) { on_restart(); });
@@ -73,22 +78,29 @@ void Tendermint::hear(const View& view, const Message& message, Outbox& out) {
     return on_request(view, std::static_pointer_cast<const ClientRequest>(message.body), out);
   }
   if (!view.peers.contains(message.from)) return;
-  dispatch<TendermintVote, TendermintProposal, TendermintStatus, TendermintGossip, TendermintDecisions>(
-      *message.body, Overload{
-                         [&](const TendermintVote&) {
-                           on_vote(view, std::static_pointer_cast<const TendermintVote>(message.body), out);
-                         },
-                         [&](const TendermintProposal&) {
-                           on_proposal(view, std::static_pointer_cast<const TendermintProposal>(message.body), out);
-                         },
-                         [&](const TendermintStatus& status) { on_status(view, message.from, status, out); },
-                         [&](const TendermintGossip& gossip) {
-                           for (const TendermintVotePtr& vote : gossip.votes) on_vote(view, vote, out);
-                           for (const TendermintProposalPtr& proposal : gossip.proposals)
-                             on_proposal(view, proposal, out);
-                         },
-                         [&](const TendermintDecisions& answer) { on_decisions(view, message.from, answer, out); },
-                     });
+  const bool handled = dispatch<TendermintVote, TendermintProposal, TendermintStatus, TendermintGossip,
+                                TendermintDecisions, TendermintNotice, TendermintFetch>(
+      *message.body,
+      Overload{
+          [&](const TendermintVote&) {
+            on_vote(view, std::static_pointer_cast<const TendermintVote>(message.body), out);
+          },
+          [&](const TendermintProposal&) {
+            on_proposal(view, std::static_pointer_cast<const TendermintProposal>(message.body), out);
+          },
+          [&](const TendermintStatus& status) { on_status(view, message.from, status, out); },
+          [&](const TendermintGossip& gossip) {
+            for (const TendermintVotePtr& vote : gossip.votes) on_vote(view, vote, out);
+            for (const TendermintProposalPtr& proposal : gossip.proposals) on_proposal(view, proposal, out);
+          },
+          [&](const TendermintDecisions& answer) { on_decisions(view, message.from, answer, out); },
+          [&](const TendermintNotice& notice) { on_notice(view, message.from, notice, out); },
+          [&](const TendermintFetch& fetch) { answer(view, message.from, fetch.height, fetch.held, true, out); },
+      });
+  if (handled) return;
+  relay_.hear(view, message, service_, pacing_, out);
+  if (const auto snapshot = transfer_.hear(view, message, height_ - 1, out))
+    install(view, *snapshot, message.from, out);
 }
 
 void Tendermint::on_request(const View& view, const ClientRequestPtr& request, Outbox& out) {
@@ -104,6 +116,7 @@ void Tendermint::on_restart() {
   begun_ = begun_ && !round.proposals.empty();
   asking_ = false;
   behind_ = true;
+  transfer_.restart();
 }
 
 // What arrives is kept, if it is not too old or too far ahead; the rules look at it.

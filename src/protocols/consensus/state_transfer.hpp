@@ -1,0 +1,150 @@
+// State transfer for replicas that have missed more decisions than their peers keep (HotStuff, Tendermint).
+//
+//   lagging replica                             peers
+//       |<-- history_discarded --------------------|  in answer to a request for old decisions
+//       |--- state_query, to all ----------------->|
+//       |<-- state_offer: heights and digests -----|  of their latest snapshots
+//       |--- state_fetch, to one ----------------->|  once f + 1 have offered the same snapshot
+//       |<-- state_content ------------------------|  installed if it has the offered digest
+//
+// Every replica takes a snapshot at the same heights, twice per `history`, so the decisions after its latest snapshot
+// are always available. Snapshots cause no messages until a replica needs one.
+//
+// Safety: one of f + 1 replicas is honest, and the digest covers the whole snapshot. Liveness: every decision involves
+// f + 1 honest replicas, and a peer that does not send the snapshot is replaced after a timeout. Traffic: a replica
+// sends at most one query per period and fetches from one peer at a time, whatever Byzantine peers tell it.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/memo.hpp"
+#include "core/quorum.hpp"
+#include "protocols/consensus/pacing.hpp"
+#include "protocols/consensus/service.hpp"
+
+namespace conclave {
+
+inline constexpr std::string_view kStateSizeMeaning = "size of the application state that a state transfer carries";
+
+struct SnapshotName {
+  std::uint64_t height = 0;
+  Digest digest;
+  auto operator<=>(const SnapshotName&) const = default;
+  static void fields(auto& self, auto& field) {
+    field("height", self.height);
+    field("digest", self.digest);
+  }
+};
+
+/// The state after a height. It must be the same at all honest replicas.
+struct StateSnapshot : RecordOf<StateSnapshot> {
+  static constexpr std::string_view kName = "state_snapshot";
+  std::uint64_t height = 0;
+  std::uint64_t view = 0;  ///< of the block at that height, if all replicas agree on it; otherwise 0
+  Digest decision;         ///< at that height
+  ServiceStatePtr state;
+  Memo<Digest> digest_memo{};  ///< not a field: it follows from them
+  static void fields(auto& self, auto& field) {
+    field("height", self.height);
+    field("view", self.view);
+    field("decision", self.decision);
+    field("state", self.state);
+  }
+  SnapshotName name() const {
+    return {height, digest_memo.get([this] { return Digest::of(encode().bytes); })};
+  }
+};
+using StateSnapshotPtr = std::shared_ptr<const StateSnapshot>;
+
+/// The sender no longer has the decisions that the receiver asked for. It has a snapshot at this height.
+struct HistoryDiscarded : RecordOf<HistoryDiscarded> {
+  static constexpr std::string_view kName = "history_discarded";
+  std::uint64_t height = 0;
+  static void fields(auto& self, auto& field) { field("height", self.height); }
+};
+
+/// Asks for the names of snapshots above a height.
+struct StateQuery : RecordOf<StateQuery> {
+  static constexpr std::string_view kName = "state_query";
+  std::uint64_t above = 0;
+  static void fields(auto& self, auto& field) { field("above", self.above); }
+};
+
+struct StateOffer : RecordOf<StateOffer> {
+  static constexpr std::string_view kName = "state_offer";
+  std::vector<SnapshotName> snapshots;
+  static void fields(auto& self, auto& field) { field("snapshots", self.snapshots); }
+};
+
+struct StateFetch : RecordOf<StateFetch> {
+  static constexpr std::string_view kName = "state_fetch";
+  std::uint64_t height = 0;
+  static void fields(auto& self, auto& field) { field("height", self.height); }
+};
+
+struct StateContent : RecordOf<StateContent> {
+  static constexpr std::string_view kName = "state_content";
+  StateSnapshotPtr snapshot;
+  Filler content;
+  static void fields(auto& self, auto& field) {
+    field("snapshot", self.snapshot);
+    field("content", self.content);
+  }
+};
+
+class StateTransfer {
+ public:
+  struct Settings {
+    std::uint32_t f;
+    std::uint32_t history;  ///< decisions that the protocol keeps
+    ByteCount state;
+    TimerKey timer;  ///< the protocol passes its expiry to on_timer()
+  };
+  StateTransfer(const Settings& settings, const RetransmitPacing& pacing, const Deployment& deployment);
+
+  /// To be called after each height has been executed.
+  void executed(std::uint64_t height, std::uint64_t view_number, const Digest& decision, const Service& service);
+  /// Tells a peer that the decisions that it asked for have been discarded.
+  void refer(AgentId peer, Outbox& out) const;
+  /// Handles a peer's message of state transfer and ignores others. `height` is the last one that this replica has
+  /// executed. Returns a verified snapshot above it, which the caller must install, or nullptr.
+  StateSnapshotPtr hear(const View& view, const Message& message, std::uint64_t height, Outbox& out);
+  void on_timer(const View& view, std::uint64_t height, Outbox& out);
+  /// The timer is gone.
+  void restart() { search_.reset(); }
+
+ private:
+  /// A transfer to this replica.
+  struct Search {
+    std::uint64_t height = 0;  ///< of this replica when it asked
+    std::uint32_t queries = 0;
+    VoteSet answered{};
+    std::map<SnapshotName, std::vector<AgentId>> offers{};
+    std::optional<SnapshotName> chosen{};
+    std::size_t fetches = 0;  ///< of the chosen snapshot, from its peers in turn
+  };
+
+  void keep(StateSnapshotPtr snapshot);
+  void query(const View& view, std::uint64_t height, std::uint32_t queries, Outbox& out);
+  void on_query(AgentId from, const StateQuery& query, Outbox& out);
+  void on_offer(const View& view, AgentId from, const StateOffer& offer, std::uint64_t height, Outbox& out);
+  bool fetch_next(Outbox& out);
+  void on_fetch(const View& view, AgentId from, const StateFetch& fetch, Outbox& out);
+  StateSnapshotPtr on_content(AgentId from, const StateSnapshotPtr& snapshot, std::uint64_t height, Outbox& out);
+
+  Settings settings_;
+  RetransmitPacing pacing_;
+  Duration fetch_timeout_;
+  std::vector<StateSnapshotPtr> snapshots_;                   ///< the latest ones, by height
+  std::map<AgentId, std::vector<StateSnapshotPtr>> offered_;  ///< kept until that peer's next query
+  RecentAnswers answers_;
+  std::optional<Search> search_;
+};
+
+}  // namespace conclave
