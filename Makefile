@@ -134,7 +134,8 @@ explore: build ## search for schedules that break the protocols (SCHEDULES=10000
 	$(BUILD)/conclave explore scenarios/consensus/$$file.yaml --schedules $(SCHEDULES) --jobs $(JOBS) --out $(BUILD)/found_$$file.yaml "$$@" || exit 1; done
 
 RUNS ?= 20000
-CHAOS := pbft pbft_with_macs hotstuff hotstuff_with_short_proposals tendermint raft raft_with_its_options bracha delivery
+CHAOS := pbft pbft_with_macs hotstuff hotstuff_with_short_proposals tendermint raft raft_with_its_options \
+  hotstuff_with_snapshots tendermint_with_snapshots raft_with_snapshots bracha delivery
 chaos: TARGET := --target conclave_unit
 chaos: build ## random adversaries against each consensus protocol and the delivery layers (RUNS=20000 of each): no violation
 	@per=$$(( ($(RUNS) + $(JOBS) - 1) / $(JOBS) )); \

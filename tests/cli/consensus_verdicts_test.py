@@ -44,7 +44,7 @@ class Backlog(ConsensusTest):
 
 class BenignFaults(ConsensusTest):
     def run_with(self, checks=(PROGRESS, {"deadlock": {"quiet": "1s"}}), code=0, **sections):
-        content = scenario("pbft", 4, {"requests": 50}, checks=list(checks), stop_at="10s", **sections)
+        content = scenario("pbft", 4, {"requests": 50}, checks=list(checks), stop_at="30s", **sections)
         return self.simulate(content, code)
 
     def test_a_client_is_excused_while_it_is_down(self):
@@ -58,7 +58,7 @@ class BenignFaults(ConsensusTest):
                 self.assertEqual({"offered": 50, "completed": 50 - failed, "failed": failed, "open": 0}, work["requests"])
 
     def test_a_later_crash_of_the_client_hides_no_stall(self):
-        result = self.run_with(code=CHECK_FAILED, faults=[crash("replica[2..3]", "1s"), crash("client", "9s")])
+        result = self.run_with(code=CHECK_FAILED, faults=[crash("replica[2..3]", "1s"), crash("client", "29s")])
         self.assertEqual(["fail", "fail"], [check["verdict"] for check in result["checks"]])
         self.assertIn("2 of 4 `replica` were down at 1 s, and pbft tolerates 1", result["causes"][0])
 
@@ -117,8 +117,9 @@ class BelowDeliveryLayers(ConsensusTest):
         return content
 
     def test_behaviours_trigger(self):
-        behaviours = {"withhold_votes": {}, "two_faced": {}, "impatient": {}, "late_votes": {"by": "5ms"},
-                      "forge_view_change": {}, "starve": {"clients": "client"}}
+        behaviours = {"withhold_votes": {}, "two_faced": {}, "impatient": {}, "late_votes": {},
+                      "forge_view_change": {}, "silent_views": {"every": 2}, "collude": {},
+                      "hidden_lock": {"confidant": "replica[2]"}, "starve": {"victims": ["client[0]"]}}
         for behaviour, options in behaviours.items():
             with self.subTest(behaviour):
                 faults = [{"behaviour": behaviour, "agents": "replica[0]", **options},

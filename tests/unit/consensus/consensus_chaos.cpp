@@ -242,6 +242,18 @@ TEST_CASE("chaos: hotstuff with short proposals") {
   play_all("hotstuff{timeout=50ms, timeout_max=2s, proposals=digests, certificates=list, reign=5}");
 }
 
+TEST_CASE("chaos: hotstuff with snapshots") {
+  play_all("hotstuff{timeout=50ms, timeout_max=2s, history=1}");
+}
+
+TEST_CASE("chaos: tendermint with snapshots") {
+  play_all("tendermint{timeout=50ms, timeout_step=20ms, gossip=50ms, history=0}");
+}
+
+TEST_CASE("chaos: raft with snapshots") {
+  play_all("raft{history=1, state=5kB, batch_bytes=200B}", true);
+}
+
 TEST_CASE("chaos: tendermint") {
   play_all(kTendermint);
 }
