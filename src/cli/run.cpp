@@ -25,6 +25,7 @@
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
 #include "run/determinism_check.hpp"
+#include "run/flow_estimate.hpp"
 #include "run/given_scenario.hpp"
 #include "run/judged_run.hpp"
 #include "run/memory_estimate.hpp"
@@ -158,6 +159,9 @@ int execute(const RunCommand& command) {
   }
   if (second) return second->perform(*loaded.scenario), kExitOk;
   if (!fits_memory(command, given, *loaded.scenario)) return kExitUsage;
+  if (const auto warning =
+          flow_warning(given, {.set = command.set, .seed = command.seed, .swarm = command.swarm}, *loaded.scenario))
+    fmt::print(stderr, "{}: warning: {}\n", command.file, *warning);
   if (command.seeds > 1)
     return run_seeds({.file = command.file,
                       .set = command.set,

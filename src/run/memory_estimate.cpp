@@ -1,6 +1,7 @@
 #include "run/memory_estimate.hpp"
 
 #include <fmt/format.h>
+#include <sys/resource.h>
 
 #include <algorithm>
 #include <array>
@@ -21,9 +22,11 @@ namespace conclave {
 
 namespace {
 
-/// Groups of more agents are made smaller. Fewer than kManyAgents fit anywhere.
-constexpr std::uint32_t kLargeGroup = 1024;
-constexpr std::uint32_t kManyAgents = 20'000;
+/// No shipped component keeps more than this for each pair of agents. A run that fits even so needs no trial.
+constexpr double kPairBytesMost = 4096;
+/// The largest trial has at most kTrialGroupMost agents in a group, and is at least kSmallerLeast times smaller than
+/// the run, so that trials take a small part of its time. No group shrinks below kTrialGroupLeast.
+constexpr std::uint32_t kTrialGroupMost = 1024, kTrialGroupLeast = 16, kSmallerLeast = 8;
 /// The first one runs for so many messages, the others until the same simulated time: all machines estimate alike.
 constexpr std::uint64_t kTrialMessages = 5'000'000;
 /// Who needs longer on the clock on the wall is not tried at all.
@@ -69,15 +72,20 @@ std::string try_run(const Scenario& scenario, std::int64_t until_ns) {
   return fmt::format("{} {}", most, nanoseconds(result.end.at));
 }
 
-/// Runs the scenario with groups that are `smaller` times smaller, as far as they are large. Nothing if that fails.
-std::optional<Sample> sample(const GivenScenario& given, Overrides overrides, const Scenario& scenario, double smaller,
-                             std::int64_t until_ns) {
+/// Runs the scenario with groups that are `smaller` times smaller, if they have more than `large` agents. Nothing if
+/// that fails.
+std::optional<Sample> sample(const GivenScenario& given, Overrides overrides, const Scenario& scenario,
+                             std::uint32_t large, double smaller, std::int64_t until_ns) {
   for (const GroupSection& group : scenario.groups)
-    if (group.count > kLargeGroup)
+    if (group.count > large)
       overrides.set.push_back(
           fmt::format("agents.{}.count={}", group.name,
-                      std::max(kLargeGroup / 64, static_cast<std::uint32_t>(group.count / smaller))));
-  const Loaded loaded = given.load(overrides);
+                      std::max(kTrialGroupLeast, static_cast<std::uint32_t>(group.count / smaller))));
+  Loaded loaded = given.load(overrides);
+  if (!loaded.scenario) {  // a fault may name agents that the smaller groups do not have
+    overrides.set.emplace_back("faults=[]");
+    loaded = given.load(overrides);
+  }
   if (!loaded.scenario) return std::nullopt;
   Sample found;
   if (const auto run = run_job([&] { return try_run(*loaded.scenario, until_ns); }, {.time_limit = kTrialMax}))
@@ -98,6 +106,7 @@ std::uint64_t free_memory() {
     if (name == "MemAvailable:" && memory >> kibibytes) free = kibibytes << 10;
     std::getline(memory, unit);
   }
+  if (rlimit limit{}; getrlimit(RLIMIT_AS, &limit) == 0) free = std::min<std::uint64_t>(free, limit.rlim_cur);
   const std::uint64_t most = number_in("/sys/fs/cgroup/memory.max"), used = number_in("/sys/fs/cgroup/memory.current");
   return most > used ? std::min(free, most - used) : free;
 }
@@ -108,13 +117,17 @@ std::optional<MemoryEstimate> estimate_memory(const GivenScenario& given, const 
                                               const Scenario& scenario) {
   std::uint32_t largest = 0;
   for (const GroupSection& group : scenario.groups) largest = std::max(largest, group.count);
-  if (largest < kManyAgents) return std::nullopt;
+  const std::uint32_t large = std::min(kTrialGroupMost, largest / kSmallerLeast);
+  if (large < 4 * kTrialGroupLeast || runs_programs(scenario)) return std::nullopt;
+  const std::uint64_t free = free_memory();
+  const auto agents = static_cast<double>(scenario.roster.size());
+  if (agents * agents * kPairBytesMost <= static_cast<double>(free)) return std::nullopt;
   // A parabola through three sizes, of which each is half of the one before: containers that double have doubled.
-  const double scale = static_cast<double>(largest) / kLargeGroup;
+  const double scale = static_cast<double>(largest) / large;
   std::array<double, 3> bytes{};
   std::int64_t until_ns = std::numeric_limits<std::int64_t>::max();
   for (std::size_t i = 0; i < bytes.size(); i++) {
-    const auto found = sample(given, overrides, scenario, scale * static_cast<double>(1u << i), until_ns);
+    const auto found = sample(given, overrides, scenario, large, scale * static_cast<double>(1u << i), until_ns);
     if (!found) return std::nullopt;
     bytes[i] = found->bytes;
     until_ns = std::min(until_ns, found->until_ns);
@@ -123,7 +136,12 @@ std::optional<MemoryEstimate> estimate_memory(const GivenScenario& given, const 
   const double slope = bytes[1] - bytes[2], curve = std::max(0.0, ((bytes[0] - bytes[1]) / 2 - slope) / 3);
   const double size = 4 * scale;
   const double needed = bytes[2] + (size - 1) * std::max(0.0, slope) + (size - 1) * (size - 2) * curve;
-  return MemoryEstimate{static_cast<std::uint64_t>(std::min(needed, 1e18)), free_memory()};
+  return MemoryEstimate{static_cast<std::uint64_t>(std::min(needed, 1e18)), free};
+}
+
+bool runs_programs(const Scenario& scenario) {
+  return std::any_of(scenario.groups.begin(), scenario.groups.end(),
+                     [](const GroupSection& group) { return group.protocol.name == "maelstrom"; });
 }
 
 }  // namespace conclave

@@ -19,9 +19,12 @@ struct MemoryEstimate {
   static constexpr std::uint64_t kCertainty = 20;
 };
 
-/// Nothing if the scenario has few agents, or cannot be run with fewer. Takes some seconds at most. `scenario` is what
-/// `given` loads with `overrides`.
+/// Nothing if the scenario fits the free memory whatever its agents keep, or cannot be run with fewer agents. Takes
+/// some seconds at most. `scenario` is what `given` loads with `overrides`.
 std::optional<MemoryEstimate> estimate_memory(const GivenScenario& given, const Overrides& overrides,
                                               const Scenario& scenario);
+
+/// True if agents are external programs. Those get no trial runs, because they may have effects outside the simulation.
+bool runs_programs(const Scenario& scenario);
 
 }  // namespace conclave
