@@ -25,16 +25,23 @@ using OutageList = std::vector<Outage>;
 /// Sorts, and joins what overlaps.
 OutageList tidy(OutageList outages);
 
+/// The first outage that ends after this time, or nullptr.
+inline const Outage* first_ending_after(const OutageList& outages, Time time) {
+  const auto found = std::partition_point(outages.begin(), outages.end(),
+                                          [&](const Outage& outage) { return outage.until <= time; });
+  return found == outages.end() ? nullptr : &*found;
+}
+
 /// True if the list has an outage at any instant of [from, until].
 inline bool off_during(const OutageList& outages, Time from, Time until) {
-  return std::any_of(outages.begin(), outages.end(),
-                     [&](const Outage& outage) { return outage.from <= until && from < outage.until; });
+  const Outage* next = first_ending_after(outages, from);
+  return next && next->from <= until;
 }
 
 /// True if an outage of the list ends after `from`, and no later than `until`.
 inline bool ends_during(const OutageList& outages, Time from, Time until) {
-  return std::any_of(outages.begin(), outages.end(),
-                     [&](const Outage& outage) { return from < outage.until && outage.until <= until; });
+  const Outage* next = first_ending_after(outages, from);
+  return next && next->until <= until;
 }
 
 struct OutageSchedule {
