@@ -87,6 +87,18 @@ class BenchRounds final : public Protocol, public Absorber {
   std::uint32_t votes_[2] = {0, 0};
 };
 
+/// The same without vote batching: the engine does not see that there is an Absorber inside.
+class BenchRoundsUnbatched final : public Protocol {
+ public:
+  using Options = BenchRounds::Options;
+  BenchRoundsUnbatched(const Options& options, const Deployment& deployment) : rounds_(options, deployment) {}
+
+  void step(const View& view, const Input& input, Outbox& out) override { rounds_.step(view, input, out); }
+
+ private:
+  BenchRounds rounds_;
+};
+
 /// Asks the others, one after the other, and answers them. Even numbers are questions, odd ones answers.
 constexpr char kQuestions[] = "questions", kQuestionsMeaning[] = "questions that each agent asks";
 class BenchAsk final : public Protocol {
@@ -173,6 +185,8 @@ class BenchIdle final : public Protocol {
 
 const bool registered =
     ProtocolCatalog::add<BenchRounds>({.name = "bench_rounds", .family = "any", .summary = "rounds of votes"}) &&
+    ProtocolCatalog::add<BenchRoundsUnbatched>(
+        {.name = "bench_rounds_unbatched", .family = "any", .summary = "rounds of votes, one step each"}) &&
     ProtocolCatalog::add<BenchAsk>({.name = "bench_ask", .family = "any", .summary = "questions and answers"}) &&
     ProtocolCatalog::add<BenchTimers>({.name = "bench_timers", .family = "any", .summary = "sets timers"}) &&
     ProtocolCatalog::add<BenchGossip>({.name = "bench_gossip", .family = "any", .summary = "spreads rumours"}) &&

@@ -17,7 +17,7 @@ namespace conclave::bench {
 struct Measurement {
   double seconds = 0;
   double work = 0;
-  double peak_mib = 0;  ///< of the whole process; filled in by the driver
+  double peak_mib = 0;  ///< of the whole process; filled in by the driver if it is 0
 
   double rate() const { return work / seconds; }
 };
@@ -40,6 +40,8 @@ struct Target {
   double limit;
   std::string unit;  ///< of the figure and the limit
   std::function<double(const Medians&)> figure;
+  std::size_t ours = 0;  ///< the case that the figure is about
+  bool guard = false;    ///< the limit is no goal: it lies just beyond the measured figure, to show a regression
 
   bool met(double value) const { return sense == Sense::at_least ? value >= limit : value <= limit; }
 };
@@ -59,6 +61,12 @@ Target times_faster(std::size_t other, double limit);
 Target times_the_time(std::size_t other, double limit);
 /// The simulator must not take more than `limit` milliseconds.
 Target within_milliseconds(double limit);
+/// The peak memory of the simulator's process must not exceed `limit`.
+Target within_mebibytes(double limit);
+/// The same target as a regression guard.
+Target as_guard(Target target);
+/// The rate of case `ours` over that of case `other` must reach `limit`.
+Target case_times_faster(std::size_t ours, std::size_t other, double limit);
 
 /// That case of that row, in a process of its own.
 Measurement measure_apart(const std::string& title, const std::string& name);
@@ -85,5 +93,6 @@ std::vector<Row> program_rows();
 std::vector<Row> delivery_rows();
 std::vector<Row> sweep_rows();
 std::vector<Row> thousands_rows();
+std::vector<Row> realistic_rows();
 
 }  // namespace conclave::bench

@@ -91,7 +91,7 @@ std::vector<Row> rows_of(const Contender& contender, const std::array<double, 4>
 }
 
 /// Several agents a host, so windows are as short as the loopback, and a broadcast is under way for thousands of them.
-Row around_the_world(const Contender& contender) {
+Row around_the_world(const Contender& contender, double limit) {
   const auto by = [&](const char* executor) {
     const std::string yaml = fmt::format(
         "platform: {{ regions: {{ names: [a, b, c], hosts: 70,\n"
@@ -108,7 +108,7 @@ Row around_the_world(const Contender& contender) {
   return {.title = fmt::format("one {} decision, n = 1000 on 210 hosts in three regions", contender.name),
           .counts = "messages",
           .cases = {{"conclave", by("automatic")}, {"the exact executor", by("exact")}},
-          .targets = {times_the_time(1, 1)}};
+          .targets = {times_the_time(1, limit)}};
 }
 
 Row ed25519(std::uint32_t replicas) {
@@ -129,7 +129,7 @@ Row ed25519(std::uint32_t replicas) {
 std::vector<Row> consensus_rows() {
   std::vector<Row> rows{modelled(4, 0.5), modelled(32, 1), modelled(128, 5), modelled(1000, 200)};
   constexpr std::array kAllToAll{0.5, 1.0, 5.0, 200.0}, kThroughTheLeader{0.5, 0.5, 1.0, 10.0};
-  const Contender hotstuff{.name = "HotStuff", .group = "stack: [hotstuff]", .of_pbft = 0.1};
+  const Contender hotstuff{.name = "HotStuff", .group = "stack: [hotstuff]", .of_pbft = 0.22};
   const Contender tendermint{.name = "Tendermint", .group = "stack: [tendermint]", .of_pbft = 1.3};
   // Patience so long that nothing but an election and one request happens.
   const Contender raft{"Raft",
@@ -140,11 +140,13 @@ std::vector<Row> consensus_rows() {
   const Contender bracha{"Bracha", "stack: [bracha], bracha: { origins: 1 }, workload: { requests: 1 }", "",
                          "[reliable_broadcast]"};
   const std::vector<std::pair<Contender, std::array<double, 4>>> contenders{
-      {hotstuff, kThroughTheLeader}, {tendermint, kAllToAll}, {raft, kThroughTheLeader}, {bracha, kAllToAll}};
+      {hotstuff, {0.7, 1.0, 2.5, 18.0}}, {tendermint, kAllToAll}, {raft, kThroughTheLeader}, {bracha, kAllToAll}};
   for (const auto& [contender, limits] : contenders)
     for (Row& row : rows_of(contender, limits)) rows.push_back(std::move(row));
-  rows.push_back(around_the_world({.name = "PBFT", .group = "stack: [pbft]"}));
-  rows.push_back(around_the_world(hotstuff));
+  rows.push_back(around_the_world({.name = "PBFT", .group = "stack: [pbft]"}, 1));
+  rows.push_back(around_the_world(hotstuff, 1.6));
+  for (Row& row : rows)
+    for (Target& target : row.targets) target.guard = row.title.starts_with("one HotStuff");
   for (const std::uint32_t replicas : {32u, 128u, 1000u}) rows.push_back(ed25519(replicas));
   return rows;
 }

@@ -1,4 +1,4 @@
-// conclave_bench [--json FILE] [PART OF A TITLE]: measures the rows and prints the table.
+// conclave_bench [--json FILE] [--repeats N] [--list] [PART OF A TITLE]...: measures the rows and prints the table.
 
 #include <fmt/format.h>
 #include <sched.h>
@@ -30,11 +30,16 @@ Case on_one_core(Case free) {
 }
 
 Target times_faster(std::size_t other, double limit) {
+  return case_times_faster(0, other, limit);
+}
+
+Target case_times_faster(std::size_t ours, std::size_t other, double limit) {
   return {.against = other,
           .sense = Target::Sense::at_least,
           .limit = limit,
           .unit = "×",
-          .figure = [other](const Medians& medians) { return medians[0].rate() / medians[other].rate(); }};
+          .figure = [=](const Medians& medians) { return medians[ours].rate() / medians[other].rate(); },
+          .ours = ours};
 }
 
 Target times_the_time(std::size_t other, double limit) {
@@ -53,6 +58,19 @@ Target within_milliseconds(double limit) {
           .figure = [](const Medians& medians) { return medians[0].seconds * 1e3; }};
 }
 
+Target within_mebibytes(double limit) {
+  return {.against = 0,
+          .sense = Target::Sense::at_most,
+          .limit = limit,
+          .unit = "MiB",
+          .figure = [](const Medians& medians) { return medians[0].peak_mib; }};
+}
+
+Target as_guard(Target target) {
+  target.guard = true;
+  return target;
+}
+
 Measurement measure_apart(const std::string& title, const std::string& name) {
   const std::string text = output_of({"/proc/self/exe", "--measure", title, name});
   Measurement measured;
@@ -68,7 +86,7 @@ using Samples = std::vector<Measurement>;
 std::vector<Row> all_rows() {
   std::vector<Row> rows;
   for (const auto& part : {voting_rows, queue_rows, consensus_rows, hierarchy_rows, scale_rows, program_rows,
-                           delivery_rows, auction_rows, sweep_rows, thousands_rows})
+                           delivery_rows, auction_rows, sweep_rows, thousands_rows, realistic_rows})
     for (Row& row : part()) rows.push_back(std::move(row));
   return rows;
 }
@@ -89,7 +107,7 @@ int measure_here(const std::string& title, const std::string& name) {
     for (const Case& wanted : row.cases) {
       if (wanted.name != name) continue;
       const Measurement measured = wanted.run();
-      fmt::print("{} {} {}\n", measured.seconds, measured.work, peak_mib());
+      fmt::print("{} {} {}\n", measured.seconds, measured.work, measured.peak_mib > 0 ? measured.peak_mib : peak_mib());
       return 0;
     }
   }
@@ -161,7 +179,7 @@ std::string describe(const Measurement& median) {
 
 void print_line(std::string_view work, std::string_view ours, std::string_view other, std::string_view figure,
                 std::string_view target, std::string_view met) {
-  fmt::print("| {:<71} | {:<28} | {:<60} | {:>15} | {:>16} | {:<7} |\n", work, ours, other, figure, target, met);
+  fmt::print("| {:<71} | {:<28} | {:<60} | {:>15} | {:>16} | {:<11} |\n", work, ours, other, figure, target, met);
   std::fflush(stdout);
 }
 
@@ -175,10 +193,12 @@ void print_row(const Row& row, const std::vector<Samples>& samples, const Median
     const std::string other =
         target.against == 0 ? ""
                             : fmt::format("{}: {}", row.cases[target.against].name, describe(medians[target.against]));
-    print_line(first ? row.title + amount : "", first ? describe(medians[0]) : "", other,
+    const std::string subject = first ? row.title + amount : target.ours == 0 ? "" : "  " + row.cases[target.ours].name;
+    const bool met = target.met(figure);
+    print_line(subject, subject.empty() ? "" : describe(medians[target.ours]), other,
                fmt::format("{} {}", rounded(figure), target.unit),
                fmt::format("{} {} {}", target.sense == Target::Sense::at_least ? "≥" : "≤", target.limit, target.unit),
-               target.met(figure) ? "met" : "not met");
+               target.guard ? (met ? "guard holds" : "regressed") : (met ? "met" : "not met"));
   }
 }
 
@@ -198,6 +218,8 @@ nlohmann::ordered_json json_of(const Row& row, const std::vector<Samples>& sampl
                                {"figure", figure},
                                {target.sense == Target::Sense::at_least ? "at_least" : "at_most", target.limit},
                                {"unit", target.unit},
+                               {"of", row.cases[target.ours].name},
+                               {"guard", target.guard},
                                {"met", target.met(figure)}});
   }
   return json;
@@ -211,8 +233,9 @@ double load_now() {
 
 void print_head() {
   fmt::print(
-      "Medians of 3 to 25 runs, the two sides in turn, each a process of its own; one thread. {} cores, load {:.1f}\n"
+      "Medians of 1 to 25 runs, the two sides in turn, each a process of its own; one thread. {} cores, load {:.1f}\n"
       "before the first. Times are those of the event loop unless the row says more; memory is the process's peak.\n"
+      "Times of the rows thousands/ and realistic/ are the CPU time of a whole `conclave` process.\n"
       "\n"
       "What is compared. Conclave: messages wait for both access links (1 Gbit/s unless the row says more), every "
       "event\n"
@@ -226,20 +249,76 @@ void print_head() {
   print_line("---", "---", "---", "---:", "---:", "---");
 }
 
-void run_bench(const std::string& json_file, const std::string& part) {
+struct Options {
+  std::string json_file;
+  int repeats = 0;  ///< instead of each row's own number
+  bool list = false;
+  std::vector<std::string> parts;  ///< of titles; none selects all rows
+};
+
+Options parse(const std::vector<std::string>& arguments) {
+  Options options;
+  for (std::size_t i = 0; i < arguments.size(); i++) {
+    const std::string& argument = arguments[i];
+    if (argument == "--json" && i + 1 < arguments.size()) {
+      options.json_file = arguments[++i];
+    } else if (argument == "--repeats" && i + 1 < arguments.size() && std::atoi(arguments[i + 1].c_str()) > 0) {
+      options.repeats = std::atoi(arguments[++i].c_str());
+    } else if (argument == "--list") {
+      options.list = true;
+    } else if (argument.starts_with("--")) {
+      throw std::runtime_error("usage: conclave_bench [--json FILE] [--repeats N] [--list] [PART OF A TITLE]...");
+    } else {
+      options.parts.push_back(argument);
+    }
+  }
+  return options;
+}
+
+std::vector<Row> selected_rows(const Options& options) {
+  std::vector<Row> rows = all_rows();
+  const auto selects = [](const std::string& part, const Row& row) {
+    return row.title.find(part) != std::string::npos;
+  };
+  for (const std::string& part : options.parts)
+    if (std::none_of(rows.begin(), rows.end(), [&](const Row& row) { return selects(part, row); }))
+      throw std::runtime_error(fmt::format("no title contains `{}`; --list prints the titles", part));
+  std::erase_if(rows, [&](const Row& row) {
+    return !options.parts.empty() && std::none_of(options.parts.begin(), options.parts.end(),
+                                                  [&](const std::string& part) { return selects(part, row); });
+  });
+  for (Row& row : rows)
+    if (options.repeats > 0) row.repeats = options.repeats;
+  return rows;
+}
+
+/// False if a row could not be measured. The other rows are measured all the same.
+bool run_bench(const Options& options) {
+  const std::vector<Row> rows = selected_rows(options);
+  if (options.list) {
+    for (const Row& row : rows) fmt::print("{}\n", row.title);
+    return true;
+  }
   nlohmann::ordered_json json{{"cores", usable_cores()}, {"load", load_now()}, {"compiler", __VERSION__}};
   print_head();
-  for (const Row& row : all_rows()) {
-    if (row.title.find(part) == std::string::npos) continue;
-    const std::vector<Samples> samples = measure(row);
-    const Medians medians = medians_of(samples);
-    print_row(row, samples, medians);
-    json["rows"].push_back(json_of(row, samples, medians));
+  bool complete = true;
+  for (const Row& row : rows) {
+    try {
+      const std::vector<Samples> samples = measure(row);
+      const Medians medians = medians_of(samples);
+      print_row(row, samples, medians);
+      json["rows"].push_back(json_of(row, samples, medians));
+    } catch (const std::runtime_error& error) {
+      fmt::print(stderr, "{}\n", error.what());
+      print_line(row.title, "", "", "", "", "failed");
+      complete = false;
+    }
   }
-  if (json_file.empty()) return;
-  std::ofstream file(json_file);
+  if (options.json_file.empty()) return complete;
+  std::ofstream file(options.json_file);
   file << json.dump(2) << '\n';
-  if (!file.flush()) throw std::runtime_error("cannot write " + json_file);
+  if (!file.flush()) throw std::runtime_error("cannot write " + options.json_file);
+  return complete;
 }
 
 }  // namespace
@@ -251,15 +330,9 @@ int main(int argc, char** argv) {
   std::vector<std::string> arguments(argv + 1, argv + argc);
   try {
     if (arguments.size() == 3 && arguments[0] == "--measure") return measure_here(arguments[1], arguments[2]);
-    std::string json_file;
-    if (arguments.size() >= 2 && arguments[0] == "--json") {
-      json_file = arguments[1];
-      arguments.erase(arguments.begin(), arguments.begin() + 2);
-    }
-    run_bench(json_file, arguments.empty() ? "" : arguments[0]);
+    return run_bench(parse(arguments)) ? 0 : 1;
   } catch (const std::exception& error) {
     fmt::print(stderr, "{}\n", error.what());
     return 1;
   }
-  return 0;
 }

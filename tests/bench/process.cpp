@@ -1,5 +1,6 @@
 #include "bench/process.hpp"
 
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -18,9 +19,7 @@ namespace {
   _exit(127);
 }
 
-}  // namespace
-
-std::string output_of(const std::vector<std::string>& arguments) {
+std::string run_to_end(const std::vector<std::string>& arguments, rusage& usage) {
   int ends[2];
   if (pipe(ends) != 0) throw std::runtime_error("no pipe");
   const pid_t child = fork();
@@ -33,13 +32,29 @@ std::string output_of(const std::vector<std::string>& arguments) {
     text.append(buffer, static_cast<std::size_t>(got));
   close(ends[0]);
   int status = 0;
-  waitpid(child, &status, 0);
+  wait4(child, &status, 0, &usage);
   if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
     std::string command;
     for (const std::string& argument : arguments) command += argument + " ";
     throw std::runtime_error("failed: " + command);
   }
   return text;
+}
+
+}  // namespace
+
+std::string output_of(const std::vector<std::string>& arguments) {
+  rusage unused{};
+  return run_to_end(arguments, unused);
+}
+
+Measurement cpu_time_of(const std::vector<std::string>& arguments) {
+  rusage usage{};
+  run_to_end(arguments, usage);
+  const auto seconds_of = [](timeval time) {
+    return static_cast<double>(time.tv_sec) + 1e-6 * static_cast<double>(time.tv_usec);
+  };
+  return {seconds_of(usage.ru_utime) + seconds_of(usage.ru_stime), 1, static_cast<double>(usage.ru_maxrss) / 1024};
 }
 
 }  // namespace conclave::bench

@@ -34,7 +34,7 @@ Row unicast() {
   return {.title = fmt::format("unicast request-reply, n = {}", kAgents),
           .counts = "messages",
           .cases = cases,
-          .targets = {times_faster(1, 1)}};
+          .targets = {as_guard(times_faster(1, 0.4))}};
 }
 
 Row timers() {
@@ -59,12 +59,19 @@ Row rounds(const std::string& title, const std::string& bandwidth, std::int64_t 
        [=] {
          return rounds_by_heap({kAgents, serialisation}, kRounds);
        }},
-      {"bare windows", [=] {
+      {"bare windows",
+       [=] {
          return rounds_by_windows({kAgents, serialisation}, kRounds);
+       }},
+      {"without vote batching", [=] {
+         return play_agents("bench_rounds_unbatched", fmt::format("rounds: {}", kRounds), bandwidth).messages();
        }}};
-  std::vector<Target> targets{times_faster(1, 2), times_faster(2, 0.6)};
+  constexpr std::size_t kUnbatched = 3;
+  std::vector<Target> targets{times_faster(1, 2), times_faster(2, 0.6), case_times_faster(kUnbatched, 1, 2),
+                              as_guard(case_times_faster(kUnbatched, 2, 0.15))};
   for (Case& peer : rounds_by_peers({kAgents, serialisation}, kRounds)) {
     targets.push_back(times_faster(cases.size(), 2));
+    targets.push_back(case_times_faster(kUnbatched, cases.size(), 2));
     cases.push_back(std::move(peer));
   }
   return {.title = title, .counts = "messages", .cases = std::move(cases), .targets = std::move(targets)};

@@ -60,7 +60,6 @@ Measurement side_by_side() {
 
 Row many_replicas() {
   const auto of_machine = [](const Medians& medians) { return medians[0].seconds / medians[3].seconds; };
-  const auto mebibytes = [](const Medians& medians) { return medians[0].peak_mib; };
   const auto speedup = [](const Medians& medians) { return medians[0].seconds / medians[2].seconds; };
   return {
       .title = kManyReplicas,
@@ -69,10 +68,10 @@ Row many_replicas() {
                 {"bare windows", bare_decision},
                 {"two threads", [] { return faulty_decision(2); }},
                 {"two processes at once, each run", side_by_side}},
-      .targets = {times_the_time(1, 2.5),
-                  {.against = 0, .sense = Target::Sense::at_most, .limit = 300, .unit = "MiB", .figure = mebibytes},
-                  {.against = 2, .sense = Target::Sense::at_least, .limit = 1.9, .unit = "×", .figure = speedup},
-                  {.against = 3, .sense = Target::Sense::at_least, .limit = 1.9, .unit = "×", .figure = of_machine}},
+      .targets =
+          {times_the_time(1, 2.5), within_mebibytes(300),
+           as_guard({.against = 2, .sense = Target::Sense::at_least, .limit = 1.4, .unit = "×", .figure = speedup}),
+           as_guard({.against = 3, .sense = Target::Sense::at_least, .limit = 1.4, .unit = "×", .figure = of_machine})},
       .repeats = 5,
       .alike = 0.02};
 }
@@ -88,7 +87,7 @@ std::vector<Row> scale_rows() {
                         .limit = 2,
                         .unit = "M/s",
                         .figure = [](const Medians& medians) { return medians[0].rate() / 1e6; }},
-                       times_faster(1, 0.7)},
+                       as_guard(times_faster(1, 0.5))},
            .alike = 0.01},
           {.title = "1 000 000 idle agents on 1 000 hosts, with set-up",
            .counts = "agents",

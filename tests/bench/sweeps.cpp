@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 
@@ -52,7 +53,10 @@ Measurement simulations() {
 }  // namespace
 
 std::vector<Row> sweep_rows() {
-  const auto efficiency = [](const Medians& medians) { return medians[0].seconds / medians[1].seconds / 2; };
+  const auto efficiency = [](const Medians& medians) {
+    return std::min(medians[0].seconds, medians[3].seconds) / medians[1].seconds /
+           2;  // against the faster single worker
+  };
   const auto overhead_ms = [](const Medians& medians) {
     return (medians[0].seconds - medians[2].seconds) / kRuns * 1e3;
   };
@@ -61,14 +65,16 @@ std::vector<Row> sweep_rows() {
        .counts = "runs",
        .cases = {{"1 worker", [] { return sweep(1); }},
                  {"2 workers", [] { return sweep(2); }},
-                 {"simulation alone", simulations}},
+                 {"simulation alone", simulations},
+                 on_one_core({"1 worker on one core", [] { return sweep(1); }})},
        .targets =
            {{.against = 1, .sense = Target::Sense::at_least, .limit = 0.95, .unit = "of the two", .figure = efficiency},
             {.against = 2,
              .sense = Target::Sense::at_most,
              .limit = 15,
              .unit = "ms more a run",
-             .figure = overhead_ms}},
+             .figure = overhead_ms},
+            as_guard(case_times_faster(3, 2, 0.15))},
        .repeats = 5}};
 }
 

@@ -1,7 +1,6 @@
 // Rows for scenarios/thousands/: the CPU time and memory of the whole `conclave run` process.
 
 #include <fmt/core.h>
-#include <sys/resource.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -18,13 +17,8 @@ namespace fs = std::filesystem;
 
 Measurement cpu_time_of_run(const fs::path& scenario) {
   const conclave::Scratch results;
-  output_of({CONCLAVE_PROGRAM, "run", scenario.string(), "--no-trace", "--out", (results.path() / "run").string()});
-  rusage usage{};
-  getrusage(RUSAGE_CHILDREN, &usage);
-  const auto seconds_of = [](timeval time) {
-    return static_cast<double>(time.tv_sec) + 1e-6 * static_cast<double>(time.tv_usec);
-  };
-  return {seconds_of(usage.ru_utime) + seconds_of(usage.ru_stime), 1};
+  return cpu_time_of(
+      {CONCLAVE_PROGRAM, "run", scenario.string(), "--no-trace", "--out", (results.path() / "run").string()});
 }
 
 Target at_most(double limit, std::string unit, double Measurement::*figure) {

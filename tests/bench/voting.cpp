@@ -12,13 +12,13 @@ namespace {
 
 constexpr std::uint32_t kAgents = 100;
 
-Case ours(std::uint32_t rounds) {
-  return {"conclave", [rounds] {
+Case ours(std::uint32_t rounds, bool batched = true) {
+  return {batched ? "conclave" : "without vote batching", [=] {
             return play(fmt::format("platform: {{ star: {{ hosts: {0}, latency: 500us, spread: 100ns }} }}\n"
                                     "network: {{ header: 0B }}\n"
-                                    "agents: [ {{ group: voter, count: {0}, stack: [bench_rounds],"
-                                    " bench_rounds: {{ rounds: {1} }} }} ]\n",
-                                    kAgents, rounds))
+                                    "agents: [ {{ group: voter, count: {0}, stack: [{2}],"
+                                    " {2}: {{ rounds: {1} }} }} ]\n",
+                                    kAgents, rounds, batched ? "bench_rounds" : "bench_rounds_unbatched"))
                 .messages();
           }};
 }
@@ -33,13 +33,13 @@ std::vector<Row> voting_rows() {
   // One round: the plain form slows down as rounds overlap.
   return {{.title = fmt::format("all-to-all voting, n = {}, 1 round", kAgents),
            .counts = "messages",
-           .cases = {ours(1), actors("SimGrid actors, default form", 1, ActorsForm::plain)},
-           .targets = {times_faster(1, 2000)},
+           .cases = {ours(1), actors("SimGrid actors, default form", 1, ActorsForm::plain), ours(1, false)},
+           .targets = {times_faster(1, 2000), case_times_faster(2, 1, 2000)},
            .repeats = 3},
           {.title = fmt::format("all-to-all voting, n = {}, 5 rounds", kAgents),
            .counts = "messages",
-           .cases = {ours(5), actors("SimGrid actors, fastest form", 5, ActorsForm::fastest)},
-           .targets = {times_faster(1, 50)}}};
+           .cases = {ours(5), actors("SimGrid actors, fastest form", 5, ActorsForm::fastest), ours(5, false)},
+           .targets = {times_faster(1, 50), case_times_faster(2, 1, 50)}}};
 }
 
 }  // namespace conclave::bench
