@@ -31,7 +31,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package outside outside-tools container test bench peer swarm explore chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package outside outside-tools container test bench peer scaling swarm explore chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1).
 define install
@@ -99,8 +99,12 @@ quick: build ## build and run the tests without mutants and without those labell
 	@cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error $(if $(R),-R '$(value R)',-LE slow)
 
 bench: TARGET := --target conclave_bench
-bench: build ## measure against SimGrid's actors and bare event loops; writes build/bench.json
-	@$(BUILD)/tests/conclave_bench --json $(BUILD)/bench.json
+bench: build ## measure speed and memory (ROWS=realistic/ selects rows by title); writes build/bench.json
+	@$(BUILD)/tests/conclave_bench --json $(BUILD)/bench.json $(ROWS)
+
+scaling: TARGET := --target conclave
+scaling: build ## list the components whose time or memory grows faster than their events (CASES=delivery/ selects cases)
+	@/usr/bin/python3 -B tests/scaling/scaling.py $(BUILD)/conclave $(CASES)
 
 peer: ## the same voting in the event loop of ns-3, which this installs (libns3-dev), beside ours
 	$(call install,libns3-dev)

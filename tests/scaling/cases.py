@@ -1,0 +1,287 @@
+"""The scenarios of scaling.py. Every protocol, layer, behaviour, link rule and checker must occur in at least one.
+
+A case maps a number of agents and a length factor to a scenario. Its smaller runs should take about 40 ms beyond start-up,
+and its larger size should have 5 to 10 times as many events. A behaviour applies to a tenth of its group, so that the
+number of faulty agents grows too.
+"""
+
+import dataclasses
+import pathlib
+from collections.abc import Callable
+
+NODE = str(pathlib.Path(__file__).resolve().parents[1] / "programs" / "node.py")
+
+
+@dataclasses.dataclass(frozen=True)
+class Case:
+    scenario: Callable[[int, int], dict]
+    sizes: tuple[int, int]
+    long: tuple[int, int] | None = None  # size and length of the shorter run, if not the smaller size and 1
+
+    def pairs(self) -> dict[str, tuple[dict, dict]]:
+        """The smaller and the larger scenario, by dimension."""
+        size, length = self.long or (self.sizes[0], 1)
+        return {"size": (self.scenario(self.sizes[0], 1), self.scenario(self.sizes[1], 1)),
+                "length": (self.scenario(size, length), self.scenario(size, 10 * length))}
+
+
+CASES: dict[str, Case] = {}
+
+# Growth that the problem itself causes, by case and dimension. docs/performance.md states each of these limits.
+INHERENT: dict[tuple[str, str], str] = {
+    ("engine/flow", "size"): "SimGrid visits the other flows whenever one ends.",
+    **{(f"auction/{name}", "length"): "CBBA has no workload: a longer run has more tasks, and every message lists them all."
+       for name in ("cbba", "phantom_winner", "stale_stamp")},
+}
+
+
+def components(scenario: dict) -> set[tuple[str, str]]:
+    """Kind and name of everything that a scenario uses. Layers count as protocols."""
+    used = {("checker", check if isinstance(check, str) else next(iter(check))) for check in scenario["checks"]}
+    used |= {(kind, fault[kind]) for fault in scenario["faults"] for kind in ("behaviour", "link") if kind in fault}
+    return used | {("protocol", name) for each in scenario["agents"] for name in each.get("stack", [each.get("speaks")])}
+
+
+def group(name: str, count: int, *stack: str, **options: object) -> dict:
+    return {"group": name, "count": count, "stack": list(stack), "handling": "2us", **options}
+
+
+def workload(requests: int, every_ms: int, **more: object) -> dict:
+    return {"requests": requests, "every": f"{every_ms}ms", **more}
+
+
+def world(agents: list[dict], stop_ms: int, checks: list, faults: tuple[dict, ...] = ()) -> dict:
+    hosts = sum(each["count"] for each in agents)
+    return {"seed": 1, "platform": {"star": {"hosts": hosts, "latency": "500us", "spread": "100ns"}},
+            "crypto": {"signatures": "modelled", "sign": "20us", "verify": "50us"}, "agents": agents, "faults": list(faults),
+            "stop_at": f"{stop_ms}ms", "checks": checks}
+
+
+IDLE = world([group("peer", 2, "traffic")], 1, [])
+LOSSY = ({"link": "loss", "probability": "2%"}, {"link": "reorder", "probability": "20%", "spread": "5ms"})
+
+
+def tenth(name: str, count: int, first: int = 1) -> list[str]:
+    return [f"{name}[{rank}]" for rank in range(first, count, 10)]
+
+
+def add_fault(name: str, base: str, fault: Callable[[int, int], dict]) -> None:
+    """Adds the case `base` with one more fault, which may depend on the size and the length."""
+    def scenario(size: int, length: int) -> dict:
+        made = CASES[base].scenario(size, length)
+        return {**made, "faults": made["faults"] + [fault(size, length)]}
+    CASES[name] = dataclasses.replace(CASES[base], scenario=scenario)
+
+
+def add_behaviours(family: str, base: str, of: str, behaviours: dict[str, dict], first: int = 1) -> None:
+    """Adds a case for each behaviour, with its options, at a tenth of the group `of`."""
+    for name, options in behaviours.items():
+        add_fault(f"{family}/{name}", base,
+                  lambda size, _, name=name, options=options: {"behaviour": name, "agents": tenth(of, size, first), **options})
+
+
+# Consensus
+
+def consensus(protocol: str, requests: int, **options: object) -> Callable[[int, int], dict]:
+    checks = ["agreement", "validity", "integrity", "total_order", "certificates", "accountability", "belief", "progress",
+              "deadlock"] + ([] if protocol == "raft" else ["forensics"])
+    return lambda size, length: world(
+        [group("replica", size, protocol, **{protocol: options}),
+         group("client", 2, "consensus_client", workload=workload(requests * length, 100, payload="100B"))],
+        100 * requests * length + 5000, checks)
+
+
+CASES["consensus/pbft"] = Case(consensus("pbft", 8), (40, 120), (7, 12))
+CASES["consensus/tendermint"] = Case(consensus("tendermint", 8), (40, 120), (7, 12))
+CASES["consensus/hotstuff"] = Case(consensus("hotstuff", 10), (80, 640), (7, 15))
+CASES["consensus/raft"] = Case(consensus("raft", 20), (100, 800), (7, 20))
+CASES["consensus/bracha"] = Case(
+    lambda size, length: world([group("member", size, "bracha", workload=workload(4 * length, 500))], 2000 * length + 5000,
+                               ["reliable_broadcast"]), (25, 50), (7, 25))
+for each in ("pbft", "tendermint", "hotstuff", "raft"):
+    add_fault(f"consensus/{each}_lossy", f"consensus/{each}", lambda *_: LOSSY[0])
+    add_fault(f"consensus/{each}_leader_crash", f"consensus/{each}",
+              lambda *_: {"behaviour": "crash", "agents": "replica[leader]", "at": "450ms"})
+add_behaviours("consensus", "consensus/pbft", "replica", first=0, behaviours={
+    "collude": {}, "hidden_lock": {"confidant": "replica[1]"}, "ignore_context": {}, "impatient": {},
+    "late_votes": {}, "starve": {"victims": ["replica[3]"]}, "two_faced": {}, "withhold_votes": {}})
+add_behaviours("consensus", "consensus/pbft_leader_crash", "replica", {"forge_view_change": {}}, first=2)
+add_behaviours("consensus", "consensus/tendermint", "replica", {"silent_views": {}})
+
+# Behaviours and link rules of any family
+
+add_behaviours("any", "consensus/pbft", "replica", {
+    "corrupt_bytes": {}, "crash_recover": {"at": "300ms", "until": "600ms", "state": "lost"},
+    "delay": {"by": "20ms", "spread": "20ms"}, "silent": {}, "slow": {"by": "200us"},
+    "equivocate": {}, "forge_signature": {}, "omit": {"sends": "30%", "receives": "30%"}, "replay": {"probability": "30%"},
+    "second_self": {"misses": [{"agents": ["replica[2]"]}], "tells": [{"agents": ["replica[3]"]}]},
+    "twins": {}, "withhold": {"when": {"role": "vote"}, "shown": {"role": "new_view"}}})
+add_fault("any/pause", "consensus/pbft", lambda size, length: {
+    "behaviour": "pause", "agents": tenth("replica", size), "from": "100ms", "until": f"{600 * length}ms"})
+for rule, settings in {"bandwidth": {"limit": "100Mbps"}, "burst_loss": {"good": "500ms", "bad": "10ms"},
+                       "duplicate": {"probability": "20%"}, "jitter": {"mean": "2ms"}, "slow": {"by": "5ms"}}.items():
+    add_fault(f"link/{rule}", "consensus/pbft", lambda *_, rule=rule, settings=settings: {"link": rule, **settings})
+add_fault("link/partition", "consensus/pbft", lambda size, length: {
+    "link": "partition", "agents": tenth("replica", size), "from": "100ms", "until": f"{500 * length}ms"})
+
+
+# The engine
+
+def add_variant(name: str, base: str, changes: Callable[[int, int], dict], **sizes: tuple[int, int]) -> None:
+    """Adds the case `base` with other top-level keys, and optionally with other sizes."""
+    CASES[name] = dataclasses.replace(
+        CASES[base], scenario=lambda size, length: {**CASES[base].scenario(size, length), **changes(size, length)}, **sizes)
+
+
+add_variant("engine/outages", "consensus/pbft", lambda _, length: {"outages": [
+    {"host": "host-3", "at": f"{10 * i + 7}ms", "until": f"{10 * i + 8}ms"} for i in range(80 * length)]})
+add_variant("engine/shared_hosts", "consensus/pbft", lambda *_: {"platform": {"star": {"hosts": 5, "latency": "500us"}}})
+add_variant("engine/shared_processors", "consensus/pbft", lambda *_: {"processors": "shared"})
+add_variant("engine/regions", "consensus/pbft", lambda size, _: {"platform": {"regions": {
+    "names": ["a", "b"], "hosts": size, "round_trips": [["1ms", "20ms"], ["20ms", "1ms"]]}}})
+add_variant("engine/flow", "consensus/pbft", lambda *_: {"network": {"model": "flow"}}, sizes=(8, 20), long=(4, 12))
+
+
+# Delivery
+
+def delivery(layers: list[str], checks: list, requests: int, **traffic: object) -> Callable[[int, int], dict]:
+    confirmed = {layers[0]: {"confirm": True}} if "sender_belief" in checks else {}
+    return lambda size, length: world(
+        [group("peer", size, *layers, "traffic", traffic={"pattern": "random", **traffic},
+               workload=workload(requests * length, 20), **confirmed)],
+        20 * requests * length + 10000, ["delivery_integrity", "bounded_buffers", *checks], LOSSY)
+
+
+RELIABLE = ["no_duplication", "sender_belief", {"conservation": {"within": "9s"}}]
+CASES["delivery/at_most_once"] = Case(delivery(["at_most_once"], ["no_duplication"], 500), (20, 160))
+CASES["delivery/at_least_once"] = Case(delivery(["at_least_once"], RELIABLE[1:], 200), (20, 160))
+CASES["delivery/fifo"] = Case(delivery(["exactly_once", "fifo"], [*RELIABLE, "fifo_order"], 200), (20, 160), (5, 8))
+CASES["delivery/fifo_alone"] = Case(delivery(["fifo"], ["no_duplication", "fifo_order"], 20, pattern="all"), (15, 45), (5, 15))
+CASES["delivery/per_key"] = Case(delivery(["exactly_once", "per_key"], [*RELIABLE, "key_order"], 200, keys=8), (20, 160), (5, 8))
+CASES["delivery/dag"] = Case(
+    delivery(["exactly_once", "dag"], [*RELIABLE, "dependency_order"], 200, requires="50%"), (20, 160), (5, 8))
+CASES["delivery/causal"] = Case(
+    delivery(["exactly_once", "causal"], [*RELIABLE, "causal_order"], 50, answers="20%"), (40, 160), (5, 20))
+CASES["delivery/causal_broadcast"] = Case(
+    delivery(["exactly_once", "causal"], [*RELIABLE, "causal_order"], 20, pattern="all"), (15, 45))
+CASES["delivery/conversations"] = Case(
+    delivery(["exactly_once", "conversations"], RELIABLE, 200, conversations=4), (20, 160), (5, 8))
+CASES["delivery/sequencer"] = Case(
+    delivery(["exactly_once", "sequencer"], ["no_duplication", "common_order"], 20, pattern="all"), (15, 45), (5, 15))
+CASES["delivery/atomic_broadcast"] = Case(
+    delivery(["exactly_once", "atomic_broadcast"], ["no_duplication", "common_order"], 20, pattern="all"), (12, 32), (5, 10))
+add_behaviours("delivery", "delivery/fifo", "peer", {
+    "early_ack": {}, "false_ack": {"probability": "50%"},
+    "replay_late": {"after": 20}, "sequence_jump": {"probability": "5%"}, "slot_equivocation": {"probability": "20%"},
+    "starve_window": {}, "withhold_acks": {}})
+add_fault("delivery/nak_storm", "delivery/fifo_alone", lambda size, length: {
+    "behaviour": "nak_storm", "agents": tenth("peer", size), "naks": 1, "until": f"{25 * length}ms"})
+add_fault("delivery/restarts", "delivery/fifo", lambda size, _: {
+    "behaviour": "crash_recover", "agents": tenth("peer", size), "at": "500ms", "until": "600ms", "state": "lost"})
+add_behaviours("delivery", "delivery/restarts", "peer", {"epoch_rollback": {"by": "10s", "probability": "20%", "from": "700ms"}})
+add_behaviours("delivery", "delivery/causal", "peer", {"clock_inflation": {}, "forged_dependency": {"probability": "20%"}})
+
+
+# Auctions
+
+def auction(mechanism: str, requests: int, checks: list, lot: Callable[[int], int] = lambda _: 1, every_ms: int = 500,
+            **options: object) -> Callable[[int, int], dict]:
+    task = {"name": "job", "operations": "50Mf", "reserve": 80}
+    return lambda size, length: world(
+        [group("auctioneer", 1, "auctioneer", auctioneer={"mechanism": mechanism, "lot": lot(size), "tasks": [task], **options},
+               workload=workload(requests * length, every_ms)),
+         group("bidder", size, "bidder", bidder={"capacity": 4, "cost_least": 10, "cost_most": 70})],
+        every_ms * requests * length + 20000, ["auction_holders", "auction_progress", "auction_bids", "auction_payments", *checks])
+
+
+def cbba(size: int, length: int) -> dict:
+    """CBBA has no workload, so a longer run has more tasks."""
+    return world([group("robot", size, "cbba", cbba={"tasks": 20 * length, "capacity": 2 * length})], 20000,
+                 ["auction_holders", "cbba_bundles"])
+
+
+CASES["auction/second_price"] = Case(auction("second_price", 8, ["auction_awards", "auction_trust"]), (100, 1000), (8, 8))
+CASES["auction/contract_net"] = Case(auction("contract_net", 8, ["auction_awards"]), (100, 1000), (8, 8))
+for each in ("auction_deletion", "auction_permutation", "auction_dominance"):
+    CASES[f"auction/{each}"] = Case(auction("second_price", 3, [each]), (100, 1000), (8, 10))
+CASES["auction/auction_optimum"] = Case(auction("vcg", 5, ["auction_optimum"], lambda _: 6), (50, 400), (8, 5))
+CASES["auction/vcg"] = Case(auction("vcg", 5, [], lambda size: size // 2), (30, 90), (8, 5))
+CASES["auction/vcg_dominance"] = Case(auction("vcg", 2, ["auction_dominance"], lambda size: size // 2), (12, 36))
+CASES["auction/bertsekas"] = Case(
+    auction("bertsekas", 5, ["auction_epsilon"], lambda size: size // 2, 6000, bid_window="5s", epsilon=0.5), (20, 60))
+CASES["auction/cbba"] = Case(cbba, (50, 150))
+add_behaviours("auction", "auction/contract_net", "bidder", {
+    "below_specification": {}, "false_name": {}, "no_show": {}, "overclaim": {}, "shade_bids": {"factor": 1.5}, "shill": {},
+    "slow_roll": {}, "snipe": {}, "two_bids": {}, "withdraw_bids": {}})
+add_behaviours("auction", "auction/cbba", "robot", {"phantom_winner": {"tasks": 10, "winner": "robot[5]"}, "stale_stamp": {}})
+add_fault("auction/ring", "auction/second_price",
+          lambda size, _: {"behaviour": "ring", "agents": tenth("bidder", size), "members": tenth("bidder", size)})
+add_fault("auction/whitewash", "auction/contract_net",
+          lambda size, _: {"behaviour": "whitewash", "agents": tenth("bidder", size), "names": tenth("bidder", size)})
+add_fault("auction/fake_second_price", "auction/second_price",
+          lambda *_: {"behaviour": "fake_second_price", "agents": "auctioneer"})
+add_fault("auction/selective_deadline", "auction/second_price",
+          lambda size, _: {"behaviour": "selective_deadline", "agents": "auctioneer", "victims": tenth("bidder", size)})
+
+
+# Hierarchies
+
+def hierarchy(data: str) -> Callable[[int, int], dict]:
+    checks = ["tree", {"completion": {"within": "30s"}}, "assignment_certificate", "capacity", "prediction", "reorganisations",
+              "role_holder", "supervision"]
+    return lambda size, length: world(
+        [group("member", size, "hierarchy_member", hierarchy_member={"span": 5}),
+         group("owner", 1, "job_owner", workload=workload(2 * length, 3000),
+               job_owner={"job": {"tasks": 6 * size, "layers": 3, "work": "100Mf", "spread": "50%", "bytes": data}})],
+        6000 * length + 2000, checks)
+
+
+CASES["hierarchy/tree"] = Case(hierarchy("1kB"), (50, 300), (20, 2))
+CASES["hierarchy/data"] = Case(hierarchy("100kB"), (50, 300), (20, 2))
+add_behaviours("hierarchy", "hierarchy/tree", "member", {name: {} for name in (
+    "claim_and_idle", "impersonate", "misreport", "over_claim", "report_twice", "stall")})
+for each in ("delegate_in_cycles", "favour", "flip_flop", "hoard"):  # these need managers, which a tenth may not include
+    add_fault(f"hierarchy/{each}", "hierarchy/tree",
+              lambda size, _, name=each: {"behaviour": name, "agents": [f"member[{rank}]" for rank in range(size // 2, size, 3)]})
+
+
+# The pipeline of all families
+
+def pipeline(size: int, length: int) -> dict:
+    layers = ("exactly_once", "fifo", "witness")
+    committed = {"messages": ["award"], "consensus_client": {"replicas": "board"}}
+    return world(
+        [group("owner", 1, *layers, "job_owner", job_owner={"job": {"tasks": 12, "layers": 3, "work": "100Mf"}},
+               workload=workload(2 * length, 4000)),
+         group("member", 7, *layers, "committed", "auctioned", "hierarchy_member", committed=committed,
+               hierarchy_member={"span": 2, "speed": "500Mf", "task_timeout": "2s"},
+               auctioned={"auctioneer": {"bidders": "contractor", "bid_window": "50ms",
+                                         "answer_within": "500ms", "grace": "200ms"}}),
+         group("contractor", size, *layers, "committed", "bidder", committed=committed, bidder={"capacity": 3}),
+         group("board", 4, *layers, "pbft")],
+        8000 * length + 2000, ["completion", "auction_awards", "agreement", "commitment", "delivery_integrity", "no_duplication"])
+
+
+CASES["pipeline/pipeline"] = Case(pipeline, (40, 400))
+add_fault("pipeline/renege", "pipeline/pipeline",
+          lambda *_: {"behaviour": "renege", "agents": "member[5]", "kinds": ["award"], "fields": ["payment"]})
+
+
+# External programs. Most of the time is the program's, so these cases show only steep growth in a checker.
+
+def programs(name: str, checker: str) -> Callable[[int, int], dict]:
+    """The size is the number of clients. Each sends as many operations whatever their number is."""
+    return lambda size, length: world(
+        [{"group": "n", "count": 1, "program": [NODE, name], "speaks": "maelstrom"},
+         group("lin-kv", 1, "maelstrom_kv"), group("lin-tso", 1, "maelstrom_tso"),
+         group("c", size, "maelstrom_client", maelstrom_client={
+             "workload": name, "rate": (8 if name.startswith("txn") else 25) * size, "calm": "1s",
+             "time_limit": f"{2 * length}s"})],
+        2000 * length + 8000, ["programs", "operations", checker])
+
+
+for each, checker_of_each in {"echo": "echoes", "unique-ids": "unique_ids", "g-set": "set_full", "pn-counter": "counter",
+                              "lin-kv": "linearizable", "kafka": "logs", "txn-list-append": "transactions"}.items():
+    CASES[f"maelstrom/{each}"] = Case(programs(each, checker_of_each), (4, 20))
+add_fault("maelstrom/leave_out", "maelstrom/lin-kv",
+          lambda *_: {"behaviour": "leave_out", "agents": "n", "fields": ["value"], "probability": "1%"})

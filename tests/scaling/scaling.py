@@ -1,0 +1,200 @@
+#!/usr/bin/env python3
+"""Find components whose CPU time or memory grows faster than their events.
+
+Each case of cases.py runs at two sizes, and at two lengths that differ by a factor of ten. A case is listed if an event
+of the larger run costs more than LIMIT times what an event of the smaller run costs. Events are messages sent and delivered,
+timers, requests and computations. The cost of starting the process is subtracted.
+
+The exit code is 1 if a case is listed that cases.INHERENT does not explain, and 2 if a component has no case or a case
+cannot run.
+"""
+
+import argparse
+import dataclasses
+import json
+import os
+import resource
+import signal
+import subprocess
+import sys
+import tempfile
+
+import cases
+
+LIMIT = 2.5
+KINDS = ("protocol", "layer", "behaviour", "link", "checker")
+EVENTS = ("messages_sent", "messages_delivered", "timers_fired", "requests", "computations")
+# A run that costs less than this counts as this much, because noise dominates below it.
+SECONDS_LEAST, MEBIBYTES_LEAST = 0.02, 8.0
+# Growth that ends below this is not listed.
+SECONDS_LISTED, MEBIBYTES_LISTED = 0.25, 48.0
+
+
+class CaseError(Exception):
+    """A case cannot be measured."""
+
+
+@dataclasses.dataclass
+class Cost:
+    seconds: float
+    mebibytes: float
+    events: int | None  # None if the run reached the CPU limit
+    notes: list[str]
+
+
+def limit_cpu(seconds: int) -> None:
+    resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds + 5))
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+
+
+def measure(program: str, scenario: dict, cpu_limit: int) -> Cost:
+    """Runs a scenario in a process of its own."""
+    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as errors:
+        path = os.path.join(folder, "scenario.yaml")
+        with open(path, "w", encoding="utf-8") as file:
+            json.dump(scenario, file)
+        command = [program, "run", path, "--no-trace", "--threads", "1", "--json", "--any-memory", "--out", folder + "/run"]
+        child = subprocess.Popen(command, stdout=out, stderr=errors, preexec_fn=lambda: limit_cpu(cpu_limit))
+        _, status, usage = os.wait4(child.pid, 0)
+        child.returncode = os.waitstatus_to_exitcode(status)
+        seconds, mebibytes = usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
+        if child.returncode == -signal.SIGXCPU:
+            return Cost(seconds, mebibytes, None, [])
+        out.seek(0)
+        errors.seek(0)
+        if child.returncode not in (0, 1):
+            raise CaseError(f"exit code {child.returncode}: {errors.read().strip()[:600]}")
+        result = json.load(out)
+    events = sum(result["metrics"][key] for key in EVENTS)
+    failed = [f"{check['name']} fails: {check['detail']}" for check in result["checks"] if check["verdict"] == "fail"]
+    return Cost(seconds, mebibytes, events, failed + result["warnings"])
+
+
+@dataclasses.dataclass
+class Growth:
+    """Of a larger run against a smaller one. Costs are without start-up."""
+
+    small: Cost
+    large: Cost
+
+    def per_event(self, field: str, least: float) -> float:
+        ratio = max(getattr(self.large, field), least) / max(getattr(self.small, field), least)
+        return ratio * self.small.events / self.large.events
+
+    def excesses(self) -> list[str]:
+        if self.large.events is None:
+            return ["stopped at the CPU limit"]
+        time, memory = self.per_event("seconds", SECONDS_LEAST), self.per_event("mebibytes", MEBIBYTES_LEAST)
+        found = []
+        if time > LIMIT and self.large.seconds > SECONDS_LISTED:
+            found.append(f"{time:.1f} times the CPU time per event ({self.small.seconds:.2f} s to {self.large.seconds:.2f} s)")
+        if memory > LIMIT and self.large.mebibytes > MEBIBYTES_LISTED:
+            found.append(f"{memory:.1f} times the memory per event ({self.small.mebibytes:.0f} to {self.large.mebibytes:.0f} MiB)")
+        return found
+
+    def text(self) -> str:
+        if self.large.events is None:
+            return f"{'stopped':>35}"
+        return (f"{self.large.events / self.small.events:7.1f} {self.small.seconds:6.2f} {self.large.seconds:6.2f} "
+                f"{self.per_event('seconds', SECONDS_LEAST):6.1f} {self.per_event('mebibytes', MEBIBYTES_LEAST):6.1f}")
+
+
+class Survey:
+    def __init__(self, options: argparse.Namespace) -> None:
+        self.options = options
+        idle = [measure(options.program, cases.IDLE, options.cpu_limit) for _ in range(5)]
+        self.start_up = min(idle, key=lambda cost: cost.seconds)
+
+    def cost(self, scenario: dict) -> Cost:
+        whole = measure(self.options.program, scenario, self.options.cpu_limit)
+        return Cost(max(0.0, whole.seconds - self.start_up.seconds), max(0.0, whole.mebibytes - self.start_up.mebibytes),
+                    whole.events, whole.notes)
+
+    def growth(self, small: dict, large: dict, expected: bool) -> Growth:
+        first = self.cost(small)
+        if not first.events:
+            raise CaseError("the smaller run has no events, or reaches the CPU limit")
+        growth = Growth(first, self.cost(large))
+        for note in growth.large.notes:
+            if "never triggered" in note:
+                raise CaseError(note)
+        if growth.large.events and growth.excesses() and not expected:  # another process may have slowed it down
+            growth.large = min(growth.large, self.cost(large), key=lambda cost: cost.seconds)
+        return growth
+
+    def run(self, name: str, case: cases.Case) -> dict[str, list[str]]:
+        """Prints a line for the case, and returns its excesses by dimension."""
+        growths = {dimension: self.growth(*pair, (name, dimension) in cases.INHERENT) for dimension, pair in case.pairs().items()}
+        print(f"{name:34}" + "".join(" |" + growth.text() for growth in growths.values()), flush=True)
+        for dimension, growth in growths.items():
+            for note in growth.large.notes if self.options.verbose else []:
+                print(f"    {dimension}: {note[:200]}")
+        return {dimension: growth.excesses() for dimension, growth in growths.items() if growth.excesses()}
+
+
+def without_case(program: str) -> list[str]:
+    listed = json.loads(subprocess.run([program, "list", "--json"], check=True, capture_output=True, text=True).stdout)
+    covered = set().union(*(cases.components(case.scenario(case.sizes[0], 1)) for case in cases.CASES.values()))
+    return [f"{each['kind']} `{each['name']}`" for each in listed
+            if each["kind"] in KINDS and (each["kind"].replace("layer", "protocol"), each["name"]) not in covered]
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program", help="the conclave binary, built with optimisation")
+    parser.add_argument("cases", nargs="*", metavar="CASE", help="run only these cases; `FAMILY/` selects a family")
+    parser.add_argument("--cpu-limit", type=int, default=10, metavar="SECONDS", help="stop a run after this much CPU time")
+    parser.add_argument("--keep", metavar="DIR", help="write the scenarios of the selected cases to DIR instead of running them")
+    parser.add_argument("--verbose", action="store_true", help="print the warnings and failed checks of each run")
+    options = parser.parse_args()
+    for wanted in options.cases:
+        if not any(selects(wanted, name) for name in cases.CASES):
+            parser.error(f"no case is called `{wanted}`; the cases are {', '.join(cases.CASES)}")
+    return options
+
+
+def selects(wanted: str, name: str) -> bool:
+    return name.startswith(wanted) if wanted.endswith("/") else name == wanted
+
+
+def keep(folder: str, selected: dict[str, cases.Case]) -> None:
+    os.makedirs(folder, exist_ok=True)
+    for name, case in selected.items():
+        for dimension, pair in case.pairs().items():
+            for which, scenario in zip(("small", "large"), pair):
+                path = os.path.join(folder, f"{name.replace('/', '_')}_{dimension}_{which}.yaml")
+                with open(path, "w", encoding="utf-8") as file:
+                    json.dump(scenario, file, indent=1)
+
+
+def main() -> int:
+    options = parse_options()
+    selected = {name: case for name, case in cases.CASES.items()
+                if not options.cases or any(selects(wanted, name) for wanted in options.cases)}
+    if options.keep:
+        keep(options.keep, selected)
+        return 0
+    errors = [f"{component} has no case in tests/scaling/cases.py" for component in without_case(options.program)]
+    survey = Survey(options)
+    columns = f" |{'events':>7} {'CPU seconds':>13} {'time':>6} {'memory':>6}"
+    print("Events, time per event and memory per event of the larger run, as multiples of those of the smaller run.\n")
+    print(f"{'':34} | {'size':34} | length\n{'case':34}{columns}{columns}")
+    inherent, unexplained = [], []
+    for name, case in selected.items():
+        try:
+            for dimension, excesses in survey.run(name, case).items():
+                reason = cases.INHERENT.get((name, dimension))
+                line = f"{name}, with {dimension}: {'; '.join(excesses)}"
+                inherent.append(f"{line}\n    {reason}") if reason else unexplained.append(line)
+        except CaseError as error:
+            errors.append(f"{name}: {error}")
+    for heading, lines in (("Inherent limits", inherent), ("Grows faster than its events", unexplained), ("Errors", errors)):
+        if lines:
+            print(f"\n{heading}:\n  " + "\n  ".join(lines))
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    print(f"\n{len(selected)} cases, {len(unexplained)} unexplained, {used.ru_utime + used.ru_stime:.0f} CPU s")
+    return 2 if errors else 1 if unexplained else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
