@@ -1,6 +1,7 @@
 // conclave maelstrom test: Maelstrom's command line (github.com/jepsen-io/maelstrom). Its options become a scenario,
 // which runs like any other; `--scenario` shows it, to go on from there.
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -11,6 +12,7 @@
 #include <filesystem>
 
 #include "cli/commands.hpp"
+#include "cli/node_logs.hpp"
 #include "cli/progress.hpp"
 #include "cli/run_summary.hpp"
 #include "cli/style.hpp"
@@ -18,6 +20,7 @@
 #include "core/json.hpp"
 #include "core/user_error.hpp"
 #include "process/interrupt.hpp"
+#include "process/jobs.hpp"
 #include "process/shell_word.hpp"
 #include "run/determinism_check.hpp"
 #include "run/judged_run.hpp"
@@ -31,12 +34,14 @@ namespace {
 
 struct MaelstromCommand {
   MaelstromTest test;
-  std::string rate = "5", time_limit = "60", latency = "0", interval = "10", concurrency, nodes;
-  std::string availability, nemesis;
+  std::string rate = "5", time_limit = "60", latency = "0", interval = "10", concurrency, nodes, names;
+  std::string availability, nemesis, consistency = MaelstromTest().consistency.front();
+  std::vector<std::string> single_names;
+  std::uint64_t count = 1;
   std::optional<std::uint64_t> seed;
   std::string out;
   bool scenario = false, json = false, no_trace = false, twice = false;
-  bool ignored = false;
+  bool log_stderr = false, ignored = false;
 };
 
 double number(const std::string& option, const std::string& text, double least) {
@@ -56,33 +61,74 @@ std::uint32_t count_of(const std::string& option, const std::string& text, std::
   return static_cast<std::uint32_t>(value);
 }
 
+std::vector<std::string> split_at_commas(const std::string& list) {
+  std::vector<std::string> items;
+  for (std::size_t from = 0; from < list.size();) {
+    const std::size_t end = std::min(list.find(',', from), list.size());
+    std::string& item = items.emplace_back(list.substr(from, end - from));
+    item.erase(item.find_last_not_of(' ') + 1).erase(0, item.find_first_not_of(' '));
+    from = end + 1;
+  }
+  return items;
+}
+
+std::vector<std::string> known_items(std::string_view option, std::string_view noun, const std::string& list,
+                                     const std::vector<std::string>& known) {
+  std::vector<std::string> items = split_at_commas(list);
+  for (const std::string& item : items)
+    if (std::find(known.begin(), known.end(), item) == known.end())
+      throw UserError(fmt::format("{}: unknown {} `{}`: {}", option, noun, item, suggestion(item, known)));
+  return items;
+}
+
+std::vector<std::string> consistency_models() {
+  return {"read-uncommitted",
+          "read-committed",
+          "monotonic-atomic-view",
+          "read-atomic",
+          "cursor-stability",
+          "consistent-view",
+          "repeatable-read",
+          "snapshot-isolation",
+          "serializable",
+          "strong-session-read-committed",
+          "strong-session-snapshot-isolation",
+          "strong-session-serializable",
+          "strong-snapshot-isolation",
+          "strict-serializable",
+          "strong-serializable"};
+}
+
+/// As in Maelstrom, --node-count overrides the names.
+void choose_nodes(const MaelstromCommand& command, MaelstromTest& test) {
+  test.first = command.nodes.empty() ? 1 : 0;
+  if (!command.nodes.empty()) return void(test.nodes = count_of("--node-count", command.nodes, 1));
+  test.names = split_at_commas(command.names);
+  test.names.insert(test.names.end(), command.single_names.begin(), command.single_names.end());
+  if (!test.names.empty()) test.nodes = static_cast<std::uint32_t>(test.names.size());
+}
+
 /// Turns the texts of the command line into numbers, and judges them.
 MaelstromTest understood(const MaelstromCommand& command) {
   MaelstromTest test = command.test;
   const std::vector<std::string> known = maelstrom_workloads();
   if (std::find(known.begin(), known.end(), test.workload) == known.end())
     throw UserError(fmt::format("-w: unknown workload `{}`: {}", test.workload, suggestion(test.workload, known)));
-  test.first = command.nodes.empty() ? 1 : 0;
-  if (!command.nodes.empty()) test.nodes = count_of("--node-count", command.nodes, 1);
+  choose_nodes(command, test);
   const bool pairs = test.workload == "lin-kv";  // readers and writers
   test.clients = command.concurrency.empty() ? test.nodes * (pairs ? 2 : 1)
                                              : count_of("--concurrency", command.concurrency, test.nodes);
-  test.rate = number("--rate", command.rate, 0.001);
+  test.rate = number("--rate", command.rate, 0);
+  if (test.rate > 0) test.rate = number("--rate", command.rate, 0.001);
   test.time_limit_s = number("--time-limit", command.time_limit, 0.001);
   test.latency_ms = number("--latency", command.latency, 0);
   test.interval_s = number("--nemesis-interval", command.interval, 0.001);
   if (command.availability == "total") test.available = 1;
   if (!command.availability.empty() && command.availability != "total")
     test.available = std::min(1.0, number("--availability", command.availability, 0));
-  const std::vector<std::string> faults = maelstrom_faults();
-  for (std::size_t from = 0; from < command.nemesis.size();) {
-    const std::size_t end = std::min(command.nemesis.find(',', from), command.nemesis.size());
-    test.faults.push_back(command.nemesis.substr(from, end - from));
-    if (std::find(faults.begin(), faults.end(), test.faults.back()) == faults.end())
-      throw UserError(
-          fmt::format("--nemesis: unknown fault `{}`: {}", test.faults.back(), suggestion(test.faults.back(), faults)));
-    from = end + 1;
-  }
+  test.faults = known_items("--nemesis", "fault", command.nemesis, maelstrom_faults());
+  test.consistency = known_items("--consistency-models", "model", command.consistency, consistency_models());
+  if (test.consistency.empty()) throw UserError("--consistency-models: expected a model, such as `serializable`");
   if (access(test.program[0].c_str(), X_OK) != 0)
     throw UserError(
         fmt::format("--bin: `{}` cannot be run: {}", test.program[0],
@@ -97,6 +143,8 @@ std::string repeat_command(const MaelstromCommand& command, const MaelstromTest&
     if (value != by_default) text += fmt::format(" {} {}", name, shell_word(value));
   };
   option("--node-count", command.nodes, "");
+  option("--nodes", fmt::format("{}", fmt::join(test.names, ",")), "");
+  option("--disk", test.disk, MaelstromTest().disk);
   option("--concurrency", command.concurrency, "");
   option("--time-limit", command.time_limit, "60");
   option("--rate", command.rate, "5");
@@ -104,7 +152,7 @@ std::string repeat_command(const MaelstromCommand& command, const MaelstromTest&
   option("--latency-dist", test.latency_shape, MaelstromTest().latency_shape);
   option("--topology", test.topology, MaelstromTest().topology);
   option("--availability", command.availability, "");
-  option("--consistency-models", test.consistency, MaelstromTest().consistency);
+  option("--consistency-models", command.consistency, MaelstromTest().consistency.front());
   option("--nemesis", command.nemesis, "");
   option("--nemesis-interval", command.interval, "10");
   option("--key-count", std::to_string(test.keys), std::to_string(MaelstromTest().keys));
@@ -128,9 +176,93 @@ void warn_about_unused_options(const MaelstromCommand& command, const MaelstromT
   check("--nemesis-interval", &MaelstromTest::interval_s, !test.faults.empty());
   check("--key-count", &MaelstromTest::keys, transactions || test.workload == "kafka");
   check("--max-txn-length", &MaelstromTest::operations_most, transactions);
-  check("--max-writes-per-key", &MaelstromTest::writes_per_key, transactions);
-  if (command.scenario && (!command.out.empty() || command.json || command.twice || command.no_trace))
-    fmt::print(stderr, "conclave: warning: --out, --json, --twice and --no-trace have no effect with --scenario\n");
+  check("--max-writes-per-key", &MaelstromTest::writes_per_key, transactions || test.workload == "kafka");
+  check("--disk", &MaelstromTest::disk, std::find(test.faults.begin(), test.faults.end(), "kill") != test.faults.end());
+  if (!command.nodes.empty() && (!command.names.empty() || !command.single_names.empty()))
+    fmt::print(stderr, "conclave: warning: --node-count overrides --nodes\n");
+  if (command.scenario &&
+      (!command.out.empty() || command.json || command.twice || command.no_trace || command.count > 1))
+    fmt::print(
+        stderr,
+        "conclave: warning: --out, --json, --twice, --test-count and --no-trace have no effect with --scenario\n");
+}
+
+/// The link faults are generated, so a warning about one line does not help. A nemesis that never acted is reported.
+void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Report& report) {
+  std::erase_if(report.warnings, [](const std::string& warning) { return warning.starts_with("`link: "); });
+  for (const std::string& fault : test.faults) {
+    const std::string_view rule = maelstrom_link_rule(fault);
+    bool acted = rule.empty();  // a behaviour has its own warning
+    for (std::size_t i = 0; i < scenario.link_faults.size(); i++)
+      acted = acted || (scenario.link_faults[i].rule.name == rule && report.result.links_struck[i]);
+    if (acted) continue;
+    report.warnings.push_back(fmt::format(
+        "the nemesis `{}` never acted: {}", fault,
+        test.nodes < 2 ? "there is only one node" : "no message between nodes was affected while it was active"));
+  }
+  if (test.rate == 0) report.warnings.emplace_back("with --rate 0 the clients start no operations");
+}
+
+std::filesystem::path test_folder(const MaelstromCommand& command, const MaelstromTest& test) {
+  const std::string name = fmt::format("maelstrom-{}-{}", test.workload, test.seed);
+  if (command.out.empty()) return std::filesystem::path("results") / name;
+  return command.count > 1 ? std::filesystem::path(command.out) / name : std::filesystem::path(command.out);
+}
+
+Scenario scenario_of(const MaelstromTest& test) {
+  Loaded loaded = load_scenario_text(maelstrom_scenario(test), "maelstrom-" + test.workload);
+  if (loaded.scenario) return std::move(*loaded.scenario);
+  const Diagnostic& first = loaded.found.front();
+  throw UserError(first.hint.empty() ? first.message : fmt::format("{}\n      = {}", first.message, first.hint));
+}
+
+int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
+  const Scenario scenario = scenario_of(test);
+  const std::filesystem::path folder = test_folder(command, test);
+  const InputPaths inputs(test.program.begin(), test.program.end());
+  check_run_folder(folder, scenario, inputs);
+  NodeLogs logs(scenario, folder, inputs, command.log_stderr);
+  std::optional<std::string> second;
+  if (command.twice && !(second = second_fingerprint(test.seed))) return kExitInterrupted;
+  const auto wall_start = std::chrono::steady_clock::now();
+  Run run(scenario);
+  hear_interrupts();
+  Progress progress(std::chrono::seconds(1));
+  RunOptions options{.observers = {&logs}};
+  options.poll = [&](Time now) {
+    progress.show(now, scenario.stop_at);
+    return interrupt_asked.load();
+  };
+  Report report = record_run(
+      scenario, run, {folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain}, std::move(options));
+  logs.publish();
+  progress.clear();
+  warn_about_nemeses(test, scenario, report);
+  report.command = repeat_command(command, test);
+  report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
+  fmt::print("{}", command.json ? json_line(report_value(report)) + "\n" : report_text(report, colour_allowed(stdout)));
+  if (report.result.end.interrupted) return kExitInterrupted;
+  if (second && !is_repeated(report.result.fingerprint, *second, command.json)) return kExitCheckFailed;
+  return report.passed() ? kExitOk : kExitCheckFailed;
+}
+
+/// A process can hold only one simulation. The child prints where this process does.
+int run_test_in_child(const MaelstromCommand& command, const MaelstromTest& test) {
+  const int output = ::fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0), errors = ::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0);
+  const std::optional<std::string> result = in_child([&]() -> std::string {
+    ::dup2(output, STDOUT_FILENO), ::dup2(errors, STDERR_FILENO);
+    try {
+      const int code = run_one_test(command, test);
+      if (std::fflush(stdout) != 0) throw UserError("cannot write to the standard output");
+      return std::to_string(code);
+    } catch (const UserError& error) {
+      return std::to_string(kExitUsage) + " " + error.what();
+    }
+  });
+  ::close(output), ::close(errors);
+  if (!result || interrupt_asked) return kExitInterrupted;
+  if (std::stoi(*result) == kExitUsage) throw UserError(result->substr(result->find(' ') + 1));
+  return std::stoi(*result);
 }
 
 int execute(MaelstromCommand command, const std::string& file, const std::vector<std::string>& arguments) {
@@ -138,45 +270,18 @@ int execute(MaelstromCommand command, const std::string& file, const std::vector
   command.test.program.insert(command.test.program.end(), arguments.begin(), arguments.end());
   MaelstromTest test = understood(command);
   test.seed = command.seed.value_or(1);
-  const std::string yaml = maelstrom_scenario(test);
+  if (const std::optional<SecondRun> second = command.twice ? SecondRun::requested() : std::nullopt) {
+    test.seed = second->seed();
+    return second->perform(scenario_of(test)), kExitOk;
+  }
   warn_about_unused_options(command, test);
-  if (command.scenario) {
-    fmt::print("{}", yaml);
-    return kExitOk;
-  }
-  const auto wall_start = std::chrono::steady_clock::now();
-  const Loaded loaded = load_scenario_text(yaml, "maelstrom-" + test.workload);
-  if (!loaded.scenario) {
-    fmt::print(stderr, "{}", loaded.errors);
-    return kExitUsage;
-  }
-  const Scenario& scenario = *loaded.scenario;
-  if (const std::optional<SecondRun> task = SecondRun::requested()) return task->perform(scenario), kExitOk;
-  std::optional<std::string> second;
-  if (command.twice && !(second = second_fingerprint(test.seed))) return kExitInterrupted;
-  Run run(scenario);
+  if (command.scenario) return fmt::print("{}", maelstrom_scenario(test)), kExitOk;
+  if (command.count == 1) return run_one_test(command, test);
   hear_interrupts();
-  Progress progress(std::chrono::seconds(1));
-  RunOptions options;
-  options.poll = [&](Time now) {
-    progress.show(now, scenario.stop_at);
-    return interrupt_asked.load();
-  };
-  const std::filesystem::path folder =
-      command.out.empty() ? std::filesystem::path("results") / fmt::format("{}-{}", scenario.file.string(), test.seed)
-                          : std::filesystem::path(command.out);
-  check_run_folder(folder, scenario, {test.program.begin(), test.program.end()});
-  Report report = record_run(
-      scenario, run, {folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain}, std::move(options));
-  progress.clear();
-  // The delays between nodes are this command's own; that there was nothing to delay is no news to anybody.
-  std::erase_if(report.warnings, [](const std::string& warning) { return warning.starts_with("`link: jitter`"); });
-  report.command = repeat_command(command, test);
-  report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
-  fmt::print("{}", command.json ? json_line(report_value(report)) + "\n" : report_text(report, colour_allowed(stdout)));
-  if (report.result.end.interrupted) return kExitInterrupted;
-  if (second && !is_repeated(report.result.fingerprint, *second, command.json)) return kExitCheckFailed;
-  return report.passed() ? kExitOk : kExitCheckFailed;
+  for (std::uint64_t done = 0; done < command.count; done++, test.seed++)
+    if (const int code = run_test_in_child(command, test); code != kExitOk) return code;
+  if (!command.json) fmt::print("\nall {} tests passed\n", command.count);
+  return kExitOk;
 }
 
 }  // namespace
@@ -194,6 +299,8 @@ void add_maelstrom(const Command& app) {
       .required();
   test.option("--bin", *file, "executable of the node under test").required();
   test.option("--node-count", command->nodes, "number of nodes, named n0, n1, … (default: 5, named n1 to n5)");
+  test.option("--nodes", command->names, "comma-separated names of the nodes");
+  test.changes("-n,--node", command->single_names, "name of one node; can be repeated").of("NAME");
   test.option("--concurrency", command->concurrency,
               "number of clients; 2n means two per node (default: 1n, or 2n for lin-kv)");
   test.option("--time-limit", command->time_limit, "simulated seconds during which operations start (default: 60)");
@@ -202,13 +309,18 @@ void add_maelstrom(const Command& app) {
   test.option("--latency-dist", given.latency_shape, "distribution of the latency")
       .one_of({"constant", "uniform", "exponential"});
   test.option("--topology", given.topology,
-              "topology for the broadcast workload: grid, line, tree2, tree3, tree4 or total");
+              "topology for the broadcast workload: grid, line, tree, tree2, tree3, tree4 or total");
   test.option("--availability", command->availability,
               "share of operations that must succeed, from 0 to 1, or `total`");
-  test.option("--consistency-models", given.consistency, "isolation level that transactions must satisfy")
-      .one_of({"read-uncommitted", "read-committed", "snapshot-isolation", "serializable", "strict-serializable"});
+  test.option("--consistency-models", command->consistency,
+              "comma-separated models that transactions must satisfy (default: strict-serializable)")
+      .such_as(consistency_models);
   test.option("--nemesis", command->nemesis, "comma-separated faults to inject: partition, loss, delay, …");
   test.option("--nemesis-interval", command->interval, "mean seconds between fault changes (default: 10)");
+  test.option("--disk", given.disk, "whether a node keeps its working folder when it is killed (default: kept)")
+      .one_of({"kept", "lost"});
+  test.option("--test-count", command->count, "run this many consecutive seeds, and stop at the first failure")
+      .between(1, 100'000);
   test.option("--key-count", given.keys, "number of keys in use at once").between(1, 1000);
   test.option("--max-txn-length", given.operations_most, "maximum number of operations per transaction")
       .between(1, 1000);
@@ -220,7 +332,8 @@ void add_maelstrom(const Command& app) {
   test.flag("--json", command->json, "print one JSON object instead of the summary");
   test.flag("--no-trace", command->no_trace, "do not write the trace");
   test.flag("--twice", command->twice, "run twice and fail if the fingerprints differ");
-  for (const char* name : {"--log-stderr", "--log-net-send", "--log-net-recv"})
+  test.flag("--log-stderr", command->log_stderr, "also print the programs' standard error while the test runs");
+  for (const char* name : {"--log-net-send", "--log-net-recv"})
     test.flag(name, command->ignored, "accepted for compatibility; the trace always contains this");
   test.option("ARGUMENTS", *arguments, "arguments for the program, after --");
   const std::string examples = R"(conclave maelstrom test -w echo --bin ./node --node-count 1 --time-limit 10

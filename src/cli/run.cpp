@@ -12,6 +12,7 @@
 #include <optional>
 
 #include "cli/commands.hpp"
+#include "cli/node_logs.hpp"
 #include "cli/progress.hpp"
 #include "cli/run_seeds.hpp"
 #include "cli/run_sources.hpp"
@@ -83,7 +84,7 @@ void print_or_throw(const std::string& text) {
 }
 
 /// Runs a valid scenario on a valid platform. Throws PlatformError and OutputError.
-int run_and_print(const RunCommand& command, const GivenScenario& given, const Scenario& scenario) {
+int run_and_print(const RunCommand& command, const GivenScenario& given, const Scenario& scenario, NodeLogs& logs) {
   auto wall_start = std::chrono::steady_clock::now();
   Run run(scenario);
   std::optional<std::string> second;
@@ -103,8 +104,10 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
     progress.show(now, scenario.stop_at);
     return interrupt_asked.load();
   };
+  if (!logs.empty()) options.observers.push_back(&logs);
   const Recording recording{results_folder(command, scenario), command.trace()};
   Report report = record_run(scenario, run, recording, std::move(options));
+  logs.publish();
   progress.clear();
   report.command = repeat_command(command, scenario);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
@@ -171,10 +174,11 @@ int execute(const RunCommand& command) {
                       .count = command.seeds,
                       .jobs = command.jobs},
                      given);
-  check_run_folder(results_folder(command, *loaded.scenario), *loaded.scenario,
-                   scenario_inputs(*loaded.scenario, inputs));
+  const InputPaths paths = scenario_inputs(*loaded.scenario, inputs);
+  check_run_folder(results_folder(command, *loaded.scenario), *loaded.scenario, paths);
+  NodeLogs logs(*loaded.scenario, results_folder(command, *loaded.scenario), paths);
   try {
-    return run_and_print(command, given, *loaded.scenario);
+    return run_and_print(command, given, *loaded.scenario, logs);
   } catch (const PlatformError& error) {
     fmt::print(stderr, "{}: error: platform: {}\n", command.file, error.what());
     return kExitUsage;
@@ -198,7 +202,7 @@ void add_run(const Command& app) {
   run.flag("--compress", command->compress, "compress the trace with zstd");
   run.option("--threads", command->threads, "threads for the windowed executor; the result does not depend on it")
       .between(1, kThreadsMax);
-  run.flag("--twice", command->twice, "check determinism: run again in a new process, and fail if the fingerprints differ");
+  run.flag("--twice", command->twice, "run again in a new process, and fail if the fingerprints differ");
   run.flag("--any-memory", command->any_memory, "run even if the memory estimate exceeds the free memory");
   const Option seeds =
       run.option("--seeds", command->seeds,

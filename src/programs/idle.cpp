@@ -9,6 +9,7 @@
 
 #include <cstdlib>
 #include <cstring>
+#include <sstream>
 #include <string>
 
 namespace conclave {
@@ -55,6 +56,19 @@ std::vector<pid_t> process_tree(pid_t root) {
       }
     });
   return all;
+}
+
+std::chrono::nanoseconds cpu_time(pid_t root) {
+  constexpr int kFieldsBeforeTimes = 11;  // counted from the state; then come utime, stime, cutime and cstime
+  std::int64_t ticks = 0;
+  for (const pid_t pid : process_tree(root)) {
+    const std::string stat = read_small(fmt::format("/proc/{}/stat", pid).c_str());
+    std::istringstream fields(stat.substr(stat.rfind(')') + 1));
+    std::string field;
+    for (int i = 0; i < kFieldsBeforeTimes + 4 && fields >> field; i++)
+      if (i >= kFieldsBeforeTimes) ticks += std::strtoll(field.c_str(), nullptr, 10);
+  }
+  return std::chrono::nanoseconds(ticks * (1'000'000'000 / sysconf(_SC_CLK_TCK)));
 }
 
 char thread_state(pid_t thread) {

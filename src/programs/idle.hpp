@@ -3,6 +3,7 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <cstdint>
 #include <vector>
 
@@ -10,6 +11,9 @@ namespace conclave {
 
 /// A process and all that it has started.
 std::vector<pid_t> process_tree(pid_t root);
+
+/// The CPU time of a process and its descendants, including those that it has waited for.
+std::chrono::nanoseconds cpu_time(pid_t root);
 
 /// The letter that the system has for what a thread does: R runs, S sleeps, Z is over; 0 if there is none.
 char thread_state(pid_t thread);

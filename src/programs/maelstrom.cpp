@@ -6,20 +6,26 @@
 // To the simulator it is a protocol like others: an input is a line to read, what it writes until it is idle are the
 // effects, and the time at which it wants to go on is a timer. The first line is `init`, with its name and those of its
 // group. What it writes to its standard error is in the trace, at the event at which it wrote it.
+//
+//   Start ── seeded delay ──► launch, `init` ── `init_ok` ──► requests of clients ── all clients finished ──► stopped
 
 #include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <set>
+#include <utility>
 
 #include "core/catalog.hpp"
 #include "core/json.hpp"
 #include "core/user_error.hpp"
+#include "programs/envelope.hpp"
 #include "programs/program.hpp"
 #include "programs/virtual_program.hpp"
 #include "words/maelstrom/events.hpp"
+#include "words/maelstrom/harness.hpp"
 #include "words/maelstrom/messages.hpp"
 #include "words/maelstrom/names.hpp"
 
@@ -33,10 +39,45 @@ struct Choices<ProgramClock> {
                                                                          {ProgramClock::machine, "machine"}};
 };
 
+enum class ProgramDisk { lost, kept };
+
+template <>
+struct Choices<ProgramDisk> {
+  static constexpr std::pair<ProgramDisk, std::string_view> kNames[] = {{ProgramDisk::lost, "lost"},
+                                                                        {ProgramDisk::kept, "kept"}};
+};
+
 namespace {
 
 /// Lines of its log that one step puts into the trace.
 constexpr std::size_t kLogLinesMax = 1000;
+
+/// Maelstrom's time limits for the replies to `init` and `topology`.
+constexpr Duration kInitTimeout = std::chrono::seconds(10), kTopologyTimeout = std::chrono::seconds(5);
+/// How often a node that is being set up renews its hold on the clients.
+constexpr Duration kHoldRenewal = std::chrono::milliseconds(50);
+
+/// Up to 100 programs start in different milliseconds, in a seeded order. So generators that are seeded from the clock
+/// differ, as they do on a real machine.
+Duration launch_delay(const Roster& roster, AgentId self, std::uint64_t seed) {
+  constexpr std::uint64_t kMillisecond = 1'000'000, kSlotsMax = 100, kFirstSlotMax = 8;
+  const Stream draws(seed, "program_start");
+  const std::uint64_t own = draws.child(index(self)).at(0);
+  std::uint64_t programs = 0, earlier = 0;
+  for (const Group& group : roster.groups())
+    if (group.protocol == "maelstrom")
+      for (const AgentId other : group.agents) programs++, earlier += draws.child(index(other)).at(0) < own;
+  const std::uint64_t slot = std::max<std::uint64_t>(2, kMillisecond * kSlotsMax / std::max(programs, kSlotsMax));
+  return Duration(
+      static_cast<std::int64_t>(draws.at(0) % kFirstSlotMax * kMillisecond + earlier * slot + own % (slot / 2)));
+}
+
+/// The part of a node that outlasts a restart without state.
+struct NodeRecord {
+  std::uint64_t launches = 0;
+  std::shared_ptr<ProgramFolder> folder;
+  Json topology;  ///< the request, which is repeated after a restart
+};
 
 class MaelstromNode final : public Protocol {
  public:
@@ -44,6 +85,9 @@ class MaelstromNode final : public Protocol {
     std::vector<std::string> program;
     std::vector<std::string> environment;
     std::uint32_t first = 0;
+    std::vector<std::string> names;
+    ProgramDisk disk = ProgramDisk::lost;
+    Duration busy_limit = std::chrono::seconds(20);
     ProgramClock clock = ProgramClock::simulated;
     ByteCount memory{4'000'000'000};
     static const ParamTable& params() {
@@ -53,6 +97,10 @@ class MaelstromNode final : public Protocol {
                        "executable and its arguments, which are not interpreted by a shell")
               .add("environment", &Options::environment, "additional environment variables, each as NAME=value")
               .add("first", &Options::first, "index in the first node's ID: 1 gives n1, n2, …", {.most = 1u})
+              .add("names", &Options::names, "IDs of the nodes, instead of the group's name and an index")
+              .add("disk", &Options::disk, "whether the working folder survives a restart with `state: lost`")
+              .add("busy_limit", &Options::busy_limit, "real CPU time that a program may spend on one input",
+                   {.least = Duration(1)})
               .add("clock", &Options::clock,
                    "simulated: the program's clocks, sleeps and timeouts use simulated time; machine: the run proceeds "
                    "in real time and is not reproducible")
@@ -63,10 +111,16 @@ class MaelstromNode final : public Protocol {
 
   MaelstromNode(const Options& options, const Deployment& deployment)
       : options_(options),
-        names_(deployment.roster, options.first),
-        seed_(Stream(deployment.seed, "program").child(index(deployment.self)).at(deployment.instance)) {}
+        names_(deployment.roster, options.first, deployment.group, options.names),
+        roster_(deployment.roster),
+        seed_(deployment.seed),
+        harness_(Harness::find(deployment.roster)) {}
 
-  static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
+  static void check(const Options& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics) {
+    if (const std::string problem = problem_with_names(deployment.roster, deployment.group, options.names);
+        !problem.empty())
+      diagnostics.error(written.find("names")->at, problem, "expected a distinct name for each node");
     const Value* program = written.find("program");
     const Location at = program ? program->at : written.at;
     if (options.program.empty() || options.program[0].empty())
@@ -83,28 +137,63 @@ class MaelstromNode final : public Protocol {
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
-    if (std::holds_alternative<Start>(input)) begin(view, out);
-    if (!program_) return;
-    if (const auto* message = std::get_if<Message>(&input)) {
-      const auto* said = message->body->as<NodeMessage>();
-      if (!said) return;  // of a protocol that it does not speak
-      const Json body = said->body.parse();
-      if (!body.is_object()) return;
-      hear(names_.of(message->from), view, body);
+    if (std::holds_alternative<Start>(input)) start(view);
+    if (!record_) return;
+    harness_->note_step(view.now);
+    if (over_ || harness_->is_finished_with(view.self)) return;
+    const auto* fired = std::get_if<TimerFired>(&input);
+    if (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input)) {
+      if (!program_) out.set_timer({kLaunch}, launch_delay(roster_, view.self, seed_));
+      if (!program_ || handshake_) hold_clients(view, out);
+    } else if (fired && fired->key.name == kLaunch) {
+      launch(view, out);
+    } else if (fired && fired->key.name == kHold) {
+      renew_hold(view, out);
+    } else if (const auto* message = std::get_if<Message>(&input)) {
+      if (auto received = received_message(message->from, *message->body, roster_))
+        waiting_.push_back(std::move(*received));
     }
-    go_on(view, out);
+    if (program_) go_on(view, out);
   }
 
  private:
-  enum Timer : std::uint32_t { kWakes };
+  enum Timer : std::uint32_t { kWakes, kLaunch, kHold };
 
-  void begin(const View& view, Outbox& out) {
-    const ProgramCommand command{options_.program, options_.environment, options_.memory.bytes, seed_};
+  /// A setup request that has not been answered.
+  struct Handshake {
+    std::string type;
+    std::string client;
+    Json id;
+    Duration timeout;
+    Duration waited{};  ///< while the node was running
+  };
+
+  void start(const View& view) {
+    harness_ = Harness::join(roster_, view.now);
+    record_ = &harness_->objects().get<NodeRecord>(roster_.name(view.self));
+    // As in Maelstrom, `init` comes from a client that sends nothing else.
+    const Group* clients = roster_.find("c");
+    setup_client_ = fmt::format("c{}", (clients ? clients->agents.count + 1 : 0) + view.peers.rank(view.self));
+  }
+
+  void launch(const View& view, Outbox& out) {
+    const std::uint64_t earlier = record_->launches++;
+    const Stream draws(seed_, "program");
     const bool simulated = options_.clock == ProgramClock::simulated && can_rule_time();
     try {
+      if (!record_->folder || options_.disk == ProgramDisk::lost) record_->folder = std::make_shared<ProgramFolder>();
+      const ProgramCommand command{
+          .words = options_.program,
+          .environment = options_.environment,
+          .memory_bytes = options_.memory.bytes,
+          .seed = draws.child(index(view.self)).at(earlier),
+          .process_number = draws.at(0) % 1'000'000 + earlier * roster_.size() + index(view.self),
+          .busy_limit = options_.busy_limit,
+          .folder = record_->folder};
       program_ = simulated ? start_virtual_program(command) : start_real_program(command);
     } catch (const UserError& error) {
-      return out.emit(fault(error.what(), {}));
+      over_ = true;
+      return fail_setup(view, error.what(), {}, out);
     }
     if (!simulated) {
       ProgramInRealTime said;
@@ -114,49 +203,119 @@ class MaelstromNode final : public Protocol {
     Json everyone = Json::array();
     for (const AgentId peer : view.peers) everyone.push_back(names_.of(peer));
     program_->run(view.now);
-    hear("c0", view,
-         {{"type", "init"}, {"msg_id", kInit}, {"node_id", names_.of(view.self)}, {"node_ids", std::move(everyone)}});
+    const Json init{
+        {"type", "init"}, {"msg_id", 1}, {"node_id", names_.of(view.self)}, {"node_ids", std::move(everyone)}};
+    begin_handshake(view, setup_client_, init, out);
+  }
+
+  void hold_clients(const View& view, Outbox& out) {
+    harness_->hold(view.self, view.now + 2 * kHoldRenewal);
+    out.set_timer({kHold}, kHoldRenewal);
+  }
+
+  void renew_hold(const View& view, Outbox& out) {
+    if (handshake_ && (handshake_->waited += kHoldRenewal) >= handshake_->timeout)
+      return fail_setup(view,
+                        fmt::format("it did not reply to `{0}` with `{0}_ok` within {1:g} s", handshake_->type,
+                                    seconds(handshake_->timeout)),
+                        program_->last_lines(), out);
+    if (!program_ || handshake_) hold_clients(view, out);
+  }
+
+  void begin_handshake(const View& view, const std::string& client, const Json& request, Outbox& out) {
+    const std::string type = type_of(request);
+    handshake_ = {type, client, request.value("msg_id", Json()), type == "init" ? kInitTimeout : kTopologyTimeout};
+    hold_clients(view, out);
+    hear(client, view, request);
+  }
+
+  void end_handshake(const View& view, Outbox& out) {
+    handshake_.reset();
+    harness_->release(view.self);
+    out.cancel_timer({kHold});
+  }
+
+  void fail_setup(const View& view, std::string problem, std::string lines, Outbox& out) {
+    out.emit(fault(std::move(problem), std::move(lines)));
+    harness_->abort();
+    end_handshake(view, out);
+  }
+
+  /// Takes a message that the program wrote during a handshake.
+  void check_handshake(const View& view, const OutputLine& message, const std::string& line, Outbox& out) {
+    const std::string request = handshake_->type, expected = request + "_ok";
+    if (message.dest != handshake_->client) return;
+    if (message.body.value("in_reply_to", Json()) != handshake_->id) return;
+    if (type_of(message.body) != expected)
+      return fail_setup(view, fmt::format("its reply to `{}` is not `{}`", request, expected), line, out);
+    if (request == "topology" && message.body.size() > 2 + message.body.count("msg_id"))
+      return fail_setup(view, "its `topology_ok` has members other than `type`, `msg_id` and `in_reply_to`", line, out);
+    end_handshake(view, out);
+    if (request != "init" || record_->topology.is_null()) return;
+    record_->topology["msg_id"] = 2;
+    begin_handshake(view, setup_client_, record_->topology, out);
   }
 
   void hear(const std::string& from, const View& view, const Json& body) {
     const Json line{{"id", heard_++}, {"src", from}, {"dest", names_.of(view.self)}, {"body", body}};
-    program_->hear(json_line(line));
+    program_->hear(exact_json_line(line));
   }
 
-  /// Lets the program do all that it does now, and takes over what it has written.
-  void go_on(const View& view, Outbox& out) {
-    if (over_) return;
-    program_->run(view.now);
-    std::vector<std::string> log = program_->take_log();
-    if (log.size() > kLogLinesMax) log.resize(kLogLinesMax);
-    for (std::string& line : log) out.emit(note(std::move(line)));
-    const std::vector<std::string> output = program_->take_output();
-    if (program_->ended()) {
-      over_ = true;
-      out.emit(fault(*program_->ended(), program_->last_lines()));
-    } else if (const Time wakes = program_->wakes(); wakes != kNever) {
-      out.set_timer({kWakes}, std::max(wakes - view.now, Duration(1)));
+  /// Passes the waiting messages to the program. Those of clients wait while it is being initialised.
+  void deliver(const View& view, Outbox& out) {
+    for (ReceivedMessage& message : std::exchange(waiting_, {})) {
+      const bool from_client = roster_.group_of(message.src).protocol == "maelstrom_client";
+      if (from_client && handshake_ && handshake_->client == setup_client_) {
+        waiting_.push_back(std::move(message));
+      } else if (from_client && !handshake_ && type_of(message.body) == "topology" && roster_.truthful(message.src)) {
+        record_->topology = message.body;
+        begin_handshake(view, names_.of(message.src), message.body, out);
+      } else {
+        hear(names_.of(message.src), view, message.body);
+      }
     }
-    for (const std::string& line : output) say(line, out);
+  }
+
+  /// Runs the program until it is idle and has read every message that can be delivered.
+  void go_on(const View& view, Outbox& out) {
+    deliver(view, out);
+    for (bool more = true; more;) {
+      const std::uint64_t heard = heard_;
+      program_->run(view.now);
+      take_log(out);
+      const std::vector<std::string> output = program_->take_output();
+      over_ = program_->ended().has_value();
+      if (over_) out.emit(fault(*program_->ended(), program_->last_lines()));
+      for (const std::string& line : output) say(view, line, out);
+      if (over_ && handshake_) harness_->abort();
+      if (over_) return end_handshake(view, out);
+      deliver(view, out);
+      more = heard_ != heard;
+    }
+    if (const Time wakes = program_->wakes(); wakes != kNever)
+      out.set_timer({kWakes}, std::max(wakes - view.now, Duration(1)));
+  }
+
+  void take_log(Outbox& out) {
+    std::vector<std::string> log = program_->take_log();
+    if (const std::size_t lines = log.size(); lines > kLogLinesMax) {
+      log.resize(kLogLinesMax);
+      log.back() = fmt::format("conclave: {} more lines of this step are omitted", lines - kLogLinesMax + 1);
+    }
+    for (std::string& line : log) out.emit(note(std::move(line)));
   }
 
   /// One line of the program's output: a message, or a fault.
-  void say(const std::string& line, Outbox& out) {
-    Json message = parse_json<Json>(line, BadJson::discarded);
-    if (message.is_discarded()) return refuse("it wrote a line that is no JSON", line, out);
-    const auto text = [&message](const char* key) {
-      const auto member = message.find(key);
-      return member != message.end() && member->is_string() ? member->get<std::string>() : std::string();
-    };
-    const auto body = message.is_object() ? message.find("body") : message.end();
-    if (!message.is_object() || text("dest").empty() || body == message.end() || !body->is_object() ||
-        type_of(*body).empty())
-      return refuse("it wrote JSON that is no message: `dest` and `body` with a `type` are needed", line, out);
-    if (!ready_ && type_of(*body) == "init_ok") return void(ready_ = true);
-    const std::string dest = text("dest");
-    const std::optional<AgentId> to = names_.agent(dest);
-    if (!to) return refuse(fmt::format("it wrote to `{}`, which is nobody", dest), line, out);
-    out.send(*to, node_message(*body));
+  void say(const View& view, const std::string& line, Outbox& out) {
+    const OutputLine message = parse_output_line(line);
+    if (!message.problem.empty()) return refuse(message.problem, line, out);
+    const std::optional<AgentId> src = names_.agent(message.src), to = names_.agent(message.dest);
+    if (!src)
+      return refuse(fmt::format("it wrote a message whose `src` is the unknown name `{}`", message.src), line, out);
+    if (handshake_) check_handshake(view, message, line, out);
+    if (message.dest == setup_client_) return;
+    if (!to) return refuse(fmt::format("it wrote to `{}`, which is nobody", message.dest), line, out);
+    out.send(*to, *src == view.self ? node_message(message.body) : forwarded_message(*src, message.body));
   }
 
   /// Says so once for each kind of problem: a program that is wrong is wrong again and again.
@@ -176,14 +335,17 @@ class MaelstromNode final : public Protocol {
     return said;
   }
 
-  static constexpr int kInit = 1;
-
   const Options options_;
   const NodeNames names_;
+  const Roster& roster_;
   const std::uint64_t seed_;
+  std::shared_ptr<Harness> harness_;
+  NodeRecord* record_ = nullptr;      ///< in the harness; null before Start
   std::shared_ptr<Program> program_;  ///< a copy of this agent would share it: a process cannot be copied
+  std::string setup_client_;
+  std::optional<Handshake> handshake_;
+  std::vector<ReceivedMessage> waiting_;
   std::uint64_t heard_ = 0;
-  bool ready_ = false;  ///< it has answered `init`
   bool over_ = false;
   std::set<std::string> refused_;
 };

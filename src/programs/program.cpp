@@ -34,8 +34,12 @@ constexpr int kPipeBytes = 1 << 20;
 /// What makes runtimes repeat themselves: set unless the user says otherwise.
 constexpr std::string_view kCalm[] = {"PYTHONHASHSEED=0", "GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1"};
 
-std::int64_t wall_seconds() {
-  return std::chrono::duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now().time_since_epoch()).count();
+constexpr Duration kBusyCheckEvery = std::chrono::milliseconds(100);
+/// Ends a step in which the program neither computes nor waits for the simulator, for example on a hung file system.
+constexpr int kBusyChecksMax = 6000;
+
+Duration machine_time() {
+  return std::chrono::steady_clock::now().time_since_epoch();
 }
 
 std::vector<std::string> environment_of(const ProgramCommand& command, const std::string& mark) {
@@ -81,25 +85,31 @@ struct Pipe {
 
 }  // namespace
 
-Program::Program() {
+ProgramFolder::ProgramFolder() {
   std::string name = (std::filesystem::temp_directory_path() / "conclave-node-XXXXXX").native();
   if (!mkdtemp(name.data()))
     throw UserError(fmt::format("cannot make a folder for a program: {}: {}", name, std::strerror(errno)));
-  folder_ = name;
-  mark_ = "CONCLAVE_NODE=" + name;
+  path_ = name;
+}
+
+ProgramFolder::~ProgramFolder() {
+  std::error_code ignored;
+  std::filesystem::remove_all(path_, ignored);
 }
 
 Program::~Program() {
   for (const int end : {input_, output_.fd, log_.fd})
     if (end >= 0) close(end);
-  std::error_code ignored;
-  std::filesystem::remove_all(folder_, ignored);
 }
 
 void Program::start(const ProgramCommand& command, Prepare prepare) {
+  folder_ = command.folder;
+  mark_ = "CONCLAVE_NODE=" + folder_->path().native();
+  busy_limit_ = command.busy_limit;
   std::vector<std::string> words(command.words), environment = environment_of(command, mark_);
   const std::vector<char*> argv = pointers(words), envp = pointers(environment);
   const Pipe input, output, log, failure;
+  fstat(input.in, &input_id_);
   fcntl(input.in, F_SETPIPE_SZ, kPipeBytes);
   fcntl(output.in, F_SETPIPE_SZ, kPipeBytes);
   reads_without_waiting_ = is_go(words[0]);
@@ -118,7 +128,7 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
     if (command.memory_bytes > 0) setrlimit(RLIMIT_DATA, &memory);
     setrlimit(RLIMIT_CORE, &no_core);
     personality(ADDR_NO_RANDOMIZE);
-    if (chdir(folder_.c_str()) == 0 && (!prepare || prepare())) execvpe(argv[0], argv.data(), envp.data());
+    if (chdir(folder_->path().c_str()) == 0 && (!prepare || prepare())) execvpe(argv[0], argv.data(), envp.data());
     const int problem = errno;
     static_cast<void>(!write(failure.in, &problem, sizeof problem));
     _exit(127);
@@ -180,13 +190,22 @@ bool Program::has_heard_all() const {
   return unread_.empty() && (ioctl(input_, FIONREAD, &left) != 0 || left == 0);
 }
 
-bool Program::overdue() const {
-  return wall_seconds() - since_ > kProgramSecondsMax;
+bool Program::stop_if_overdue() {
+  const Duration now = machine_time();
+  if (ended_ || now < busy_.next) return ended_.has_value();
+  busy_.next = now + kBusyCheckEvery;
+  const Duration used = cpu_time(pid_);
+  if (busy_.count++ == 0) busy_.first_cpu_time = used;
+  if (used - busy_.first_cpu_time > busy_limit_)
+    stop(fmt::format("it was still busy after {:g} s with one input", seconds(busy_limit_)));
+  if (busy_.count > kBusyChecksMax + 10 * (busy_limit_ / kBusyCheckEvery))
+    stop("it was blocked outside the simulation");
+  return ended_.has_value();
 }
 
 void Program::run(Time now) {
   if (ended_) return;
-  since_ = wall_seconds();
+  busy_ = {.next = machine_time() + kBusyCheckEvery};
   written_ = 0;
   settle(now);
   drain();
@@ -277,7 +296,7 @@ class RealProgram final : public Program {
         last = seen;
         if (seen == 0) sched_yield();
       }
-      if (overdue()) stop(fmt::format("it was still busy after {} s with one input", kProgramSecondsMax));
+      stop_if_overdue();
     }
   }
   void reap() override { waitpid(pid_, nullptr, __WALL); }

@@ -3,6 +3,7 @@
 // how fast the machine is.
 #pragma once
 
+#include <sys/stat.h>
 #include <sys/types.h>
 
 #include <cstdint>
@@ -17,17 +18,32 @@
 
 namespace conclave {
 
+/// A temporary folder that is removed with its contents when this object is destroyed.
+class ProgramFolder {
+ public:
+  /// Throws UserError.
+  ProgramFolder();
+  ~ProgramFolder();
+  ProgramFolder(const ProgramFolder&) = delete;
+  ProgramFolder& operator=(const ProgramFolder&) = delete;
+  const std::filesystem::path& path() const { return path_; }
+
+ private:
+  std::filesystem::path path_;
+};
+
 struct ProgramCommand {
-  std::vector<std::string> words;        ///< the file and its arguments; started without a shell
-  std::vector<std::string> environment;  ///< NAME=value, beside the user's own
-  std::uint64_t memory_bytes = 0;        ///< that it may write to
-  std::uint64_t seed = 0;                ///< of what it draws from the system
+  std::vector<std::string> words;         ///< the file and its arguments; started without a shell
+  std::vector<std::string> environment;   ///< NAME=value, beside the user's own
+  std::uint64_t memory_bytes = 0;         ///< that it may write to
+  std::uint64_t seed = 0;                 ///< of what it draws from the system
+  std::uint64_t process_number = 0;       ///< determines its simulated process ID
+  Duration busy_limit{};                  ///< CPU time that it may use for one input
+  std::shared_ptr<ProgramFolder> folder;  ///< its working folder; required
 };
 
 /// What a program may write without a break. One that writes more is stopped.
 inline constexpr std::size_t kProgramOutputMax = 64u << 20;
-/// Time of the machine that a program may take for one input. One that needs more is taken to run in circles.
-inline constexpr int kProgramSecondsMax = 20;
 /// Lines that are kept to explain an end.
 inline constexpr std::size_t kLastLinesMax = 32;
 
@@ -53,7 +69,7 @@ class Program {
   std::string last_lines() const;
 
  protected:
-  Program();
+  Program() = default;
   /// Called between fork and exec: only what is safe there. False with errno set if it did not work.
   using Prepare = bool (*)();
   /// Starts it. Throws UserError if it cannot be started.
@@ -75,7 +91,12 @@ class Program {
   bool has_heard_all() const;
   /// Whether its input never lets it wait: it then asks the system when there is more.
   bool reads_without_waiting() const { return reads_without_waiting_; }
-  bool overdue() const;
+  /// Whether the file is the pipe through which it gets its input.
+  bool is_input(const struct stat& file) const {
+    return file.st_ino == input_id_.st_ino && file.st_dev == input_id_.st_dev;
+  }
+  /// Stops it if it has spent too long on this step. Returns true if it has ended. Cheap enough for any loop.
+  bool stop_if_overdue();
   void stop(std::string why);
   /// Notes how it ended. `status` is that of waitpid.
   void note_end(int status);
@@ -92,14 +113,21 @@ class Program {
   static std::vector<std::string> take_lines(Writing& stream);
 
   int input_ = -1;
+  struct stat input_id_ {};
   bool reads_without_waiting_ = false;
   std::string unread_;
   Writing output_, log_;
   std::size_t written_ = 0;  ///< in this step, in bytes
   std::optional<std::string> ended_;
-  std::filesystem::path folder_;
-  std::string mark_;        ///< in the environment of all that it starts
-  std::int64_t since_ = 0;  ///< when this step began, in seconds of the machine
+  std::shared_ptr<ProgramFolder> folder_;
+  std::string mark_;  ///< in the environment of all that it starts
+  Duration busy_limit_{};
+  /// Of this step. Most steps end before the first check, so they never read the CPU time.
+  struct BusyChecks {
+    Duration next{};  ///< on the machine's clock
+    int count = 0;
+    Duration first_cpu_time{};
+  } busy_;
 };
 
 /// A program that lives in the time of the machine. The simulation then keeps step with that: no two runs are the same.

@@ -15,7 +15,9 @@
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/sysmacros.h>
 #include <sys/uio.h>
 #include <sys/user.h>
 #include <sys/wait.h>
@@ -37,6 +39,7 @@
 #include "programs/clock_page.hpp"
 #include "programs/idle.hpp"
 #include "programs/opened_files.hpp"
+#include "programs/process_ids.hpp"
 
 namespace conclave {
 
@@ -49,15 +52,37 @@ constexpr std::int64_t kShortWait = 5'000'000;
 constexpr std::size_t kRandomBytesMax = 1 << 20;
 constexpr unsigned long long kFilesMax = 1 << 20;  ///< that select is asked about
 
-/// The system calls by which a program meets time and chance, and those that open files.
+/// Attempts to find a thread stopped before the simulator sleeps between attempts.
+constexpr unsigned kSpinsMax = 256;
+
+/// The system calls by which a program gets time, randomness and its IDs, and those that open files.
 constexpr std::array kWatched{SYS_poll,         SYS_ppoll,        SYS_select,    SYS_pselect6,        SYS_epoll_wait,
                               SYS_epoll_pwait,  SYS_epoll_pwait2, SYS_nanosleep, SYS_clock_nanosleep, SYS_clock_gettime,
                               SYS_gettimeofday, SYS_time,         SYS_futex,     SYS_getrandom,       SYS_sched_yield,
-                              SYS_open,         SYS_openat};
-/// Those that are watched when they are about its input, reading first.
-constexpr std::array kOnInput{SYS_read, SYS_fcntl, SYS_ioctl};
+                              SYS_open,         SYS_openat,       SYS_readlink,  SYS_readlinkat,      SYS_readv,
+                              SYS_getpid,       SYS_gettid,       SYS_getppid};
+/// System calls whose first argument is the ID of a process or thread, and those whose second one is.
+constexpr std::array kIdFirst{SYS_kill,
+                              SYS_tkill,
+                              SYS_tgkill,
+                              SYS_rt_sigqueueinfo,
+                              SYS_rt_tgsigqueueinfo,
+                              SYS_getpgid,
+                              SYS_setpgid,
+                              SYS_getsid,
+                              SYS_prlimit64,
+                              SYS_pidfd_open,
+                              SYS_sched_getaffinity,
+                              SYS_sched_setaffinity,
+                              SYS_sched_getparam,
+                              SYS_sched_setparam,
+                              SYS_sched_getscheduler,
+                              SYS_sched_setscheduler};
+constexpr std::array kIdSecond{SYS_tgkill, SYS_rt_tgsigqueueinfo, SYS_setpgid, SYS_getpriority, SYS_setpriority};
 
-using Filter = std::array<sock_filter, 6 + kOnInput.size() + 2 * kWatched.size()>;
+using Filter = std::array<sock_filter, 13 + 2 * (kWatched.size() + kIdFirst.size() + kIdSecond.size())>;
+/// The instruction that names a descriptor whose reads are not watched.
+constexpr std::size_t kUnwatchedReads = 3;
 
 constexpr Filter make_filter() {
   constexpr sock_filter kStop{BPF_RET | BPF_K, 0, 0, SECCOMP_RET_TRACE};
@@ -65,25 +90,20 @@ constexpr Filter make_filter() {
   const auto load = [](std::size_t offset) {
     return sock_filter{BPF_LD | BPF_W | BPF_ABS, 0, 0, static_cast<std::uint32_t>(offset)};
   };
-  const auto equals = [](long value, std::size_t skip_if, std::size_t skip_if_not) {
-    return sock_filter{BPF_JMP | BPF_JEQ | BPF_K, static_cast<std::uint8_t>(skip_if),
-                       static_cast<std::uint8_t>(skip_if_not), static_cast<std::uint32_t>(value)};
+  const auto equals = [](long value, std::uint8_t skip_if, std::uint8_t skip_if_not) {
+    return sock_filter{BPF_JMP | BPF_JEQ | BPF_K, skip_if, skip_if_not, static_cast<std::uint32_t>(value)};
   };
-  Filter filter{load(offsetof(seccomp_data, nr))};
-  const std::size_t about_input = filter.size() - 4;
-  std::size_t at = 1;
-  for (const long call : kOnInput) {
-    filter[at] = equals(call, about_input - at - 1, 0);
-    at++;
-  }
-  for (const long call : kWatched) {
-    filter[at++] = equals(call, 0, 1);
-    filter[at++] = kStop;
-  }
-  filter[at++] = kGoOn;
-  filter[at++] = load(offsetof(seccomp_data, args));
-  filter[at++] = equals(STDIN_FILENO, 0, 1);
-  filter[at++] = kStop;
+  const sock_filter descriptor = load(offsetof(seccomp_data, args));
+  // clang-format off
+  Filter filter{load(offsetof(seccomp_data, nr)),
+                equals(SYS_read, 0, 4), descriptor, equals(-1, 0, 1), kGoOn, kStop,
+                equals(SYS_fcntl, 1, 0), equals(SYS_ioctl, 0, 4), descriptor, equals(STDIN_FILENO, 0, 1), kStop, kGoOn};
+  // clang-format on
+  std::size_t at = 12;
+  const auto watch = [&](const auto& calls) {
+    for (const long call : calls) filter[at++] = equals(call, 0, 1), filter[at++] = kStop;
+  };
+  watch(kWatched), watch(kIdFirst), watch(kIdSecond);
   filter[at] = kGoOn;
   return filter;
 }
@@ -95,12 +115,16 @@ bool submit() {
   raise(SIGSTOP);
   prctl(PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0);
   prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-  if (fcntl(STDIN_FILENO, F_GETFL) & O_NONBLOCK) filter[1].k = ~0u;  // its reads never wait
+  if (fcntl(STDIN_FILENO, F_GETFL) & O_NONBLOCK) filter[kUnwatchedReads].k = STDIN_FILENO;  // its reads never wait
   const sock_fprog program{static_cast<unsigned short>(filter.size()), filter.data()};
   return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
 }
 
 using Registers = user_regs_struct;
+
+bool is_among(const auto& calls, const Registers& all) {
+  return std::find(calls.begin(), calls.end(), static_cast<long>(all.orig_rax)) != calls.end();
+}
 
 /// A file of another process that is held open here as well.
 class Borrowed {
@@ -139,6 +163,9 @@ struct Thread {
   };
   pid_t tid = 0;
   pid_t process = 0;
+  struct SimulatedIds {
+    pid_t thread = 0, process = 0, parent = 0;
+  } simulated{};
   State state = State::ready;
   std::int64_t deadline = kForever;
   std::uint64_t address = 0;   ///< of a futex
@@ -152,7 +179,8 @@ struct Thread {
 
 class VirtualProgram final : public Program {
  public:
-  explicit VirtualProgram(const ProgramCommand& command) : chance_(Stream(command.seed, "program")) {
+  explicit VirtualProgram(const ProgramCommand& command)
+      : chance_(Stream(command.seed, "program")), ids_(command.process_number) {
     start(command, &submit);
     input_waits_ = !reads_without_waiting();
   }
@@ -172,6 +200,8 @@ class VirtualProgram final : public Program {
 
  private:
   using State = Thread::State;
+  /// What a descriptor reads from.
+  enum class Source { input, random, other };
 
   /// An address in the other process: the kernel wants it as a pointer, and nobody here follows it.
   static void* there(std::uint64_t address) {
@@ -238,14 +268,20 @@ class VirtualProgram final : public Program {
   bool go_on_after(Thread& thread, int status);
   void leave(Thread& thread, int status);
   bool call(Thread& thread);
-  void report_open(const Thread& thread, int folder, std::uint64_t name, std::uint64_t flags) const;
+  Source source_of(const Thread& thread, std::uint64_t descriptor) const;
+  bool call_read(Thread& thread, const Registers& all);
+  void answer_randomly(const Thread& thread, const Registers& all, std::uint64_t address, std::size_t count);
+  bool complete_call(Thread& thread);
+  bool call_with_id(Thread& thread, const Registers& all);
+  bool call_with_path(Thread& thread, const Registers& all);
+  void report_open(const Thread& thread, int folder, std::filesystem::path file, std::uint64_t flags) const;
   bool call_clock(Thread& thread, const Registers& all);
   bool call_sleep(Thread& thread, const Registers& all);
   bool call_futex(Thread& thread, const Registers& all);
   bool call_poll(Thread& thread, const Registers& all);
   std::int64_t poll_span(const Thread& thread, const Registers& all) const;
   bool ask(Thread& thread, const Registers& all);
-  std::int64_t wake_waiters(std::uint64_t address, std::int64_t most);
+  std::int64_t wake_waiters(const Thread& waker, const Registers& all, std::uint64_t address, std::int64_t most);
   bool read_counter(Thread& thread);
   void rule_start(const Thread& thread);
   void wake_due();
@@ -256,6 +292,7 @@ class VirtualProgram final : public Program {
   std::list<Thread> threads_;  ///< in the order in which they were made
   std::deque<Thread*> ready_;
   Random chance_;
+  ProcessIds ids_;
   std::int64_t now_ = 0;
   ClockPage clock_;
   bool input_waits_ = true;    ///< when it reads and there is nothing
@@ -266,7 +303,8 @@ class VirtualProgram final : public Program {
 void VirtualProgram::attach() {
   int status = 0;
   waitpid(pid_, &status, __WALL);
-  threads_.push_back({.tid = pid_, .process = pid_});
+  const pid_t id = ids_.add(pid_);
+  threads_.push_back({.tid = pid_, .process = pid_, .simulated = {id, id, ProcessIds::kSimulator}});
   if (!WIFSTOPPED(status)) return leave(threads_.front(), status);
   ptrace(PTRACE_SETOPTIONS, pid_, nullptr,
          PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC |
@@ -284,7 +322,7 @@ void VirtualProgram::settle(Time now) {
   now_ = nanoseconds(now);
   clock_.begin_step(now_);
   changes_++;
-  while (!ended()) {
+  while (!stop_if_overdue()) {
     feed();
     wake_due();
     wake_reader();
@@ -347,6 +385,7 @@ bool VirtualProgram::look_into_kernel() {
     const std::optional<int> status = next_stop(thread);
     if (!status) continue;
     any = true;
+    changes_++;
     thread.state = State::ready;
     if (go_on_after(thread, *status)) ready_.push_back(&thread);
   }
@@ -361,7 +400,7 @@ std::optional<int> VirtualProgram::next_stop(Thread& thread) {
     const pid_t got = waitpid(thread.tid, &status, __WALL | WNOHANG);
     if (got == thread.tid) return status;
     if (got < 0) return thread.state = State::gone, std::nullopt;
-    sched_yield();
+    looks < kSpinsMax ? sched_yield() : usleep(50);
     if (looks % 16 != 0) continue;
     const char state = thread_state(thread.tid);
     asleep = state == 'S' ? asleep + 1 : 0;
@@ -371,8 +410,7 @@ std::optional<int> VirtualProgram::next_stop(Thread& thread) {
         if (&other != &thread && other.state != State::gone &&
             waitpid(other.tid, &status, __WALL | WNOHANG) == other.tid)
           if (!WIFSTOPPED(status)) other.state = State::gone;
-    if (overdue())
-      return stop(fmt::format("it was still busy after {} s with one input", kProgramSecondsMax)), std::nullopt;
+    if (stop_if_overdue()) return std::nullopt;
   }
 }
 
@@ -387,7 +425,7 @@ void VirtualProgram::resume(Thread& thread) {
     if (ended() || thread.state == State::gone) return;
     changes_++;
     if (!status) return wait(thread, State::kernel, kForever);
-    if (!go_on_after(thread, *status)) return;
+    if (!go_on_after(thread, *status) || stop_if_overdue()) return;
   }
 }
 
@@ -405,7 +443,11 @@ bool VirtualProgram::go_on_after(Thread& thread, int status) {
       int first = 0;
       waitpid(static_cast<pid_t>(child), &first, __WALL);
       const auto id = static_cast<pid_t>(child);
-      threads_.push_back({.tid = id, .process = event == PTRACE_EVENT_CLONE ? thread.process : id});
+      const pid_t simulated = ids_.add(id);
+      if (event == PTRACE_EVENT_CLONE)
+        threads_.push_back({id, thread.process, {simulated, thread.simulated.process, thread.simulated.parent}});
+      else
+        threads_.push_back({id, id, {simulated, simulated, thread.simulated.process}});
       ready_.push_back(&threads_.back());
       if (event != PTRACE_EVENT_VFORK) return true;
       ptrace(PTRACE_CONT, thread.tid, nullptr, nullptr);  // it waits until the child has become another program
@@ -422,6 +464,7 @@ bool VirtualProgram::go_on_after(Thread& thread, int status) {
 void VirtualProgram::leave(Thread& thread, int status) {
   thread.state = State::gone;
   thread.deadline = kForever;
+  ids_.remove(thread.simulated.thread);
   if (thread.tid == pid_) return note_end(status);
   for (Thread& other : threads_) {  // the kernel tells those who wait for a thread's end by a futex
     std::uint32_t value = 0;
@@ -440,40 +483,112 @@ bool VirtualProgram::call(Thread& thread) {
     case SYS_nanosleep:
     case SYS_clock_nanosleep: return call_sleep(thread, all);
     case SYS_futex: return call_futex(thread, all);
-    case SYS_open: return report_open(thread, AT_FDCWD, all.rdi, all.rsi), true;
-    case SYS_openat: return report_open(thread, static_cast<int>(all.rdi), all.rsi, all.rdx), true;
+    case SYS_open:
+    case SYS_openat:
+    case SYS_readlink:
+    case SYS_readlinkat: return call_with_path(thread, all);
     case SYS_sched_yield: return answer(thread, all, 0), ready_.push_back(&thread), false;
-    case SYS_getrandom: {
-      std::string bytes(std::min<std::size_t>(all.rsi, kRandomBytesMax), '\0');
-      for (char& byte : bytes) byte = static_cast<char>(chance_.next());
-      put(thread, all.rdi, bytes.data(), bytes.size());
-      return answer(thread, all, static_cast<std::int64_t>(bytes.size())), true;
-    }
+    case SYS_getrandom: return answer_randomly(thread, all, all.rdi, all.rsi), true;
+    case SYS_getpid: return answer(thread, all, thread.simulated.process), true;
+    case SYS_gettid: return answer(thread, all, thread.simulated.thread), true;
+    case SYS_getppid: return answer(thread, all, thread.simulated.parent), true;
     case SYS_fcntl:
-      if (all.rsi == F_SETFL) input_waits_ = (all.rdx & O_NONBLOCK) == 0;
+      if (all.rsi == F_SETFL && source_of(thread, all.rdi) == Source::input) input_waits_ = (all.rdx & O_NONBLOCK) == 0;
       return true;
     case SYS_ioctl:
-      if (int without = 0; all.rsi == FIONBIO && get(thread, all.rdx, &without, sizeof without))
+      if (int without = 0; all.rsi == FIONBIO && source_of(thread, all.rdi) == Source::input &&
+                           get(thread, all.rdx, &without, sizeof without))
         input_waits_ = !without;
       return true;
     case SYS_read:
-      if (!has_heard_all()) return true;
-      if (!input_waits_ && (++thread.looks <= kLooksMax || !ready_.empty())) return true;
-      return wait(thread, State::input, input_waits_ ? kForever : now_ + kShortWait), false;
-    default: return call_poll(thread, all);
+    case SYS_readv: return call_read(thread, all);
+    default:
+      return is_among(kIdFirst, all) || is_among(kIdSecond, all) ? call_with_id(thread, all) : call_poll(thread, all);
   }
 }
 
-/// `name` is the address of a path, which is relative to the open folder `folder` of the program.
-void VirtualProgram::report_open(const Thread& thread, int folder, std::uint64_t name, std::uint64_t flags) const {
-  if (!on_program_opens_file || (flags & (O_DIRECTORY | O_PATH)) != 0) return;
-  constexpr std::size_t kPageBytes = 4096;
-  std::string text;
-  while (text.find('\0') == std::string::npos && text.size() < PATH_MAX) {  // the next page may not be mapped
-    const std::uint64_t from = name + text.size();
-    text += memory(thread, from, kPageBytes - from % kPageBytes).bytes;
+/// In a pipeline, descriptor 0 of most processes is not the node's input.
+VirtualProgram::Source VirtualProgram::source_of(const Thread& thread, std::uint64_t descriptor) const {
+  struct stat file {};
+  if (stat(fmt::format("/proc/{}/fd/{}", thread.tid, static_cast<int>(descriptor)).c_str(), &file) != 0)
+    return Source::other;
+  if (S_ISCHR(file.st_mode) && (file.st_rdev == makedev(1, 8) || file.st_rdev == makedev(1, 9))) return Source::random;
+  return static_cast<int>(descriptor) == STDIN_FILENO && is_input(file) ? Source::input : Source::other;
+}
+
+bool VirtualProgram::call_read(Thread& thread, const Registers& all) {
+  const Source source = source_of(thread, all.rdi);
+  if (source == Source::random) {
+    if (all.orig_rax == SYS_read) return answer_randomly(thread, all, all.rsi, all.rdx), true;
+    iovec first{};  // a read may be short
+    for (std::uint64_t i = 0; i < std::min<std::uint64_t>(all.rdx, IOV_MAX) && first.iov_len == 0; i++)
+      get(thread, all.rsi + i * sizeof first, &first, sizeof first);
+    return answer_randomly(thread, all, reinterpret_cast<std::uint64_t>(first.iov_base), first.iov_len), true;
   }
-  std::filesystem::path file(text.substr(0, text.find('\0')));
+  if (source == Source::other || !has_heard_all()) return true;
+  if (!input_waits_ && (++thread.looks <= kLooksMax || !ready_.empty())) return true;
+  return wait(thread, State::input, input_waits_ ? kForever : now_ + kShortWait), false;
+}
+
+void VirtualProgram::answer_randomly(const Thread& thread, const Registers& all, std::uint64_t address,
+                                     std::size_t count) {
+  std::string bytes(std::min(count, kRandomBytesMax), '\0');
+  for (char& byte : bytes) byte = static_cast<char>(chance_.next());
+  answer(thread, all,
+         put(thread, address, bytes.data(), bytes.size()) ? static_cast<std::int64_t>(bytes.size()) : -EFAULT);
+}
+
+/// Lets the system call run to its end. False if the thread has ended or blocks in it.
+bool VirtualProgram::complete_call(Thread& thread) {
+  ptrace(PTRACE_SYSCALL, thread.tid, nullptr, nullptr);
+  const std::optional<int> status = next_stop(thread);
+  if (ended() || thread.state == State::gone) return false;
+  if (!status) return wait(thread, State::kernel, kForever), false;
+  if (!WIFSTOPPED(*status)) return leave(thread, *status), false;
+  return true;
+}
+
+/// The kernel gets real IDs. The registers are restored afterwards, because the caller may rely on their values.
+bool VirtualProgram::call_with_id(Thread& thread, const Registers& all) {
+  Registers changed = all;
+  const auto translate = [this](auto& argument) {
+    const auto id = static_cast<pid_t>(argument);
+    if (ids_.real(id) != id) argument = static_cast<std::uint64_t>(ids_.real(id));
+  };
+  if (is_among(kIdFirst, all)) translate(changed.rdi);
+  if (is_among(kIdSecond, all)) translate(changed.rsi);
+  if (changed.rdi == all.rdi && changed.rsi == all.rsi) return true;
+  set(thread, changed);
+  if (!complete_call(thread)) return false;
+  changed = registers(thread);
+  changed.rdi = all.rdi, changed.rsi = all.rsi;
+  return set(thread, changed), true;
+}
+
+bool VirtualProgram::call_with_path(Thread& thread, const Registers& all) {
+  constexpr std::size_t kPageBytes = 4096;
+  const bool relative_to_folder = all.orig_rax == SYS_openat || all.orig_rax == SYS_readlinkat;
+  const std::uint64_t address = relative_to_folder ? all.rsi : all.rdi;
+  std::string path;
+  while (path.find('\0') == std::string::npos && path.size() < PATH_MAX) {  // the next page may not be mapped
+    const std::uint64_t from = address + path.size();
+    path += memory(thread, from, kPageBytes - from % kPageBytes).bytes;
+  }
+  path = path.substr(0, path.find('\0'));
+  // The JVM locks a file there that is named after its process ID. Concurrent runs with one seed would collide.
+  if (path.starts_with("/tmp/hsperfdata_")) return answer(thread, all, -EACCES), true;
+  if (all.orig_rax == SYS_open) report_open(thread, AT_FDCWD, path, all.rsi);
+  if (all.orig_rax == SYS_openat) report_open(thread, static_cast<int>(all.rdi), path, all.rdx);
+  const std::string real = path.starts_with("/proc/") ? ids_.real_path(path) : path;
+  if (real == path || !put(thread, address, real.c_str(), real.size() + 1)) return true;
+  if (!complete_call(thread)) return false;
+  return put(thread, address, path.c_str(), path.size() + 1), true;
+}
+
+/// The path is relative to the program's open folder `folder`.
+void VirtualProgram::report_open(const Thread& thread, int folder, std::filesystem::path file,
+                                 std::uint64_t flags) const {
+  if (!on_program_opens_file || (flags & (O_DIRECTORY | O_PATH)) != 0) return;
   std::error_code failed;
   if (file.is_relative()) {
     const std::string link = folder == AT_FDCWD ? "cwd" : fmt::format("fd/{}", folder);
@@ -528,18 +643,20 @@ bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
     return false;
   }
   if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET)
-    return answer(thread, all, wake_waiters(all.rdi, static_cast<std::int32_t>(all.rdx))), true;
+    return answer(thread, all, wake_waiters(thread, all, all.rdi, static_cast<std::int32_t>(all.rdx))), true;
   // Others wake some and move some. To be woken for nothing does no harm.
-  const std::int64_t woken = wake_waiters(all.rdi, INT32_MAX);
+  const std::int64_t woken = wake_waiters(thread, all, all.rdi, INT32_MAX);
   if (operation == FUTEX_REQUEUE || operation == FUTEX_CMP_REQUEUE) return answer(thread, all, woken), true;
-  wake_waiters(all.r8, INT32_MAX);
+  wake_waiters(thread, all, all.r8, INT32_MAX);
   return true;
 }
 
-std::int64_t VirtualProgram::wake_waiters(std::uint64_t address, std::int64_t most) {
+std::int64_t VirtualProgram::wake_waiters(const Thread& waker, const Registers& all, std::uint64_t address,
+                                          std::int64_t most) {
   std::int64_t woken = 0;
   for (Thread& thread : threads_) {
     if (woken >= most || thread.state != State::futex || thread.address != address) continue;
+    if ((all.rsi & FUTEX_PRIVATE_FLAG) != 0 && thread.process != waker.process) continue;
     wake(thread);
     woken++;
   }
@@ -614,10 +731,7 @@ bool VirtualProgram::ask(Thread& thread, const Registers& all) {
         if (set != 0) sets.push_back(memory(thread, set, (std::min(all.rdi, kFilesMax) + 63) / 64 * 8));
   }
   set(thread, once);
-  ptrace(PTRACE_SYSCALL, thread.tid, nullptr, nullptr);
-  const std::optional<int> status = next_stop(thread);
-  if (!status) return wait(thread, State::kernel, kForever), false;
-  if (!WIFSTOPPED(*status)) return leave(thread, *status), false;
+  if (!complete_call(thread)) return false;
   if (spare) put(thread, *spare);
   const Registers found = registers(thread);
   Registers back = all;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace conclave {
@@ -11,17 +12,19 @@ struct MaelstromTest {
   std::string workload;
   std::vector<std::string> program;  ///< the file, absolute, and its arguments
   std::uint32_t nodes = 5;
-  std::uint32_t first = 0;  ///< number of the first node
+  std::uint32_t first = 0;         ///< number of the first node
+  std::vector<std::string> names;  ///< of the nodes, instead of numbers
   std::uint32_t clients = 5;
   double rate = 5;  ///< operations a second
   double time_limit_s = 60;
   double latency_ms = 0;
   std::string latency_shape = "constant";
   std::string topology = "grid";
-  std::string consistency = "strict-serializable";
+  std::vector<std::string> consistency{"strict-serializable"};
   double available = 0;  ///< share of operations that must succeed
   std::vector<std::string> faults;
-  double interval_s = 10;  ///< from one fault to its end, and to the next, on average
+  double interval_s = 10;     ///< from one fault to its end, and to the next, on average
+  std::string disk = "kept";  ///< after a kill
   unsigned keys = 10;
   unsigned operations_most = 4;
   unsigned writes_per_key = 16;
@@ -31,6 +34,8 @@ struct MaelstromTest {
 std::vector<std::string> maelstrom_workloads();
 /// What --nemesis knows.
 std::vector<std::string> maelstrom_faults();
+/// The rule of the link faults that the nemesis creates; empty if it creates behaviours.
+std::string_view maelstrom_link_rule(std::string_view fault);
 /// In YAML. Requires a workload and faults of those names.
 std::string maelstrom_scenario(const MaelstromTest& test);
 

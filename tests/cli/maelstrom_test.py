@@ -144,13 +144,13 @@ def lines(data):
     *whole, buffer = (buffer + data).split(b"\\n")
     for line in map(json.loads, whole):
         body = line["body"]
-        due.append((time.monotonic() + 0.25 * (body["type"] != "init"), line["src"],
+        due.append((time.monotonic() + 0.25 * (body["type"] != "init"), line["dest"], line["src"],
                     {**body, "type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}))
 def answer():
     while due and due[0][0] <= time.monotonic():
-        _, dest, body = due.pop(0)
-        print(json.dumps({"dest": dest, "body": {k: v for k, v in body.items() if k in ("type", "in_reply_to", "echo")}}),
-              flush=True)
+        _, src, dest, body = due.pop(0)
+        body = {k: v for k, v in body.items() if k in ("type", "in_reply_to", "echo")}
+        print(json.dumps({"src": src, "dest": dest, "body": body}), flush=True)
 """
     WAYS = {
         "select": "while True:\n"

@@ -40,7 +40,8 @@ class LeaveOut final : public Behaviour {
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const std::optional<Outgoing> message = outgoing(view, wanted);
-    const auto* said = message ? message->body->as<NodeMessage>() : nullptr;
+    const auto* forwarded = message ? message->body->as<ForwardedMessage>() : nullptr;
+    const auto* said = message ? (forwarded ? forwarded->innermost() : *message->body).as<NodeMessage>() : nullptr;
     if (!said || !strikes(view, *said)) return out.put(wanted);
     Json body = said->body.parse();
     if (!without(body)) return out.put(wanted);
@@ -52,7 +53,7 @@ class LeaveOut final : public Behaviour {
     if (cheated.empty()) return out.put(wanted);
     inject(out, "left out", message->body->type->name, cheated.size() == 1 ? cheated.front() : kNobody, cheated.size());
     if (!told.empty()) out.multicast(std::move(told), message->body);
-    out.multicast(std::move(cheated), node_message(body));
+    out.multicast(std::move(cheated), forwarded ? forwarded_message(forwarded->src, body) : node_message(body));
   }
 
  private:

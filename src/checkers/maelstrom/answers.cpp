@@ -3,25 +3,26 @@
 #include <set>
 
 #include "checkers/maelstrom/history.hpp"
-#include "core/json.hpp"
 
 namespace conclave {
 namespace {
 
 class Echoes final : public HistoryChecker {
  public:
-  Echoes(const NoOptions&, const RunFacts&) {}
+  Echoes(const NoOptions&, const RunFacts& facts) : HistoryChecker(facts.roster) {}
 
  protected:
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
+    std::size_t echoes = 0;
     for (const HistoryOperation& operation : operations) {
-      if (operation.ok() && operation.answered == operation.asked) continue;
+      echoes += operation.ok();
+      if (operation.ok() ? operation.answered == operation.asked : operation.excused) continue;
       return violated(
-          fmt::format("{} at {:.6f} s was answered by {}", json_line(operation.asked), seconds(operation.begun),
-                      operation.ok() ? json_line(operation.answered) : operation.problem),
+          fmt::format("{} at {:.6f} s was answered by {}", exact_json_line(operation.asked), seconds(operation.begun),
+                      operation.ok() ? exact_json_line(operation.answered) : operation.problem),
           {&operation});
     }
-    return {true, fmt::format("{} echoes, each as it was said", operations.size())};
+    return {true, fmt::format("{} echoes, each as it was said", echoes)};
   }
 };
 
@@ -34,7 +35,7 @@ class UniqueIds final : public HistoryChecker {
     std::map<std::string, const HistoryOperation*> seen;
     for (const HistoryOperation& operation : operations) {
       if (!operation.ok()) continue;
-      const auto [first, fresh] = seen.emplace(json_line(operation.answered), &operation);
+      const auto [first, fresh] = seen.emplace(exact_json_line(operation.answered), &operation);
       if (!fresh)
         return violated(fmt::format("the id {} was given twice, at {:.6f} s and {:.6f} s", first->first,
                                     seconds(std::min(first->second->ended, operation.ended)),

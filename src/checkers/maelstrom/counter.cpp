@@ -4,7 +4,6 @@
 #include <set>
 
 #include "checkers/maelstrom/history.hpp"
-#include "core/json.hpp"
 
 namespace conclave {
 namespace {
@@ -16,12 +15,14 @@ class Counter final : public HistoryChecker {
  protected:
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
     std::int64_t sum = 0;
+    const HistoryOperation* last_addition = nullptr;
     std::set<std::int64_t> possible{0};  // of the additions that may have happened
     for (const HistoryOperation& operation : operations) {
       if (operation.function != "add" || operation.end == kFail) continue;
       const auto delta = operation.asked.get<std::int64_t>();
       if (operation.ok()) {
         sum += delta;
+        if (delta != 0) last_addition = &operation;
         continue;
       }
       for (const std::int64_t known : std::set<std::int64_t>(possible)) possible.insert(known + delta);
@@ -37,8 +38,8 @@ class Counter final : public HistoryChecker {
                                        ? std::to_string(sum)
                                        : fmt::format("{} to {}", sum + *possible.begin(), sum + *possible.rbegin());
       return violated(fmt::format("process {} read {} at the end, where {} was expected", operation.process,
-                                  json_line(value), expected),
-                      {&operation});
+                                  exact_json_line(value), expected),
+                      {last_addition, &operation});
     }
     if (reads == 0) return unknown_verdict("no last read succeeded");
     return {true, fmt::format("{} last reads, each a sum of what was added, {}", reads, sum)};

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <deque>
-#include <optional>
+#include <limits>
+#include <map>
 
 namespace conclave {
 
@@ -14,7 +15,7 @@ constexpr unsigned bit(Dependency kind) {
 constexpr unsigned kWritten = bit(Dependency::ww);
 constexpr unsigned kRead = kWritten | bit(Dependency::wr);
 constexpr unsigned kAll = kRead | bit(Dependency::rw);
-constexpr unsigned kTimes = bit(Dependency::rt);
+constexpr unsigned kRw = bit(Dependency::rw);
 
 class Graph {
  public:
@@ -56,88 +57,100 @@ class Graph {
     return part;
   }
 
-  /// The shortest cycle that begins with this edge and goes on by edges of these kinds, all within one part. Two rw
-  /// edges may follow each other only if `adjacent`.
-  std::vector<DependencyEdge> cycle(std::uint32_t first, unsigned kinds, const std::vector<std::uint32_t>& part,
-                                    bool adjacent) const {
+  /// The shortest cycle that begins with this edge and continues with edges of these kinds within one part.
+  std::vector<std::uint32_t> cycle(std::uint32_t first, unsigned kinds, const std::vector<std::uint32_t>& part) const {
     const DependencyEdge& start = edges_[first];
-    const std::uint32_t n = static_cast<std::uint32_t>(from_.size());
-    std::vector<std::uint32_t> came(2 * std::size_t{n}, kNone);  // by which edge; the second half after an rw edge
-    const auto place = [n](const DependencyEdge& edge) { return edge.to + (edge.kind == Dependency::rw ? n : 0); };
-    std::deque<std::uint32_t> waiting{first};
-    came[place(start)] = first;
-    std::vector<std::uint32_t> before(edges_.size(), kNone);
-    while (!waiting.empty()) {
-      const std::uint32_t last = waiting.front();
-      waiting.pop_front();
-      const bool after_rw = edges_[last].kind == Dependency::rw;
-      if (edges_[last].to == start.from && (adjacent || !after_rw || start.kind != Dependency::rw))
-        return trace(last, first, before);
-      for (const std::uint32_t next : from_[edges_[last].to]) {
+    std::map<std::uint32_t, std::uint32_t> reached_by{{start.to, first}};
+    for (std::deque<std::uint32_t> waiting{start.to}; !waiting.empty(); waiting.pop_front()) {
+      if (waiting.front() == start.from) {
+        std::vector<std::uint32_t> found{reached_by[start.from]};
+        while (found.back() != first) found.push_back(reached_by[edges_[found.back()].from]);
+        return {found.rbegin(), found.rend()};
+      }
+      for (const std::uint32_t next : from_[waiting.front()]) {
         const DependencyEdge& edge = edges_[next];
-        if (!(bit(edge.kind) & kinds) || part[edge.to] != part[start.from]) continue;
-        if (!adjacent && after_rw && edge.kind == Dependency::rw) continue;
-        if (came[place(edge)] != kNone) continue;
-        came[place(edge)] = next;
-        before[next] = last;
-        waiting.push_back(next);
+        if ((bit(edge.kind) & kinds) && part[edge.to] == part[start.from] && reached_by.emplace(edge.to, next).second)
+          waiting.push_back(edge.to);
       }
     }
     return {};
   }
 
-  /// A cycle that has an edge of `first` and otherwise edges of `kinds`.
-  std::vector<DependencyEdge> find(unsigned first, unsigned kinds, bool adjacent) const {
+  /// The edges of a cycle that has one edge of `first` and otherwise edges of `kinds`. If `kinds` includes `first`, the
+  /// first try decides.
+  std::vector<std::uint32_t> find(unsigned first, unsigned kinds, std::size_t tries = 1) const {
     const std::vector<std::uint32_t> part = parts(first | kinds);
-    std::size_t tried = 0;
-    for (std::uint32_t i = 0; i < edges_.size() && tried < kTriesMax; i++) {
+    for (std::uint32_t i = 0; i < edges_.size() && tries > 0; i++) {
       if (!(bit(edges_[i].kind) & first) || part[edges_[i].from] != part[edges_[i].to]) continue;
-      tried++;
-      if (auto found = cycle(i, kinds, part, adjacent); !found.empty()) return found;
+      tries--;
+      if (auto found = cycle(i, kinds, part); !found.empty()) return found;
     }
     return {};
   }
 
  private:
   static constexpr std::uint32_t kNone = 0xffffffff;
-  /// Beginnings that are tried: in a part that is one knot, the first few tell.
-  static constexpr std::size_t kTriesMax = 2000;
-
-  std::vector<DependencyEdge> trace(std::uint32_t last, std::uint32_t first,
-                                    const std::vector<std::uint32_t>& before) const {
-    std::vector<DependencyEdge> found;
-    for (std::uint32_t at = last; at != kNone; at = at == first ? kNone : before[at]) found.push_back(edges_[at]);
-    std::reverse(found.begin(), found.end());
-    return found;
-  }
 
   const std::vector<DependencyEdge>& edges_;
   std::vector<std::vector<std::uint32_t>> from_;
 };
 
+/// A cycle in which no two rw edges are adjacent. Each node gets a copy that rw edges enter and that none leaves, and
+/// any cycle of that graph is such a cycle.
+std::vector<std::uint32_t> find_nonadjacent(std::uint32_t nodes, const std::vector<DependencyEdge>& edges,
+                                            unsigned kinds) {
+  std::vector<DependencyEdge> split;
+  std::vector<std::uint32_t> origins;
+  for (std::uint32_t i = 0; i < edges.size(); i++) {
+    const DependencyEdge& edge = edges[i];
+    const bool rw = edge.kind == Dependency::rw;
+    split.push_back({edge.from, edge.to + (rw ? nodes : 0), edge.kind, {}});
+    if (!rw) split.push_back({edge.from + nodes, edge.to, edge.kind, {}});
+    origins.resize(split.size(), i);
+  }
+  std::vector<std::uint32_t> found = Graph(2 * nodes, split).find(kRw, kinds);
+  for (std::uint32_t& edge : found) edge = origins[edge];
+  return found;
+}
+
+struct FoundCycle {
+  const char* name = "";
+  std::vector<std::uint32_t> edges{};
+};
+
+/// The most severe forbidden cycle, where edges of `order` count like ww edges.
+FoundCycle find_worst(std::uint32_t nodes, const std::vector<DependencyEdge>& edges, IsolationRules::Cycles forbidden,
+                      unsigned order) {
+  using enum IsolationRules::Cycles;
+  /// Where G-nonadjacent is forbidden too, the search for G-single only chooses the name.
+  constexpr std::size_t kNamingTries = 200;
+  const Graph graph(nodes, edges);
+  if (auto found = graph.find(kWritten | order, kWritten | order); !found.empty()) return {"G0", std::move(found)};
+  if (forbidden == g0) return {};
+  if (auto found = graph.find(kRead | order, kRead | order); !found.empty()) return {"G1c", std::move(found)};
+  if (forbidden == g1c) return {};
+  if (auto nonadjacent = find_nonadjacent(nodes, edges, kAll | order); !nonadjacent.empty()) {
+    const std::size_t tries = forbidden == g_single ? std::numeric_limits<std::size_t>::max() : kNamingTries;
+    if (auto found = graph.find(kRw, kRead | order, tries); !found.empty()) return {"G-single", std::move(found)};
+    if (forbidden != g_single) return {"G-nonadjacent", std::move(nonadjacent)};
+  }
+  return forbidden == g2 ? FoundCycle{"G2", graph.find(kRw, kAll | order)} : FoundCycle{};
+}
+
 }  // namespace
 
 DependencyCycle find_cycle(std::uint32_t nodes, const std::vector<DependencyEdge>& edges, Isolation level) {
-  const Graph graph(nodes, edges);
-  struct Phenomenon {
-    const char* name;
-    unsigned first, others;
-    bool adjacent;
-    Isolation forbidden_by;
-  };
-  constexpr unsigned kRw = bit(Dependency::rw);
-  const Phenomenon all[] = {{"G0", kWritten, kWritten, true, Isolation::read_uncommitted},
-                            {"G1c", kRead, kRead, true, Isolation::read_committed},
-                            {"G-single", kRw, kRead, true, Isolation::snapshot_isolation},
-                            {"G-nonadjacent", kRw, kAll, false, Isolation::snapshot_isolation},
-                            {"G2", kRw, kAll, true, Isolation::serializable},
-                            {"a cycle with real time", kAll, kAll | kTimes, true, Isolation::strict_serializable}};
-  for (const Phenomenon& each : all) {
-    if (each.forbidden_by > level) break;
-    if (auto found = graph.find(each.first, each.others, each.adjacent); !found.empty())
-      return {each.name, std::move(found)};
+  const IsolationRules rules = rules_of(level);
+  FoundCycle found = find_worst(nodes, edges, rules.cycles, 0);
+  if (found.edges.empty() && rules.order != IsolationRules::Order::none) {
+    const bool real_time = rules.order == IsolationRules::Order::real_time;
+    found = find_worst(nodes, edges, rules.cycles, bit(Dependency::process) | (real_time ? bit(Dependency::rt) : 0));
+    found.name = real_time ? "a cycle with real time" : "a cycle with process order";
   }
-  return {};
+  if (found.edges.empty()) return {};
+  DependencyCycle cycle{found.name, {}};
+  for (const std::uint32_t edge : found.edges) cycle.edges.push_back(edges[edge]);
+  return cycle;
 }
 
 }  // namespace conclave

@@ -3,15 +3,18 @@
 //
 //   ww  b wrote what followed a's write       wr  b read what a wrote
 //   rw  b overwrote what a read               rt  b began when a had ended
+//   process  one process ran a and then b
 #pragma once
 
 #include <cstdint>
 #include <string>
 #include <vector>
 
+#include "checkers/maelstrom/isolation.hpp"
+
 namespace conclave {
 
-enum class Dependency : std::uint8_t { ww = 1, wr = 2, rw = 4, rt = 8 };
+enum class Dependency : std::uint8_t { ww = 1, wr = 2, rw = 4, rt = 8, process = 16 };
 
 struct DependencyEdge {
   std::uint32_t from = 0;
@@ -24,15 +27,6 @@ struct DependencyEdge {
 struct DependencyCycle {
   std::string name;  ///< G0, G1c, G-single…
   std::vector<DependencyEdge> edges;
-};
-
-/// Levels by the first anomaly that only they forbid, the weakest first.
-enum class Isolation : std::uint8_t {
-  read_uncommitted,
-  read_committed,
-  snapshot_isolation,
-  serializable,
-  strict_serializable,
 };
 
 /// The worst cycle that the level forbids.

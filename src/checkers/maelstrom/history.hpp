@@ -5,12 +5,14 @@
 
 #include <initializer_list>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "words/maelstrom/events.hpp"
+#include "words/maelstrom/operation_faults.hpp"
 
 namespace conclave {
 
@@ -25,23 +27,36 @@ struct HistoryOperation {
   Time ended = kNever;  ///< never if nobody knows whether it happened
   bool final = false;
   std::vector<EventPlace> events{};  ///< its beginning and its end, as far as there is one
+  AgentId client{};
+  bool excused = false;  ///< it did not succeed, and its node or client was down or Byzantine
 
   bool ok() const { return end == kOk; }
 };
 
 class HistoryChecker : public Checker {
  public:
+  HistoryChecker() = default;
+  /// For a checker of liveness: sets HistoryOperation::excused.
+  explicit HistoryChecker(const Roster& roster) : faults_(roster) {}
+
+  EventKinds interests() const override { return faults_ ? OperationFaults::kInterests : Checker::interests(); }
+
   void observe(const Event& event) override {
+    if (faults_) faults_->observe(event);
+    if (event.kind != EventKind::emitted) return;
     if (const auto* begun = event.record->as<OperationBegun>()) {
-      open_[begun->process] = operations_.size();
+      const auto [place, added] = open_.try_emplace({event.agent, begun->process});
+      if (!added) excuse(operations_[place->second], event.time);  // the client has lost its state
+      place->second = operations_.size();
       operations_.push_back({.process = begun->process,
                              .function = begun->function,
                              .asked = begun->value.parse(),
                              .begun = event.time,
                              .final = begun->final,
-                             .events = {event}});
+                             .events = {event},
+                             .client = event.agent});
     } else if (const auto* ended = event.record->as<OperationEnded>()) {
-      const auto at = open_.find(ended->process);
+      const auto at = open_.find({event.agent, ended->process});
       if (at == open_.end()) return;
       HistoryOperation& operation = operations_[at->second];
       operation.end = ended->end == kOk ? kOk : ended->end == kFail ? kFail : kInfo;
@@ -49,18 +64,27 @@ class HistoryChecker : public Checker {
       operation.events.emplace_back(event);
       if (operation.ok()) operation.answered = ended->value.parse();
       if (operation.end != kInfo) operation.ended = event.time;
+      if (!operation.ok()) excuse(operation, event.time);
       open_.erase(at);
     }
   }
 
-  Verdict conclude(const RunEnd&) final { return judge(operations_); }
+  Verdict conclude(const RunEnd& end) final {
+    for (const auto& [process, place] : open_) excuse(operations_[place], end.at);
+    return judge(operations_);
+  }
 
  protected:
   virtual Verdict judge(const std::vector<HistoryOperation>& operations) = 0;
 
  private:
+  void excuse(HistoryOperation& operation, Time until) const {
+    operation.excused = faults_ && faults_->excuses(operation.client, {operation.begun, until + Duration(1)});
+  }
+
+  std::optional<OperationFaults> faults_;
   std::vector<HistoryOperation> operations_;
-  std::map<std::uint64_t, std::size_t> open_;  ///< by process
+  std::map<std::pair<AgentId, std::uint64_t>, std::size_t> open_;  ///< by client and process
 };
 
 /// What these operations show; those that are missing are left out.

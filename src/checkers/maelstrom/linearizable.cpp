@@ -5,7 +5,6 @@
 
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/maelstrom/register_search.hpp"
-#include "core/json.hpp"
 
 namespace conclave {
 namespace {
@@ -22,7 +21,7 @@ class Linearizable final : public HistoryChecker {
     std::vector<std::string> values{"nothing"};
 
     std::uint32_t number(const Json& value) {
-      const std::string name = value.is_null() ? values[0] : json_line(value);
+      const std::string name = value.is_null() ? values[0] : exact_json_line(value);
       const auto place = static_cast<std::size_t>(std::find(values.begin(), values.end(), name) - values.begin());
       if (place == values.size()) values.push_back(name);
       return static_cast<std::uint32_t>(place);
@@ -34,7 +33,7 @@ class Linearizable final : public HistoryChecker {
     std::size_t judged = 0;
     for (const HistoryOperation& operation : operations) {
       if (operation.end == kFail) continue;
-      Key& key = keys[json_line(operation.asked[0])];
+      Key& key = keys[exact_json_line(operation.asked[0])];
       const Json& value = operation.ok() ? operation.answered[1] : operation.asked[1];
       RegisterOperation told{.begun = operation.begun, .ended = operation.ended};
       if (operation.function == "cas") {
@@ -50,19 +49,21 @@ class Linearizable final : public HistoryChecker {
       judged++;
     }
     if (judged == 0) return unknown_verdict("no operation succeeded");
+    const std::string* undecided = nullptr;
     for (const auto& [name, key] : keys) {
       const RegisterVerdict found = search_register(key.operations);
-      if (found.gave_up)
-        return unknown_verdict(fmt::format("too many operations on key {} have no end that anybody knows", name));
-      if (!found.linearizable) return verdict(name, key, found);
+      if (found.gave_up && !undecided) undecided = &name;
+      if (!found.linearizable && !found.gave_up) return verdict(name, key, found);
     }
+    if (undecided)
+      return unknown_verdict(fmt::format("too many operations on key {} have no end that anybody knows", *undecided));
     return {true, fmt::format("{} operations on {} keys, linearizable", judged, keys.size())};
   }
 
  private:
   static std::string text(const HistoryOperation& operation) {
     const Json& value = operation.ok() ? operation.answered[1] : operation.asked[1];
-    return fmt::format("{} {} by process {} from {:.6f} s to {:.6f} s", operation.function, json_line(value),
+    return fmt::format("{} {} by process {} from {:.6f} s to {:.6f} s", operation.function, exact_json_line(value),
                        operation.process, seconds(operation.begun), seconds(operation.ended));
   }
 

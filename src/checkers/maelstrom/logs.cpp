@@ -2,10 +2,10 @@
 // reads on skips one or is taken back (after jepsen/tests/kafka.clj). Offsets may have holes.
 
 #include <algorithm>
+#include <set>
 
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/violation.hpp"
-#include "core/json.hpp"
 
 namespace conclave {
 namespace {
@@ -21,6 +21,7 @@ class Logs final : public HistoryChecker {
     std::map<std::string, const HistoryOperation*> sends{};
     std::map<std::string, const HistoryOperation*> reads{};  ///< the first of each message
     std::int64_t furthest = -1;                              ///< offset that was read
+    const HistoryOperation* furthest_by = nullptr;
 
     const HistoryOperation* send(const std::string& message) const {
       const auto found = sends.find(message);
@@ -33,15 +34,16 @@ class Logs final : public HistoryChecker {
     std::size_t sent = 0, polls = 0;
     for (const HistoryOperation& operation : operations)
       if (operation.function == "send")
-        logs_[name(operation.asked[0])].sends[json_line(operation.asked[1])] = &operation;
+        logs_[name(operation.asked[0])].sends[exact_json_line(operation.asked[1])] = &operation;
     for (const HistoryOperation& operation : operations) {
       if (!operation.ok()) continue;
       if (operation.function == "send") {
         place(operation, name(operation.answered[0]), operation.answered[2].get<std::int64_t>(),
-              json_line(operation.answered[1]));
+              exact_json_line(operation.answered[1]));
         sent++;
       } else if (operation.function == "poll") {
         read(operation);
+        last_poll_ = &operation;
         polls++;
       }
     }
@@ -60,7 +62,7 @@ class Logs final : public HistoryChecker {
   /// Where each process was last in each log.
   using Followed = std::map<std::pair<std::uint64_t, std::string>, Place>;
 
-  static std::string name(const Json& key) { return key.is_string() ? key.get<std::string>() : json_line(key); }
+  static std::string name(const Json& key) { return key.is_string() ? key.get<std::string>() : exact_json_line(key); }
   void fail(std::string_view anomaly, std::string_view what, std::initializer_list<const HistoryOperation*> shown) {
     wrong_.note(fmt::format("{}: {}", anomaly, what), shown_by(shown));
   }
@@ -72,22 +74,26 @@ class Logs final : public HistoryChecker {
            fmt::format("log {} has {} and {} at offset {}", key, there->second, message, offset),
            {log.send(there->second), &by});
     if (const auto [there, fresh] = log.offsets.try_emplace(message, offset); !fresh && there->second != offset)
-      fail("duplicate", fmt::format("log {} has {} at offsets {} and {}", key, message, there->second, offset), {&by});
+      fail("duplicate", fmt::format("log {} has {} at offsets {} and {}", key, message, there->second, offset),
+           {log.send(message), &by});
   }
 
   void read(const HistoryOperation& poll) {
     for (const auto& [key, messages] : poll.answered.items()) {
       Log& log = logs_[key];
       for (const Json& each : messages) {
-        const std::string message = json_line(each[1]);
+        const std::string message = exact_json_line(each[1]);
         place(poll, key, each[0].get<std::int64_t>(), message);
         log.reads.emplace(message, &poll);
-        log.furthest = std::max(log.furthest, each[0].get<std::int64_t>());
+        if (each[0].get<std::int64_t>() > log.furthest)
+          log.furthest = each[0].get<std::int64_t>(), log.furthest_by = &poll;
         const HistoryOperation* send = log.send(message);
         if (!send)
           fail("a message from nowhere", fmt::format("nobody sent {} to log {}", message, key), {&poll});
         else if (send->end == kFail)
           fail("G1a", fmt::format("log {} has {}, whose sending failed", key, message), {send, &poll});
+        else if (send->begun > poll.ended)
+          fail("future read", fmt::format("log {} had {} before it was sent", key, message), {&poll, send});
       }
     }
   }
@@ -122,12 +128,12 @@ class Logs final : public HistoryChecker {
   }
 
   static void forget(const HistoryOperation& assign, Followed& read) {
-    std::erase_if(read, [&](const auto& entry) {
-      const auto& [process, key] = entry.first;
-      const bool kept = std::any_of(assign.answered.begin(), assign.answered.end(),
-                                    [&key = key](const Json& each) { return name(each) == key; });
-      return process == assign.process && (!kept || assign.final);  // the last reads begin anew
-    });
+    std::set<std::string> kept;
+    if (!assign.final)  // the final polls start from the beginning
+      for (const Json& key : assign.answered) kept.insert(name(key));
+    auto entry = read.lower_bound({assign.process, {}});
+    while (entry != read.end() && entry->first.first == assign.process)
+      entry = kept.contains(entry->first.second) ? std::next(entry) : read.erase(entry);
   }
 
   void judge_step(const HistoryOperation& poll, const std::string& key, const Place& before, std::int64_t to) {
@@ -154,13 +160,14 @@ class Logs final : public HistoryChecker {
                                              seconds(send->begun), offset);
         if (offset < log.furthest)
           fail("lost write", fmt::format("{}; others read up to offset {}, nobody read it", what, log.furthest),
-               {send});
+               {send, log.furthest_by});
         else
-          fail("unseen", fmt::format("{}, and nobody read it until the end", what), {send});
+          fail("unseen", fmt::format("{}, and nobody read it until the end", what), {send, last_poll_});
       }
   }
 
   std::map<std::string, Log> logs_;
+  const HistoryOperation* last_poll_ = nullptr;
   Violation wrong_;
 };
 

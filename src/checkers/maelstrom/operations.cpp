@@ -1,5 +1,5 @@
 // Whether the programs did their work at all: each kind of operation succeeded at least once, and if wanted a share of
-// all, or every one.
+// all, or every one. An operation whose node was down or Byzantine does not count against that share.
 
 #include "checkers/maelstrom/history.hpp"
 #include "core/units.hpp"
@@ -18,7 +18,8 @@ class Operations final : public HistoryChecker {
       return table;
     }
   };
-  Operations(const Options& options, const RunFacts&) : available_(options.available) {}
+  Operations(const Options& options, const RunFacts& facts)
+      : HistoryChecker(facts.roster), available_(options.available) {}
 
  protected:
   struct Count {
@@ -29,9 +30,10 @@ class Operations final : public HistoryChecker {
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
     if (operations.empty()) return unknown_verdict("nobody asked for anything");
     std::map<std::string, Count> counts;
-    Count total;
+    Count total, owed;
     for (const HistoryOperation& operation : operations) {
-      for (Count* count : {&counts[operation.function], &total}) {
+      for (Count* count : {&counts[operation.function], &total, &owed}) {
+        if (count == &owed && operation.excused) continue;
         count->all++, count->ok += operation.ok();
         if (!operation.ok() && !count->failed) count->failed = &operation;
       }
@@ -41,14 +43,19 @@ class Operations final : public HistoryChecker {
         return violated(
             fmt::format("none of {} operations `{}` succeeded; {}", count.all, function, text(*count.failed)),
             {count.failed});
-    const double share = static_cast<double>(total.ok) / static_cast<double>(total.all);
-    const std::string story = fmt::format("{} of {} operations succeeded", total.ok, total.all);
-    if (share < available_.value())
-      return violated(fmt::format("only {}; the first other was {}", story, text(*total.failed)), {total.failed});
+    const double share = static_cast<double>(owed.ok) / static_cast<double>(owed.all);
+    std::string story = fmt::format("{} of {} operations succeeded", total.ok, total.all);
+    if (owed.all < total.all)
+      story += fmt::format(" (a fault of the node or client excuses {} of the others)", total.all - owed.all);
+    if (owed.failed && share + kRounding < available_.value())
+      return violated(fmt::format("only {}; the first other was {}", story, text(*owed.failed)), {owed.failed});
     return {true, story};
   }
 
  private:
+  /// Of Probability, so that 9 of 10 satisfies 90%.
+  static constexpr double kRounding = 1.0 / 4294967296.0;
+
   static std::string text(const HistoryOperation& failed) {
     return fmt::format("{} at {:.6f} s: {}", failed.function, seconds(failed.begun),
                        failed.problem.empty() ? "no answer until the end" : failed.problem);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <set>
 #include <tuple>
 
@@ -18,7 +19,42 @@ struct Configuration {
   std::uint32_t value = 0;
   std::vector<std::uint32_t> placed;  ///< operations that have had their effect and have not ended, ascending
   Used used;                          ///< of each class of those that never end
-  auto operator<=>(const Configuration&) const = default;
+};
+
+/// By the number of unfinished operations that they have used.
+using Waiting = std::multimap<unsigned, Configuration>;
+
+/// Bounds the time for one step of the search.
+constexpr std::size_t kComparisonsMax = 200'000'000;
+
+/// A set of configurations in which none dominates another. One that has used a subset of the unfinished operations,
+/// and is otherwise equal, can do everything that the other can.
+class Frontier {
+ public:
+  /// False if it is dominated. Requires that all have the same number of classes.
+  bool insert(const Configuration& added) {
+    std::vector<Used>& kept = minimal_[{added.value, added.placed}];
+    comparisons_ += kept.size();
+    if (std::any_of(kept.begin(), kept.end(), [&](const Used& used) { return is_within(used, added.used); }))
+      return false;
+    std::erase_if(kept, [&](const Used& used) { return is_within(added.used, used); });
+    kept.push_back(added.used);
+    return true;
+  }
+  void each(const auto& visit) const {
+    for (const auto& [state, kept] : minimal_)
+      for (const Used& used : kept) visit(Configuration{state.first, state.second, used});
+  }
+  bool empty() const { return minimal_.empty(); }
+  std::size_t comparisons() const { return comparisons_; }
+
+ private:
+  static bool is_within(const Used& less, const Used& more) {
+    return std::equal(less.begin(), less.end(), more.begin(), [](auto a, auto b) { return a <= b; });
+  }
+
+  std::map<std::pair<std::uint32_t, std::vector<std::uint32_t>>, std::vector<Used>> minimal_;
+  std::size_t comparisons_ = 0;
 };
 
 /// What it leaves in a register that holds `value`; nothing if it cannot happen there.
@@ -64,36 +100,43 @@ class Search {
     counts_[place->second]++;
   }
 
-  /// Keeps the configurations in which the operation has had its effect; false if there is none.
+  /// Keeps the configurations in which the operation has had its effect; false if there is none. Configurations that
+  /// have used fewer unfinished operations come first, so that they can displace those that have used more.
   bool end(std::uint32_t operation) {
-    std::set<Configuration> next, seen;
-    std::vector<Configuration> waiting(possible_.begin(), possible_.end());
-    while (!waiting.empty()) {
-      Configuration at = std::move(waiting.back());
-      waiting.pop_back();
+    Frontier next, seen;
+    Waiting waiting;
+    possible_.each([&](Configuration each) { add(std::move(each), waiting); });
+    for (std::size_t visited = 0; !waiting.empty();) {
+      Configuration at = std::move(waiting.extract(waiting.begin()).mapped());
       at.used.resize(counts_.size());
-      if (!seen.insert(at).second) continue;
-      if (seen.size() > kConfigurationsMax) return verdict_ = {.linearizable = false, .gave_up = true}, false;
+      if (!seen.insert(at)) continue;
+      if (++visited > kConfigurationsMax || seen.comparisons() > kComparisonsMax)
+        return verdict_ = {.linearizable = false, .gave_up = true}, false;
       const auto placed = std::lower_bound(at.placed.begin(), at.placed.end(), operation);
       if (placed != at.placed.end() && *placed == operation) {
         at.placed.erase(placed);
-        next.insert(std::move(at));
+        next.insert(at);
         continue;
       }
       place_another(at, waiting);
     }
     if (next.empty()) {
       std::set<std::uint32_t> values;
-      for (const Configuration& each : seen) values.insert(each.value);
+      seen.each([&](const Configuration& each) { values.insert(each.value); });
       verdict_ = {.linearizable = false, .operation = operation, .values = {values.begin(), values.end()}};
       return false;
     }
     open_.erase(std::find(open_.begin(), open_.end(), operation));
-    possible_ = without_worse(next);
+    possible_ = std::move(next);
     return true;
   }
 
-  void place_another(const Configuration& at, std::vector<Configuration>& waiting) const {
+  static void add(Configuration configuration, Waiting& waiting) {
+    const unsigned used = std::accumulate(configuration.used.begin(), configuration.used.end(), 0u);
+    waiting.emplace(used, std::move(configuration));
+  }
+
+  void place_another(const Configuration& at, Waiting& waiting) const {
     if (place_reads(at, waiting)) return;
     for (const std::uint32_t each : open_) {
       const auto place = std::lower_bound(at.placed.begin(), at.placed.end(), each);
@@ -103,7 +146,7 @@ class Search {
       Configuration further = at;
       further.placed.insert(further.placed.begin() + (place - at.placed.begin()), each);
       further.value = *value;
-      waiting.push_back(std::move(further));
+      add(std::move(further), waiting);
     }
     for (std::size_t kind = 0; kind < counts_.size(); kind++) {
       if (at.used[kind] >= counts_[kind]) continue;
@@ -112,12 +155,12 @@ class Search {
       Configuration further = at;
       further.used[kind]++;
       further.value = *value;
-      waiting.push_back(std::move(further));
+      add(std::move(further), waiting);
     }
   }
 
   /// An open read that fits now is placed now: that changes nothing for the others.
-  bool place_reads(const Configuration& at, std::vector<Configuration>& waiting) const {
+  bool place_reads(const Configuration& at, Waiting& waiting) const {
     Configuration further = at;
     for (const std::uint32_t each : open_) {
       if (operations_[each].kind != Kind::read || operations_[each].value != at.value) continue;
@@ -125,26 +168,8 @@ class Search {
       if (place == further.placed.end() || *place != each) further.placed.insert(place, each);
     }
     if (further.placed.size() == at.placed.size()) return false;
-    waiting.push_back(std::move(further));
+    add(std::move(further), waiting);
     return true;
-  }
-
-  /// One that has used more of what never ends, and is the same otherwise, can do nothing that the other cannot.
-  static std::set<Configuration> without_worse(const std::set<Configuration>& all) {
-    std::map<std::pair<std::uint32_t, std::vector<std::uint32_t>>, std::vector<Used>> best;
-    for (const Configuration& each : all) {
-      std::vector<Used>& kept = best[{each.value, each.placed}];
-      const auto covers = [](const Used& less, const Used& more) {
-        return std::equal(less.begin(), less.end(), more.begin(), [](auto a, auto b) { return a <= b; });
-      };
-      if (std::any_of(kept.begin(), kept.end(), [&](const Used& used) { return covers(used, each.used); })) continue;
-      std::erase_if(kept, [&](const Used& used) { return covers(each.used, used); });
-      kept.push_back(each.used);
-    }
-    std::set<Configuration> left;
-    for (const auto& [where, kept] : best)
-      for (const Used& used : kept) left.insert({where.first, where.second, used});
-    return left;
   }
 
   const std::vector<RegisterOperation>& operations_;
@@ -152,7 +177,7 @@ class Search {
   std::map<std::tuple<Kind, std::uint32_t, std::uint32_t>, std::size_t> classes_;
   std::vector<std::uint16_t> counts_;    ///< begun so far, of each class
   std::vector<std::uint32_t> examples_;  ///< one of each class
-  std::set<Configuration> possible_;
+  Frontier possible_;
   RegisterVerdict verdict_;
 };
 

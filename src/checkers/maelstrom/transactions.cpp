@@ -9,7 +9,6 @@
 #include "checkers/maelstrom/dependencies.hpp"
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/violation.hpp"
-#include "core/json.hpp"
 
 namespace conclave {
 
@@ -20,7 +19,17 @@ struct Choices<Isolation> {
       {Isolation::read_committed, "read-committed"},
       {Isolation::snapshot_isolation, "snapshot-isolation"},
       {Isolation::serializable, "serializable"},
-      {Isolation::strict_serializable, "strict-serializable"}};
+      {Isolation::strict_serializable, "strict-serializable"},
+      {Isolation::monotonic_atomic_view, "monotonic-atomic-view"},
+      {Isolation::read_atomic, "read-atomic"},
+      {Isolation::cursor_stability, "cursor-stability"},
+      {Isolation::consistent_view, "consistent-view"},
+      {Isolation::repeatable_read, "repeatable-read"},
+      {Isolation::strong_session_read_committed, "strong-session-read-committed"},
+      {Isolation::strong_session_snapshot_isolation, "strong-session-snapshot-isolation"},
+      {Isolation::strong_session_serializable, "strong-session-serializable"},
+      {Isolation::strong_snapshot_isolation, "strong-snapshot-isolation"},
+      {Isolation::strong_serializable, "strong-serializable"}};
 };
 
 namespace {
@@ -32,9 +41,11 @@ struct TransactionKey {
   struct Write {
     std::uint32_t transaction = kNobodyWrote;
     bool last = true;  ///< of that transaction
+    std::size_t step = 0;
   };
   std::map<std::string, Write> writes{};  ///< by value
   std::vector<std::string> order{};       ///< of a list: the longest that was read
+  std::uint32_t order_read_by = kNobodyWrote;
 };
 
 class Transactions final : public HistoryChecker {
@@ -46,11 +57,12 @@ class Transactions final : public HistoryChecker {
       return table;
     }
   };
-  Transactions(const Options& options, const RunFacts&) : isolation_(options.isolation) {}
+  Transactions(const Options& options, const RunFacts&)
+      : isolation_(options.isolation), rules_(rules_of(options.isolation)) {}
 
  protected:
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
-    all_.clear(), keys_.clear(), edges_.clear(), wrong_ = {};
+    all_.clear(), keys_.clear(), edges_.clear(), updaters_.clear(), wrong_ = lost_update_ = {};
     std::size_t succeeded = 0;
     for (const HistoryOperation& operation : operations) {
       if (operation.function != "txn") continue;
@@ -65,10 +77,12 @@ class Transactions final : public HistoryChecker {
       if (all_[i]->ok()) judge_reads(i);
     if (wrong_) return wrong_.verdict(std::nullopt);
     add_orders();
+    if (rules_.order != IsolationRules::Order::none) add_process_order();
     const std::uint32_t nodes =
-        isolation_ == Isolation::strict_serializable ? add_real_time() : static_cast<std::uint32_t>(all_.size());
+        rules_.order == IsolationRules::Order::real_time ? add_real_time() : static_cast<std::uint32_t>(all_.size());
     const DependencyCycle found = find_cycle(nodes, edges_, isolation_);
     if (!found.edges.empty()) return verdict(found);
+    if (lost_update_ && rules_.forbids_lost_update) return lost_update_.verdict(std::nullopt);
     return {true, fmt::format("{} transactions, {}", succeeded, name(isolation_))};
   }
 
@@ -81,29 +95,32 @@ class Transactions final : public HistoryChecker {
   }
   std::string text(std::uint32_t transaction) const {
     const HistoryOperation& told = *all_[transaction];
-    return fmt::format("{} of process {} at {:.6f} s", json_line(steps(told)), told.process, seconds(told.begun));
+    return fmt::format("{} of process {} at {:.6f} s", exact_json_line(steps(told)), told.process, seconds(told.begun));
   }
-  /// `writer` is who wrote what was read, where that is a part of it.
-  void fail(Isolation forbidden_by, std::string_view anomaly, std::string_view what, std::uint32_t reader,
+  /// `writer` is the other transaction in the anomaly, if there is one.
+  void fail(bool forbidden, std::string_view anomaly, std::string_view what, std::uint32_t reader,
             std::uint32_t writer = kNobodyWrote) {
-    if (forbidden_by > isolation_) return;
+    if (!forbidden) return;
     wrong_.note(fmt::format("{}: {}", anomaly, what),
                 shown_by({writer == kNobodyWrote ? nullptr : all_[writer], all_[reader]}));
   }
   void depend(std::uint32_t from, std::uint32_t to, Dependency kind, std::string why) {
-    if (from != to && from != kNobodyWrote && to != kNobodyWrote) edges_.push_back({from, to, kind, std::move(why)});
+    if (from == to || from == kNobodyWrote || to == kNobodyWrote) return;
+    const auto is_aborted = [this](std::uint32_t node) { return node < all_.size() && all_[node]->end == kFail; };
+    if (!is_aborted(from) && !is_aborted(to)) edges_.push_back({from, to, kind, std::move(why)});
   }
 
   void note_writes() {
     for (std::uint32_t i = 0; i < all_.size(); i++) {
       std::map<std::string, std::string> latest;  // by key
-      for (const Json& step : steps(*all_[i])) {
+      for (std::size_t place = 0; place < steps(*all_[i]).size(); place++) {
+        const Json& step = steps(*all_[i])[place];
         if (step[0] == "r") continue;
-        TransactionKey& key = keys_[json_line(step[1])];
-        const auto [before, fresh] = latest.try_emplace(json_line(step[1]), json_line(step[2]));
+        TransactionKey& key = keys_[exact_json_line(step[1])];
+        const auto [before, fresh] = latest.try_emplace(exact_json_line(step[1]), exact_json_line(step[2]));
         if (!fresh) key.writes[before->second].last = false;
-        before->second = json_line(step[2]);
-        key.writes[json_line(step[2])] = {i, true};
+        before->second = exact_json_line(step[2]);
+        key.writes[exact_json_line(step[2])] = {i, true, place};
       }
     }
   }
@@ -113,30 +130,37 @@ class Transactions final : public HistoryChecker {
     for (const Json& step : all_[transaction]->answered) {
       if (step[0] != "r" || !step[2].is_array()) continue;
       std::vector<std::string> read;
-      for (const Json& value : step[2]) read.push_back(json_line(value));
+      for (const Json& value : step[2]) read.push_back(exact_json_line(value));
       if (std::set<std::string>(read.begin(), read.end()).size() < read.size())
-        fail(Isolation::read_uncommitted, "duplicate elements",
-             fmt::format("key {} in {}", json_line(step[1]), text(transaction)), transaction);
-      std::vector<std::string>& order = keys_[json_line(step[1])].order;
+        fail(true, "duplicate elements", fmt::format("key {} in {}", exact_json_line(step[1]), text(transaction)),
+             transaction);
+      TransactionKey& about = keys_[exact_json_line(step[1])];
+      std::vector<std::string>& order = about.order;
       if (!std::equal(order.begin(), order.begin() + static_cast<std::ptrdiff_t>(std::min(order.size(), read.size())),
                       read.begin()))
-        fail(Isolation::read_committed, "incompatible orders",
-             fmt::format("key {} was read as [{}] and in {}", json_line(step[1]), fmt::join(order, ","),
+        fail(rules_.forbids_dirty_reads(), "incompatible orders",
+             fmt::format("key {} was read as [{}] and in {}", exact_json_line(step[1]), fmt::join(order, ","),
                          text(transaction)),
-             transaction);
-      if (read.size() > order.size()) order = std::move(read);
+             transaction, about.order_read_by);
+      if (read.size() > order.size()) order = std::move(read), about.order_read_by = transaction;
     }
   }
 
   void judge_reads(std::uint32_t transaction) {
-    std::map<std::string, Json> known;     // by key: what the next read must give
-    std::map<std::string, Json> appended;  // likewise, its end, where nothing was read before
-    for (const Json& step : all_[transaction]->answered) {
-      const std::string key = json_line(step[1]);
+    std::map<std::string, Json> known;       // by key: what the next read must give
+    std::map<std::string, Json> appended;    // likewise, its end, where nothing was read before
+    std::map<std::string, Json> first_read;  // by key, if no write came before it
+    std::set<std::string> written;
+    for (std::size_t place = 0; place < all_[transaction]->answered.size(); place++) {
+      const Json& step = all_[transaction]->answered[place];
+      const std::string key = exact_json_line(step[1]);
+      if (step[0] != "r" && written.insert(key).second && first_read.contains(key))
+        note_update(transaction, key, first_read[key]);
       if (step[0] == "r") {
         const Json read = holds_nothing(key, step[2]) ? Json() : step[2];
         judge_own(transaction, key, read, known, appended);
-        judge_read(transaction, key, read);
+        judge_read(transaction, place, key, read);
+        if (!written.contains(key)) first_read.emplace(key, read);
         known[key] = read;
       } else if (step[0] == "append") {
         Json& list = known.contains(key) ? known[key] : appended[key];
@@ -147,6 +171,18 @@ class Transactions final : public HistoryChecker {
         known[key] = step[2];
       }
     }
+  }
+
+  /// Two transactions that update the same version lose one update, whichever comes first. No cycle shows that if the
+  /// order of their writes is unknown.
+  void note_update(std::uint32_t transaction, const std::string& key, const Json& version) {
+    const std::string name = version.empty() ? "null" : exact_json_line(version);
+    const auto [first, added] = updaters_.try_emplace({key, name}, transaction);
+    if (added || lost_update_) return;
+    lost_update_.note(
+        fmt::format("lost update: two transactions read {} of key {} and then wrote it:\n      | {}\n      | {}", name,
+                    key, text(first->second), text(transaction)),
+        shown_by({all_[first->second], all_[transaction]}));
   }
 
   /// A register that was never written is null, or zero where a language has no null for numbers.
@@ -166,37 +202,42 @@ class Transactions final : public HistoryChecker {
              std::equal(end->second.begin(), end->second.end(),
                         given.end() - static_cast<std::ptrdiff_t>(end->second.size()));
     if (!fits)
-      fail(Isolation::snapshot_isolation, "internal",
+      fail(rules_.forbids_internal, "internal",
            fmt::format("the read of key {} contradicts the transaction itself: {}", key, text(transaction)),
            transaction);
   }
 
   /// What the writer of the latest value that was read tells, and who wrote the next.
-  void judge_read(std::uint32_t transaction, const std::string& key, const Json& read) {
+  void judge_read(std::uint32_t transaction, std::size_t step, const std::string& key, const Json& read) {
     const TransactionKey& about = keys_[key];
     const bool list = read.is_array();
     std::vector<std::string> values;
     if (list)
-      for (const Json& value : read) values.push_back(json_line(value));
+      for (const Json& value : read) values.push_back(exact_json_line(value));
     else if (!read.is_null())
-      values.push_back(json_line(read));
+      values.push_back(exact_json_line(read));
     for (const std::string& value : values) {
       const auto written = about.writes.find(value);
       if (written == about.writes.end())
-        return fail(Isolation::read_uncommitted, "a value from nowhere",
+        return fail(true, "a value from nowhere",
                     fmt::format("nobody wrote {} to key {}, read by {}", value, key, text(transaction)), transaction);
+      if (written->second.transaction == transaction && written->second.step > step)
+        fail(rules_.forbids_dirty_reads(), "future read",
+             fmt::format("{} of key {} was read before the same transaction wrote it: {}", value, key,
+                         text(transaction)),
+             transaction);
       if (all_[written->second.transaction]->end == kFail)
-        return fail(Isolation::read_committed, "G1a",
-                    fmt::format("{} of key {} was written by a transaction that failed, and read by {}", value, key,
-                                text(transaction)),
-                    transaction, written->second.transaction);
+        fail(rules_.forbids_dirty_reads(), "G1a",
+             fmt::format("{} of key {} was written by a transaction that failed, and read by {}", value, key,
+                         text(transaction)),
+             transaction, written->second.transaction);
     }
     std::size_t others = values.size();  // up to the latest of another transaction
     while (others > 0 && about.writes.at(values[others - 1]).transaction == transaction) others--;
     if (others > 0) {
       const TransactionKey::Write& latest = about.writes.at(values[others - 1]);
       if (!latest.last)
-        fail(Isolation::read_committed, "G1b",
+        fail(rules_.forbids_dirty_reads(), "G1b",
              fmt::format("{} of key {} was soon overwritten by its own transaction, and read by {}", values[others - 1],
                          key, text(transaction)),
              transaction, latest.transaction);
@@ -226,14 +267,37 @@ class Transactions final : public HistoryChecker {
   /// A register held `before` when the transaction wrote `after`.
   void overwrite(std::uint32_t transaction, const std::string& key, const Json& before, const Json& after) {
     const TransactionKey& about = keys_[key];
-    const auto written = about.writes.find(json_line(before));
+    const auto written = about.writes.find(exact_json_line(before));
     if (before.is_null() || written == about.writes.end()) return;
     depend(written->second.transaction, transaction, Dependency::ww,
-           fmt::format("wrote {} to key {}, which was overwritten by", json_line(before), key));
-    overwritten_[{key, json_line(before)}].push_back({transaction, json_line(after)});
+           fmt::format("wrote {} to key {}, which was overwritten by", exact_json_line(before), key));
+    overwritten_[{key, exact_json_line(before)}].push_back({transaction, exact_json_line(after)});
+  }
+
+  /// A committed append that no read shows comes after those that were read.
+  void add_unread_appends(const std::string& name, const TransactionKey& key) {
+    if (key.order.empty()) return;
+    const std::set<std::string> seen(key.order.begin(), key.order.end());
+    for (const auto& [value, write] : key.writes)
+      if (!seen.contains(value) && all_[write.transaction]->ok())
+        depend(key.writes.at(key.order.back()).transaction, write.transaction, Dependency::ww,
+               fmt::format("appended {} to key {} before {} of", key.order.back(), name, value));
+  }
+
+  void add_process_order() {
+    std::map<std::pair<AgentId, std::uint64_t>, std::uint32_t> latest;
+    for (std::uint32_t i = 0; i < all_.size(); i++) {
+      if (all_[i]->end == kFail) continue;
+      const auto [before, first] = latest.try_emplace({all_[i]->client, all_[i]->process}, i);
+      if (!first && all_[before->second]->ok())
+        depend(before->second, i, Dependency::process, "was followed in its process by");
+      before->second = i;
+    }
   }
 
   void add_orders() {
+    if (rules_.forbids_dirty_reads())  // otherwise reads may skip appends
+      for (const auto& [name, key] : keys_) add_unread_appends(name, key);
     for (const auto& [name, key] : keys_)
       for (std::size_t i = 1; i < key.order.size(); i++)
         depend(key.writes.at(key.order[i - 1]).transaction, key.writes.at(key.order[i]).transaction, Dependency::ww,
@@ -242,12 +306,12 @@ class Transactions final : public HistoryChecker {
       if (!all_[i]->ok()) continue;
       for (const Json& step : all_[i]->answered) {
         if (step[0] != "r" || step[2].is_structured()) continue;
-        const auto next = overwritten_.find({json_line(step[1]), json_line(step[2])});
+        const auto next = overwritten_.find({exact_json_line(step[1]), exact_json_line(step[2])});
         if (next == overwritten_.end()) continue;
         for (const auto& [writer, value] : next->second)
-          depend(
-              i, writer, Dependency::rw,
-              fmt::format("read {} of key {}, overwritten with {} by", json_line(step[2]), json_line(step[1]), value));
+          depend(i, writer, Dependency::rw,
+                 fmt::format("read {} of key {}, overwritten with {} by", exact_json_line(step[2]),
+                             exact_json_line(step[1]), value));
       }
     }
     overwritten_.clear();
@@ -286,12 +350,16 @@ class Transactions final : public HistoryChecker {
   }
 
   const Isolation isolation_;
+  const IsolationRules rules_;
   std::vector<const HistoryOperation*> all_;
   std::map<std::string, TransactionKey> keys_;
   std::vector<DependencyEdge> edges_;
   /// By key and value: who has read it and then written what.
   std::map<std::pair<std::string, std::string>, std::vector<std::pair<std::uint32_t, std::string>>> overwritten_;
+  /// By key and version: the first transaction that read it and then wrote the key.
+  std::map<std::pair<std::string, std::string>, std::uint32_t> updaters_;
   Violation wrong_;
+  Violation lost_update_;
 };
 
 const bool registered = CheckerCatalog::add<Transactions>(

@@ -1,62 +1,130 @@
-// What a run reports of the programs that it tested: how their clients' operations ended, and how many messages that
-// took.
+// The results of a test of programs: how the clients' operations ended, how many messages they took, and how long the
+// elements of a set needed to become visible everywhere.
 
 #include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "words/maelstrom/events.hpp"
 #include "words/maelstrom/messages.hpp"
+#include "words/maelstrom/operation_faults.hpp"
+#include "words/maelstrom/set_history.hpp"
 
 namespace conclave {
 namespace {
 
 class MaelstromOutcome final : public Outcome {
  public:
-  MaelstromOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  MaelstromOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
 
-  EventKinds interests() const override { return {EventKind::emitted, EventKind::sent}; }
+  EventKinds interests() const override { return OperationFaults::kInterests; }
 
   void observe(const Event& event) override {
-    if (event.kind == EventKind::sent) {
-      if (!event.record->as<NodeMessage>()) return;
-      messages_++;
-      between_servers_ += !is_client(event.agent) && (event.peer == kNobody || !is_client(event.peer));
-    } else if (event.record->as<OperationBegun>()) {
+    faults_.observe(event);
+    if (event.kind == EventKind::sent) count_message(event);
+    if (event.kind != EventKind::emitted) return;
+    sets_.observe(event);
+    if (event.record->as<OperationBegun>()) {
       begun_++;
+      open_since_[event.agent] = event.time;
     } else if (const auto* ended = event.record->as<OperationEnded>()) {
-      ok_ += ended->end == kOk, failed_ += ended->end == kFail;
+      count_end(event, *ended);
     }
   }
 
   nlohmann::ordered_json value(const RunEnd&) const override {
     if (begun_ == 0) return {};
-    return {{"operations", begun_},
-            {"ok", ok_},
-            {"fail", failed_},
-            {"info", begun_ - ok_ - failed_},
-            {"messages", messages_},
-            {"between_servers", between_servers_},
-            {"between_servers_per_operation", per_operation()}};
+    nlohmann::ordered_json all{{"operations", begun_},
+                               {"ok", ok_},
+                               {"fail", failed_},
+                               {"info", begun_ - ok_ - failed_},
+                               {"messages", messages_},
+                               {"between_servers", between_servers_},
+                               {"between_servers_per_operation", per_operation(between_servers_)},
+                               {"messages_per_operation", per_operation(messages_)}};
+    if (const std::vector<Duration> latencies = sets_.stable_latencies(); !latencies.empty()) {
+      const auto at = [&](std::size_t percent) { return nanoseconds(SetHistory::percentile(latencies, percent)); };
+      all["stable_latency_ns"] = {
+          {"min", at(0)}, {"median", at(50)}, {"p95", at(95)}, {"p99", at(99)}, {"max", at(100)}};
+    }
+    return all;
   }
 
   std::string summary(const RunEnd&) const override {
     if (begun_ == 0) return {};
     return fmt::format("{} operations: {} ok, {} fail, {} info · {:.2f} messages between servers for each", begun_, ok_,
-                       failed_, begun_ - ok_ - failed_, per_operation());
+                       failed_, begun_ - ok_ - failed_, per_operation(between_servers_));
+  }
+
+  std::vector<WorkCount> work(const RunEnd&) const override {
+    return {{.kind = "operations", .offered = begun_, .completed = completed_, .failed = ended_ - completed_}};
+  }
+
+  std::vector<std::string> causes(const RunEnd&) const override {
+    std::vector<std::pair<std::string, Failures>> sorted(failures_.begin(), failures_.end());
+    std::stable_sort(sorted.begin(), sorted.end(),
+                     [](const auto& a, const auto& b) { return a.second.count > b.second.count; });
+    std::vector<std::string> all;
+    for (const auto& [reason, failures] : sorted)
+      if (all.size() < kCausesMax)
+        all.push_back(fmt::format("{} of {} operations {}{}", failures.count, begun_, reason, failures.example));
+    return all;
   }
 
  private:
-  bool is_client(AgentId agent) const { return roster_.group_of(agent).protocol == "maelstrom_client"; }
-  double per_operation() const { return static_cast<double>(between_servers_) / static_cast<double>(begun_); }
+  static constexpr std::size_t kCausesMax = 4;
+  static constexpr std::size_t kExampleBytesMax = 200;
+
+  struct Failures {
+    std::uint64_t count = 0;
+    std::string example;
+  };
+
+  /// As in Maelstrom, a forwarded message counts by its `src`.
+  void count_message(const Event& event) {
+    if (!event.record->innermost().as<NodeMessage>()) return;
+    const auto* forwarded = event.record->as<ForwardedMessage>();
+    messages_++;
+    between_servers_ += !is_client(forwarded ? forwarded->src : event.agent) && !is_client(event.peer);
+  }
+
+  void count_end(const Event& event, const OperationEnded& ended) {
+    ended_++, ok_ += ended.end == kOk, failed_ += ended.end == kFail;
+    if (is_completed(ended)) return void(completed_++);
+    const std::size_t colon = ended.problem.find(": ");
+    std::string reason = "got a malformed reply";
+    if (ended.problem.starts_with("error")) reason = "ended with " + ended.problem.substr(0, colon);
+    if (colon == std::string::npos) {
+      const bool excused = faults_.excuses(event.agent, {open_since_[event.agent], event.time});
+      reason = excused ? "got no reply because their node or client was down or Byzantine (`faults`, `outages`)"
+                       : "got no reply within `timeout`";
+    }
+    Failures& failures = failures_[reason];
+    if (failures.count++ == 0 && colon != std::string::npos && !ended.problem.ends_with(": \"\""))
+      failures.example = ", such as " + ended.problem.substr(colon + 2, kExampleBytesMax);
+  }
+
+  bool is_client(AgentId agent) const {
+    return index(agent) < roster_.size() && roster_.group_of(agent).protocol == "maelstrom_client";
+  }
+  double per_operation(std::uint64_t count) const { return static_cast<double>(count) / static_cast<double>(begun_); }
 
   const Roster& roster_;
-  std::uint64_t begun_ = 0, ok_ = 0, failed_ = 0;
+  OperationFaults faults_;
+  SetHistory sets_;
+  std::map<AgentId, Time> open_since_;
+  std::map<std::string, Failures> failures_;
+  std::uint64_t begun_ = 0, ended_ = 0, completed_ = 0, ok_ = 0, failed_ = 0;
   std::uint64_t messages_ = 0, between_servers_ = 0;
 };
 
 const bool registered = OutcomeCatalog::add<MaelstromOutcome>(
-    {.name = "maelstrom", .family = "maelstrom", .summary = "client operations by result, and messages per operation"});
+    {.name = "maelstrom",
+     .family = "maelstrom",
+     .summary = "client operations by result, messages per operation, and stable latencies"});
 
 }  // namespace
 }  // namespace conclave

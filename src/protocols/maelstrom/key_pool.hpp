@@ -1,15 +1,52 @@
-// Keys that clients share without talking to each other: some are in use at a time, the last twice as likely as the one
-// before it, and so on. A key that has been written often enough gives its place to a new one.
+// The keys of transactions and logs. A fixed number of keys is active, each twice as likely as the previous one. A key
+// that has had all its writes is replaced by a new one.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
+#include <vector>
 
 #include "core/random.hpp"
 #include "core/time.hpp"
 
 namespace conclave {
 
+/// For clients that share one object (WorkloadPlace::shared).
+class ActiveKeys {
+ public:
+  /// The values of a key are 1, 2, 3, …
+  struct Write {
+    std::uint64_t key = 0;
+    std::uint64_t value = 0;
+  };
+
+  /// Requires that both are positive.
+  ActiveKeys(std::uint32_t keys, std::uint32_t writes_per_key) : writes_per_key_(writes_per_key) {
+    while (next_key_ < keys) last_writes_.push_back({next_key_++, 0});
+  }
+
+  std::uint64_t key_to_read(Random& draws) const { return last_writes_[choose(draws)].key; }
+
+  Write next_write(Random& draws) {
+    Write& last = last_writes_[choose(draws)];
+    if (last.value == writes_per_key_) last = {next_key_++, 0};
+    last.value++;
+    return last;
+  }
+
+ private:
+  std::size_t choose(Random& draws) const {
+    std::size_t place = last_writes_.size() - 1;
+    while (place > 0 && draws.below(2) == 0) place--;
+    return place;
+  }
+
+  std::uint32_t writes_per_key_;
+  std::uint64_t next_key_ = 0;
+  std::vector<Write> last_writes_;
+};
+
+/// For clients that share nothing. Keys are replaced by time, so the number of writes per key is only an average.
 class KeyPool {
  public:
   /// All clients together write `rate` times a second.

@@ -3,8 +3,7 @@
 //
 //   linearizable      one state, and every request sees the latest
 //   sequential        each client sees the states in order, but perhaps late: a read may be answered from one of the
-//   last
-//                     states that is not older than what this client has seen
+//                     last states that is not older than what this client has seen
 //   last_write_wins   two replicas, either of which answers; of two writes the one with the higher time stays
 
 #include <deque>
@@ -12,7 +11,6 @@
 #include <set>
 
 #include "core/catalog.hpp"
-#include "core/json.hpp"
 #include "words/maelstrom/messages.hpp"
 
 namespace conclave {
@@ -53,7 +51,7 @@ Change apply(const Json& request, const Json* now, bool may_create) {
   const Json expected = request.value("from", Json());
   if (*now != expected)
     return {error_to(request, NodeError::precondition_failed,
-                     "expected " + json_line(expected) + ", but had " + json_line(*now)),
+                     "expected " + exact_json_line(expected) + ", but had " + exact_json_line(*now)),
             {}};
   return {reply_to(request, "cas_ok"), request.value("to", Json())};
 }
@@ -72,12 +70,11 @@ class KeyValueService final : public Protocol {
 
   void step(const View& view, const Input& input, Outbox& out) override {
     match(input, [&](const Message& message) {
-      const auto* said = message.body->as<NodeMessage>();
-      const Json request = said ? said->body.parse() : Json();
-      if (!request.is_object()) return;
-      out.send(message.from, node_message(consistency_ == Consistency::last_write_wins
-                                              ? answer_from_replica(view, request)
-                                              : answer_from_history(view, message.from, request)));
+      const std::optional<ReceivedMessage> request = received_message(message.from, *message.body, view.roster);
+      if (!request) return;
+      out.send(request->src, node_message(consistency_ == Consistency::last_write_wins
+                                              ? answer_from_replica(view, request->body)
+                                              : answer_from_history(view, request->src, request->body)));
     });
   }
 
@@ -91,7 +88,7 @@ class KeyValueService final : public Protocol {
   };
 
   Json answer_from_history(const View& view, AgentId client, const Json& request) {
-    const std::string key = json_line(request.value("key", Json()));
+    const std::string key = exact_json_line(request.value("key", Json()));
     std::deque<Written>& values = values_[key];
     if (consistency_ == Consistency::sequential) {
       std::uint64_t& seen = seen_[client];
@@ -104,8 +101,8 @@ class KeyValueService final : public Protocol {
     if (change.written) {
       values.push_back({++state_, std::move(*change.written)});
       while (values.size() > 1 && values[1].state + kStatesKept <= state_) values.pop_front();
-      seen_[client] = state_;
     }
+    seen_[client] = state_;  // also if a cas fails here: the client has observed this state
     return change.answer;
   }
 
@@ -129,7 +126,7 @@ class KeyValueService final : public Protocol {
     const std::uint64_t source = view.random.below(2);
     merge(replicas_[source], replicas_[1 - source]);
     Replica& replica = replicas_[view.random.below(2)];
-    const std::string key = json_line(request.value("key", Json()));
+    const std::string key = exact_json_line(request.value("key", Json()));
     const auto found = replica.values.find(key);
     Change change = apply(request, found == replica.values.end() ? nullptr : &found->second.value, false);
     if (change.written) {
@@ -162,14 +159,14 @@ class KeyValueService final : public Protocol {
 
 class TimestampService final : public Protocol {
  public:
-  void step(const View&, const Input& input, Outbox& out) override {
+  void step(const View& view, const Input& input, Outbox& out) override {
     match(input, [&](const Message& message) {
-      const auto* said = message.body->as<NodeMessage>();
-      const Json request = said ? said->body.parse() : Json();
-      if (!request.is_object()) return;
-      out.send(message.from,
-               node_message(type_of(request) == "ts" ? reply_to(request, "ts_ok", {{"ts", next_++}})
-                                                     : error_to(request, NodeError::not_supported, "expected ts")));
+      const std::optional<ReceivedMessage> request = received_message(message.from, *message.body, view.roster);
+      if (!request) return;
+      const Json& body = request->body;
+      out.send(request->src,
+               node_message(type_of(body) == "ts" ? reply_to(body, "ts_ok", {{"ts", next_++}})
+                                                  : error_to(body, NodeError::not_supported, "expected ts")));
     });
   }
 

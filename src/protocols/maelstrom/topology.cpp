@@ -8,6 +8,7 @@ namespace {
 bool are_neighbours(const std::string& kind, std::size_t a, std::size_t b, std::size_t n) {
   if (kind == "total") return true;
   if (kind == "line") return b == a + 1;
+  if (kind == "tree") return (b - 1) / 2 == a;
   if (kind.starts_with("tree")) return (b - 1) / static_cast<std::size_t>(kind[4] - '0') == a;
   std::size_t side = 1;
   while (side * side < n) side++;

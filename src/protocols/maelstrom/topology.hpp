@@ -9,7 +9,7 @@
 namespace conclave {
 
 /// Names that node_topology() knows.
-inline constexpr std::string_view kTopologies[] = {"grid", "line", "tree2", "tree3", "tree4", "total"};
+inline constexpr std::string_view kTopologies[] = {"grid", "line", "tree", "tree2", "tree3", "tree4", "total"};
 
 Json node_topology(const std::string& kind, const std::vector<std::string>& nodes);
 

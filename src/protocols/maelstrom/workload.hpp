@@ -12,6 +12,7 @@
 
 #include "core/random.hpp"
 #include "core/time.hpp"
+#include "words/maelstrom/harness.hpp"
 #include "words/maelstrom/json_text.hpp"
 
 namespace conclave {
@@ -30,13 +31,17 @@ struct WorkloadPlace {
   std::vector<std::string> nodes;  ///< by name
   double rate = 1;                 ///< operations a second, of all clients
   WorkloadOptions options;
+  /// Generator state that all clients of the group share.
+  std::shared_ptr<SharedObjects> shared = std::make_shared<SharedObjects>();
 };
 
 struct NodeOperation {
   std::string function;
   Json value;
-  Json request;           ///< the body of the first message
-  bool harmless = false;  ///< one that ends without an answer has changed nothing
+  Json request;                    ///< the body of the first message; null if the operation succeeds without one
+  bool harmless = false;           ///< one that ends without an answer has changed nothing
+  bool always_indefinite = false;  ///< no error code shows that it did not happen
+  bool new_process = false;        ///< the client crashes before it, and continues as another process
 };
 
 /// What an answer means: the operation has ended, or the next message is due.
@@ -62,6 +67,12 @@ class Workload {
   virtual AnswerMeaning answered(const NodeOperation& operation, const Json& answer) = 0;
   /// The operation has ended otherwise.
   virtual void gave_up(const NodeOperation& operation) { static_cast<void>(operation); }
+  /// The client continues as a new process after an operation with an unknown result.
+  virtual void process_ended() {}
+  /// Whether last() returns any operation. If not, the test ends without a recovery period.
+  virtual bool has_final_operations() const { return true; }
+  /// The time to wait after a final operation.
+  virtual Duration final_pause(Random&) const { return {}; }
   /// When all is calm; nothing when nothing more is to be asked.
   virtual std::optional<NodeOperation> last(Time now) { return static_cast<void>(now), std::nullopt; }
 };

@@ -43,6 +43,14 @@ struct OperationEnded : RecordOf<OperationEnded> {
   }
 };
 
+/// True if the operation succeeded, or if a key-value store correctly reported a missing key or another value.
+inline bool is_completed(const OperationEnded& ended) {
+  const bool regular_error =
+      ended.problem.starts_with("error 20:") || (ended.function == "cas" && ended.problem.starts_with("error 22:"));
+  return ended.end == kOk ||
+         (regular_error && (ended.function == "cas" || (ended.function == "read" && ended.value.text != "null")));
+}
+
 /// What counts in no fingerprint: a log may name times of the machine, or addresses.
 struct LogText {
   std::string text;

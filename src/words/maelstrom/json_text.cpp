@@ -57,7 +57,7 @@ bool show_leaves(Editing& editing, std::string_view name, Json& value) {
   } else if (value.is_number_integer()) {
     auto number = value.get<std::int64_t>();
     editing.show(name, number);
-    value = number;
+    if (number != value.get<std::int64_t>()) value = number;
   }
   return value != before;
 }

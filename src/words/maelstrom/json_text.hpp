@@ -8,6 +8,7 @@
 
 #include "core/json.hpp"
 #include "core/record.hpp"
+#include "words/maelstrom/exact_json.hpp"
 
 namespace conclave {
 
@@ -17,9 +18,9 @@ struct JsonText {
   std::string text = "null";
 
   JsonText() = default;
-  explicit JsonText(const Json& value) : text(json_line(value)) {}
+  explicit JsonText(const Json& value) : text(exact_json_line(value)) {}
   /// Discarded if it is no JSON: bytes that have been changed on the way need not be.
-  Json parse() const { return parse_json<Json>(text, BadJson::discarded); }
+  Json parse() const { return parse_exact_json(text); }
   /// What the member `name` of the object is, without quotes if it is a text; empty if there is none. Borrows.
   std::string_view member(std::string_view name) const;
 

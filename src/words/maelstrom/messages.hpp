@@ -1,6 +1,6 @@
 // What programs, their clients and the services that they use write to each other: one JSON object, the body of a
-// message of Maelstrom's protocol (github.com/jepsen-io/maelstrom, doc/protocol.md). Who sent it is known to the
-// network.
+// message of Maelstrom's protocol (github.com/jepsen-io/maelstrom, doc/protocol.md). The sender is known to the
+// network, unless the message is forwarded.
 #pragma once
 
 #include <cstdint>
@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "core/meaning.hpp"
+#include "core/roster.hpp"
 #include "words/maelstrom/json_text.hpp"
 
 namespace conclave {
@@ -35,6 +36,32 @@ inline RecordPtr node_message(const Json& body) {
   return share(std::move(message));
 }
 
+/// A message whose `src` is not its sender, as when a follower passes a client's request on to the leader.
+struct ForwardedMessage : RecordOf<ForwardedMessage> {
+  static constexpr std::string_view kName = "forwarded_message";
+  AgentId src = kNobody;
+  RecordPtr body;  ///< a NodeMessage
+  static void fields(auto& self, auto& field) {
+    field("src", self.src);
+    field("body", self.body);
+  }
+};
+
+inline RecordPtr forwarded_message(AgentId src, const Json& body) {
+  ForwardedMessage message;
+  message.src = src;
+  message.body = node_message(body);
+  return share(std::move(message));
+}
+
+/// A message as its receiver sees it.
+struct ReceivedMessage {
+  AgentId src = kNobody;
+  Json body;  ///< an object
+};
+/// Empty if the record is not a valid message of this protocol.
+std::optional<ReceivedMessage> received_message(AgentId sender, const Record& record, const Roster& roster);
+
 /// Codes of errors, and whether they say that the operation did not and will not happen.
 enum class NodeError : int {
   timeout = 0,
@@ -50,8 +77,7 @@ enum class NodeError : int {
   txn_conflict = 30,
 };
 constexpr bool is_definite(int code) {
-  return code != static_cast<int>(NodeError::timeout) && code != static_cast<int>(NodeError::crash) && code > 0 &&
-         code <= static_cast<int>(NodeError::txn_conflict);
+  return code == 1 || (code >= 10 && code <= 12) || code == 14 || (code >= 20 && code <= 22) || code == 30;
 }
 
 /// What a message is; empty if it does not say.

@@ -6,6 +6,8 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "core/roster.hpp"
 
@@ -15,6 +17,11 @@ class NodeNames {
  public:
   /// Programs are numbered from `first`, all others from 0.
   NodeNames(const Roster& roster, std::uint32_t first) : roster_(&roster), first_(first) {}
+  /// The same, but the agents of `group` have these names if there is one for each.
+  NodeNames(const Roster& roster, std::uint32_t first, const Group& group, std::vector<std::string> names)
+      : roster_(&roster), first_(first) {
+    if (names.size() == group.agents.count) named_ = group.agents, names_ = std::move(names);
+  }
 
   std::string of(AgentId id) const;
   std::optional<AgentId> agent(std::string_view name) const;
@@ -24,6 +31,11 @@ class NodeNames {
 
   const Roster* roster_;
   std::uint32_t first_;
+  AgentRange named_{};
+  std::vector<std::string> names_;
 };
+
+/// Why these cannot be the names of the group's agents; empty if they can, or if there are none.
+std::string problem_with_names(const Roster& roster, const Group& group, const std::vector<std::string>& names);
 
 }  // namespace conclave

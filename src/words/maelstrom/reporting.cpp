@@ -14,7 +14,7 @@ bool track_maelstrom_work(const Event& event, const Roster&, WorkLog& log) {
   if (const auto* asked = record.as<OperationBegun>()) {
     log.begin("operations", {agent, asked->process});
   } else if (const auto* answered = record.as<OperationEnded>()) {
-    log.end("operations", {agent, answered->process}, answered->end == kOk);
+    log.end("operations", {agent, answered->process}, is_completed(*answered));
   } else {
     return false;
   }
@@ -26,6 +26,7 @@ bool register_maelstrom_reporting() {
   return add_phrases({
       {"operation_begun", "invokes {function} {value}"},
       {"operation_ended", "completes {function}: {end}, {value}"},
+      {"program_fault", "fails: {problem}"},
   });
 }
 

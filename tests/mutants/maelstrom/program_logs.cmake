@@ -1,5 +1,5 @@
-# A reader skips the message after those that it has read.
+# The final polls skip the first message of each log.
 set(source src/protocols/maelstrom/workloads/kafka.cpp)
-replace([[each[0].get<std::int64_t>() + 1;]] [[each[0].get<std::int64_t>() + 2;]])
+replace([[positions_[key] = 0;]] [[positions_[key] = 1;]])
 set(scenario tests/mutants/maelstrom/program_kafka.yaml)
 set(checker logs)

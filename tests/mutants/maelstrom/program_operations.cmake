@@ -1,5 +1,5 @@
 # A client that does not recognise its answers.
 set(source src/protocols/maelstrom/client.cpp)
-replace([[message.from == node_]] [[message.from != node_]])
+replace([[id != asked_]] [[id != asked_ + 1]])
 set(scenario tests/mutants/maelstrom/program_echo.yaml)
 set(checker operations)

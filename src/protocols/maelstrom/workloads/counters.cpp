@@ -13,12 +13,14 @@ class CounterWorkload : public Workload {
   NodeOperation next(Random& draws, Time) override {
     if (draws.below(2) == 0) return read();
     const std::int64_t delta = least_ + static_cast<std::int64_t>(draws.below(static_cast<std::uint64_t>(5 - least_)));
-    return {.function = "add", .value = delta, .request = {{"type", "add"}, {"delta", delta}}};
+    return {
+        .function = "add", .value = delta, .request = {{"type", "add"}, {"delta", delta}}, .always_indefinite = true};
   }
   AnswerMeaning answered(const NodeOperation& operation, const Json& answer) override {
     const bool reads = operation.function == "read";
     std::string wrong = reads ? misfit(answer, "read_ok", {"value"}) : misfit(answer, "add_ok");
-    if (wrong.empty() && reads && !answer["value"].is_number()) wrong = "`read_ok` whose `value` is no number";
+    if (wrong.empty() && reads && !answer["value"].is_number_integer())
+      wrong = "`read_ok` whose `value` is not a 64-bit integer";
     if (!wrong.empty()) return BadAnswer{std::move(wrong)};
     return OperationResult{reads ? answer["value"] : operation.value};
   }

@@ -15,6 +15,7 @@ class EchoWorkload final : public Workload {
     const std::string words = fmt::format("Please echo {}", draws.below(128));
     return {.function = "echo", .value = words, .request = {{"type", "echo"}, {"echo", words}}};
   }
+  bool has_final_operations() const override { return false; }
   AnswerMeaning answered(const NodeOperation&, const Json& answer) override {
     if (std::string wrong = misfit(answer, "echo_ok", {"echo"}); !wrong.empty()) return BadAnswer{std::move(wrong)};
     return OperationResult{answer["echo"]};

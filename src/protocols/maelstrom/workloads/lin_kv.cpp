@@ -1,5 +1,6 @@
 // A key-value store that must be linearizable: clients share a key, half of them read it, the others write it and
-// compare and set it. After a while another key takes its place, so that no history grows without end.
+// compare and set it. As in Jepsen, a key is retired after 20 processes have used it. Each process can leave one
+// operation with an unknown result, and the cost of checking grows exponentially with their number.
 
 #include <algorithm>
 
@@ -10,16 +11,18 @@ namespace {
 
 class LinearizableStoreWorkload final : public Workload {
  public:
-  explicit LinearizableStoreWorkload(const WorkloadPlace& place) {
+  explicit LinearizableStoreWorkload(const WorkloadPlace& place) : shared_(place.shared) {
     const auto together = std::min<std::uint32_t>(place.clients, 2 * static_cast<std::uint32_t>(place.nodes.size()));
     group_ = place.client / together;
     groups_ = (place.clients + together - 1) / together;
     const std::uint32_t rank = place.client % together;
     only_reads_ = together > 1 && rank < together / 2;
+    ended_processes_max_ = together < kProcessesPerKey ? kProcessesPerKey - together : 0;
+    current_ = &shared_->get<CurrentKey>("key of group " + std::to_string(group_));
   }
 
-  NodeOperation next(Random& draws, Time now) override {
-    const std::uint64_t key = group_ + groups_ * static_cast<std::uint64_t>(now.time_since_epoch() / kKeyLives);
+  NodeOperation next(Random& draws, Time) override {
+    const std::uint64_t key = group_ + groups_ * current_->generation;
     if (only_reads_)
       return {
           .function = "read", .value = {key, nullptr}, .request = {{"type", "read"}, {"key", key}}, .harmless = true};
@@ -40,10 +43,23 @@ class LinearizableStoreWorkload final : public Workload {
     return OperationResult{reads ? Json{operation.value[0], answer["value"]} : operation.value};
   }
 
+  void process_ended() override {
+    if (++current_->ended_processes > ended_processes_max_) *current_ = {current_->generation + 1, 0};
+  }
+  bool has_final_operations() const override { return false; }
+
  private:
   static constexpr std::uint64_t kValues = 5;
-  static constexpr Duration kKeyLives = std::chrono::seconds(20);
+  static constexpr std::uint32_t kProcessesPerKey = 20;
 
+  struct CurrentKey {
+    std::uint64_t generation = 0;
+    std::uint32_t ended_processes = 0;
+  };
+
+  std::shared_ptr<SharedObjects> shared_;
+  CurrentKey* current_ = nullptr;
+  std::uint32_t ended_processes_max_ = 0;
   std::uint64_t group_ = 0;
   std::uint64_t groups_ = 1;
   bool only_reads_ = false;

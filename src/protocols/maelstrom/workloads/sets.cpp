@@ -9,10 +9,10 @@ namespace {
 
 /// How one of the two calls things.
 struct SetWords {
-  const char* add;      ///< the request; its answer ends in _ok
-  const char* element;  ///< in a request
-  const char* all;      ///< in the answer to a read
-  bool harmless_reads;
+  const char* add;         ///< the request; its answer ends in _ok
+  const char* element;     ///< in a request
+  const char* all;         ///< in the answer to a read
+  bool classifies_errors;  ///< Maelstrom's client for broadcast does, and that for g-set does not
 };
 
 class SetWorkload : public Workload {
@@ -24,15 +24,19 @@ class SetWorkload : public Workload {
     if (draws.below(2) == 0) return read();
     const std::uint64_t element = next_;
     next_ += clients_;
-    return {.function = words_.add, .value = element, .request = {{"type", words_.add}, {words_.element, element}}};
+    return {.function = words_.add,
+            .value = element,
+            .request = {{"type", words_.add}, {words_.element, element}},
+            .always_indefinite = !words_.classifies_errors};
   }
   AnswerMeaning answered(const NodeOperation& operation, const Json& answer) override {
     const bool reads = operation.function == "read";
     std::string wrong = reads ? misfit(answer, "read_ok", {words_.all}) : misfit(answer, operation.function + "_ok");
-    if (wrong.empty() && reads && !answer[words_.all].is_array())
+    if (wrong.empty() && reads && !answer[words_.all].is_array() && !answer[words_.all].is_null())
       wrong = std::string("`read_ok` whose `") + words_.all + "` is no list";
     if (!wrong.empty()) return BadAnswer{std::move(wrong)};
-    return OperationResult{reads ? answer[words_.all] : operation.value};
+    if (!reads) return OperationResult{operation.value};
+    return OperationResult{answer[words_.all].is_null() ? Json::array() : answer[words_.all]};
   }
   std::optional<NodeOperation> last(Time) override {
     return std::exchange(done_, true) ? std::nullopt : std::optional(read());
@@ -40,7 +44,7 @@ class SetWorkload : public Workload {
 
  private:
   NodeOperation read() const {
-    return {.function = "read", .value = nullptr, .request = {{"type", "read"}}, .harmless = words_.harmless_reads};
+    return {.function = "read", .value = nullptr, .request = {{"type", "read"}}, .harmless = words_.classifies_errors};
   }
 
   const SetWords words_;

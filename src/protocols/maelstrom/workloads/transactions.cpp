@@ -1,9 +1,6 @@
 // Transactions over lists that are appended to, or over registers. Each reads and writes a few keys; no two writes of a
 // key write the same, so every value tells who has written it.
 
-#include <map>
-
-#include "core/json.hpp"
 #include "protocols/maelstrom/key_pool.hpp"
 #include "protocols/maelstrom/workload.hpp"
 
@@ -14,19 +11,19 @@ class TransactionWorkload : public Workload {
  public:
   TransactionWorkload(const WorkloadPlace& place, const char* write)
       : write_(write),
-        client_(place.client),
-        clients_(place.clients),
         most_(place.options.operations_most),
-        keys_(place.options.keys, place.options.writes_per_key, place.rate * (1 + place.options.operations_most) / 4) {}
+        shared_(place.shared),
+        keys_(shared_->get<ActiveKeys>("keys", place.options.keys, place.options.writes_per_key)) {}
 
-  NodeOperation next(Random& draws, Time now) override {
+  NodeOperation next(Random& draws, Time) override {
     Json transaction = Json::array();
     for (std::uint64_t left = 1 + draws.below(most_); left > 0; left--) {
-      const std::uint64_t key = keys_.draw(draws, now);
-      if (draws.below(2) == 0)
-        transaction.push_back({"r", key, nullptr});
-      else
-        transaction.push_back({write_, key, 1 + client_ + clients_ * written_[key]++});
+      if (draws.below(2) == 0) {
+        transaction.push_back({"r", keys_.key_to_read(draws), nullptr});
+      } else {
+        const ActiveKeys::Write write = keys_.next_write(draws);
+        transaction.push_back({write_, write.key, write.value});
+      }
     }
     return {.function = "txn", .value = transaction, .request = {{"type", "txn"}, {"txn", transaction}}};
   }
@@ -40,9 +37,10 @@ class TransactionWorkload : public Workload {
       same = done[i].is_array() && done[i].size() == 3 && done[i][0] == asked[0] && done[i][1] == asked[1] &&
              (asked[0] == "r" ? fits(done[i][2]) : done[i][2] == asked[2]);
     }
-    if (!same) return BadAnswer{"`txn_ok` with other operations than were asked: " + json_line(done)};
+    if (!same) return BadAnswer{"`txn_ok` with other operations than were asked: " + exact_json_line(done)};
     return OperationResult{done};
   }
+  bool has_final_operations() const override { return false; }
 
  protected:
   /// Whether a read can give this.
@@ -50,11 +48,9 @@ class TransactionWorkload : public Workload {
 
  private:
   const char* const write_;
-  const std::uint64_t client_;
-  const std::uint64_t clients_;
   const std::uint64_t most_;
-  const KeyPool keys_;
-  std::map<std::uint64_t, std::uint64_t> written_;  ///< by this client, of each key
+  const std::shared_ptr<SharedObjects> shared_;
+  ActiveKeys& keys_;
 };
 
 class ListAppendWorkload final : public TransactionWorkload {

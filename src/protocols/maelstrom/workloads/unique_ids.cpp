@@ -12,6 +12,7 @@ class UniqueIdsWorkload final : public Workload {
   NodeOperation next(Random&, Time) override {
     return {.function = "generate", .value = nullptr, .request = {{"type", "generate"}}};
   }
+  bool has_final_operations() const override { return false; }
   AnswerMeaning answered(const NodeOperation&, const Json& answer) override {
     if (std::string wrong = misfit(answer, "generate_ok", {"id"}); !wrong.empty()) return BadAnswer{std::move(wrong)};
     return OperationResult{answer["id"]};

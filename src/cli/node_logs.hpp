@@ -1,0 +1,42 @@
+// Writes the standard error of each program to node-logs/NODE.log in the run folder, as Maelstrom does.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "core/event.hpp"
+#include "process/scratch.hpp"
+#include "run/output_guard.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+class NodeLogs final : public Observer {
+ public:
+  /// Throws OutputError if a log would overwrite one of the inputs. With `echo`, lines also go to standard error.
+  NodeLogs(const Scenario& scenario, const std::filesystem::path& run_folder, const InputPaths& inputs,
+           bool echo = false);
+
+  /// True if the scenario has no programs.
+  bool empty() const { return logs_.empty(); }
+  EventKinds interests() const override { return {EventKind::emitted}; }
+  void observe(const Event& event) override;
+  /// Requires that the run folder has been published. Throws OutputError.
+  void publish();
+
+ private:
+  struct Log {
+    std::string node;
+    std::string buffered{};
+  };
+  void spill(Log& log);
+
+  const std::filesystem::path folder_;
+  const bool echo_;
+  std::map<AgentId, Log> logs_;
+  std::optional<Scratch> scratch_;  ///< holds the start of long logs
+};
+
+}  // namespace conclave

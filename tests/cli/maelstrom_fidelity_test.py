@@ -1,0 +1,190 @@
+"""Programs get the verdict that Maelstrom would give: life cycle, messages, the program's environment, and options."""
+
+import json
+import pathlib
+import re
+import signal
+import subprocess
+import time
+import unittest
+
+from support import CHECK_FAILED, OK, PROGRAM, PROJECT, USAGE, CliTest, end, wait_until
+
+QUIRKS = PROJECT / "tests/programs/quirks.py"
+WORKLOADS = pathlib.Path(PROGRAM).parent / "tests/programs/conclave_workloads"
+
+
+class FidelityTest(CliTest):
+    def command(self, workload, argument, *options, node=QUIRKS):
+        defaults = {"--node-count": 2, "--time-limit": 1, "--rate": 20}
+        if "--nodes" in options:
+            del defaults["--node-count"]
+        missing = [word for option in defaults.items() if option[0] not in options for word in option]
+        return self.conclave("maelstrom", "test", "-w", workload, "--bin", node, *missing, *options, "--", argument)
+
+    def report(self, workload, argument, *options, node=QUIRKS, code=OK):
+        return json.loads(self.expect(code, self.command(workload, argument, "--json", *options, node=node)).stdout)
+
+    def scenario(self, workload, argument, *options, node=QUIRKS):
+        return self.expect(OK, self.command(workload, argument, "--scenario", *options, node=node)).stdout
+
+    def detail(self, report, name):
+        return next(check["detail"] for check in report["checks"] if check["name"] == name)
+
+
+class LifeCycle(FidelityTest):
+    def test_clients_wait_for_all_nodes_and_then_get_the_whole_time_limit(self):
+        self.assertGreater(self.report("broadcast", "slow-init")["outcome"]["maelstrom"]["ok"], 12)
+
+    def test_every_node_gets_the_topology_once(self):
+        for clients in (1, 6):
+            self.report("broadcast", "none", "--node-count", 3, "--concurrency", clients, "--latency", 300)
+
+    def test_handshakes_and_envelopes_are_validated(self):
+        for quirk, words in (("no-init-ok", "`init_ok` within 10 s"), ("init-error", "is not `init_ok`"),
+                             ("no-topology-ok", "`topology_ok` within 5 s"), ("topology-error", "is not `topology_ok`"),
+                             ("extra-key", "`hops`"), ("null-src", "`src` is missing"), ("unknown-src", "`nobody`")):
+            with self.subTest(quirk):
+                report = self.report("broadcast", quirk, "--node-count", 1, code=CHECK_FAILED)
+                self.assertIn(words, self.detail(report, "programs"))
+                self.assertEqual(report["work"], {})
+        self.report("broadcast", "id", "--node-count", 1)
+
+    def test_a_node_that_is_down_from_the_start_blocks_no_client(self):
+        text = self.scenario("unique-ids", "none", "--availability", "total")
+        for at in ("0s", "1us"):
+            self.write("down.yaml", text.replace("faults:\n", f'faults:\n  - {{ behaviour: crash, agents: "n[0]", at: {at} }}\n'))
+            report = self.run_json("down.yaml")
+            self.assertGreater(report["work"]["operations"]["completed"], 4)
+            self.assertEqual(report["work"]["operations"]["failed"], 1)
+            self.assertIn("was down", report["causes"][0])
+
+    def test_the_first_partition_starts_with_the_operations_and_every_ring_cuts_links(self):
+        for nodes in (2, 3, 4, 5, 6, 7, 10):
+            text = self.scenario("broadcast", "none", "--node-count", nodes, "--nemesis", "partition", "--time-limit", 600)
+            self.assertEqual(re.search(r"link: partition.*from: (\w+)", text)[1], re.search(r"start: (\w+)", text)[1])
+            rings = {}
+            for senders, start in re.findall(r"link: partition, senders: \[(.*)\], receivers.*from: (\w+)", text):
+                rings.setdefault(start, []).append(senders.count("n["))
+            self.assertEqual(bool(rings), nodes > 2)
+            for unheard in rings.values():
+                self.assertEqual(len(unheard), nodes)
+                self.assertTrue(all(0 < count < nodes / 2 for count in unheard), unheard)
+
+    def test_a_nemesis_that_never_acted_is_a_warning(self):
+        for workload, nodes in (("unique-ids", 2), ("broadcast", 1)):
+            warnings = self.report(workload, "none", "--nemesis", "partition", "--node-count", nodes)["warnings"]
+            self.assertEqual([warning.split(":")[0] for warning in warnings], ["the nemesis `partition` never acted"])
+        self.assertEqual(self.report("broadcast", "none", "--nemesis", "partition", code=CHECK_FAILED)["warnings"], [])
+
+    def test_messages_are_counted_until_the_final_reads(self):
+        text = self.scenario("broadcast", "ticks", "--time-limit", 2.5)
+        self.write("ticks.yaml", text + "expect: { outcome.maelstrom.stable_latency_ns.max: { least: 100ms, most: 1s } }\n")
+        outcome = self.run_json("ticks.yaml")["outcome"]["maelstrom"]
+        self.assertEqual(outcome["between_servers"], 12 * 4)
+        self.assertLess(outcome["stable_latency_ns"]["median"], outcome["stable_latency_ns"]["max"])
+
+
+class Messages(FidelityTest):
+    def test_forwarded_requests_keep_their_source(self):
+        report = self.report("lin-kv", "lin-kv", "--node-count", 3, node=WORKLOADS)
+        self.assertEqual(report["work"]["operations"]["completed"], report["work"]["operations"]["offered"])
+        self.assertIn('"forwarded_message"', (pathlib.Path(report["folder"]) / "trace.jsonl").read_text())
+
+    def test_null_is_an_empty_list(self):
+        self.assertIn("lost", self.detail(self.report("broadcast", "deaf", code=CHECK_FAILED), "set_full"))
+
+    def test_wide_integers_pass_through_clients_and_services(self):
+        report = self.report("unique-ids", "wide")
+        self.assertIn(str((1 << 100) + 1), (pathlib.Path(report["folder"]) / "trace.jsonl").read_text())
+
+    def test_seq_kv_is_sequentially_consistent(self):
+        self.report("unique-ids", "seq-kv", "--node-count", 3, "--rate", 100)
+
+
+class Environment(FidelityTest):
+    def test_nodes_and_seeds_differ_but_runs_repeat(self):
+        for quirk in ("clock", "pid", "urandom"):
+            with self.subTest(quirk):
+                ids = set()
+                for options in (("--twice",), ("--seed", 2)):
+                    trace = (pathlib.Path(self.report("unique-ids", quirk, *options)["folder"]) / "trace.jsonl").read_text()
+                    ids.add(frozenset(re.findall(r'"id":\[(.*?),1\]', trace)))
+                self.assertEqual([len(each) for each in ids], [2, 2])
+
+    def test_wrapper_scripts_and_pipelines(self):
+        for line in ('{} "$@" | tee output', 'tee input | {} "$@" | cat', '{} "$@"; exit',
+                     'while read -r line; do echo "$line"; done | {} "$@"'):
+            with self.subTest(line):
+                node = self.write("node", "#!/bin/sh\n" + line.format(WORKLOADS) + "\n")
+                node.chmod(0o755)
+                self.report("broadcast", "broadcast", "--availability", "total", "--twice", "--rate", 8, node=node)
+
+    def test_the_busy_limit_counts_cpu_time(self):
+        text = self.scenario("unique-ids", "waits-for-file", "--node-count", 1).replace("disk: kept", "busy_limit: 400ms")
+        self.write("busy.yaml", text.replace('"waits-for-file"', f'"waits-for-file", "{self.folder}"'))
+        self.assertIn("still busy after 0.4 s", self.detail(self.run_json("busy.yaml", code=CHECK_FAILED), "programs"))
+        (self.folder / "busy").unlink()
+        run = subprocess.Popen([PROGRAM, "run", "busy.yaml"], cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.addCleanup(end, run)
+        wait_until((self.folder / "busy").exists, "the node to be busy")
+        run.send_signal(signal.SIGSTOP)  # the node stops too, at its next system call
+        time.sleep(1)
+        run.send_signal(signal.SIGCONT)
+        time.sleep(0.05)
+        self.write("go", "")
+        self.assertEqual(run.wait(), OK, run.stdout.read())
+
+    def test_a_kill_keeps_the_disk_and_loses_the_memory(self):
+        kill = ("--node-count", 1, "--concurrency", 8, "--time-limit", 15, "--rate", 5, "--nemesis", "kill",
+                "--nemesis-interval", 3)
+        report = self.report("broadcast", "durable", *kill)
+        self.assertGreater((pathlib.Path(report["folder"]) / "node-logs/n0.log").read_text().count("started as"), 2)
+        for quirk, options in (("none", ()), ("durable", ("--disk", "lost"))):
+            self.assertIn("lost", self.detail(self.report("broadcast", quirk, *kill, *options, code=CHECK_FAILED), "set_full"))
+
+
+class Options(FidelityTest):
+    def test_commands_of_the_tutorial_are_accepted(self):
+        for options in ("-w echo --nodes n1 --log-stderr", "-w broadcast --topology tree --nemesis partition",
+                        "-w lin-kv --node-count 3 --concurrency 2n --rate 0 --log-stderr",
+                        "-w lin-kv --node-count 3 --concurrency 10n --nemesis partition --nemesis-interval 3 --test-count 5",
+                        "-w broadcast --node-count 25 --rate 100 --latency 100 --latency-dist exponential",
+                        "-w txn-list-append --consistency-models read-atomic,repeatable-read,strong-session-serializable"):
+            with self.subTest(options):
+                text = self.expect(OK, self.conclave("maelstrom", "test", *options.split(), "--bin", QUIRKS, "--scenario")).stdout
+                self.expect(OK, self.conclave("validate", self.write("test.yaml", text)))
+
+    def test_each_node_has_its_name_and_its_log(self):
+        result = self.expect(OK, self.command("broadcast", "none", "--nodes", "left, right", "--log-stderr", "--out", "out"))
+        self.assertEqual(self.files(self.folder / "out/node-logs"), ["left.log", "right.log"])
+        self.assertEqual((self.folder / "out/node-logs/right.log").read_text(), "started as right of left right\n")
+        self.assertIn("right: started as right", result.stderr)
+        for names, words in (("a,a", "two nodes"), ("a,c0", "c[0]"), ("../a", "not a valid name"), ("a,,b", "not a valid name")):
+            self.assertIn(words, self.expect(USAGE, self.command("broadcast", "none", "--nodes", names)).stderr)
+
+    def test_rate_zero(self):
+        self.assertEqual(self.report("lin-kv", "none", "--rate", 0)["work"], {})
+
+    def test_test_count_stops_at_the_first_failure(self):
+        result = self.command("echo", "echo", "--test-count", 2, "--seed", 5, "--twice", "--out", "out", node=WORKLOADS)
+        self.assertEqual(self.expect(OK, result).stdout.count("the same fingerprint"), 2)
+        self.assertEqual(sorted(path.name for path in (self.folder / "out").iterdir()), ["maelstrom-echo-5", "maelstrom-echo-6"])
+        result = self.command("broadcast", "deaf", "--test-count", 3, "--json")
+        self.assertEqual(len(self.expect(CHECK_FAILED, result).stdout.splitlines()), 1)
+
+    def test_writes_per_key_limits_the_length_of_logs(self):
+        report = self.report("kafka", "kafka", "--rate", 100, "--max-writes-per-key", 2, node=WORKLOADS)
+        messages, logs = map(int, re.findall(r"\d+", self.detail(report, "logs")))
+        self.assertTrue(messages / 2 <= logs < messages, (messages, logs))
+
+    def test_keys_are_retired_so_that_partitioned_runs_get_a_verdict(self):
+        report = self.report("lin-kv", "lin-kv", "--node-count", 5, "--time-limit", 20, "--nemesis", "partition,loss",
+                             "--nemesis-interval", 3, node=WORKLOADS)
+        self.assertGreater(report["outcome"]["maelstrom"]["info"], 20)
+        self.assertRegex(self.detail(report, "linearizable"), r"on [2-9] keys")
+        self.assertIn("`timeout`", report["causes"][0])
+
+
+if __name__ == "__main__":
+    unittest.main()
