@@ -264,6 +264,7 @@ class VirtualProgram final : public Program {
   }
 
   std::optional<int> next_stop(Thread& thread);
+  void collect_ended_threads(const Thread& thread);
   void resume(Thread& thread);
   bool go_on_after(Thread& thread, int status);
   void leave(Thread& thread, int status);
@@ -405,12 +406,17 @@ std::optional<int> VirtualProgram::next_stop(Thread& thread) {
     const char state = thread_state(thread.tid);
     asleep = state == 'S' ? asleep + 1 : 0;
     if (asleep == 3) return std::nullopt;
-    if (state == 'Z')  // a process is not over before all of its threads have been seen off
-      for (Thread& other : threads_)
-        if (&other != &thread && other.state != State::gone &&
-            waitpid(other.tid, &status, __WALL | WNOHANG) == other.tid)
-          if (!WIFSTOPPED(status)) other.state = State::gone;
+    if (state == 'Z') collect_ended_threads(thread);
     if (stop_if_overdue()) return std::nullopt;
+  }
+}
+
+/// A process is not over before all of its threads have been waited for. A stop must stay for next_stop() to find.
+void VirtualProgram::collect_ended_threads(const Thread& thread) {
+  for (Thread& other : threads_) {
+    if (&other == &thread || other.process != thread.process || other.state == State::gone) continue;
+    if (thread_state(other.tid) == 'Z' && waitpid(other.tid, nullptr, __WALL | WNOHANG) == other.tid)
+      other.state = State::gone;
   }
 }
 

@@ -23,7 +23,11 @@ class FidelityTest(CliTest):
         return self.conclave("maelstrom", "test", "-w", workload, "--bin", node, *missing, *options, "--", argument)
 
     def report(self, workload, argument, *options, node=QUIRKS, code=OK):
-        return json.loads(self.expect(code, self.command(workload, argument, "--json", *options, node=node)).stdout)
+        result = self.command(workload, argument, "--json", "--out", "out", *options, node=node)
+        return json.loads(self.expect(code, result).stdout)
+
+    def result(self, name):
+        return (self.folder / "out" / name).read_text()
 
     def scenario(self, workload, argument, *options, node=QUIRKS):
         return self.expect(OK, self.command(workload, argument, "--scenario", *options, node=node)).stdout
@@ -79,24 +83,25 @@ class LifeCycle(FidelityTest):
 
     def test_messages_are_counted_until_the_final_reads(self):
         text = self.scenario("broadcast", "ticks", "--time-limit", 2.5)
-        self.write("ticks.yaml", text + "expect: { outcome.maelstrom.stable_latency_ns.max: { least: 100ms, most: 1s } }\n")
+        self.write("ticks.yaml", text + "expect: { values: { outcome.maelstrom.stable_latency_ns.max: 100ms..1s } }\n")
+        self.expect(OK, self.conclave("test", "ticks.yaml"))
         outcome = self.run_json("ticks.yaml")["outcome"]["maelstrom"]
         self.assertEqual(outcome["between_servers"], 12 * 4)
-        self.assertLess(outcome["stable_latency_ns"]["median"], outcome["stable_latency_ns"]["max"])
+        self.assertLess(outcome["stable_latency_ns"]["p50"], outcome["stable_latency_ns"]["max"])
 
 
 class Messages(FidelityTest):
     def test_forwarded_requests_keep_their_source(self):
         report = self.report("lin-kv", "lin-kv", "--node-count", 3, node=WORKLOADS)
         self.assertEqual(report["work"]["operations"]["completed"], report["work"]["operations"]["offered"])
-        self.assertIn('"forwarded_message"', (pathlib.Path(report["folder"]) / "trace.jsonl").read_text())
+        self.assertIn('"forwarded_message"', self.result("trace.jsonl"))
 
     def test_null_is_an_empty_list(self):
         self.assertIn("lost", self.detail(self.report("broadcast", "deaf", code=CHECK_FAILED), "set_full"))
 
     def test_wide_integers_pass_through_clients_and_services(self):
-        report = self.report("unique-ids", "wide")
-        self.assertIn(str((1 << 100) + 1), (pathlib.Path(report["folder"]) / "trace.jsonl").read_text())
+        self.report("unique-ids", "wide")
+        self.assertIn(str((1 << 100) + 1), self.result("trace.jsonl"))
 
     def test_seq_kv_is_sequentially_consistent(self):
         self.report("unique-ids", "seq-kv", "--node-count", 3, "--rate", 100)
@@ -108,13 +113,14 @@ class Environment(FidelityTest):
             with self.subTest(quirk):
                 ids = set()
                 for options in (("--twice",), ("--seed", 2)):
-                    trace = (pathlib.Path(self.report("unique-ids", quirk, *options)["folder"]) / "trace.jsonl").read_text()
-                    ids.add(frozenset(re.findall(r'"id":\[(.*?),1\]', trace)))
+                    self.report("unique-ids", quirk, *options)
+                    ids.add(frozenset(re.findall(r'"id":\[(.*?),1\]', self.result("trace.jsonl"))))
                 self.assertEqual([len(each) for each in ids], [2, 2])
 
     def test_wrapper_scripts_and_pipelines(self):
         for line in ('{} "$@" | tee output', 'tee input | {} "$@" | cat', '{} "$@"; exit',
-                     'while read -r line; do echo "$line"; done | {} "$@"'):
+                     'while read -r line; do echo "$line"; done | {} "$@"',
+                     'for i in $(seq 30); do word=$(echo "$i" | cat); done; exec {} "$@"'):
             with self.subTest(line):
                 node = self.write("node", "#!/bin/sh\n" + line.format(WORKLOADS) + "\n")
                 node.chmod(0o755)
@@ -138,8 +144,8 @@ class Environment(FidelityTest):
     def test_a_kill_keeps_the_disk_and_loses_the_memory(self):
         kill = ("--node-count", 1, "--concurrency", 8, "--time-limit", 15, "--rate", 5, "--nemesis", "kill",
                 "--nemesis-interval", 3)
-        report = self.report("broadcast", "durable", *kill)
-        self.assertGreater((pathlib.Path(report["folder"]) / "node-logs/n0.log").read_text().count("started as"), 2)
+        self.report("broadcast", "durable", *kill)
+        self.assertGreater(self.result("node-logs/n0.log").count("started as"), 2)
         for quirk, options in (("none", ()), ("durable", ("--disk", "lost"))):
             self.assertIn("lost", self.detail(self.report("broadcast", quirk, *kill, *options, code=CHECK_FAILED), "set_full"))
 

@@ -19,6 +19,9 @@ class Go(MaelstromTest):
         self.assertEqual(len({report["fingerprint"] for _, report in runs}), 1)
         self.assertEqual(runs[0][0].returncode, OK, runs[0][0].stdout)
         self.assertGreater(runs[0][1]["metrics"]["messages_dropped"], 10)
+        wrapper = self.write("wrapper", f"#!/bin/sh\nexec {node}\n")
+        wrapper.chmod(0o755)
+        self.expect(OK, self.run_test("broadcast", "--availability", "total", "--twice", node=wrapper)[0])
 
 
 if __name__ == "__main__":

@@ -52,7 +52,7 @@ class Seeds(CliTest):
         self.compare("lin-kv", "linearizable", "--rate", 100, "--latency", 20)
 
     def test_lists(self):
-        self.compare("txn-list-append", "transactions", "--rate", 300, "--time-limit", 0.3, "--concurrency", 8, "--key-count", 3)
+        self.compare("txn-list-append", "transactions", "--rate", 400, "--time-limit", 0.4, "--concurrency", 8)
 
     def test_registers(self):
         self.compare("txn-rw-register", "transactions", "--rate", 300, "--time-limit", 0.2, "--concurrency", 8,

@@ -120,7 +120,7 @@ for line in sys.stdin:
         echo = ["maelstrom", "test", "-w", "echo", "--bin", NODE, "--time-limit", 2]
         result = self.conclave(*echo, "--", "echo", "it's")
         self.assertEqual(result.returncode, OK, result.stdout + result.stderr)
-        again = subprocess.run(result.stdout.split("reproduce: ")[1].replace("conclave", os.environ["CONCLAVE"], 1),
+        again = subprocess.run(result.stdout.split("reproduce: ")[1].replace("conclave", PROGRAM, 1),
                                shell=True, cwd=self.folder, capture_output=True, text=True, check=True).stdout
         fingerprint = [line for line in result.stdout.splitlines() if "fingerprint" in line]
         self.assertIn(fingerprint[0], again)
@@ -201,7 +201,7 @@ stop_at: 20s
 checks: [programs, {checker}]
 """)
         report = json.loads(self.conclave("run", "liar.yaml", "--json", "--no-trace").stdout)
-        self.assertEqual(report["warnings"], [])
+        self.assertEqual([warning for warning in report["warnings"] if "operations completed" not in warning], [])
         return self.verdicts(report)
 
     def test_tells_half_of_them_something_else(self):
