@@ -20,8 +20,7 @@ agents:
     stack: [auctioneer]
     handling: 2us
     hosts: ["*-200"]
-    # Bidders that overclaim lead the ranking until they are known, so a task may need many awards.
-    auctioneer: { mechanism: contract_net, reawards: 50, tasks: [{ name: job, operations: 200Mf, input: 100kB, result: 100kB }] }
+    auctioneer: { mechanism: contract_net, tasks: [{ name: job, operations: 200Mf, input: 100kB, result: 100kB }] }
     workload: { requests: 20, every: 2s }
 faults:
   - { link: loss, probability: 1% }

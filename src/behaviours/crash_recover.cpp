@@ -78,7 +78,10 @@ class CrashRecover final : public Behaviour {
     if (restarted || std::holds_alternative<Start>(input)) set_alarms(view, out);
     const Phase before = phase_;
     keep_up(view, out);
-    if (phase_ == Phase::down) return;
+    if (phase_ == Phase::down) {
+      if (const auto* work = std::get_if<WorkFinished>(&input)) lost_work_.erase(work->key);
+      return;
+    }
     // What just came back has been told so, and a timer of before is nothing to it.
     const bool stale = restarted || std::holds_alternative<Start>(input) || std::holds_alternative<TimerFired>(input);
     if (phase_ != before && stale) return;

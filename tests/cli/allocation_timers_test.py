@@ -89,10 +89,11 @@ class Auctions(TimerTest):
         scenario = auction(FAR, 6, requests=1).replace("operations: 200Mf", "due: 300ms")
         self.assertRegex("\n".join(self.simulate(scenario, code=CHECK_FAILED)["warnings"]), "`due: 300ms`; it needs more than")
 
-    def test_auctions_that_overlap_beyond_capacity_get_a_warning(self):
+    def test_auctions_that_overlap_beyond_capacity_without_retries_get_a_warning(self):
         for capacity, warnings, all_done in ((1, 1, False), (3, 0, True)):
             with self.subTest(capacity=capacity):
-                report = self.simulate(auction(FAR, 6, bidder=f"capacity: {capacity}").replace("every: 1s", "every: 200ms"))
+                scenario = auction(FAR, 6, "busy_retries: 0,", bidder=f"capacity: {capacity}")
+                report = self.simulate(scenario.replace("every: 1s", "every: 200ms"))
                 self.assertEqual(warnings, sum("needs `capacity: 2`" in warning for warning in report["warnings"]))
                 self.assertEqual(all_done, report["outcome"]["auction"]["done"] == 20)
 

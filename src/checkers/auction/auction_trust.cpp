@@ -109,7 +109,7 @@ class AuctionTrust final : public Checker {
 
   bool must_count(const Arrival& arrival, Time deadline) const {
     if (arrival.in.time >= deadline) return false;
-    return arrival.taken || (!arrival.withheld && !faults_.down(arrival.in.agent, arrival.in.time));
+    return arrival.taken || (!arrival.withheld && !faults_.was_down(arrival.in.agent, {arrival.in.time, deadline}));
   }
 
   /// The arrivals of the two lowest bids for the task, then the award.

@@ -7,8 +7,8 @@
 //              often a task is taken and how many an agent takes (Fisher, Nemhauser, Wolsey 1978)
 //   nothing    where a task can be worth more to a larger bundle (tours)
 //
-// The bounds on rounds and worth assume that all agents take part, so they do not apply if one was down before the last
-// agreement. An agent that is down at the end need not have agreed, and may have claimed tasks that stay untaken.
+// The bounds on rounds and worth assume that all agents take part, so they do not apply if one was down or cut off
+// before the last agreement. An agent that is down at the end need not have agreed, and its claims may stay untaken.
 //
 // The optimum is exact; for more tasks on journeys than can be gone through it is not judged
 // (words/auction/best_bundles.hpp).
@@ -33,9 +33,15 @@ class CbbaBundles final : public Checker {
  public:
   CbbaBundles(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::dropped}; }
 
   void observe(const Event& event) override {
+    if (event.kind == EventKind::dropped) {
+      const auto reason = static_cast<DropReason>(event.amount);
+      if (reason == DropReason::partition || reason == DropReason::link_off)
+        cut_off_.try_emplace(event.agent, event.time);
+      return;
+    }
     if (faults_.observe(event)) return;
     if (!roster_.truthful(event.agent)) {
       // What a liar takes is its own affair, but nobody else need want it.
@@ -99,7 +105,7 @@ class CbbaBundles final : public Checker {
     if (all_agreed) judge_unassigned(members, holders);
     const std::uint64_t tasks = agents.front()->worth.scores.size();
     if (!all_agreed || interrupted(members))
-      return fmt::format("{} of {} tasks taken although agents were down", holders.size(), tasks);
+      return fmt::format("{} of {} tasks taken although agents were down or cut off", holders.size(), tasks);
     const std::uint64_t bound = std::min(tasks, places) * agents.front()->diameter;
     if (rounds > bound)
       fail(fmt::format("settled only after {} rounds, {} are allowed", rounds, bound), {{}, {}, agreements(members)});
@@ -107,12 +113,14 @@ class CbbaBundles final : public Checker {
                        judge_worth(members, agents, value, room));
   }
 
-  /// True if an agent of the group was down before all had agreed.
+  /// True if an agent of the group was down or cut off before all had agreed.
   bool interrupted(const Members& members) const {
     Time agreed = kStartOfRun;
     for (const auto& [id, member] : members) agreed = std::max(agreed, member.said.time);
     for (const AgentId id : roster_.group_of(members.begin()->first).agents)
-      if (roster_.truthful(id) && faults_.was_down(id, {kStartOfRun, agreed})) return true;
+      if (const auto cut = cut_off_.find(id); (cut != cut_off_.end() && cut->second < agreed) ||
+                                              (roster_.truthful(id) && faults_.was_down(id, {kStartOfRun, agreed})))
+        return true;
     return false;
   }
 
@@ -163,6 +171,7 @@ class CbbaBundles final : public Checker {
 
   const Roster& roster_;
   FaultTimeline faults_;
+  std::map<AgentId, Time> cut_off_;  ///< when a partition first kept a message from each agent
   Time end_;
   std::map<AgentId, Members> groups_;                     ///< by the first agent of the group
   std::map<AgentId, std::set<std::uint64_t>> elsewhere_;  ///< tasks that liars have taken, likewise

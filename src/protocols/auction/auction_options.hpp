@@ -121,7 +121,7 @@ struct AuctioneerOptions {
   Factor caution = Factor::of(1);
   Factor risk_tail = Factor::of(0.8);
   bool pace = true;
-  std::uint32_t recalls = 16;
+  std::optional<std::uint32_t> recalls;  ///< derived if absent
   std::uint32_t busy_retries = 16;
 
   static const ParamTable& params();

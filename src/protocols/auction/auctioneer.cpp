@@ -62,7 +62,8 @@ void Auctioneer::check(const Options& options, const Deployment& deployment, con
 }
 
 void Auctioneer::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
-  if (derivation.given("reawards") && !derivation.given("recalls")) options.recalls = 0;
+  constexpr std::uint32_t kRecalls = 16;
+  if (!derivation.given("reawards") && !options.recalls) options.recalls = kRecalls;
   derive_timers(options, deployment, derivation);
 }
 

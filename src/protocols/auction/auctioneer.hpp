@@ -128,7 +128,8 @@ class Auctioneer final : public Protocol {
   std::map<std::uint64_t, Session> sessions_;        ///< those that are not over
   std::map<std::uint64_t, std::uint64_t> auctions_;  ///< of these, by the number of each of their tasks
   std::map<std::uint64_t, Errand> errands_;          ///< by task
-  Time retries_free_at_;                             ///< when the last scheduled retry has released its bidders
+  /// By the doublings of their delay: when the last scheduled retry has released its bidders.
+  std::map<std::uint32_t, Time> retries_free_at_;
   std::uint64_t first_sale_ = 0;                     ///< see numbering_base()
   std::set<std::uint64_t> reserving_;                ///< auctions whose bidders have not been released
   std::deque<std::uint64_t> queue_;                  ///< tasks that wait for bidders

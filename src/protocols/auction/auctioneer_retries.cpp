@@ -2,8 +2,8 @@
 //
 // A task with `due` is offered every `call_again` while there is time. Any other task is offered again only if a lost
 // message or a failed bidder can explain the failure, with exponential backoff, and within the same budget as the
-// awards of one auction: `reawards` further attempts. These retries run one after the other, because a bidder keeps
-// room for each auction in which it bids.
+// awards of one auction: `reawards` further attempts. Retries with the same delay run one after the other, because a
+// bidder keeps room for each auction in which it bids.
 //
 // When that budget is used up, the task gets `recalls` further auctions. If the ranking still had bidders, the next
 // auction starts at once and leaves out those that have failed.
@@ -50,7 +50,7 @@ std::optional<Time> Auctioneer::next_call_after_failure(Time now, const Session&
   const std::uint32_t attempts = earlier_attempts(task.number) + std::max(1U, state.attempts);
   const bool recall = recalls > 0 || attempts > options_.reawards;
   const bool ranking_left = attempts > options_.reawards && state.attempts > 0 && session.has_untried_bid(at);
-  if ((recall && recalls >= options_.recalls) || !(ranking_left || another_call_may_help(session, at)))
+  if ((recall && recalls >= options_.recalls.value_or(0)) || !(ranking_left || another_call_may_help(session, at)))
     return std::nullopt;
   Errand& errand = errand_of(task);
   errand.attempts = recall ? 0 : attempts;
@@ -61,8 +61,9 @@ std::optional<Time> Auctioneer::next_call_after_failure(Time now, const Session&
   if (!exclude || errand.excluded.size() == asked()) errand.excluded.clear();
   if (ranking_left) return now;
   const std::uint32_t doublings = std::min(errand.calls - errand.busy_retries - 1, kDoublingsMax);
-  const Time again = std::max(now + repeated(options_.call_again, std::uint64_t{1} << doublings), retries_free_at_);
-  retries_free_at_ = again + usual_bidding() + options_.answer_within * 2;
+  Time& free_at = retries_free_at_[doublings];
+  const Time again = std::max(now + repeated(options_.call_again, std::uint64_t{1} << doublings), free_at);
+  free_at = again + usual_bidding() + options_.answer_within * 2;
   return again;
 }
 

@@ -3,7 +3,7 @@
 from typing import Iterator
 
 from draft import Case, Draft, Json, duration, expect
-from faults import GENERIC_BEHAVIOURS, FaultModel, add_faults
+from faults import GENERIC_BEHAVIOURS, FaultModel, add_faults, period
 
 BYZANTINE: tuple[Json, ...] = (
     *GENERIC_BEHAVIOURS,
@@ -24,21 +24,47 @@ MECHANISMS: dict[str, Json] = {
 AUCTIONS = 4
 
 
+def interrupt_auctioneer(draft: Draft, every: float) -> None:
+    """A restart with its state, a host outage or a pause, during one of the first auctions."""
+    start = draft.random.randrange(AUCTIONS - 1) * every + draft.random.uniform(0.01, 0.3 + 10 * draft.network.delay)
+    length = draft.random.choice([0.3, 4, 60 if every > 100 else 8])
+    draft.healed = max(draft.healed, start + length)
+    draft.features.add("auctioneer down")
+    begin, end = duration(start), duration(start + length)
+    kind = draft.random.choice(["restart", "outage", "pause"])
+    if kind == "outage":
+        draft.outages.append({"host": draft.host("auctioneer", 0), "at": begin, "until": end})
+    elif kind == "pause":
+        draft.faults.append({"behaviour": "pause", "agents": "auctioneer", "from": begin, "until": end})
+    else:
+        draft.faults.append({"behaviour": "crash_recover", "agents": "auctioneer", "at": begin, "until": end, "state": "kept"})
+
+
 def generate(draft: Draft) -> Case:
     mechanism = draft.random.choice(list(MECHANISMS))
     layers: list[str] = draft.random.choice([[], [], ["exactly_once"]])
     n = draft.random.choice([10, 40] if mechanism == "bertsekas" else [10, 40, 120])
     lot = MECHANISMS[mechanism].get("lot", 1)
     data = draft.payload([0, 100_000], 10)
-    # Bidders reserve capacity while an auction is open, so auctions must not overlap. Bertsekas takes many rounds.
-    every = 600 if mechanism == "bertsekas" else 15
+    # Bertsekas takes many rounds. In a burst the auctions overlap, and bidders have capacity for only one.
+    apart = 600 if mechanism == "bertsekas" else 15
+    burst = AUCTIONS * lot + 4 <= n and draft.random.random() < 0.3
+    every = 0.01 if burst else apart
     task = {"operations": "200Mf", "input": f"{data}B", "result": f"{data}B"}
     draft.add_group("bidder", n, [*layers, "bidder"])
     draft.add_group("auctioneer", 1, [*layers, "auctioneer"], workload={"requests": AUCTIONS, "every": duration(every)},
                     auctioneer={"mechanism": mechanism, "tasks": [task], **MECHANISMS[mechanism]})
     draft.features.add(mechanism)
-    # A task is awarded four times at most, so two faulty bidders leave room for one more accident.
-    add_faults(draft, FaultModel("bidder", n, 2, BYZANTINE, any_partition=False), (AUCTIONS - 1) * every + 1)
+    busy_for = (AUCTIONS - 1) * every + 1
+    add_faults(draft, FaultModel("bidder", n, max(2, n // 10), BYZANTINE, lost_state=True), busy_for)
+    if burst:
+        draft.features.add("burst")
+    # A request to an auctioneer that is down is lost, so it goes down between two requests and is back for the next.
+    if not burst and draft.random.random() < 0.3:
+        interrupt_auctioneer(draft, every)
+    elif draft.random.random() < 0.2:
+        start, end = period(draft, busy_for)
+        draft.faults.append({"link": "partition", "between": ["auctioneer", "bidder"], "from": start, "until": end})
 
     def oracle(outcome: Json) -> Iterator[str]:
         result = outcome["auction"]
@@ -46,9 +72,10 @@ def generate(draft: Draft) -> Case:
         if not draft.faults and not draft.outages and lot == 1:
             yield from expect(result["auctions"][0]["bids_taken"], n, "bids counted")
 
-    checks = ["auction_holders", "auction_progress", "auction_payments"]
+    checks = ["auction_holders", "auction_progress", "auction_payments", "auction_bids"]
+    checks += ["auction_trust"] * (mechanism != "bertsekas")
     rounds = 100 if mechanism == "bertsekas" else 1
-    stop_at = AUCTIONS * every + 300
+    stop_at = AUCTIONS * apart + 300
     work = AUCTIONS * lot * (rounds * n * 1500 + 2 * data)
     probes = stop_at * 500 if layers else 0
     return draft.finish(f"{' '.join([*layers, mechanism])}, {n} bidders", stop_at, checks, oracle, 4 * work + probes)

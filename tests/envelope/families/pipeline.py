@@ -18,15 +18,16 @@ def generate(draft: Draft) -> Case:
     committed = {"messages": ["award"], "consensus_client": {"replicas": "board"}}
     draft.add_group("member", MEMBERS, [*layers, "committed", "auctioned", "hierarchy_member"], hierarchy_member={"span": 2},
                     auctioned={"auctioneer": {"bidders": "contractor"}}, committed=committed)
-    # Each contractor has room for the calls of all members at once.
-    draft.add_group("contractor", CONTRACTORS, [*layers, "committed", "bidder"], bidder={"capacity": 2 * MEMBERS},
+    # A contractor has room for the call of one member, or for those of all at once.
+    capacity = draft.random.choice([1, 2 * MEMBERS])
+    draft.add_group("contractor", CONTRACTORS, [*layers, "committed", "bidder"], bidder={"capacity": capacity},
                     committed=committed)
     draft.add_group("board", REPLICAS, [*layers, board.name])
     draft.add_group("owner", 1, [*layers, "job_owner"], job_owner={"job": {"tasks": TASKS, "layers": 2, "work": "100Mf"}},
                     workload={"requests": 1, "start": duration(1)})
     model = draft.random.choice([
         FaultModel("member", MEMBERS, 1),
-        FaultModel("contractor", CONTRACTORS, 1, [{"behaviour": "no_show"}, {"behaviour": "silent"}], any_partition=False),
+        FaultModel("contractor", CONTRACTORS, 1, [{"behaviour": "no_show"}, {"behaviour": "silent"}], lost_state=True),
         FaultModel("board", REPLICAS, 1, board.byzantine, any_partition=False),
     ])
     add_faults(draft, model, 2 + 100 * draft.network.delay)

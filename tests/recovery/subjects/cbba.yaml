@@ -1,3 +1,4 @@
+# loses state: robot
 title: cbba
 seed: 1
 platform: { star: { hosts: 16, latency: 500us } }

@@ -1,4 +1,4 @@
-# loses state: bidder
+# loses state: bidder auctioneer
 title: confirmed_contract_net
 seed: 1
 platform: { star: { hosts: 16, latency: 500us } }

@@ -1,4 +1,4 @@
-# loses state: bidder
+# loses state: bidder auctioneer
 title: second_price
 seed: 1
 platform: { star: { hosts: 16, latency: 500us } }

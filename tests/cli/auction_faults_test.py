@@ -1,0 +1,174 @@
+"""Auctions and CBBA under overlap and benign faults: completed work, verdicts and causes."""
+
+import unittest
+
+from support import CHECK_FAILED, OK, CliTest
+
+CHECKS = "auction_holders, auction_progress, auction_bids, auction_awards, auction_payments"
+
+
+def auction(options="", faults="", workload="requests: 10, every: 1s", bidders=6, auctioneers=1, checks=CHECKS, layers="",
+            task="operations: 200Mf", latency="500us", bidder=""):
+    return f"""
+seed: 1
+platform: {{ star: {{ hosts: {bidders + auctioneers}, latency: {latency} }} }}
+crypto: {{ signatures: modelled }}
+agents:
+  - group: auctioneer
+    count: {auctioneers}
+    stack: [{layers} auctioneer]
+    auctioneer: {{ tasks: [{{ {task} }}], {options} }}
+    workload: {{ {workload} }}
+  - {{ group: bidder, count: {bidders}, stack: [{layers} bidder], bidder: {{ {bidder} }} }}
+faults: [{faults}]
+stop_at: 200s
+checks: [{checks}]
+"""
+
+
+def robots(options="", faults="", layers="", count=6):
+    return f"""
+seed: 1
+platform: {{ star: {{ hosts: {count} }} }}
+agents: [{{ group: robot, count: {count}, stack: [{layers} cbba], cbba: {{ tasks: {2 * count}, capacity: 3, {options} }} }}]
+faults: [{faults}]
+stop_at: 100s
+checks: [auction_holders, cbba_bundles]
+"""
+
+
+class AuctionTest(CliTest):
+    def simulate(self, text, code=OK):
+        return self.run_json(self.write("faults.yaml", text), "--no-trace", code=code)
+
+    def assert_work(self, report, offered, completed, failed=0, kind="auctioned_tasks"):
+        expected = {"offered": offered, "completed": completed, "failed": failed, "open": offered - completed - failed}
+        self.assertEqual(expected, report["work"][kind])
+
+    def assert_cause(self, report, part):
+        self.assertIn(part, "\n".join(report["causes"]))
+
+
+class Overlap(AuctionTest):
+    def test_overlapping_calls_wait_for_idle_bidders(self):
+        for auctioneers, every in ((1, "100ms"), (1, "1ms"), (3, "100ms"), (3, "1ms")):
+            with self.subTest(auctioneers=auctioneers, every=every):
+                report = self.simulate(auction(workload=f"requests: 20, every: {every}", auctioneers=auctioneers, bidders=10))
+                self.assert_work(report, 20 * auctioneers, 20 * auctioneers)
+                self.assertEqual([], report["warnings"])
+
+    def test_a_lot_that_waits_is_sold_as_a_lot(self):
+        for mechanism in ("vcg", "bertsekas"):
+            with self.subTest(mechanism):
+                report = self.simulate(auction(f"mechanism: {mechanism}, lot: 3", workload="requests: 3, every: 1ms", bidders=12,
+                                               checks="auction_progress, auction_payments"))
+                self.assert_work(report, 9, 9)
+                self.assertEqual({3}, {len(each["tasks"]) for each in report["outcome"]["auction"]["auctions"]})
+
+    def test_without_retries_the_cause_is_capacity(self):
+        report = self.simulate(auction("busy_retries: 0", workload="requests: 10, every: 100ms"))
+        self.assert_work(report, 10, 5, 5)
+        self.assert_cause(report, "5 tasks found no bidder with free `capacity`")
+
+
+class Recovery(AuctionTest):
+    def test_a_task_outlasts_more_bad_winners_than_reawards(self):
+        bad = '{ behaviour: no_show, agents: "bidder[0..9]" }, { behaviour: shade_bids, factor: 0.1, agents: "bidder[0..9]" }'
+        self.assert_work(self.simulate(auction("mechanism: first_price", bad, "requests: 1", 12)), 1, 1)
+        report = self.simulate(auction("mechanism: first_price, reawards: 3", bad, "requests: 1", 12, checks="auction_progress"))
+        self.assert_work(report, 1, 0, 1)
+        self.assert_cause(report, "ran out of retries (`reawards`, `recalls`)")
+
+    def test_tasks_outlast_a_long_partition(self):
+        self.assert_work(self.simulate(auction(faults="{ link: partition, between: [auctioneer, bidder], until: 60s }")), 10, 10)
+
+    def test_an_auctioneer_that_lost_its_state_gets_bids_at_once(self):
+        crash = "{ behaviour: crash_recover, agents: auctioneer, at: 5050ms, until: 5500ms, state: lost }"
+        report = self.simulate(auction(faults=crash, bidder="capacity: 2"))
+        self.assert_work(report, 10, 9)
+        self.assertEqual(10, report["outcome"]["auction"]["auctions_total"])
+        self.assert_cause(report, "1 task vanished when an auctioneer lost its state")
+
+    def test_a_bidder_whose_cancellation_was_lost_is_free_again(self):
+        loss = "{ link: loss, kinds: [award_answer, contract_cancelled], until: 500ms }"
+        report = self.simulate(auction("reawards: 0", loss, "requests: 2, every: 5s", 1, task="input: 1MB"))
+        self.assert_work(report, 2, 1, 1)
+
+
+class Verdicts(AuctionTest):
+    def test_a_crash_of_the_auctioneer_excuses_only_what_follows(self):
+        report = self.simulate(auction(faults="{ behaviour: crash, agents: auctioneer, at: 5050ms }"))
+        self.assert_work(report, 10, 5)
+        self.assert_cause(report, "4 tasks reached an auctioneer while it was down")
+
+    def test_requests_to_a_host_that_is_off_are_counted(self):
+        self.assert_work(self.simulate(auction() + "outages: [{ host: host-0, at: 4500ms }]"), 10, 5)
+
+    def test_slow_and_paused_agents_violate_nothing(self):
+        for fault in ("{ behaviour: pause, agents: auctioneer, from: 2050ms, until: 90s }",
+                      '{ behaviour: pause, agents: "bidder[0..2]", from: 2200ms, until: 9s }',
+                      '{ behaviour: slow, agents: "bidder[0..2]", by: 2s, kinds: [contract_start] }',
+                      "{ behaviour: slow, agents: auctioneer, by: 30ms, kinds: [bid] }"):
+            with self.subTest(fault):
+                self.assert_work(self.simulate(auction(faults=fault, checks=CHECKS + ", auction_trust")), 10, 10)
+
+    def test_within_applies_to_late_work(self):
+        for within, code in (("400ms", OK), ("250ms", CHECK_FAILED)):
+            self.simulate(auction(checks=f"{{ auction_progress: {{ within: {within} }} }}"), code)
+
+    def test_within_counts_the_wait_for_bidders(self):
+        self.simulate(auction(workload="requests: 6, every: 1ms", checks="{ auction_progress: { within: 400ms } }"), CHECK_FAILED)
+
+    def test_late_bids_are_not_called_missing(self):
+        report = self.simulate(auction("bid_window: 100ms, reawards: 0", workload="requests: 1", latency="30ms",
+                                       checks="auction_progress"))
+        self.assert_cause(report, "6 of 6 bids arrived after `bid_window`")
+        self.assertIn("6 bids arrived after `bid_window`", report["outcome"]["auction"]["auctions"][0]["tasks"][0]["why"])
+
+    def test_trust_sees_through_layers(self):
+        loss = "{ link: loss, probability: 20% }"
+        cheat = '{ behaviour: selective_deadline, agents: auctioneer, victims: ["bidder[1]"] }'
+        for layers in ("exactly_once,", "exactly_once, fifo,", "exactly_once, causal, witness,"):
+            for faults, code in ((loss, OK), (cheat, CHECK_FAILED), ("{ behaviour: fake_second_price, agents: auctioneer }", CHECK_FAILED)):
+                with self.subTest(layers=layers, faults=faults):
+                    text = auction("mechanism: second_price", faults, "requests: 30, every: 50ms", layers=layers,
+                                   checks="auction_trust", bidder="capacity: 9")
+                    self.assertNotIn("no sealed bid", str(self.simulate(text, code)["checks"]))
+
+    def test_dominance_says_when_it_bisects(self):
+        for options, bisects in (("{}", True), ("{ exhaustive: true }", False)):
+            text = auction("mechanism: vcg, lot: 2", workload="requests: 1", bidders=101, checks=f"{{ auction_dominance: {options} }}")
+            self.assertEqual(bisects, "were not tried" in str(self.simulate(text)["checks"]))
+
+
+class Bundles(AuctionTest):
+    def test_an_agent_that_returns_leaves_the_others_their_tasks(self):
+        for neighbours in ("all", "ring"):
+            for fault in ("behaviour: pause, from: 15ms, until: 20s", "behaviour: crash_recover, at: 0s, until: 20s",
+                          "behaviour: crash_recover, at: 15ms, until: 20s", "behaviour: crash_recover, at: 5s, until: 6s, state: lost"):
+                with self.subTest(neighbours=neighbours, fault=fault):
+                    report = self.simulate(robots(f"neighbours: {neighbours}", f'{{ {fault}, agents: "robot[1]" }}'))
+                    self.assert_work(report, 12, 12, kind="bundle_tasks")
+                    self.assertEqual(6, report["outcome"]["bundles"]["agreed"])
+
+    def test_a_quorum_prevents_conflicts_during_a_partition(self):
+        for last in (0, 1, 2):
+            partition = f'{{ link: partition, between: ["robot[0..{last}]", "robot[{last + 1}..5]"], until: 20s }}'
+            with self.subTest(last):
+                self.simulate(robots("", partition), CHECK_FAILED)
+                self.assert_work(self.simulate(robots("quorum: true", partition)), 12, 12, kind="bundle_tasks")
+
+    def test_retransmitted_tables_do_not_prolong_the_agreement(self):
+        def messages(faults):
+            return self.simulate(robots("", faults, "exactly_once,", 12))["metrics"]["messages_sent"]
+
+        self.assertLess(messages("{ link: loss, probability: 5% }"), 1.5 * messages(""))
+
+    def test_tasks_without_capacity_are_reported(self):
+        report = self.simulate(robots().replace("capacity: 3", "capacity: 1"))
+        self.assert_work(report, 12, 6, 6, "bundle_tasks")
+        self.assert_cause(report, "6 tasks found no agent with free `capacity`")
+
+
+if __name__ == "__main__":
+    unittest.main()

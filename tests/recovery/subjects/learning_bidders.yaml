@@ -1,0 +1,14 @@
+# loses state: bidder auctioneer
+title: learning bidders
+seed: 1
+platform: { star: { hosts: 16, latency: 500us } }
+crypto: { signatures: modelled }
+agents:
+  - { group: bidder, count: 3, stack: [bidder], bidder: { strategy: best_response } }
+  - group: auctioneer
+    count: 1
+    stack: [auctioneer]
+    auctioneer: { mechanism: { second_price: { publish: bids } }, tasks: [{ operations: 20Mf }] }
+    workload: { requests: 2, every: 10s }
+stop_at: 60s
+checks: [auction_holders, auction_progress, auction_payments]
