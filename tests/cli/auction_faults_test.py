@@ -112,6 +112,12 @@ class Verdicts(AuctionTest):
             with self.subTest(fault):
                 self.assert_work(self.simulate(auction(faults=fault, checks=CHECKS + ", auction_trust")), 10, 10)
 
+    def test_a_bid_is_on_time_if_its_verification_begins_before_the_deadline(self):
+        text = auction("bid_window: 100ms", workload="requests: 1").replace("modelled", "modelled, verify: 30ms")
+        self.assert_cause(self.simulate(text.replace("auction_progress", "{ auction_progress: { within: 1ms } }"), CHECK_FAILED),
+                          "2 of 6 bids arrived after `bid_window`")
+        self.simulate(text)
+
     def test_within_applies_to_late_work(self):
         for within, code in (("400ms", OK), ("250ms", CHECK_FAILED)):
             self.simulate(auction(checks=f"{{ auction_progress: {{ within: {within} }} }}"), code)

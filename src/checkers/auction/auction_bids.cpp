@@ -21,15 +21,11 @@ class AuctionBids final : public Checker {
  public:
   AuctionBids(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
-  EventKinds interests() const override {
-    for (const AgentId agent : AgentRange{AgentId{0}, roster_.size()})
-      if (is_slow(agent)) return {EventKind::emitted, EventKind::delivered};
-    return {EventKind::emitted};
-  }
+  EventKinds interests() const override { return {EventKind::emitted, EventKind::delivered}; }
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::delivered) {
-      if (is_slow(event.agent)) step_began_[event.agent] = event.time;
+      if (const auto step = step_began_.find(event.agent); step != step_began_.end()) step->second = event.time;
       return;
     }
     if (const auto* placed = event.record->as<BidPlaced>())
@@ -39,6 +35,7 @@ class AuctionBids final : public Checker {
         *event.record, Overload{
                            [&](const AuctionOpened& opened) {
                              deadlines_[{event.agent, opened.auction}] = {opened.deadline, event};
+                             step_began_.try_emplace(event.agent, event.time);
                            },
                            [&](const BidTaken& taken) { on_taken(event, taken); },
                            [&](const BidRefused& refused) {
@@ -65,17 +62,11 @@ class AuctionBids final : public Checker {
     EventPlace at;
   };
 
-  bool is_slow(AgentId agent) const {
-    const auto faults = roster_.planned_faults(agent);
-    return std::any_of(faults.begin(), faults.end(), [](const PlannedFault& one) { return one.behaviour == "slow"; });
-  }
-
   void on_taken(const Event& event, const BidTaken& taken) {
     const auto deadline = deadlines_.find({event.agent, taken.auction});
     const bool opened = deadline != deadlines_.end();
-    // A slow auctioneer reports a bid later than it takes it.
-    const auto step = step_began_.find(event.agent);
-    if (!opened || (step == step_began_.end() ? event.time : step->second) > deadline->second.first)
+    // The event comes at the end of its step, after handling and signatures. The beginning counts.
+    if (!opened || step_began_.at(event.agent) > deadline->second.first)
       fail(fmt::format("at {:.6f} s {} took a bid of {} in auction {}, after its deadline", seconds(event.time),
                        roster_.name(event.agent), name_of(taken.bidder), taken.auction),
            {{event.agent, taken.bidder},
@@ -113,7 +104,7 @@ class AuctionBids final : public Checker {
   std::map<AuctionName, std::pair<Time, EventPlace>> deadlines_;  ///< and the call that set each
   std::map<BidName, std::set<Millionths>> placed_;  ///< several prices where bidding goes on in rounds
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, EventPlace> taken_;
-  std::map<AgentId, Time> step_began_;  ///< of the latest message, at slow agents
+  std::map<AgentId, Time> step_began_;  ///< of the latest message, by auctioneer
   std::vector<Scored> scored_;
   Violation violation_;
 };

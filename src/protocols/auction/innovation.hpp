@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 #include "words/auction/terms.hpp"
@@ -28,10 +29,11 @@ class InnovationArchive {
  private:
   /// Mean distance to the kNearest of the archive, leaving out entry `except`. Requires as many.
   Millionths sparseness(const Features& at, std::size_t except) const;
+  Millionths median() const;
 
   std::vector<Features> past_;  ///< a ring once it is full
   std::size_t oldest_ = 0;
-  Millionths median_ = 0;  ///< of the sparseness of its own entries
+  mutable std::optional<Millionths> median_;  ///< of the sparseness of its own entries; computed on demand
 };
 
 }  // namespace conclave
