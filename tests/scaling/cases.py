@@ -236,8 +236,8 @@ def hierarchy(data: str) -> Callable[[int, int], dict]:
         6000 * length + 2000, checks)
 
 
-CASES["hierarchy/tree"] = Case(hierarchy("1kB"), (50, 300), (20, 2))
-CASES["hierarchy/data"] = Case(hierarchy("100kB"), (50, 300), (20, 2))
+CASES["hierarchy/tree"] = Case(hierarchy("1kB"), (75, 300), (20, 2))
+CASES["hierarchy/data"] = Case(hierarchy("100kB"), (75, 300), (20, 2))
 add_behaviours("hierarchy", "hierarchy/tree", "member", {name: {} for name in (
     "claim_and_idle", "impersonate", "misreport", "over_claim", "report_twice", "stall")})
 for each in ("delegate_in_cycles", "favour", "flip_flop", "hoard"):  # these need managers, which a tenth may not include
