@@ -5,7 +5,6 @@
 #include <bit>
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <vector>
 
 #include "core/ids.hpp"
@@ -20,9 +19,11 @@ inline constexpr std::size_t kGossipMax = 4096;
 /// What the rounds of a height hold.
 inline std::vector<TendermintHeld> held_of(const TendermintRounds& rounds) {
   std::vector<TendermintHeld> all;
+  all.reserve(rounds.size());
   for (const auto& [number, round] : rounds) {
     TendermintHeld& held = all.emplace_back();
     held.round = number;
+    held.votes.reserve(round.prevotes.ballots().size() + round.precommits.ballots().size());
     for (const TendermintPhase phase : {TendermintPhase::prevote, TendermintPhase::precommit})
       for (const TendermintTally::Ballot& ballot : round.tally(phase).ballots())
         held.votes.push_back({.phase = phase, .value = ballot.value, .voters = ballot.voters.words()});
@@ -41,12 +42,14 @@ inline std::size_t count_unlisted(const TendermintTally& tally, TendermintPhase 
     const std::vector<std::uint64_t>& words = ballot.voters.words();
     const std::size_t listed_words = listed == known.votes.end() ? 0 : listed->voters.size();
     for (std::size_t i = 0; i < words.size(); i++)
-      count += static_cast<std::size_t>(std::popcount(i < listed_words ? words[i] & ~listed->voters[i] : words[i]));
+      if (const std::uint64_t unlisted = i < listed_words ? words[i] & ~listed->voters[i] : words[i])
+        count += static_cast<std::size_t>(std::popcount(unlisted));
   }
   return count;
 }
 
-/// What `rounds` have and one who holds `held` lacks. `group` is the replicas.
+/// What `rounds` have and one who holds `held` lacks. `group` is the replicas. A round that `held` lists out of
+/// order counts as not listed.
 inline TendermintGossip missing_of(const TendermintRounds& rounds, const std::vector<TendermintHeld>& held,
                                    AgentRange group) {
   TendermintGossip missing;
@@ -57,13 +60,12 @@ inline TendermintGossip missing_of(const TendermintRounds& rounds, const std::ve
         return rank / 64 < votes.voters.size() && (votes.voters[rank / 64] >> (rank % 64) & 1) != 0;
     return false;
   };
-  std::map<std::uint32_t, const TendermintHeld*> by_round;
-  for (const TendermintHeld& other : held) by_round[other.round] = &other;
+  auto listed = held.begin();
   const TendermintHeld nothing;
   for (const auto& entry : rounds) {
     const TendermintRound& round = entry.second;
-    const auto listed = by_round.find(entry.first);
-    const TendermintHeld& known = listed == by_round.end() ? nothing : *listed->second;
+    while (listed != held.end() && listed->round < entry.first) ++listed;
+    const TendermintHeld& known = listed != held.end() && listed->round == entry.first ? *listed : nothing;
     for (const TendermintRound::Proposed& proposed : round.proposals)
       if (std::find(known.values.begin(), known.values.end(), proposed.digest) == known.values.end())
         missing.proposals.push_back(proposed.proposal);

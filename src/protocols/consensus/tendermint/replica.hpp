@@ -138,6 +138,8 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   bool behind_ = false;  ///< somebody is at a later height
   std::uint64_t next_asked_ = 0;
   std::uint64_t gossip_attempts_ = 0;   ///< times that it has asked at this height
+  std::shared_ptr<const TendermintStatus> status_;  ///< the latest one
+  std::size_t status_statements_ = 0;               ///< that it lists
   RecentAnswers answers_;
   std::deque<TendermintPast> history_;  ///< the last heights
   Accusations accusations_;

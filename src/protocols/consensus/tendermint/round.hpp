@@ -45,6 +45,8 @@ class TendermintTally {
   }
   /// How many have voted for whatever.
   std::uint32_t count() const { return voters_.count(); }
+  /// The number of votes, a voter's second one included.
+  std::size_t vote_count() const { return votes_.size(); }
   /// How many have voted for this.
   std::uint32_t count(const std::optional<Digest>& value) const {
     for (const Ballot& ballot : ballots_)
