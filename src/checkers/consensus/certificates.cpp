@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <bit>
 #include <map>
 #include <string>
@@ -60,6 +61,8 @@ class Certificates final : public Checker {
       on_voted(event, *voted);
     } else if (const auto* certified = event.record->as<Certified>()) {
       on_certified(event, *certified);
+    } else if (const auto* checkpointed = event.record->as<Checkpointed>()) {
+      checkpoints_[event.agent] = std::max(checkpoints_[event.agent], checkpointed->sequence);
     } else if (FaultTimeline::loses_state(event)) {
       std::erase_if(ballots_, [&](const auto& ballot) { return ballot.first.second == event.agent; });
     }
@@ -139,7 +142,7 @@ class Certificates final : public Checker {
       if (rank >= group.count) {
         violation_.note(fmt::format("{} counted a voter that is not of the group", roster_.name(claim.at.agent)),
                         {{claim.at.agent}, about(place), {claim.at}});
-      } else if (roster_.truthful(group[rank]) && !has(cast, rank)) {
+      } else if (roster_.truthful(group[rank]) && !has(cast, rank) && !in_snapshot(group[rank], place)) {
         violation_.note(
             fmt::format("a certificate for {} in phase {} of view {}, slot {}, first seen at {} at {:.6f} s, "
                         "names {}, which has not cast that vote",
@@ -148,6 +151,13 @@ class Certificates final : public Checker {
             {{claim.at.agent, group[rank]}, about(place), {claim.at}});
       }
     }
+  }
+
+  /// A follower of Raft acknowledges the entries of a snapshot without appending each of them.
+  bool in_snapshot(AgentId voter, const Place& place) const {
+    const auto checkpoint = checkpoints_.find(voter);
+    return std::get<1>(place) == "append" && checkpoint != checkpoints_.end() &&
+           std::get<3>(place) <= checkpoint->second;
   }
 
   static void set(Words& words, std::uint32_t rank) {
@@ -170,6 +180,7 @@ class Certificates final : public Checker {
   std::map<std::pair<Place, AgentId>, Digest> ballots_;  ///< what each honest replica has voted for
   std::map<Statement, Words> cast_;                      ///< who has voted for it
   std::map<Statement, Claim> claimed_;
+  std::map<AgentId, std::uint64_t> checkpoints_;  ///< the highest of each replica
   std::uint64_t votes_ = 0;
   std::uint64_t certificates_ = 0;
   Violation violation_;

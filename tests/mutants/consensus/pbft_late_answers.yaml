@@ -7,7 +7,7 @@ agents:
   - group: client
     count: 1
     stack: [consensus_client]
-    consensus_client: { read_only: 50%, retry: 100ms }
+    consensus_client: { read_only: 50%, retry: 100ms, closed_loop: true }
     workload: { requests: 20 }
 stop_at: 30s
 checks: [agreement, validity, integrity, belief, { progress: { within: 2s } }]
