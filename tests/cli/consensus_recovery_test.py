@@ -29,6 +29,12 @@ class StateTransfer(ConsensusTest):
                 self.complete(absence(protocol, options={"history": 0}))
                 self.complete(absence(protocol, faults=[{"link": "loss", "probability": "10%"}]))
 
+    def test_tendermint_keeps_a_decision_that_too_few_have_for_a_snapshot(self):
+        lost = {"link": "loss", "probability": "100%", "senders": ["replica[0]", "replica[3]"], "receivers": "replica[1..2]",
+                "when": {"phase": "precommit"}, "until": "50ms"}
+        self.complete(scenario("tendermint", 4, {"requests": 2}, options={"history": 0},
+                               faults=[lost, {"behaviour": "crash", "agents": "replica[0]", "at": "50ms"}]))
+
     def test_a_large_state_travels_once(self):
         for protocol in SNAPSHOT:
             with self.subTest(protocol):

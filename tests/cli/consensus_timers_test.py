@@ -15,6 +15,11 @@ RETRANSMISSIONS = {"status", "view_change", "hotstuff_new_view", "hotstuff_fetch
 FEW = {"requests": 3, "every": "100ms"}
 
 
+def option_warnings(result):
+    """Leaves out the warning about incomplete work."""
+    return [warning for warning in result["warnings"] if not warning.startswith("only ")]
+
+
 class Derived(ConsensusTest):
     def test_defaults_stay_on_a_lan(self):
         for protocol, defaults in DEFAULTS.items():
@@ -86,7 +91,7 @@ class Given(ConsensusTest):
             with self.subTest(protocol, option=option):
                 content = scenario(protocol, 4, FEW, options={option: "60ms", **others}, star={"latency": "300ms"}, stop_at="1s",
                                    checks=[])
-                warnings = self.simulate(content)["warnings"]
+                warnings = option_warnings(self.simulate(content))
                 self.assertEqual(0.06, self.recorded(option))
                 self.assertEqual(1, len(warnings), warnings)
                 self.assertIn(f"{protocol}.{option}", warnings[0])
@@ -107,14 +112,14 @@ class Given(ConsensusTest):
                                     options={option: value, **others}, **sections)
 
                 with self.subTest(protocol, option=option, n=n):
-                    warning, = self.simulate(content("100us", stop_at="1ms", checks=[]))["warnings"]
+                    warning, = option_warnings(self.simulate(content("100us", stop_at="1ms", checks=[])))
                     needed = re.search(r"needs at least ([0-9.]+[a-z]+)", warning).group(1)
                     self.assertEqual([], self.complete(content(needed))["warnings"])
 
     def test_an_election_timeout_below_the_round_trip_is_named_whatever_the_spread(self):
         content = scenario("raft", 7, FEW, options={"election_timeout": "150ms"}, star={"latency": "150ms"}, stop_at="1s",
                            checks=[])
-        warning, = self.simulate(content)["warnings"]
+        warning, = option_warnings(self.simulate(content))
         self.assertIn("raft.election_timeout` is 150ms, but it needs at least 610ms", warning)
 
 

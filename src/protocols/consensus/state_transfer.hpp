@@ -10,9 +10,11 @@
 // Every replica takes a snapshot at the same heights, twice per `history`, so the decisions after its latest snapshot
 // are always available. Snapshots cause no messages until a replica needs one.
 //
-// Safety: one of f + 1 replicas is honest, and the digest covers the whole snapshot. Liveness: every decision involves
-// f + 1 honest replicas, and a peer that does not send the snapshot is replaced after a timeout. Traffic: a replica
-// sends at most one query per period and fetches from one peer at a time, whatever Byzantine peers tell it.
+// Safety: one of f + 1 replicas is honest, and the digest covers the whole snapshot.
+// Liveness: f + 1 honest replicas have voted for the latest decision, so they lack at most that one, which its holders
+// keep. A peer that does not send the snapshot is replaced after a timeout.
+// Traffic: a replica sends at most one query per period and fetches from one peer at a time, whatever Byzantine peers
+// tell it.
 #pragma once
 
 #include <compare>

@@ -161,7 +161,8 @@ void Tendermint::decide(const View& view, TendermintPast past, const Digest& dig
   service_.execute(view, past.round, height_, digest, past.value->batch->requests, out);
   transfer_.executed(height_, 0, digest, service_);  // replicas may decide one value in different rounds
   history_.push_back(std::move(past));
-  if (history_.size() > options_.history) history_.pop_front();
+  // The last decision stays: fewer than f + 1 replicas may know it, so no snapshot can replace it.
+  if (history_.size() > std::max(options_.history, 1U)) history_.pop_front();
   start_height(view, height_ + 1, out);
 }
 
