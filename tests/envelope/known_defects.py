@@ -18,20 +18,7 @@ class KnownDefect:
     cause: Callable[[Result], bool]
 
 
-def with_behaviour(result: Result, *behaviours: str) -> set[str]:
-    """The agents that have one of these behaviours, or any behaviour if none is named."""
-    return {fault["agents"] for fault in result.case.scenario["faults"]
-            if "behaviour" in fault and (not behaviours or fault["behaviour"] in behaviours)}
-
-
-def an_elector_counts_as_faulty(result: Result) -> bool:
-    return any(f"member[{rank}]" in with_behaviour(result) for rank in range(3))
-
-
-KNOWN_DEFECTS: tuple[KnownDefect, ...] = (
-    KnownDefect("`capacity` ignores a root that only pauses, restarts or crashes later, and then has nothing to check",
-                r"capacity: no role has been given", an_elector_counts_as_faulty),
-)
+KNOWN_DEFECTS: tuple[KnownDefect, ...] = ()
 
 
 def known_defect(result: Result) -> Optional[KnownDefect]:

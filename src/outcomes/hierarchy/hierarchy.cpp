@@ -118,8 +118,12 @@ class HierarchyOutcome final : public Outcome {
   }
 
   void observe(const Event& event) override {
-    if (event.kind == EventKind::delivered) return count(event);
-    if (event.kind == EventKind::sent) return count_hand_over(event);
+    if (event.kind == EventKind::delivered) return count(event.type->name);
+    if (event.kind == EventKind::sent) {
+      // A delivery shows only the envelope of a delivery layer, so enclosed messages count when they are sent.
+      if (event.record && event.record->enclosed()) count(kind_of(event));
+      return count_hand_over(event);
+    }
     progress_.observe(event);
     if (event.kind == EventKind::requested) return;
     if (event.kind == EventKind::stopped) return on_stopped(event);
@@ -233,8 +237,7 @@ class HierarchyOutcome final : public Outcome {
   }
 
   /// Messages of the work: what the prediction is about. While several jobs are open they share them.
-  void count(const Event& event) {
-    const std::string_view kind = kind_of(event);
+  void count(std::string_view kind) {
     if (kind != "hierarchy_delegate" && kind != "hierarchy_result" && kind != "hierarchy_report") return;
     messages_++;
   }
@@ -306,7 +309,11 @@ class HierarchyOutcome final : public Outcome {
     // Only a removal ends a role. A member that is placed or elected anew may keep its role, which is not announced
     // again.
     if (!change.reason.starts_with("somebody is ") && change.reason != "somebody has lied") return;
-    if (roles_.erase(change.about) > 0) attendance_.go(change.about, event.time);
+    if (change.epoch.term < term_) return;  // that root has been replaced
+    if (auto roles = roles_.extract(change.about)) {
+      removed_[change.about] = {change.epoch, std::move(roles.mapped())};
+      attendance_.go(change.about, event.time);
+    }
   }
 
   void on_ready(const Event& event) {
@@ -356,6 +363,13 @@ class HierarchyOutcome final : public Outcome {
   void on_joined(const Event& event, const MemberJoined& joined) {
     joins_++;
     placeless_.erase(event.agent);
+    term_ = std::max(term_, joined.epoch.term);
+    // A new root may not have heard of a removal. Then the member keeps its roles, which are not announced again.
+    if (const auto removed = removed_.find(event.agent);
+        removed != removed_.end() && removed->second.first < joined.epoch) {
+      if (roles_.try_emplace(event.agent, std::move(removed->second.second)).second) come_back(event.agent, event.time);
+      removed_.erase(removed);
+    }
     if (roster_.truthful(event.agent)) places_.take(event.agent, joined.position, event.time);
   }
 
@@ -370,13 +384,14 @@ class HierarchyOutcome final : public Outcome {
   void on_designed(const Event& event, const StructureDesigned& designed) {
     designed_ = event.record;
     designs_++;
-    roles_.clear(), unassigned_.clear(), weights_.clear(), designed_roles_.clear();
+    roles_.clear(), removed_.clear(), unassigned_.clear(), weights_.clear(), designed_roles_.clear();
     attendance_.all_go(event.time);
     design_ = designed.epoch;
     certifying_ = true;
   }
 
   void on_assigned(const Event& event, const RoleAssigned& role) {
+    if (role.epoch.term < term_ && role.epoch != design_) return;
     std::vector<RecordPtr>& own = roles_[role.holder];
     if (!own.empty() && own.front()->as<RoleAssigned>()->epoch != role.epoch) own.clear();
     own.push_back(event.record);
@@ -563,6 +578,8 @@ class HierarchyOutcome final : public Outcome {
   Places places_;
   RecordPtr designed_;
   std::map<AgentId, std::vector<RecordPtr>> roles_;
+  std::map<AgentId, std::pair<Epoch, std::vector<RecordPtr>>> removed_;  ///< when, and from which roles
+  std::uint64_t term_ = 0;                                               ///< the highest in which a place was taken
   std::vector<RecordPtr> unassigned_;
   std::map<AgentId, Duration> busy_;
   std::set<AgentId> placeless_;  ///< members that have left a place and taken no other

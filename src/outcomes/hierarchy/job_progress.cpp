@@ -164,7 +164,7 @@ void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>&
   };
   add(owner_down, "jobs are open because their owner was down or lost its state");
   add(unreported, "jobs had ended, but the report had not reached their owner (`retry` of the owner)");
-  add(waiting, "jobs were never started by a root (`electors` of the owner and of the members)");
+  add(waiting, "jobs were never started by a root (`electors`, `retry` of the owner)");
   add(running, "jobs were predicted to end after the run (`stop_at`)");
   if (overdue > 0 && end.at - last_result_ > std::chrono::seconds(1))
     add(overdue, fmt::format("tasks were overdue, {} of them started, and no result had arrived since {} "

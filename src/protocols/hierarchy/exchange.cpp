@@ -45,7 +45,8 @@ void Exchange::send(const View& view, Loan& loan, Epoch epoch, Outbox& out) {
   loan.failed = false;
   HierarchyDelegate copy = *loan.order;
   copy.epoch = epoch;
-  const std::uint64_t bytes = input_bytes(copy.task);  // also what this team has made, and was not sent for that
+  const std::uint64_t bytes =
+      loan.delivered ? 0 : input_bytes(copy.task);  // also what this team has made, and was not sent for that
   copy.input = payload(bytes);
   if (send_data(loan.peer, share(std::move(copy)), bytes, {.name = kLoanSent, .id = transfers_ + 1}, out))
     loan.transfer = ++transfers_;
@@ -53,9 +54,8 @@ void Exchange::send(const View& view, Loan& loan, Epoch epoch, Outbox& out) {
 
 void Exchange::repeat(const View& view, Duration after, Epoch epoch, Outbox& out) {
   for (auto& [name, loan] : lent_) {
-    const bool small =
-        input_bytes(loan.order->task) <= kBulkBytes;  // what is large gets there, or is known to have failed
-    if (loan.failed || (small && view.now - loan.at >= after)) send(view, loan, epoch, out);
+    // A transfer gets there, or is known to have failed.
+    if (loan.failed || (loan.transfer == 0 && view.now - loan.at >= after)) send(view, loan, epoch, out);
   }
 }
 
@@ -71,7 +71,7 @@ void Exchange::restart() {
 
 void Exchange::arrived(std::uint64_t transfer, bool completed) {
   for (auto& [name, loan] : lent_)
-    if (loan.transfer == transfer) loan.transfer = 0, loan.failed = !completed;
+    if (loan.transfer == transfer) loan.transfer = 0, loan.failed = !completed, loan.delivered = completed;
 }
 
 bool Exchange::settle(AgentId peer, TaskName name) {

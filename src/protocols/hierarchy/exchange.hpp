@@ -57,6 +57,7 @@ class Exchange {
     Time at;                     ///< when it was last sent
     std::uint64_t transfer = 0;  ///< by which it is on its way; 0 if it went as a message, or is there
     bool failed = false;         ///< that transfer has
+    bool delivered = false;      ///< the peer has the data, so a retransmission goes without them
   };
   void send(const View& view, Loan& loan, Epoch epoch, Outbox& out);
 

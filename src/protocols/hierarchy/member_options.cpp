@@ -20,6 +20,8 @@ void add_plan(Params<MemberOptions>& table) {
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
       .add("all_cores", &O::all_cores, "a worker runs one task on each core of its host, instead of one at a time")
+      .add("speculate", &O::speculate,
+           "give a late task to a second worker as well; false by default inside the layer `auctioned`")
       .add("assignment", &O::assignment, "method that assigns roles to agents")
       .add("fallback", &O::fallback,
            "for tasks whose role no agent can take: any worker does them, the lowest manager does them, or they are "
@@ -182,27 +184,6 @@ std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const De
 
 namespace {
 
-/// Of the options of one owner that offers jobs to this group.
-void warn_about_owner(const MemberOptions& options, const Group& owners, const Value& owner, std::uint32_t members,
-                      Derivation& derivation) {
-  Diagnostics none;  // the owner has read them already
-  const std::uint32_t offered = ParamType<std::uint32_t>::read(*owner.find("electors"), none).value_or(0);
-  if (offered < std::min(options.electors, members))
-    derivation.warn("electors",
-                    fmt::format("is {}, but `{}` offers its jobs to only the first {}: another root gets none",
-                                options.electors, owners.name, offered));
-  if (options.roles.empty()) return;
-  const JobSection job = ParamType<JobSection>::read(*owner.find("job"), none).value_or(JobSection());
-  const auto matches = [&](const TaskSection& task) {
-    const auto named = [&](const RoleSection& role) { return role.skill == task.skill; };
-    return task.skill.empty() || std::any_of(options.roles.begin(), options.roles.end(), named);
-  };
-  if (!job.graph.empty() && std::none_of(job.graph.begin(), job.graph.end(), matches))
-    derivation.warn("roles",
-                    fmt::format("match no task of `{}`, so any worker may do any task; the first needs `{:.60}`",
-                                owners.name, job.graph.front().skill));
-}
-
 void check_combinations(const MemberOptions& options, const Deployment& deployment, const Value& written,
                         Diagnostics& diagnostics) {
   const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
@@ -231,11 +212,6 @@ void warn_about_options(const MemberOptions& options, const Deployment& deployme
   const bool flat = options.structure == StructureKind::flat || options.structure == StructureKind::heft;
   if (flat && options.span > 0 && options.span + 1 < members)
     derivation.warn("span", fmt::format("has no effect with `structure: {}`", name(options.structure)));
-  for (const Group& group : deployment.roster.groups()) {
-    const Value* owner = deployment.estimate.options(group.name, "job_owner");
-    if (owner && owner->find("members")->text == deployment.group.name)
-      warn_about_owner(options, group, *owner, members, derivation);
-  }
 }
 
 void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,

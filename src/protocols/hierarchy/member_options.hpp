@@ -77,6 +77,7 @@ struct MemberOptions {
   std::optional<SchedulerChoice> scheduler;
   DataPath data = DataPath::root;
   bool all_cores = false;
+  bool speculate = true;
   static const ParamTable& params();
 };
 

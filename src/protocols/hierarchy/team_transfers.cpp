@@ -6,6 +6,21 @@
 
 namespace conclave {
 
+namespace {
+
+/// Above this latency, members are at different sites.
+constexpr Duration kLocalLatencyMax = std::chrono::milliseconds(5);
+
+/// The bits per second that a transfer takes from the link until its end is known. Between sites, a short transfer is
+/// in flight for most of that time, and the link must not stay idle meanwhile.
+std::uint64_t mean_rate(std::uint64_t bytes, std::uint64_t rate, Duration latency) {
+  if (latency <= kLocalLatencyMax) return rate;
+  const double sending = seconds(transfer_time(bytes, Bandwidth{rate}));
+  return static_cast<std::uint64_t>(static_cast<double>(rate) * sending / (sending + seconds(latency))) + 1;
+}
+
+}  // namespace
+
 /// `with_order` leaves out the inputs that the worker fetches itself.
 std::uint64_t Team::missing_bytes(const HierarchyDelegate& order, AgentId agent, bool with_order) const {
   std::uint64_t bytes = 0;
@@ -64,8 +79,8 @@ void Team::hand_over(AgentId agent, Given& given, Epoch epoch, Outbox& out) {
   if (!bulk) return;
   given.transfer = ++transfers_;
   const std::uint64_t whole = rules_.bandwidth.bits_per_second, link = reports_.at(agent).link;
-  const Shipment& shipment =
-      under_way_[given.transfer] = {agent, given.order, link == 0 ? whole : std::min(link, whole)};
+  const std::uint64_t rate = link == 0 ? whole : std::min(link, whole);
+  const Shipment& shipment = under_way_[given.transfer] = {agent, given.order, mean_rate(bytes, rate, rules_.latency)};
   link_taken_ += shipment.share;
 }
 

@@ -103,6 +103,7 @@ void HierarchyMember::on_stray(const View& view, AgentId from, const HierarchyBe
 }
 
 void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
+  if (!oversight_.watches(agent)) return;  // it has left its place in this step
   oversight_.suspect(agent);
   out.emit(Suspected{.suspect = agent, .silence = oversight_.patience(agent)});
   if (team_.has(agent)) lose_report(view, agent, LossReason::silent, out);

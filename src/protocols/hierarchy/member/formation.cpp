@@ -93,8 +93,12 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
   std::vector<OrgNode> nodes = nodes_;
   AgentId about = kNobody;
   for (const AgentId each : std::exchange(newcomers_, {})) {
-    const bool had_one = place_of(nodes, each) != nodes.size();
+    const std::uint32_t before = place_of(nodes, each);
+    const bool had_one = before != nodes.size();
+    const std::uint32_t position = had_one ? nodes[before].position : 0;
     nodes = with_newcomer(without(std::move(nodes), each), each);
+    // It has lost its place unnoticed. With the same position its branch would look unchanged, and get no charter.
+    if (had_one && nodes.back().holder == each && nodes.back().position == position) nodes.back().position++;
     if (had_one || place_of(nodes, each) != nodes.size()) about = each;
     if (place_of(nodes, each) != nodes.size() || waiting_.contains(each)) {
       declined_.erase(each);

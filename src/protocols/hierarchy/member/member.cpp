@@ -87,11 +87,19 @@ void HierarchyMember::check(const Options& options, const Deployment& deployment
 
 void HierarchyMember::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   derive_timers(options, deployment, derivation);
+  // A sale cannot be cancelled, and the root's estimates do not include the auction.
+  if (!derivation.given("speculate") && deployment.estimate.options(deployment.group.name, "auctioned"))
+    options.speculate = false;
   warn_about_options(options, deployment, derivation);
 }
 
 void HierarchyMember::step(const View& view, const Input& input, Outbox& out) {
   send_queue_.observe(view, 2 * (options_.heartbeat + transit_));
+  // After a pause, other inputs can come before the overdue timer. Only a heartbeat may still renew the lease.
+  if (leads_ && view.now > lease_end_ && !std::holds_alternative<Restarted>(input)) {
+    const auto* message = std::get_if<Message>(&input);
+    if (!message || !message->body->as<HierarchyBeat>()) step_down(view, "its lease has run out", out);
+  }
   match(
       input, [&](const Start&) { start(view, out); }, [&](const Restarted&) { restart(view, out); },
       [&](const TimerFired& timer) { on_timer(view, timer.key, out); },
@@ -192,9 +200,6 @@ void HierarchyMember::on_work(const View& view, const WorkFinished& work, Outbox
 
 void HierarchyMember::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
-  // After a pause, messages can come before the overdue timer.
-  if (leads_ && view.now > lease_end_ && !message.body->as<HierarchyBeat>())
-    step_down(view, "its lease has run out", out);
   if (!team_.empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
   if (oversight_.heard(view, from, out) && from == manager_) out.cancel_timer({.name = kOrphan});
   if (from == manager_ && !message.body->as<HierarchyReleased>()) note_manager_contact(view.now);

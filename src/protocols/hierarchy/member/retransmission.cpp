@@ -27,7 +27,7 @@ constexpr std::int64_t kBeatsPerRetry = 10;
 void HierarchyMember::retransmit(const View& view, Outbox& out) {
   beats_++;
   if (send_queue_.congested(view)) return;
-  if (!teams_ || leads_team(nodes_)) team_.dispatch_again(view, place_epoch_, out);
+  if (options_.speculate && (!teams_ || leads_team(nodes_))) team_.dispatch_again(view, place_epoch_, out);
   exchange_.repeat(view, oversight_.beat() * kBeatsPerRetry + send_queue_.recent_delay(), place_epoch_, out);
   retransmit_charters(view, out);
   if (beats_ < kBeatsPerRetry) return;
