@@ -9,12 +9,37 @@
 #include <set>
 #include <tuple>
 
+#include "core/component.hpp"
 #include "core/fault_events.hpp"
+#include "report/abbreviation.hpp"
 #include "trace/line_fields.hpp"
 
 namespace conclave {
 
 namespace {
+
+// Bytes of JSON that are kept of one message or record, and of a message once all texts together are large.
+constexpr std::size_t kBodyBytesMax = 1024;
+constexpr std::size_t kRecordBytesMax = 4096;
+constexpr std::size_t kLateBodyBytesMax = 128;
+constexpr std::size_t kManyTextBytes = std::size_t{24} << 20;
+
+/// Records whose lists the report reads.
+constexpr std::string_view kWholeRecords[] = {"bundles_begun", "bundle_agreed", "certified"};
+
+/// What programs write to each other is one kind of record. People know it by the type that stands in it.
+constexpr std::string_view kProgramMessage = "node_message";
+
+/// The kind of the innermost message in a body of this kind.
+std::string_view innermost_kind(std::string_view kind, std::string_view body) {
+  for (;;) {
+    body = LineFields::find(body, "body");
+    const std::string_view inner = LineFields::find_text(body, kind == kProgramMessage ? "type" : "name");
+    if (inner.empty()) return kind;
+    if (kind == kProgramMessage) return inner;
+    kind = inner;
+  }
+}
 
 /// The enumerator of that name.
 template <class Kind>
@@ -32,12 +57,13 @@ class CausalTrace::Filling {
   Filling(CausalTrace& causal_trace, LineReader& lines, const std::set<AgentId>& suspects)
       : causal_trace_(causal_trace),
         lines_(lines),
-        suspects_(suspects),
         agents_(causal_trace.roster_.size()),
         last_input_(agents_, kNoRow),
         sent_(agents_) {
     causal_trace_.names_.emplace_back();
     names_.emplace("", 0);
+    for (std::uint32_t i = 0; i < agents_; i++)
+      if (!causal_trace_.roster_.honest(agent(i)) && !suspects.contains(agent(i))) listed_.insert(i);
   }
 
   void add(std::string_view line) {
@@ -53,16 +79,14 @@ class CausalTrace::Filling {
     row.kind = *kind;
     if (const auto reason = find_name<DropReason>(reason_, kDropReasons))
       row.reason = static_cast<std::uint8_t>(*reason);
-    if (row.kind == EventKind::emitted) subject_ = LineFields::find(text_, "name");
-    if (subject_ == kProgramMessage && row.kind == EventKind::sent) subject_ = type_of_program_message();
-    if (subject_.starts_with('"')) subject_ = subject_.substr(1, subject_.size() - 2);
+    if (row.kind == EventKind::emitted) subject_ = LineFields::find_text(text_, "name");
+    keep_text(row);
+    if (row.kind == EventKind::sent) subject_ = innermost_kind(subject_, causal_trace_.text(row));
     row.subject = number_of(subject_);
-    row.text_begin = causal_trace_.texts_.size();
-    row.text_size = static_cast<std::uint32_t>(text_.size());
-    causal_trace_.texts_ += text_;
     causal_trace_.rows_.push_back(row);
-    if (subject_ == FaultInjected::kName && suspects_.contains(agent(row.agent)))
-      causal_trace_.roster_.mark_faulty(agent(row.agent));
+    // The header does not list agents that a fault chooses during the run, or that restart with their state.
+    if (subject_ == FaultInjected::kName && !listed_.contains(row.agent))
+      causal_trace_.roster_.mark(agent(row.agent), fault_class_of(LineFields::find_text(text_, "behaviour")));
     note();
   }
 
@@ -77,11 +101,14 @@ class CausalTrace::Filling {
  private:
   static constexpr std::uint32_t kNoRow = std::numeric_limits<std::uint32_t>::max();
 
-  /// What programs write to each other is one kind of record. People know it by the type that stands in it.
-  static constexpr std::string_view kProgramMessage = "node_message";
-  std::string_view type_of_program_message() const {
-    const std::string_view type = LineFields::find(LineFields::find(text_, "body"), "type");
-    return type.size() > 2 && type.starts_with('"') ? type : subject_;
+  void keep_text(CausalTraceRow& row) {
+    std::string& texts = causal_trace_.texts_;
+    std::size_t limit = texts.size() < kManyTextBytes ? kBodyBytesMax : kLateBodyBytesMax;
+    if (row.kind == EventKind::emitted)
+      limit = std::ranges::find(kWholeRecords, subject_) == std::end(kWholeRecords) ? kRecordBytesMax : text_.size();
+    row.text_begin = texts.size();
+    append_abbreviated(text_, limit, texts);
+    row.text_size = static_cast<std::uint32_t>(texts.size() - row.text_begin);
   }
 
   void read(const LineFields& field, CausalTraceRow& row) {
@@ -116,8 +143,11 @@ class CausalTrace::Filling {
   }
 
   std::uint32_t number_of(std::string_view name) {
-    const auto [found, added] = names_.try_emplace(std::string(name), causal_trace_.names_.size());
-    if (added) causal_trace_.names_.emplace_back(name);
+    auto found = names_.find(name);
+    if (found == names_.end()) {
+      found = names_.emplace(name, causal_trace_.names_.size()).first;
+      causal_trace_.names_.emplace_back(name);
+    }
     return static_cast<std::uint32_t>(found->second);
   }
 
@@ -150,8 +180,8 @@ class CausalTrace::Filling {
 
   CausalTrace& causal_trace_;
   LineReader& lines_;
-  const std::set<AgentId>& suspects_;
   std::uint32_t agents_;
+  std::set<std::uint32_t> listed_;  ///< agents whose fault class the header states
   std::vector<std::uint32_t> last_input_;
   std::vector<std::vector<std::pair<std::uint64_t, std::uint32_t>>> sent_;  ///< by agent: number and row
   std::vector<std::uint32_t> early_;
@@ -164,6 +194,7 @@ class CausalTrace::Filling {
 CausalTrace::CausalTrace(const std::filesystem::path& trace) {
   const TraceReader header(trace);
   roster_ = header.roster();
+  has_fault_classes_ = header.has_fault_classes();
   LineReader lines(trace);
   std::string_view line;
   lines.next(line);  // the header

@@ -1,5 +1,5 @@
 // A whole trace in memory, with what caused what. A row is small; the text of bodies and records stands beside the
-// rows.
+// rows, and is abbreviated if it is large.
 #pragma once
 
 #include <cstddef>
@@ -41,8 +41,10 @@ class CausalTrace {
   explicit CausalTrace(const std::filesystem::path& trace);
 
   const Roster& roster() const { return roster_; }
+  /// See TraceReader::has_fault_classes().
+  bool has_fault_classes() const { return has_fault_classes_; }
   const std::vector<CausalTraceRow>& rows() const { return rows_; }
-  /// Kinds of messages and names of records; the first is empty.
+  /// Kinds of messages and names of records; the first is empty. An envelope goes by the message inside it.
   const std::vector<std::string>& names() const { return names_; }
   const std::string& subject(const CausalTraceRow& row) const { return names_[row.subject]; }
   /// The body of a message or an emitted record, as JSON; that of an arrival is where it was sent.
@@ -56,6 +58,7 @@ class CausalTrace {
   class Filling;
 
   Roster roster_;
+  bool has_fault_classes_ = false;
   std::vector<CausalTraceRow> rows_;
   std::vector<std::string> names_;
   std::string texts_;

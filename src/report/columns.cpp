@@ -3,6 +3,7 @@
 #include <zstd.h>
 
 #include <bit>
+#include <memory>
 #include <stdexcept>
 #include <utility>
 
@@ -49,14 +50,25 @@ std::string Columns::pack(nlohmann::ordered_json about) const {
   about["columns"] = listed_;
   // Names that users have given may hold anything: what is no UTF-8 is replaced, never an error.
   const std::string object = json_line(about);
-  std::string block;
-  for (int i = 0; i < 4; i++) block += static_cast<char>(object.size() >> 8 * i & 0xff);
-  block += object;
-  block += bytes_;
-  std::string packed(ZSTD_compressBound(block.size()), '\0');
-  const std::size_t size = ZSTD_compress(packed.data(), packed.size(), block.data(), block.size(), kLevel);
-  if (ZSTD_isError(size)) throw std::runtime_error(ZSTD_getErrorName(size));
-  packed.resize(size);
+  std::string head;
+  for (int i = 0; i < 4; i++) head += static_cast<char>(object.size() >> 8 * i & 0xff);
+  head += object;
+  // As a stream, so that neither the whole block nor the worst case of its compression is in memory.
+  const std::unique_ptr<ZSTD_CCtx, std::size_t (*)(ZSTD_CCtx*)> context(ZSTD_createCCtx(), ZSTD_freeCCtx);
+  ZSTD_CCtx_setParameter(context.get(), ZSTD_c_compressionLevel, kLevel);
+  ZSTD_CCtx_setPledgedSrcSize(context.get(), head.size() + bytes_.size());
+  std::string packed, buffer(ZSTD_CStreamOutSize(), '\0');
+  const auto compress = [&](std::string_view part, ZSTD_EndDirective directive) {
+    ZSTD_inBuffer in{part.data(), part.size(), 0};
+    for (std::size_t left = 1; directive == ZSTD_e_end ? left > 0 : in.pos < in.size;) {
+      ZSTD_outBuffer out{buffer.data(), buffer.size(), 0};
+      left = ZSTD_compressStream2(context.get(), &out, &in, directive);
+      if (ZSTD_isError(left)) throw std::runtime_error(ZSTD_getErrorName(left));
+      packed.append(buffer, 0, out.pos);
+    }
+  };
+  compress(head, ZSTD_e_continue);
+  compress(bytes_, ZSTD_e_end);
   return packed;
 }
 

@@ -1,13 +1,12 @@
 #include "report/explanation.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 #include <string_view>
-#include <tuple>
 
+#include "report/explanation_faults.hpp"
 #include "report/phrases.hpp"
 #include "trace/line_fields.hpp"
 
@@ -17,191 +16,187 @@ namespace {
 
 /// Records that begin something: when one of them shows a broken promise, it is the end that is missing.
 constexpr std::string_view kBeginnings[] = {"request_issued", "message_submitted", "broadcast_started", "job_submitted",
-                                            "auction_opened"};
+                                            "auction_opened", "bundles_begun",     "operation_begun"};
 
 /// Messages on the way to a piece of evidence that are told at most.
 constexpr std::size_t kWayMax = 3;
 
-/// Things of one kind that happened to several agents, told in one sentence.
-struct Happening {
-  std::size_t first = 0;  ///< row
-  std::size_t count = 0;
-  std::set<std::uint32_t> agents;
-  std::set<std::uint32_t> peers;
-  std::set<std::string> messages;  ///< kinds of those that were dropped
-  bool direct = false;             ///< on the way from or to the evidence, not only at the same time
-};
+/// Pieces of evidence, and kinds of faults, that are told at most.
+constexpr std::size_t kEvidenceMax = 6;
+constexpr std::size_t kFaultKindsMax = 3;
+constexpr std::size_t kConsequenceArrowsMax = 40;
 
-/// Kind, what of it, which message: `fault_injected`, `withhold_votes: withheld`, `prepare`.
-using Manner = std::tuple<std::string_view, std::string, std::string>;
-using Happenings = std::map<Manner, Happening>;
-
-std::string text_at(std::string_view record, std::string_view key) {
-  return std::string(LineFields::find_text(record, key));
+bool begins_work(const CausalTrace& trace, std::size_t row) {
+  return trace.rows()[row].kind == EventKind::emitted &&
+         std::ranges::find(kBeginnings, trace.subject(trace.rows()[row])) != std::end(kBeginnings);
 }
 
-/// What no run without faults would have; nothing for other rows.
-Manner manner_of(const CausalTrace& trace, const CausalTraceRow& row) {
-  const std::string& subject = trace.subject(row);
-  if (row.kind == EventKind::dropped) {
-    const auto reason = static_cast<DropReason>(row.reason);
-    const bool any_message = reason != DropReason::loss && reason != DropReason::undecodable;
-    return {"dropped", std::string(in_words(reason)), any_message ? "" : subject};
+/// The agent's earlier event with the same record. Checkers for duplicates do not keep it, because that would take
+/// memory for every message.
+std::size_t earlier_equal(const CausalTrace& trace, std::size_t row) {
+  const CausalTraceRow& later = trace.rows()[row];
+  for (std::size_t i = 0; i < row && later.kind == EventKind::emitted; i++) {
+    const CausalTraceRow& other = trace.rows()[i];
+    if (other.kind == later.kind && other.agent == later.agent && other.subject == later.subject &&
+        trace.text(other) == trace.text(later))
+      return i;
   }
-  if (row.kind == EventKind::stopped) return {"stopped", "", ""};
-  if (row.kind != EventKind::emitted) return {};
-  const std::string_view record = trace.text(row);
-  if (subject == "fault_injected")
-    return {"fault_injected", text_at(record, "behaviour") + ": " + text_at(record, "what"),
-            text_at(record, "message")};
-  if (subject == "phase_timed_out") return {"phase_timed_out", text_at(record, "phase"), ""};
-  if (subject == "dead_lettered") return {"dead_lettered", text_at(record, "reason"), text_at(record, "message")};
-  if (subject == "proposal_refused") return {"proposal_refused", text_at(record, "reason"), ""};
-  return {};
+  return CausalTrace::kNone;
 }
 
-/// Those that are `near` alone, if there are any.
-Happenings happenings(const CausalTrace& trace, const std::vector<char>& near, std::size_t from, std::size_t until) {
-  Happenings found;
-  for (std::size_t i = 0; i < until; i++) {
-    const CausalTraceRow& row = trace.rows()[i];
-    // Whoever is switched off at the beginning of the story counts, however long that is.
-    if (row.kind == EventKind::restarted && i < from) found.erase({"stopped", "", ""});
-    if (i < from && row.kind != EventKind::stopped) continue;
-    Manner manner = manner_of(trace, row);
-    if (std::get<0>(manner).empty()) continue;
-    Happening& happening = found.try_emplace(std::move(manner), Happening{.first = i}).first->second;
-    if (happening.direct && !near[i]) continue;
-    if (near[i] && !happening.direct) happening = {.first = i, .direct = true};
-    happening.count++;
-    happening.agents.insert(row.agent);
-    if (row.kind != EventKind::dropped) continue;
-    happening.peers.insert(row.peer);
-    happening.messages.insert(trace.subject(row));
-  }
-  return found;
+/// In order and without duplicates. Of too many, the first and the last ones.
+std::vector<std::size_t> chosen_evidence(const CausalTrace& trace, std::vector<std::size_t> rows) {
+  if (rows.size() == 1 && !begins_work(trace, rows.front())) rows.push_back(earlier_equal(trace, rows.front()));
+  std::erase(rows, CausalTrace::kNone);
+  std::ranges::sort(rows);
+  rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
+  if (rows.size() > kEvidenceMax) rows.erase(rows.begin() + kEvidenceMax / 2, rows.end() - kEvidenceMax / 2);
+  return rows;
 }
 
-ExplanationStep step_of(const CausalTrace& trace, const Manner& manner, const Happening& happening) {
-  const auto& [kind, what, message] = manner;
-  const std::string who = in_words(happening.agents, trace.roster());
-  const std::string times = happening.count > 1 ? fmt::format(" ({} times)", happening.count) : "";
-  if (kind == "dropped") {
-    const std::string from = in_words(happening.peers, trace.roster());
-    if (happening.messages.size() > 1)
-      return {happening.first, fmt::format("{} messages from {} do not reach {}: {}", happening.count, from, who, what),
-              "lost"};
-    const std::string one = spoken(*happening.messages.begin());
-    return {happening.first, fmt::format("{} from {} does not reach {}: {}{}", one, from, who, what, times), "lost"};
-  }
-  if (kind == "stopped") return {happening.first, fmt::format("{}: host down", who), "host off"};
-  if (kind == "phase_timed_out") return {happening.first, fmt::format("{} timed out: {}{}", who, what, times), {}};
-  if (kind == "dead_lettered")
-    return {happening.first, fmt::format("{} dead-lettered a {}: {}{}", who, spoken(message), what, times), {}};
-  if (kind == "proposal_refused")
-    return {happening.first, fmt::format("{} rejected a proposal: {}{}", who, what, times), {}};
-  const std::size_t colon = what.find(": ");
-  const std::string about = message.empty() ? "" : " " + spoken(message);
-  return {happening.first, fmt::format("{}: {}{}{}", who, what.substr(colon + 2), about, times), what.substr(0, colon)};
-}
-
-/// The messages that led to a row, the last first, as far as `kWayMax` of them go back.
-std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row) {
+/// For the arrival of a bid, the event in which the bidder placed it: the message alone does not tell the price.
+std::size_t placed_bid(const CausalTrace& trace, std::size_t arrival) {
   const std::vector<CausalTraceRow>& rows = trace.rows();
-  std::vector<std::size_t> arrivals;
-  for (std::size_t at = rows[row].cause; arrivals.size() < kWayMax; at = rows[at].cause) {
-    if (rows[at].kind == EventKind::delivered) arrivals.push_back(at);
-    if (rows[at].cause == at) break;
-  }
-  return arrivals;
+  if (!rows[arrival].arrival()) return CausalTrace::kNone;
+  const CausalTraceRow& sent = rows[rows[arrival].cause];
+  for (std::size_t i = sent.cause; i < rows.size() && rows[i].time_ns <= sent.time_ns; i++)
+    if (rows[i].cause == sent.cause && rows[i].kind == EventKind::emitted && trace.subject(rows[i]) == "bid_placed")
+      return i;
+  return CausalTrace::kNone;
 }
 
-/// The evidence, and either what became of it or what led to it.
+/// The evidence, the faults that can have caused it, and the messages that led to it or came of it.
 class Telling {
  public:
-  Telling(const CausalTrace& trace, const std::vector<std::size_t>& evidence) : trace_(trace) {
-    for (const std::size_t row : evidence) add(row, in_words(trace, trace.rows()[row]));
-    if (evidence.empty()) {
-      tell_faults(std::vector<char>(trace.rows().size()), 0, trace.rows().size());
-      return;
-    }
-    const std::size_t last = *std::max_element(evidence.begin(), evidence.end());
-    const std::string& subject = trace.subject(trace.rows()[last]);
-    if (std::find(std::begin(kBeginnings), std::end(kBeginnings), subject) != std::end(kBeginnings)) {
-      const std::vector<char> led = consequences(trace, last);
-      tell_faults(led, trace.rows()[last].cause, trace.rows().size());
-      show_messages(led, last);
+  Telling(const CausalTrace& trace, const std::vector<std::size_t>& evidence, const std::vector<std::uint32_t>& agents)
+      : trace_(trace), rows_(trace.rows()), evidence_(chosen_evidence(trace, evidence)), relevance_(rows_.size()) {
+    for (const std::size_t row : evidence_) add_evidence(row);
+    if (evidence_.empty()) {
+      std::ranges::fill(relevance_, Relevance::possible);
+    } else if (begins_work(trace, evidence_.back())) {
+      rate_consequences(evidence_.back(), rows_.size());
     } else {
-      for (const std::size_t row : evidence) tell_way(row);
-      tell_faults(between_those_involved(last), 0, last);
+      if (begins_work(trace, evidence_.front())) rate_consequences(evidence_.front(), evidence_.back());
+      rate_causes(agents);
     }
+    add_faults();
+    for (const std::size_t arrival : way_) add(rows_[arrival].cause);
+    for (const std::size_t arrival : arrows_) story_.add_arrow(trace, arrival);
   }
 
-  Explanation story() && {
-    std::stable_sort(story_.steps.begin(), story_.steps.end(),
-                     [](const ExplanationStep& a, const ExplanationStep& b) { return a.row < b.row; });
-    return std::move(story_);
-  }
+  Explanation story() && { return std::move(story_); }
 
  private:
-  /// What the agents of the steps so far did, and what they lost of each other since the first of these.
-  std::vector<char> between_those_involved(std::size_t last) const {
-    std::set<std::uint32_t> involved;
+  void raise(std::size_t row, Relevance relevance) { relevance_[row] = std::max(relevance_[row], relevance); }
+
+  void add(std::size_t row) {
+    if (story_.steps.size() < Explanation::kStepsMax && told_.insert(row).second)
+      story_.steps.push_back({row, in_words(trace_, rows_[row]), {}});
+  }
+
+  void add_evidence(std::size_t row) {
+    const std::size_t bid = placed_bid(trace_, row);
+    add(bid == CausalTrace::kNone ? row : bid);
+    if (rows_[row].arrival()) arrows_.insert(row);
+    if (bid != CausalTrace::kNone || begins_work(trace_, row)) return;
+    for (const std::size_t arrival : way_to(trace_, row))
+      if (arrows_.insert(arrival).second) way_.push_back(arrival);
+  }
+
+  /// For work that began at a row and had not ended by another one.
+  void rate_consequences(std::size_t beginning, std::size_t until) {
+    const std::vector<char> led = consequences(trace_, beginning);
+    std::map<std::uint32_t, std::size_t> down;  // agents that are down when the work begins, and since which row
+    for (std::size_t i = 0; i < rows_[beginning].cause; i++) {
+      const bool injected = rows_[i].kind == EventKind::emitted && trace_.subject(rows_[i]) == "fault_injected";
+      const std::string_view what = injected ? LineFields::find_text(trace_.text(rows_[i]), "what") : "";
+      if (rows_[i].kind == EventKind::stopped || what == "crashed") down[rows_[i].agent] = i;
+      if (rows_[i].kind == EventKind::restarted || what.starts_with("recovered")) down.erase(rows_[i].agent);
+      if (injected && what != "crashed") raise(i, Relevance::possible);
+    }
+    for (const auto& [agent, row] : down) raise(row, Relevance::direct);
+    for (std::size_t i = rows_[beginning].cause; i < until; i++) {
+      const bool fault = rows_[i].kind == EventKind::stopped || trace_.subject(rows_[i]) == "fault_injected";
+      raise(i, led[i] ? Relevance::direct : fault ? Relevance::indirect : Relevance::possible);
+      if (led[i] && rows_[i].arrival() && until == rows_.size() && arrows_.size() < kConsequenceArrowsMax)
+        arrows_.insert(i);
+    }
+  }
+
+  /// For evidence that shows a violation by itself.
+  void rate_causes(const std::vector<std::uint32_t>& named) {
+    const std::size_t last = evidence_.back();
+    std::map<std::uint32_t, std::size_t> acted;  // the agents involved, and the last row at which each took part
+    std::set<std::size_t> inputs;                // of the steps in which they did
     std::size_t first = last;
-    for (const std::size_t row : told_) {
-      involved.insert(trace_.rows()[row].agent);
+    const auto involve = [&](std::size_t row) {
+      acted[rows_[row].agent] = std::max(acted[rows_[row].agent], row);
+      inputs.insert(rows_[row].input() ? row : rows_[row].cause);
       first = std::min(first, row);
-    }
-    std::vector<char> rows = causal_past(trace_, last);
-    for (std::size_t i = 0; i < rows.size(); i++) {
-      const CausalTraceRow& row = trace_.rows()[i];
-      const bool lost = row.kind == EventKind::dropped;
-      rows[i] = involved.contains(row.agent) && (lost ? i > first && i < last && involved.contains(row.peer) : rows[i]);
-    }
-    return rows;
-  }
+    };
+    for (const std::size_t row : evidence_) involve(row);
+    for (const std::size_t arrival : arrows_) involve(rows_[arrival].cause);
+    for (const std::uint32_t agent : named) acted.try_emplace(agent, last);
 
-  bool full() const { return story_.steps.size() >= Explanation::kStepsMax; }
-
-  void add(std::size_t row, std::string text) {
-    if (full() || !told_.insert(row).second) return;
-    story_.steps.push_back({row, std::move(text), {}});
-  }
-
-  void tell_way(std::size_t evidence) {
-    for (const std::size_t arrival : way_to(trace_, evidence)) {
-      story_.arrows.push_back({arrival, 0});
-      if (story_.steps.size() < Explanation::kStepsMax - 2)
-        add(trace_.rows()[arrival].cause, in_words(trace_, trace_.rows()[trace_.rows()[arrival].cause]));
-    }
-  }
-
-  /// Those on the way first, then the most frequent.
-  void tell_faults(const std::vector<char>& led, std::size_t from, std::size_t until) {
-    const Happenings found = happenings(trace_, led, from, until);
-    std::vector<const Happenings::value_type*> order;
-    for (const auto& happening : found) order.push_back(&happening);
-    const bool any_direct = std::any_of(order.begin(), order.end(), [](const auto* one) { return one->second.direct; });
-    std::stable_sort(order.begin(), order.end(), [](const auto* a, const auto* b) {
-      return std::pair(b->second.direct, b->second.count) < std::pair(a->second.direct, a->second.count);
-    });
-    for (const auto* happening : order) {
-      const bool outage = std::get<0>(happening->first) == "stopped";
-      if (full() || (any_direct && !happening->second.direct && !outage)) continue;
-      story_.steps.push_back(step_of(trace_, happening->first, happening->second));
+    std::vector<char> past(rows_.size());
+    for (const std::size_t row : evidence_)
+      std::ranges::transform(past, causal_past(trace_, row), past.begin(), std::bit_or());
+    for (std::size_t i = 0; i < rows_.size() && rows_[i].time_ns <= rows_[last].time_ns; i++) {
+      const CausalTraceRow& row = rows_[i];
+      const auto own = acted.find(row.agent);
+      // A message that is lost after its receiver has played its part cannot be a cause.
+      const bool in_time = own != acted.end() && i <= own->second;
+      if (row.kind == EventKind::emitted && inputs.contains(row.cause)) {
+        raise(i, Relevance::same_step);
+      } else if (row.kind == EventKind::delivered) {
+        if (arrows_.contains(i)) raise(i, Relevance::direct);
+      } else if (row.kind == EventKind::dropped) {
+        const bool between = in_time && i > first && acted.contains(row.peer);
+        // A sender on the way acted without the lost message, as when it retransmits for lack of an acknowledgement.
+        const bool at_sender = row.agent != rows_[last].agent && row.peer == rows_[last].agent &&
+                               static_cast<DropReason>(row.reason) == DropReason::loss;
+        if (past[i]) raise(i, !between ? Relevance::possible : at_sender ? Relevance::same_step : Relevance::direct);
+      } else if (in_time || past[i]) {
+        const bool symptom = row.kind == EventKind::emitted && trace_.subject(row) != "fault_injected";
+        const bool recent = in_time && i > first;
+        raise(i, recent ? Relevance::direct : symptom ? Relevance::possible : Relevance::indirect);
+      } else if (i < last) {
+        raise(i, Relevance::possible);
+      }
     }
   }
 
-  void show_messages(const std::vector<char>& led, std::size_t evidence) {
-    for (std::size_t i = evidence; i < led.size() && story_.arrows.size() < kArrowsMax; i++)
-      if (led[i] && trace_.rows()[i].arrival()) story_.arrows.push_back({i, 0});
+  /// The first few arrivals of the messages that left in the same step as a row.
+  void show_sent_with(std::size_t row) {
+    constexpr std::size_t kShownMax = 4;
+    std::size_t shown = 0;
+    for (std::size_t i = row; i < rows_.size() && shown < kShownMax; i++) {
+      if (!rows_[i].arrival() || rows_[i].cause == i || rows_[rows_[i].cause].cause != rows_[row].cause) continue;
+      if (!evidence_.empty() && !begins_work(trace_, evidence_.back()) && i > evidence_.back()) return;
+      arrows_.insert(i);
+      shown++;
+    }
   }
 
-  static constexpr std::size_t kArrowsMax = 40;
+  void add_faults() {
+    const std::size_t most =
+        evidence_.size() > 1 ? story_.steps.size() + kFaultKindsMax : Explanation::kStepsMax - way_.size();
+    for (ExplanationStep& step : fault_steps(trace_, relevance_)) {
+      if (story_.steps.size() >= std::min(most, Explanation::kStepsMax)) return;
+      if (rows_[step.row].arrival() && rows_[step.row].cause != step.row) arrows_.insert(step.row);
+      if (rows_[step.row].kind == EventKind::emitted && !step.fault.empty()) show_sent_with(step.row);
+      if (told_.insert(step.row).second || !step.fault.empty()) story_.steps.push_back(std::move(step));
+    }
+  }
 
   const CausalTrace& trace_;
-  Explanation story_;
+  const std::vector<CausalTraceRow>& rows_;
+  const std::vector<std::size_t> evidence_;
+  std::vector<Relevance> relevance_;  ///< by row
+  std::vector<std::size_t> way_;      ///< arrivals that led to the evidence
+  std::set<std::size_t> arrows_;      ///< arrivals that the picture shows
   std::set<std::size_t> told_;
+  Explanation story_;
 };
 
 bool contradictory_decisions(const CausalTrace& trace, const std::vector<std::size_t>& evidence) {
@@ -215,16 +210,32 @@ bool contradictory_decisions(const CausalTrace& trace, const std::vector<std::si
 
 }  // namespace
 
-Explanation tell(const CausalTrace& trace, const std::vector<std::size_t>& evidence, const std::string& detail) {
+Explanation tell(const CausalTrace& trace, const std::vector<std::size_t>& evidence, const std::string& detail,
+                 const std::vector<std::uint32_t>& agents) {
   Explanation story = contradictory_decisions(trace, evidence) ? tell_of_decisions(trace, evidence[0], evidence[1])
-                                                               : Telling(trace, evidence).story();
+                                                               : Telling(trace, evidence, agents).story();
   if (story.sentence.empty()) {
-    story.sentence = detail;
+    story.sentence = with_job_names(detail, trace.roster());
     if (!story.sentence.ends_with('.')) story.sentence += '.';
   }
   std::stable_sort(story.steps.begin(), story.steps.end(),
                    [](const ExplanationStep& a, const ExplanationStep& b) { return a.row < b.row; });
   return story;
+}
+
+void Explanation::add_arrow(const CausalTrace& trace, std::size_t arrival) {
+  const std::string kind = spoken(trace.subject(trace.rows()[arrival]));
+  const auto known = std::find(sides.begin(), sides.end(), kind);
+  arrows.push_back({arrival, static_cast<std::uint32_t>(known - sides.begin())});
+  if (known == sides.end()) sides.push_back(kind);
+}
+
+std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row) {
+  const std::vector<CausalTraceRow>& rows = trace.rows();
+  std::vector<std::size_t> arrivals;
+  for (std::size_t at = rows[row].cause; arrivals.size() < kWayMax && rows[at].cause != at; at = rows[at].cause)
+    if (rows[at].kind == EventKind::delivered) arrivals.push_back(at);
+  return arrivals;
 }
 
 std::vector<char> consequences(const CausalTrace& trace, std::size_t row) {

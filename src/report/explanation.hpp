@@ -32,11 +32,18 @@ struct Explanation {
   std::vector<std::size_t> decisions;  ///< rows of those that no step tells of
   std::vector<std::pair<std::string, std::string>> values;  ///< short names, and what they stand for
 
+  std::string work;  ///< of a passing run: what the steps follow, such as `request`
+
   static constexpr std::size_t kStepsMax = 8;
+
+  /// Adds the message of an arrival in the colour of its kind.
+  void add_arrow(const CausalTrace& trace, std::size_t arrival);
 };
 
-/// Tells why a check has failed. `evidence` are the rows that show it, `detail` is what the checker says.
-Explanation tell(const CausalTrace& trace, const std::vector<std::size_t>& evidence, const std::string& detail);
+/// Tells why a check has failed. `evidence` are the rows that show it, `detail` is what the checker says, and `agents`
+/// are those that it names.
+Explanation tell(const CausalTrace& trace, const std::vector<std::size_t>& evidence, const std::string& detail,
+                 const std::vector<std::uint32_t>& agents = {});
 
 /// The part of a story that is about two decisions on one slot that differ. `sides` are their rows.
 Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::size_t second);
@@ -47,6 +54,9 @@ Explanation tell_of_first(const CausalTrace& trace);
 
 /// The messages that left in that time, and what was decided; no steps.
 Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns);
+
+/// The arrivals that led to a row, the last first: three at most, and none from before a timer.
+std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row);
 
 /// Rows that a row's step has led to, in messages and reactions.
 std::vector<char> consequences(const CausalTrace& trace, std::size_t row);

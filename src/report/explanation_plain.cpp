@@ -13,17 +13,26 @@ namespace conclave {
 
 namespace {
 
-/// Records that begin something, and those that end it. Where timers lie between, a field tells what belongs to it.
+/// The records that begin and end a unit of work.
 struct Course {
+  std::string_view work;  ///< its name in a heading
   std::string_view beginning;
   std::string_view end;
-  std::string_view field;
+  std::string_view field{};       ///< where timers lie between the steps, it tells which records belong to the work
+  std::string_view task_end{};    ///< the first such record selects the one task that is followed
+  std::string_view milestones{};  ///< the records that are told, each between spaces; empty for nearly all
 };
-constexpr Course kCourses[] = {{"request_issued", "request_completed", ""},
-                               {"broadcast_started", "broadcast_delivered", ""},
-                               {"auction_opened", "task_closed", "auction"},
-                               {"job_submitted", "job_accepted", "job"},
-                               {"message_submitted", "message_received", ""}};
+/// A run with several families is told by the first of these that it has.
+constexpr Course kCourses[] = {
+    {"job", "job_submitted", "job_accepted", "job", "task_settled",
+     " performance_predicted job_started task_started task_finished task_settled job_finished "},
+    {"auction", "auction_opened", "task_closed", "auction", "task_closed",
+     " bid_placed bid_scored task_awarded task_held task_left bidder_paid "},
+    {"bundle", "bundles_begun", "bundle_agreed"},
+    {"request", "request_issued", "request_completed"},
+    {"broadcast", "broadcast_started", "broadcast_delivered"},
+    {"operation", "operation_begun", "operation_ended"},
+    {"message", "message_submitted", "message_received"}};
 
 /// More messages than that cannot be told apart.
 constexpr std::size_t kArrowsMax = 80;
@@ -32,30 +41,87 @@ constexpr std::size_t kArrowsMax = 80;
 constexpr int kTriesMax = 20;
 
 /// Records that are many, or say little to who reads how it went.
-constexpr std::string_view kUntold[] = {"voted", "buffer_level", "capability_assessed", "message_held"};
+constexpr std::string_view kUntold[] = {"voted",           "buffer_level",      "capability_assessed",
+                                        "message_held",    "message_submitted", "message_received",
+                                        "message_settled", "program_log"};
 
-/// A colour for each kind of message.
-void add_arrow(const CausalTrace& trace, std::size_t row, Explanation& story) {
-  const std::string kind = spoken(trace.subject(trace.rows()[row]));
-  const auto known = std::find(story.sides.begin(), story.sides.end(), kind);
-  const auto side = static_cast<std::uint32_t>(known - story.sides.begin());
-  if (known == story.sides.end()) story.sides.push_back(kind);
-  story.arrows.push_back({row, side});
+/// Decides which records belong to the work that begins at a row.
+class WorkFilter {
+ public:
+  WorkFilter(const CausalTrace& trace, const Course& course, std::size_t first)
+      : trace_(trace),
+        course_(course),
+        owner_(trace.rows()[first].agent),
+        led_(consequences(trace, first)),
+        key_(LineFields::find(trace.text(trace.rows()[first]), course.field)) {
+    for (std::size_t i = first; i < trace.rows().size() && task_.empty() && !course.task_end.empty(); i++) {
+      const CausalTraceRow& row = trace.rows()[i];
+      if (row.kind != EventKind::emitted || trace.subject(row) != course.task_end || !has_key(row)) continue;
+      task_ = field(row, "task");
+      bidder_ = field(row, "bidder");
+    }
+  }
+
+  bool led_to(std::size_t row) const { return led_[row]; }
+
+  /// Requires an emitted record.
+  bool contains(std::size_t at) const {
+    const CausalTraceRow& row = trace_.rows()[at];
+    const std::string& name = trace_.subject(row);
+    if (name == "bundle_agreed") return course_.end == name && row.agent == owner_;
+    if (key_.empty()) return led_[at];
+    if (name != course_.end && course_.milestones.find(" " + name + " ") == std::string_view::npos) return false;
+    const auto differs = [](std::string_view value, std::string_view wanted) {
+      return !value.empty() && !wanted.empty() && value != wanted;
+    };
+    if (differs(field(row, "task"), task_) || differs(field(row, "bidder"), bidder_)) return false;
+    // A bidder's own records name the auctioneer, but not always the auction.
+    const std::string_view auctioneer = field(row, "auctioneer");
+    if (auctioneer.empty()) return has_key(row);
+    return auctioneer == std::to_string(owner_) && !differs(std::to_string(row.agent), bidder_);
+  }
+
+ private:
+  std::string_view field(const CausalTraceRow& row, std::string_view key) const {
+    return LineFields::find(trace_.text(row), key);
+  }
+  /// Each auctioneer numbers its own auctions.
+  bool has_key(const CausalTraceRow& row) const {
+    return field(row, course_.field) == key_ && (course_.field != "auction" || row.agent == owner_);
+  }
+
+  const CausalTrace& trace_;
+  const Course& course_;
+  const std::uint32_t owner_;
+  const std::vector<char> led_;
+  const std::string_view key_;
+  std::string_view task_;
+  std::string_view bidder_;  ///< that won the task
+};
+
+/// The messages that the beginning led to, unless they are too many, and those that led to the steps.
+void add_arrows(const CausalTrace& trace, const WorkFilter& work, Explanation& story) {
+  std::set<std::size_t> arrivals;
+  for (std::size_t i = story.steps.front().row; i < story.steps.back().row && arrivals.size() <= kArrowsMax; i++)
+    if (work.led_to(i) && trace.rows()[i].arrival() && trace.rows()[i].cause != i) arrivals.insert(i);
+  if (arrivals.size() > kArrowsMax) arrivals.clear();
+  for (const ExplanationStep& step : story.steps)
+    for (const std::size_t arrival : way_to(trace, step.row))
+      if (trace.rows()[arrival].cause > story.steps.front().row) arrivals.insert(arrival);
+  for (const std::size_t arrival : arrivals) story.add_arrow(trace, arrival);
 }
 
 /// From its beginning, a row, to its end; no steps if it does not come to its end.
 Explanation tell_course(const CausalTrace& trace, const Course& course, std::size_t first) {
   const std::vector<CausalTraceRow>& rows = trace.rows();
+  const WorkFilter work(trace, course, first);
   Explanation story;
-  const std::vector<char> led = consequences(trace, first);
-  const std::string_view name = LineFields::find(trace.text(rows[first]), course.field);
+  story.steps.push_back({first, in_words(trace, rows[first]), {}});
   ShortNames names;
   std::set<std::string_view> told(std::begin(kUntold), std::end(kUntold));
-  for (std::size_t i = first; i < rows.size(); i++) {
-    const bool said = rows[i].kind == EventKind::emitted;
-    if (!led[i] && (name.empty() || !said || LineFields::find(trace.text(rows[i]), course.field) != name)) continue;
-    if (rows[i].arrival() && rows[i].cause != i) add_arrow(trace, i, story);
-    if (!said) continue;
+  told.insert(course.beginning);
+  for (std::size_t i = first + 1; i < rows.size(); i++) {
+    if (rows[i].kind != EventKind::emitted || !work.contains(i)) continue;
     const std::string_view subject = trace.subject(rows[i]);
     if (subject == "proposed" && names.empty()) {
       const std::string_view digest = LineFields::find_text(trace.text(rows[i]), "digest");
@@ -63,10 +129,10 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
       story.values.emplace_back("a", digest);
     }
     const bool end = subject == course.end;
-    if ((story.steps.size() + 1 < Explanation::kStepsMax || end) && told.insert(subject).second)
+    if (end || (story.steps.size() + 1 < Explanation::kStepsMax && told.insert(subject).second))
       story.steps.push_back({i, in_words(trace, rows[i], names), subject == "fault_injected" ? "fault" : ""});
     if (!end) continue;
-    if (story.arrows.size() > kArrowsMax) story.arrows.clear(), story.sides.clear();
+    add_arrows(trace, work, story);
     return story;
   }
   return {};
@@ -76,15 +142,16 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
 
 Explanation tell_of_first(const CausalTrace& trace) {
   const std::vector<CausalTraceRow>& rows = trace.rows();
-  int tried = 0;
-  for (std::size_t i = 0; i < rows.size() && tried < kTriesMax; i++) {
-    if (rows[i].kind != EventKind::emitted) continue;
-    const auto* course = std::find_if(std::begin(kCourses), std::end(kCourses),
-                                      [&](const Course& one) { return one.beginning == trace.subject(rows[i]); });
-    if (course == std::end(kCourses)) continue;
-    tried++;
-    Explanation story = tell_course(trace, *course, i);
-    if (!story.steps.empty()) return story;
+  for (const Course& course : kCourses) {
+    if (std::ranges::find(trace.names(), course.beginning) == trace.names().end()) continue;
+    int tried = 0;
+    for (std::size_t i = 0; i < rows.size() && tried < kTriesMax; i++) {
+      if (rows[i].kind != EventKind::emitted || trace.subject(rows[i]) != course.beginning) continue;
+      tried++;
+      Explanation story = tell_course(trace, course, i);
+      story.work = course.work;
+      if (!story.steps.empty()) return story;
+    }
   }
   return {};
 }
@@ -95,7 +162,7 @@ Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::in
   for (std::size_t i = 0; i < rows.size(); i++) {
     const std::int64_t left_ns = rows[rows[i].arrival() ? rows[i].cause : i].time_ns;
     if (left_ns < from_ns || left_ns > until_ns) continue;
-    if (rows[i].arrival() && rows[i].cause != i) add_arrow(trace, i, story);
+    if (rows[i].arrival() && rows[i].cause != i) story.add_arrow(trace, i);
     if (rows[i].kind == EventKind::emitted && trace.subject(rows[i]) == "decided") story.decisions.push_back(i);
   }
   return story;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <iterator>
 
 #include "core/units.hpp"
@@ -15,7 +16,7 @@ namespace {
 
 // The events of core/.
 const bool registered = add_phrases({
-    {"fault_injected", "misbehaves ({behaviour}): {what}"},
+    {"fault_injected", "has a fault ({behaviour}): {what}"},
 });
 
 /// The value at a path such as `epoch.term`.
@@ -133,6 +134,22 @@ std::string_view in_words(DropReason reason) {
     case DropReason::undecodable: return "its bytes were corrupted";
   }
   return "dropped";
+}
+
+std::string with_job_names(std::string_view detail, const Roster& roster) {
+  constexpr std::string_view kJob = "job ";
+  std::string out;
+  for (std::size_t at = detail.find(kJob); at != detail.npos; at = detail.find(kJob)) {
+    out += detail.substr(0, at + kJob.size());
+    detail.remove_prefix(at + kJob.size());
+    std::uint64_t id = 0;
+    const char* end = std::from_chars(detail.data(), detail.data() + detail.size(), id).ptr;
+    const std::uint64_t owner = id >> 32;  // the lower half is the owner's number for the job
+    if (owner == 0 || owner >= roster.size()) continue;
+    out += fmt::format("{} of {}", id & 0xffffffffu, roster.name(agent(owner)));
+    detail.remove_prefix(static_cast<std::size_t>(end - detail.data()));
+  }
+  return out += detail;
 }
 
 std::string spoken(std::string_view name) {

@@ -29,6 +29,9 @@ std::string in_words(const std::set<std::uint32_t>& agents, const Roster& roster
 /// Of a message that will not arrive: `lost in transit`.
 std::string_view in_words(DropReason reason);
 
+/// A checker's detail with job ids written as `job 1 of owner[0]`.
+std::string with_job_names(std::string_view detail, const Roster& roster);
+
 /// The kind of a message or record as people say it: `pre prepare`.
 std::string spoken(std::string_view name);
 

@@ -108,18 +108,25 @@ void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std:
     return cause == kHidden ? places[row] : cause;
   });
   std::string texts;
+  texts.reserve(std::accumulate(chosen.begin(), chosen.end(), std::size_t{0},
+                                [&](std::size_t sum, std::uint32_t row) { return sum + rows[row].text_size; }));
   for (const std::uint32_t row : chosen)
     if (!rows[row].arrival()) texts += trace.text(rows[row]);
   columns.add_text("texts", texts);
 }
 
-Json roster_json(const Roster& roster) {
-  Json groups = Json::array(), faulty = Json::array();
+/// `byzantine` is null if the trace does not tell.
+Json roster_json(const CausalTrace& trace) {
+  const Roster& roster = trace.roster();
+  Json groups = Json::array(), faulty = Json::array(), byzantine = Json::array();
   for (const Group& group : roster.groups())
     groups.push_back({{"name", group.name}, {"first", index(group.agents.first)}, {"count", group.agents.count}});
-  for (const AgentId id : AgentRange{agent(0), roster.size()})
+  for (const AgentId id : AgentRange{agent(0), roster.size()}) {
     if (!roster.honest(id)) faulty.push_back(index(id));
-  return {{"groups", std::move(groups)}, {"faulty", std::move(faulty)}};
+    if (!roster.truthful(id)) byzantine.push_back(index(id));
+  }
+  if (!trace.has_fault_classes()) byzantine = nullptr;
+  return {{"groups", std::move(groups)}, {"faulty", std::move(faulty)}, {"byzantine", std::move(byzantine)}};
 }
 
 /// The trace, or nothing when the run was made without one.
@@ -149,6 +156,15 @@ std::vector<std::size_t> evidence_of(const Json& check, const CausalTrace& trace
   return evidence;
 }
 
+/// The agents that a check names.
+std::vector<std::uint32_t> agents_of(const Json& check, const Roster& roster) {
+  std::vector<std::uint32_t> agents;
+  for (const Json& name : check.value("subject", Json::object()).value("agents", Json::array()))
+    if (const auto id = name.is_string() ? roster.agent_called(name.get<std::string>()) : std::nullopt)
+      agents.push_back(index(*id));
+  return agents;
+}
+
 /// The failed check that is explained: the first that shows events, else the first that has judged anything at all;
 /// nullptr when none failed.
 const Json* failed_check(const Json& checks) {
@@ -167,7 +183,8 @@ const Json* failed_check(const Json& checks) {
 Explanation story_of(const Json& verdict, const std::optional<CausalTrace>& trace) {
   if (const Json* check = failed_check(verdict.at("checks"))) {
     const std::string detail = check->at("detail");
-    return trace ? tell(*trace, evidence_of(*check, *trace), detail) : Explanation{.sentence = detail};
+    return trace ? tell(*trace, evidence_of(*check, *trace), detail, agents_of(*check, trace->roster()))
+                 : Explanation{.sentence = detail};
   }
   Explanation story = trace ? tell_of_first(*trace) : Explanation();
   story.sentence = sentence_of_pass(verdict.at("checks"));
@@ -186,6 +203,7 @@ Json story_json(const Explanation& story, const std::optional<CausalTrace>& trac
   Json values = Json::array();
   for (const auto& [name, meaning] : story.values) values.push_back({name, meaning});
   return {{"sentence", story.sentence},
+          {"work", story.work},
           {"steps", std::move(steps)},
           {"values", std::move(values)},
           {"picture", trace ? draw(*trace, story) : ""}};
@@ -246,7 +264,9 @@ ReportPage report_of_run(const RunResults& run) {
     const std::vector<std::uint32_t> chosen = choose_rows(*trace, share, story);
     places = places_of(*trace, chosen);
     add_rows(columns, *trace, chosen, places);
-    about["roster"] = roster_json(trace->roster());
+    about["roster"] = roster_json(*trace);
+    for (Json& check : about["verdict"]["checks"])
+      check["detail"] = with_job_names(check.value("detail", ""), trace->roster());
     about["names"] = trace->names();
     about["lost"] = lost_json(about, *trace);
     about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}};

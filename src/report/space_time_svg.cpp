@@ -21,9 +21,11 @@ constexpr std::size_t kColours = 6;
 
 // Colour-blind safe (Okabe and Ito, 2008).
 constexpr std::string_view kStyle =
-    ".story{color:#1b1f23;--bad:#b3261e;--s0:#0072b2;--s1:#c25400;--s2:#008a65;--s3:#b35c90;--s4:#a87400;--s5:#777;"
+    ".story{color:#1b1f23;--bad:#b3261e;--warn:#8a5a00;--s0:#0072b2;--s1:#c25400;--s2:#008a65;--s3:#b35c90;--s4:#"
+    "a87400;--s5:#777;"
     "font:13px system-ui,sans-serif}"
-    "@media(prefers-color-scheme:dark){.story{color:#e8eaed;--bad:#ff8a80;--s0:#56b4e9;--s1:#ff9248;--s2:#2fc79a;"
+    "@media(prefers-color-scheme:dark){.story{color:#e8eaed;--bad:#ff8a80;--warn:#f0c04a;--s0:#56b4e9;--s1:#ff9248;--"
+    "s2:#2fc79a;"
     "--s3:#e39cc6;--s4:#f0c04a;--s5:#bbb}}"
     ".story text{fill:currentColor}.story .lane{stroke:currentColor;opacity:.25}"
     ".story .side0{stroke:var(--s0);fill:var(--s0)}.story .side1{stroke:var(--s1);fill:var(--s1)}"
@@ -31,8 +33,15 @@ constexpr std::string_view kStyle =
     ".story .side4{stroke:var(--s4);fill:var(--s4)}.story .side5{stroke:var(--s5);fill:var(--s5)}"
     ".story .lost{stroke:var(--bad);fill:var(--bad);stroke-dasharray:5 4}"
     ".story text.faulty{fill:var(--bad);font-weight:bold}.story .sentence{font-size:17px;font-weight:bold}"
+    ".story text.benign{fill:var(--warn);font-style:italic}"
     ".story .step{fill:currentColor}.story .fault{fill:var(--bad)}"
     ".story text.number{fill:#fff;font-size:11px}@media(prefers-color-scheme:dark){.story text.number{fill:#15181b}}";
+
+/// To the microsecond, like the list of steps on the page: with fewer digits, close events late in a run look equal.
+std::string time_label(std::int64_t time_ns) {
+  const auto ns = static_cast<double>(time_ns);
+  return ns < 1e9 ? fmt::format("{:.3f} ms", ns / 1e6) : fmt::format("{:.6f} s", ns / 1e9);
+}
 
 /// Where times stand on the picture.
 class TimeScale {
@@ -66,6 +75,13 @@ class TimeScale {
   double scale_ = 1;
 };
 
+struct LegendKey {
+  std::string text;
+  std::string_view style;  ///< empty for a side
+  double x = 0;
+  double y = 0;
+};
+
 class Drawing {
  public:
   Drawing(const CausalTrace& trace, const Explanation& story, bool words)
@@ -76,6 +92,7 @@ class Drawing {
     }
     for (const ExplanationStep& step : story.steps) lanes_[row(step.row).agent] = 0;
     for (const std::size_t at : story.decisions) lanes_[row(at).agent] = 0;
+    lay_out_legend();
     double y = top() + kLane / 2 + 8;
     for (auto& [agent, place] : lanes_) place = std::exchange(y, y + kLane);
     axis_ = y - kLane / 2 + kBottom - 10;
@@ -122,23 +139,48 @@ class Drawing {
     return slowest > 0 ? slowest : 1'000'000;
   }
 
-  double top() const { return (words_ ? 34 : 0) + (story_.sides.empty() ? 0 : kLegend); }
+  double top() const { return (words_ ? 34 : 0) + kLegend * static_cast<double>(legend_rows_); }
+
+  /// The CSS class of an agent's name.
+  std::string_view fault_style(std::uint32_t number) const {
+    const FaultClass fault = trace_.roster().fault_class(agent(number));
+    return fault == FaultClass::none ? "" : fault == FaultClass::benign ? "benign" : "faulty";
+  }
+
+  /// The sides, then the signs and fault classes that occur, in as many rows as they need.
+  void lay_out_legend() {
+    for (const std::string& side : story_.sides) legend_.push_back({side, ""});
+    if (!story_.decisions.empty()) legend_.push_back({"decided", "decision"});
+    const auto has = [&](std::string_view style) {
+      return std::ranges::any_of(lanes_, [&](const auto& lane) { return fault_style(lane.first) == style; });
+    };
+    if (has("faulty")) legend_.push_back({trace_.has_fault_classes() ? "Byzantine" : "faulty", "faulty"});
+    if (has("benign")) legend_.push_back({"benign fault", "benign"});
+    double x = kWidth;
+    for (LegendKey& key : legend_) {
+      const double width = 46 + 7.5 * static_cast<double>(key.text.size());
+      if (x + width > kWidth) {
+        x = kLeft;
+        legend_rows_++;
+      }
+      key.x = std::exchange(x, x + width);
+      key.y = top() - 14;
+    }
+  }
 
   void write(double x, double y, std::string_view style, std::string_view text) {
     out_ += fmt::format(R"(<text x="{:.1f}" y="{:.1f}" class="{}">{}</text>)", x, y, style, markup_text(text));
   }
 
   void draw_legend() {
-    double x = kLeft;
-    for (std::size_t i = 0; i < story_.sides.size(); i++) {
-      out_ += fmt::format(R"(<line class="side{}" x1="{}" x2="{}" y1="{}" y2="{}" stroke-width="3"/>)",
-                          std::min(i, kColours - 1), x, x + 20, top() - 14, top() - 14);
-      write(x + 26, top() - 10, "", story_.sides[i]);
-      x += 46 + 7.5 * static_cast<double>(story_.sides[i].size());
+    for (std::size_t i = 0; i < legend_.size(); i++) {
+      const auto& [text, style, x, y] = legend_[i];
+      if (style.empty())
+        out_ += fmt::format(R"(<line class="side{}" x1="{}" x2="{}" y1="{}" y2="{}" stroke-width="3"/>)",
+                            std::min(i, kColours - 1), x, x + 20, y, y);
+      if (style == "decision") draw_decision(x + 14, y);
+      write(x + 26, y + 4, style, text);
     }
-    if (story_.decisions.empty()) return;
-    draw_decision(x + 6, top() - 14);
-    write(x + 18, top() - 10, "", "decided");
   }
 
   void write_steps() {
@@ -146,7 +188,7 @@ class Drawing {
       const ExplanationStep& step = story_.steps[i];
       const double y = axis_ + 26 + kLine * static_cast<double>(i);
       draw_number(i, kNumberRadius + 1, y - 4);
-      write(28, y, "", rounded(Duration(row(step.row).time_ns)));
+      write(28, y, "", time_label(row(step.row).time_ns));
       write(kLeft, y, "", step.text + (step.fault.empty() ? "" : " (" + spoken(step.fault) + ")"));
     }
   }
@@ -166,8 +208,8 @@ class Drawing {
   void draw_lane(std::uint32_t number, double y) {
     const AgentId id = agent(number);
     out_ += fmt::format(R"(<line class="lane" x1="{}" x2="{}" y1="{}" y2="{}"/>)", kLeft, kWidth - kRight, y, y);
-    out_ += fmt::format(R"(<text x="{}" y="{}" text-anchor="end"{}>{}</text>)", kLeft - 8, y + 4,
-                        trace_.roster().honest(id) ? "" : R"( class="faulty")", markup_text(trace_.roster().name(id)));
+    out_ += fmt::format(R"(<text x="{}" y="{}" text-anchor="end" class="{}">{}</text>)", kLeft - 8, y + 4,
+                        fault_style(number), markup_text(trace_.roster().name(id)));
   }
 
   void draw_times() {
@@ -176,11 +218,10 @@ class Drawing {
       const double x = scale_.x(time_ns);
       if (x < free) continue;
       free = x + 90;
-      out_ += fmt::format(R"(<text x="{:.1f}" y="{}" text-anchor="middle">{}</text>)", x, axis_,
-                          rounded(Duration(time_ns)));
+      out_ += fmt::format(R"(<text x="{:.1f}" y="{}" text-anchor="middle">{}</text>)", x, axis_, time_label(time_ns));
     }
-    for (const double x : scale_.cuts())
-      out_ += fmt::format(R"(<text x="{:.1f}" y="{}" text-anchor="middle">⋯</text>)", x, axis_);
+    for (const double x : scale_.cuts())  // above the labels, which they would overlap
+      out_ += fmt::format(R"(<text x="{:.1f}" y="{}" text-anchor="middle">⋯</text>)", x, axis_ - 14);
   }
 
   void draw_arrow(const ExplanationArrow& arrow) {
@@ -209,6 +250,8 @@ class Drawing {
   const Explanation& story_;
   bool words_;
   TimeScale scale_;
+  std::vector<LegendKey> legend_;
+  std::size_t legend_rows_ = 0;
   std::map<std::uint32_t, double> lanes_;  ///< agent to the height of its line
   std::map<std::uint32_t, double> taken_;  ///< agent to where the next number has room
   double axis_ = 0;                        ///< height of the times below the lines

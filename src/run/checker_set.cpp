@@ -45,7 +45,12 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
   for (std::size_t i = 0; i < checkers_.size(); i++) {
     CheckResult& result = results.emplace_back(CheckResult{names_[i], checkers_[i]->conclude(end)});
     Verdict& verdict = result.verdict;
-    if (!verdict.holds || verdict.judged != 0) continue;
+    if (verdict.judged != 0 || result.violated()) continue;
+    if (!verdict.holds) {  // the checker itself fails when it is vacuous, and only `expect` overrides that
+      verdict.holds = scenario_ && vacuity_of(result.name) == Vacuity::expected;
+      result.vacuity = verdict.holds ? Vacuity::expected : Vacuity::failed;
+      continue;
+    }
     result.vacuity = vacuity_of(result.name);
     verdict.holds = result.vacuity != Vacuity::failed;
     if (scenario_ && !verdict.detail.starts_with("nothing")) verdict.detail = "nothing was judged: " + verdict.detail;

@@ -27,8 +27,12 @@ struct CheckResult {
   Verdict verdict;
   Vacuity vacuity = Vacuity::none;
 
-  /// The checker found a counterexample, as opposed to nothing to examine.
-  bool violated() const { return !verdict.holds && verdict.judged != 0; }
+  /// The checker found a counterexample, as opposed to nothing to examine. A checker that counts only completed cases
+  /// can find one with a count of 0, and then names its subject.
+  bool violated() const {
+    return !verdict.holds &&
+           (verdict.judged != 0 || !verdict.subject.agents.empty() || !verdict.subject.events.empty());
+  }
 };
 
 /// Whether an agent of the scenario runs a protocol or layer of the family. True for the family `any`.

@@ -33,7 +33,8 @@ void CausalReader::order_instant() {
   std::set<MessageId> leaving;  // of this instant, not sent yet
   for (const TraceEvent& event : instant_)
     if (event.kind == EventKind::sent) leaving.insert(event.message);
-  if (leaving.empty()) return;
+  const auto early = [&](const TraceEvent& event) { return event.arrival() && leaving.contains(event.message); };
+  if (leaving.empty() || std::none_of(instant_.begin(), instant_.end(), early)) return;
 
   // Agent by agent, as far as each gets, until all are through. One round, unless messages take no time.
   std::vector<TraceEvent> waiting = std::exchange(instant_, {});

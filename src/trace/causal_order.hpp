@@ -15,7 +15,8 @@ namespace conclave {
 
 class CausalReader {
  public:
-  explicit CausalReader(const std::filesystem::path& trace) : path_(trace), reader_(trace) {}
+  explicit CausalReader(const std::filesystem::path& trace, TraceDetail detail = TraceDetail::fields)
+      : path_(trace), reader_(trace, detail) {}
 
   const TraceReader& trace() const { return reader_; }
   /// The next event: times never decrease, each agent's events come in its own order, messages leave before they

@@ -4,19 +4,21 @@
 // Groups are plain tracks and not processes: the viewer orders processes by how busy they are, and the tracks in them
 // by name, so that replica[10] would come before replica[2]. Only children of plain tracks keep a given order.
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <protozero/pbf_builder.hpp>
 #include <string>
 #include <vector>
 
+#include "core/json.hpp"
 #include "trace/causal_order.hpp"
 #include "trace/exporters.hpp"
+#include "trace/perfetto_annotations.hpp"
 
 namespace conclave {
 
 namespace {
-
-using nlohmann::json;
 
 enum class Trace : protozero::pbf_tag_type { packet = 1 };
 enum class Packet : protozero::pbf_tag_type { timestamp = 8, sequence = 10, track_event = 11, track_descriptor = 60 };
@@ -29,16 +31,6 @@ enum class Instant : protozero::pbf_tag_type {
   name = 23,
   flow = 47,
   ending_flow = 48
-};
-enum class Annotation : protozero::pbf_tag_type {
-  boolean = 2,
-  natural = 3,
-  integer = 4,
-  real = 5,
-  text = 6,
-  name = 10,
-  entry = 11,  ///< of a dictionary
-  item = 12    ///< of an array
 };
 
 constexpr std::int32_t kExplicitOrder = 3;  ///< TrackDescriptor.EXPLICIT
@@ -57,7 +49,7 @@ struct Arrow {
 /// All arrows, those of a message together.
 std::vector<Arrow> find_arrows(const std::filesystem::path& trace) {
   std::vector<Arrow> arrows;
-  CausalReader reader(trace);
+  CausalReader reader(trace, TraceDetail::head);
   while (const TraceEvent* event = reader.next())
     if (event->arrival()) arrows.push_back({event->message, reader.position()});
   std::sort(arrows.begin(), arrows.end());
@@ -67,35 +59,36 @@ std::vector<Arrow> find_arrows(const std::filesystem::path& trace) {
 class PerfettoWriter {
  public:
   PerfettoWriter(const Roster& roster, std::vector<Arrow> arrows, Output& out)
-      : roster_(roster), arrows_(std::move(arrows)), out_(out) {}
+      : roster_(roster), arrows_(std::move(arrows)), out_(out) {
+    for (const AgentId id : AgentRange{agent(0), roster.size()}) names_.push_back(printable(roster.name(id)));
+  }
 
   void write_tracks();
-  void write_event(const TraceEvent& event, std::uint64_t position);
+  /// Writes nothing and returns false unless `line` is valid JSON without white space.
+  bool write_event(const TraceEvent& event, std::string_view line, std::uint64_t position);
 
  private:
   std::uint64_t track_of(AgentId id) const { return 1 + roster_.groups().size() + index(id); }
   void write_track(std::uint64_t uuid, std::uint64_t parent, const std::string& name, std::uint64_t rank);
   void write_flows(const TraceEvent& event, std::uint64_t position, protozero::pbf_builder<Instant>& instant) const;
-  void annotate(const TraceEvent& event, protozero::pbf_builder<Instant>& instant) const;
   template <class Fill>
-  void write_packet(Fill&& fill);
+  void build_packet(Fill&& fill);
 
   const Roster& roster_;
   const std::vector<Arrow> arrows_;
   Output& out_;
-  std::string packet_;  ///< scratch
+  std::vector<std::string> names_;  ///< by agent
+  std::string packet_;              ///< scratch
+  PerfettoAnnotations annotations_{packet_};
 };
 
 template <class Fill>
-void PerfettoWriter::write_packet(Fill&& fill) {
+void PerfettoWriter::build_packet(Fill&& fill) {
   packet_.clear();
-  {
-    protozero::pbf_builder<Trace> trace(packet_);
-    protozero::pbf_builder<Packet> packet(trace, Trace::packet);
-    packet.add_uint32(Packet::sequence, kSequence);
-    fill(packet);
-  }
-  out_.write(packet_);
+  protozero::pbf_builder<Trace> trace(packet_);
+  protozero::pbf_builder<Packet> packet(trace, Trace::packet);
+  packet.add_uint32(Packet::sequence, kSequence);
+  fill(packet);
 }
 
 void PerfettoWriter::write_tracks() {
@@ -104,7 +97,7 @@ void PerfettoWriter::write_tracks() {
     group_track++;
     write_track(group_track, 0, printable(group.name), group_track);
     for (const AgentId id : group.agents) {
-      const std::string name = printable(roster_.name(id)) + (roster_.honest(id) ? "" : " (faulty)");
+      const std::string name = names_[index(id)] + (roster_.honest(id) ? "" : " (faulty)");
       write_track(track_of(id), group_track, name, group.agents.rank(id));
     }
   }
@@ -112,7 +105,7 @@ void PerfettoWriter::write_tracks() {
 
 void PerfettoWriter::write_track(std::uint64_t uuid, std::uint64_t parent, const std::string& name,
                                  std::uint64_t rank) {
-  write_packet([&](protozero::pbf_builder<Packet>& packet) {
+  build_packet([&](protozero::pbf_builder<Packet>& packet) {
     protozero::pbf_builder<Track> track(packet, Packet::track_descriptor);
     track.add_uint64(Track::uuid, uuid);
     track.add_string(Track::name, name);
@@ -120,10 +113,12 @@ void PerfettoWriter::write_track(std::uint64_t uuid, std::uint64_t parent, const
     if (parent == 0) track.add_enum(Track::child_ordering, kExplicitOrder);
     track.add_int32(Track::rank, static_cast<std::int32_t>(rank));
   });
+  out_.write(packet_);
 }
 
-void PerfettoWriter::write_event(const TraceEvent& event, std::uint64_t position) {
-  write_packet([&](protozero::pbf_builder<Packet>& packet) {
+bool PerfettoWriter::write_event(const TraceEvent& event, std::string_view line, std::uint64_t position) {
+  bool valid = false;
+  build_packet([&](protozero::pbf_builder<Packet>& packet) {
     packet.add_uint64(Packet::timestamp, static_cast<std::uint64_t>(nanoseconds(event.time)));
     protozero::pbf_builder<Instant> instant(packet, Packet::track_event);
     instant.add_enum(Instant::type, kTypeInstant);
@@ -132,8 +127,11 @@ void PerfettoWriter::write_event(const TraceEvent& event, std::uint64_t position
     instant.add_string(Instant::category, category.data(), category.size());
     instant.add_string(Instant::name, title(event));
     write_flows(event, position, instant);
-    annotate(event, instant);
+    const std::string_view peer = event.peer == kNobody ? std::string_view() : names_[index(event.peer)];
+    valid = annotations_.add(line, peer, instant, static_cast<protozero::pbf_tag_type>(Instant::annotation));
   });
+  if (valid) out_.write(packet_);
+  return valid;
 }
 
 void PerfettoWriter::write_flows(const TraceEvent& event, std::uint64_t position,
@@ -145,51 +143,21 @@ void PerfettoWriter::write_flows(const TraceEvent& event, std::uint64_t position
     instant.add_fixed64(Instant::flow, arrow->number);
 }
 
-void add_value(const json& value, protozero::pbf_builder<Annotation>& annotation) {
-  switch (value.type()) {
-    case json::value_t::boolean: return annotation.add_bool(Annotation::boolean, value.get<bool>());
-    case json::value_t::number_unsigned: return annotation.add_uint64(Annotation::natural, value.get<std::uint64_t>());
-    case json::value_t::number_integer: return annotation.add_int64(Annotation::integer, value.get<std::int64_t>());
-    case json::value_t::number_float: return annotation.add_double(Annotation::real, value.get<double>());
-    case json::value_t::string: {
-      const auto& text = value.get_ref<const std::string&>();
-      return annotation.add_string(Annotation::text, text.empty() ? text : printable(text));
-    }
-    case json::value_t::object:
-      for (const auto& [key, inner] : value.items()) {
-        protozero::pbf_builder<Annotation> entry(annotation, Annotation::entry);
-        entry.add_string(Annotation::name, printable(key));
-        add_value(inner, entry);
-      }
-      return;
-    case json::value_t::array:
-      for (const json& inner : value) {
-        protozero::pbf_builder<Annotation> item(annotation, Annotation::item);
-        add_value(inner, item);
-      }
-      return;
-    default: return annotation.add_string(Annotation::text, "null");
-  }
-}
-
-void PerfettoWriter::annotate(const TraceEvent& event, protozero::pbf_builder<Instant>& instant) const {
-  for (const auto& [key, value] : event.fields.items()) {
-    if (key == "t" || key == "agent" || key == "event") continue;  // the viewer shows them anyway
-    protozero::pbf_builder<Annotation> annotation(instant, Instant::annotation);
-    annotation.add_string(Annotation::name, printable(key));
-    const bool peer = (key == "from" || key == "to") && value.is_number();
-    peer ? annotation.add_string(Annotation::text, printable(roster_.name(event.peer))) : add_value(value, annotation);
-  }
-}
-
 }  // namespace
 
 std::uint64_t export_perfetto(const std::filesystem::path& trace, Output& out) {
-  CausalReader reader(trace);
+  CausalReader reader(trace, TraceDetail::text);
   PerfettoWriter writer(reader.trace().roster(), find_arrows(trace), out);
   writer.write_tracks();
   std::uint64_t events = 0;
-  for (; const TraceEvent* event = reader.next(); events++) writer.write_event(*event, reader.position());
+  for (; const TraceEvent* event = reader.next(); events++) {
+    if (writer.write_event(*event, event->line, reader.position())) continue;
+    // Another program may have written the line, with white space.
+    const auto parsed = parse_json<nlohmann::json>(event->line, BadJson::discarded);
+    if (parsed.is_discarded() || !writer.write_event(*event, json_line(parsed), reader.position()))
+      throw TraceError(fmt::format("{}: line {}: damaged: it is not valid JSON, or is nested too deeply",
+                                   trace.native(), event->line_number));
+  }
   return events;
 }
 

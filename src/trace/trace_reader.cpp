@@ -2,8 +2,10 @@
 
 #include <fmt/format.h>
 
+#include "core/component.hpp"
 #include "core/fault_events.hpp"
 #include "core/json.hpp"
+#include "trace/line_fields.hpp"
 #include "trace/run_folder.hpp"
 #include "trace/trace_writer.hpp"
 
@@ -22,7 +24,7 @@ fs::path find_trace(const fs::path& run_folder) {
   throw TraceError(fmt::format("{}: the run left no trace: it was made with --no-trace", run_folder.native()));
 }
 
-TraceReader::TraceReader(const fs::path& file) : lines_(file) {
+TraceReader::TraceReader(const fs::path& file, TraceDetail detail) : lines_(file), detail_(detail) {
   std::string_view line;
   if (!lines_.next(line)) lines_.fail("the file is empty");
   try {
@@ -46,10 +48,14 @@ void TraceReader::read_header() {
     if (first != roster_.size()) lines_.fail("the groups of the header do not follow each other");
     roster_.add(group.at("group").get<std::string>(), group.at("count").get<std::uint32_t>(), {});
   }
-  for (const nlohmann::json& faulty : header_.at("faulty")) {
-    if (faulty.get<std::uint64_t>() >= roster_.size()) lines_.fail("a faulty agent is of no group");
-    roster_.mark_faulty(agent(faulty.get<std::uint64_t>()));
-  }
+  const auto mark = [&](const nlohmann::json& agents, FaultClass fault_class) {
+    for (const nlohmann::json& faulty : agents) {
+      if (faulty.get<std::uint64_t>() >= roster_.size()) lines_.fail("a faulty agent is of no group");
+      roster_.mark(agent(faulty.get<std::uint64_t>()), fault_class);
+    }
+  };
+  mark(header_.at("faulty"), FaultClass::benign);
+  mark(header_.at(header_.contains("byzantine") ? "byzantine" : "faulty"), FaultClass::byzantine);
   for (const nlohmann::json& suspect : header_.value("suspects", nlohmann::json::array()))
     suspects_.insert(agent(suspect.get<std::uint32_t>()));
 }
@@ -58,15 +64,21 @@ bool TraceReader::next(TraceEvent& event) {
   std::string_view line;
   if (!lines_.next(line)) return false;
   try {
-    event = parse_trace_event(line, roster_);
+    if (detail_ == TraceDetail::fields || !scan_trace_event(line, roster_, event))
+      event = parse_trace_event(line, roster_);
   } catch (const std::exception& error) {
     lines_.fail(fmt::format("damaged: {}", error.what()));
+  }
+  if (detail_ == TraceDetail::text) {
+    event.line = line;
+    event.line_number = lines_.line_number();
   }
   const std::tuple position(event.time, event.agent, event.number);
   if (!first_ && position <= last_) lines_.fail("damaged: the event is out of order");
   last_ = position;
   first_ = false;
-  if (event.subject == FaultInjected::kName && suspects_.contains(event.agent)) roster_.mark_faulty(event.agent);
+  if (event.subject == FaultInjected::kName && suspects_.contains(event.agent))
+    roster_.mark(event.agent, fault_class_of(LineFields::find_text(LineFields::find(line, "record"), "behaviour")));
   return true;
 }
 

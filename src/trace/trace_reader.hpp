@@ -16,14 +16,23 @@ namespace conclave {
 /// trace.
 std::filesystem::path find_trace(const std::filesystem::path& run_folder);
 
+/// How much of an event a reader provides.
+enum class TraceDetail {
+  fields,  ///< with `fields`
+  text,    ///< with `line` instead, of which the caller has to check the rest
+  head,    ///< with neither
+};
+
 class TraceReader {
  public:
   /// Reads the header. Throws TraceError when the file is not a trace of a known format.
-  explicit TraceReader(const std::filesystem::path& file);
+  explicit TraceReader(const std::filesystem::path& file, TraceDetail detail = TraceDetail::fields);
 
   const nlohmann::json& header() const { return header_; }
   /// The groups of the run, with the faulty agents marked. The names of protocols are not in a trace.
   const Roster& roster() const { return roster_; }
+  /// False for an older trace that does not say which faulty agents are Byzantine. The roster then marks them all so.
+  bool has_fault_classes() const { return header_.contains("byzantine") || header_.at("faulty").empty(); }
   /// Those who are faulty once a fault has struck them.
   const std::set<AgentId>& suspects() const { return suspects_; }
 
@@ -36,6 +45,7 @@ class TraceReader {
   void read_header();
 
   LineReader lines_;
+  const TraceDetail detail_;
   nlohmann::json header_;
   Roster roster_;
   std::set<AgentId> suspects_;

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstring>
 #include <stdexcept>
+#include <vector>
 
 namespace conclave {
 
@@ -154,14 +155,13 @@ std::string agents_json(const Roster& roster) {
     codec::append_json_string(out, group.name);
     out += fmt::format(",\"first\":{},\"count\":{}}}", index(group.agents.first), group.agents.count);
   }
-  out += "],\"faulty\":[";
-  bool first = true;
+  std::vector<std::uint32_t> faulty, byzantine;
   for (const AgentId id : AgentRange{agent(0), roster.size()}) {
-    if (roster.honest(id)) continue;
-    out += fmt::format("{}{}", first ? "" : ",", index(id));
-    first = false;
+    if (!roster.honest(id)) faulty.push_back(index(id));
+    if (!roster.truthful(id)) byzantine.push_back(index(id));
   }
-  return out += ']';
+  out += fmt::format("],\"faulty\":[{}]", fmt::join(faulty, ","));
+  return faulty.empty() ? out : out + fmt::format(",\"byzantine\":[{}]", fmt::join(byzantine, ","));
 }
 
 }  // namespace

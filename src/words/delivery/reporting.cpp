@@ -30,6 +30,7 @@ bool track_delivery_work(const Event& event, const Roster&, WorkLog& log) {
 bool register_delivery_reporting() {
   add_work_tracker(track_delivery_work);
   return add_phrases({
+      {"buffer_level", "holds {level} messages in {buffer}"},
       {"dead_lettered", "dead-letters a {message} for {@to}: {reason}"},
       {"gap_skipped", "skips messages {first} to {last} of {@from}: {reason}"},
       {"message_received", "delivers message {message.number} of {@message.author}"},

@@ -26,6 +26,7 @@ bool track_hierarchy_work(const Event& event, const Roster&, WorkLog& log) {
 bool register_hierarchy_reporting() {
   add_work_tracker(track_hierarchy_work);
   return add_phrases({
+      {"assignment_certified", "assigns the roles ({method})"},
       {"escalated", "escalates its work to its manager"},
       {"job_accepted", "receives the result of its job: {completed} tasks done, {failed} failed"},
       {"job_finished", "has settled all tasks of its job"},
@@ -33,11 +34,12 @@ bool register_hierarchy_reporting() {
       {"job_submitted", "submits a job of {tasks} tasks"},
       {"leader_elected", "leads term {epoch.term}"},
       {"member_declined", "has no role for {@member}"},
-      {"member_joined", "reports to {@manager}"},
+      {"member_joined", "takes position {position} in term {epoch.term} (manager: {@manager})"},
       {"performance_predicted", "expects the job to take {~makespan}"},
       {"place_left", "leaves its position: {reason}"},
       {"reorganised", "changes its organisation: {reason}"},
       {"result_lost", "has lost the result of task {task}, which is executed again"},
+      {"role_assigned", "gives the role {role} to {@holder}"},
       {"structure_designed", "designs a structure of {members} members: {structure}"},
       {"structure_ready", "has heard from all {members} members"},
       {"suspected", "suspects {@suspect} after {~silence} of silence"},
@@ -45,6 +47,7 @@ bool register_hierarchy_reporting() {
       {"task_finished", "has done task {task} in {~elapsed}"},
       {"task_settled", "settles task {task}, done by {@worker}"},
       {"task_started", "begins task {task}"},
+      {"work_restarted", "restarts the work of incident {incident}"},
       {"work_stopped", "stops the work of {@report}"},
   });
 }

@@ -11,6 +11,7 @@
 #include <fstream>
 #include <limits>
 
+#include "report/abbreviation.hpp"
 #include "report/columns.hpp"
 #include "report/explanation.hpp"
 #include "report/phrases.hpp"
@@ -197,6 +198,42 @@ TEST_CASE("causal_trace: messages of programs are called by their type") {
   CHECK(in_words(trace, trace.rows()[1]) == "client[0] sends read all to replica[1]");
   CHECK(in_words(trace, trace.rows()[2]) == "replica[1] processes read all from client[0]");
   CHECK(in_words(trace, trace.rows()[3]) == "replica[1] completes read: ok, " + std::string(79, 'a') + "…");
+}
+
+TEST_CASE("story: a duplicate shows both deliveries and only losses that can be a cause") {
+  const auto copy = [](int time_ns, int number) {
+    return event(time_ns, 1, number,
+                 fmt::format(R"("sent","message":{},"kind":"data","to":2,"bytes":9,"body":{{"name":"data"}})", number));
+  };
+  const auto delivery = [](int time_ns, int number) {
+    return event(time_ns, 2, 2 * number,
+                 fmt::format(R"("delivered","from":1,"message":{},"kind":"data","latency_ns":2)", number)) +
+           said(time_ns, 2, 2 * number + 1, R"("name":"message_received","message":{"author":1,"life":0,"number":1})");
+  };
+  const TraceFile file(
+      copy(0, 0) + delivery(2, 0) + event(3, 1, 1, R"("dropped","from":2,"message":0,"kind":"ack","reason":"loss")") +
+      copy(5, 2) + event(6, 1, 3, R"("dropped","from":2,"message":1,"kind":"late","reason":"loss")") + delivery(7, 2));
+  const CausalTrace trace(file.path());
+  std::string steps;
+  for (const ExplanationStep& step : tell(trace, {trace.find(7, 2, 5)}, "twice").steps) steps += step.text + "\n";
+  CHECK(steps ==
+        "replica[1] sends data to replica[2]\n"
+        "replica[2] delivers message 1 of replica[1]\n"
+        "ack from replica[2] does not reach replica[1]: lost in transit\n"
+        "replica[1] sends data to replica[2]\n"
+        "replica[2] delivers message 1 of replica[1]\n");
+}
+
+TEST_CASE("abbreviation: large values go and the inner message stays") {
+  const std::string large = "[" + std::string(200, '1') + "]";
+  const std::string object = R"({"name":"envelope","body":{"counts":)" + large + R"(,"body":{"name":"vote"}},"n":1})";
+  std::string out = "x";
+  append_abbreviated(object, 100, out);
+  CHECK(out ==
+        R"json(x{"name":"envelope","body":{"counts":"(202 bytes, see the trace)","body":{"name":"vote"}},"n":1})json");
+  out.clear();
+  append_abbreviated(object, object.size(), out);
+  CHECK(out == object);
 }
 
 TEST_CASE("phrases: each field that is named is one of the record") {

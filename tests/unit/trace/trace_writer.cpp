@@ -11,7 +11,7 @@ using namespace conclave::trace_samples;
 namespace {
 
 constexpr std::string_view kGolden =
-    R"({"conclave":"0.1.0","scenario":"small","seed":7,"format":1,"agents":[{"group":"replica","first":0,"count":2},{"group":"client","first":2,"count":1}],"faulty":[1]}
+    R"({"conclave":"0.1.0","scenario":"small","seed":7,"format":1,"agents":[{"group":"replica","first":0,"count":2},{"group":"client","first":2,"count":1}],"faulty":[1],"byzantine":[1]}
 {"t":0,"agent":0,"n":0,"event":"started"}
 {"t":1500000,"agent":0,"n":1,"event":"delivered","from":2,"message":7,"kind":"trace_vote","latency_ns":0}
 {"t":1500000,"agent":2,"n":0,"event":"requested","request":1}

@@ -1,11 +1,11 @@
-// The sections for each protocol family: consensus, auctions, bundles, hierarchies and delivery.
+// The sections for each protocol family: consensus, broadcast, auctions, bundles, hierarchies, delivery and Maelstrom.
 import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
 import { gantt } from "./gantt.js";
 import { organisation } from "./organisation.js";
 import { routeMap } from "./route_map.js";
 import { table } from "./table.js";
-import { duration } from "./units.js";
+import { duration, moment, rounded } from "./units.js";
 
 const seconds = (ns) => ns / 1e9;
 const spans = (faults) => faults.map((span) => span.map(seconds));
@@ -33,12 +33,13 @@ function points(title, name, found, faults) {
   });
 }
 
-function rates(title, named, trace, faults) {
+function rates(title, named, faults) {
   const seen = named.filter(([, times]) => times.length);
   if (!seen.length) return null;
   // Parts so long that a regular rhythm does not beat against them.
   const parts = Math.min(60, Math.max(8, Math.floor(Math.min(...seen.map(([, times]) => times.length)) / 6)));
-  const lines = seen.map(([name, times]) => ({ name, ...rate(times, trace.end || 1, parts) }));
+  const end = Math.max(...seen.map(([, times]) => times[times.length - 1]), 1);
+  const lines = seen.map(([name, times]) => ({ name, ...rate(times, end, parts) }));
   return curve({ title, x: { name: "time [s]", values: lines[0].x }, y: "per second", lines, faults: spans(faults) });
 }
 
@@ -69,7 +70,7 @@ function consensus(outcome, trace, faults) {
   return section("Consensus",
     h("div", { class: "figures" },
       points("Request latency", "latency [ms]", latencies, faults),
-      trace && rates("Throughput", [["completed requests", timesOf(trace, "request_completed")], ["decisions of all replicas", timesOf(trace, "decided")]], trace, faults),
+      trace && rates("Throughput", [["completed requests", timesOf(trace, "request_completed")], ["decisions of all replicas", timesOf(trace, "decided")]], faults),
       points("Highest view", "view", views, faults)),
     table([
       { name: "slot", value: (round) => round.round_id },
@@ -102,7 +103,7 @@ function holdings(trace, tasks = []) {
   for (const [key, from] of held) {
     const [agent, auctioneer, task] = key.split(" ").map(Number);
     const name = nameOf(auctioneer, task);
-    bars.push({ lane: trace.nameOf(agent), from, until: trace.end, name, label: `${name}, never ended`, bad: true });
+    bars.push({ lane: trace.nameOf(agent), from, until: trace.activeUntil, name, label: `${name}, never ended`, bad: true });
   }
   return gantt("Task assignment over time", bars.sort((a, b) => a.from - b.from));
 }
@@ -153,22 +154,33 @@ function bundles(outcome, trace) {
 /** A job's id holds its owner in the upper 32 bits and its number in the lower. */
 const jobName = (id, trace) => (trace ? `${id % 2 ** 32} of ${trace.nameOf(Math.floor(id / 2 ** 32))}` : String(id));
 
+/** When a task that began at a row and never finished was given up: its agent went down or began another one. */
+function abandoned(trace, start) {
+  for (let row = start + 1; row < trace.size; row++) {
+    if (trace.agent[row] !== trace.agent[start]) continue;
+    const name = trace.is(row, "emitted") ? trace.subjectOf(row) : "";
+    const down = trace.is(row, "stopped") || (name === "fault_injected" && trace.record(row).what === "crashed");
+    if (down || name === "place_left" || (name === "task_started" && trace.time[row] > trace.time[start])) return trace.time[row];
+  }
+  return Math.max(trace.activeUntil, trace.time[start]);
+}
+
 function hierarchy(outcome, trace, faults) {
   const bars = [];
   const begun = new Map();
   trace?.eachSaid(["task_started", "task_finished"], (row, said) => {
     const key = `${trace.agent[row]} ${said.job} ${said.task}`;
-    if (said.elapsed === undefined) begun.set(key, { lane: trace.nameOf(trace.agent[row]), from: trace.time[row], name: said.task_name || `task ${said.task}` });
+    if (said.elapsed === undefined) begun.set(key, { row, lane: trace.nameOf(trace.agent[row]), from: trace.time[row], name: said.task_name || `task ${said.task}` });
     else if (begun.has(key)) {
       bars.push({ ...begun.get(key), until: trace.time[row], label: begun.get(key).name });
       begun.delete(key);
     }
   });
-  for (const bar of begun.values()) bars.push({ ...bar, until: trace.end, label: `${bar.name}, never finished`, bad: true });
+  for (const bar of begun.values()) bars.push({ ...bar, until: abandoned(trace, bar.row), label: `${bar.name}, never finished`, bad: true });
   return section("Hierarchy",
     trace && organisation(trace),
     trace && gantt("Task execution", bars.sort((a, b) => a.from - b.from), faults),
-    trace && bars.length > 1 && load(bars, trace, faults),
+    trace && bars.length > 1 && load(bars, faults),
     table([
       { name: "job", value: (job) => jobName(job.job, trace) },
       { name: "tasks completed", value: (job) => job.completed },
@@ -180,9 +192,9 @@ function hierarchy(outcome, trace, faults) {
 }
 
 /** How many worked at the same time. */
-function load(bars, trace, faults) {
+function load(bars, faults) {
   const parts = 120;
-  const part = (trace.end || 1) / parts;
+  const part = bars.reduce((end, bar) => Math.max(end, bar.until), 1) / parts;
   const busy = new Array(parts).fill(0);
   for (const bar of bars)
     for (let i = Math.floor(bar.from / part); i < parts && i * part < bar.until; i++)
@@ -212,16 +224,75 @@ function delivery(outcome, trace, faults) {
   return section("Message delivery", h("div", { class: "figures" },
     points("End-to-end latency", "latency [ms]", latencies, faults),
     rates("Message rates", [["submitted", timesOf(trace, "message_submitted")], ["delivered", timesOf(trace, "message_received")],
-      ["retransmitted", timesOf(trace, "retransmitted")], ["dead-lettered", timesOf(trace, "dead_lettered")]], trace, faults),
+      ["retransmitted", timesOf(trace, "retransmitted")], ["dead-lettered", timesOf(trace, "dead_lettered")]], faults),
     points("Peak buffer occupancy", "messages", levels, faults)), facts(outcome));
 }
 
-function facts(outcome) {
-  const plain = Object.entries(outcome).filter(([, value]) => typeof value !== "object");
-  return h("dl", {}, plain.map(([name, value]) => [h("dt", {}, name.replaceAll("_", " ")), h("dd", {}, String(value))]));
+function broadcast(outcome, trace, faults) {
+  const started = new Map();
+  const latencies = [];
+  trace?.eachSaid(["broadcast_started", "broadcast_delivered"], (row, said) => {
+    const key = `${said.origin ?? trace.agent[row]} ${said.number}`;
+    if (trace.subjectOf(row) === "broadcast_started") started.set(key, trace.time[row]);
+    else if (started.has(key)) latencies.push([trace.time[row], (trace.time[row] - started.get(key)) / 1e6]);
+  });
+  return section("Reliable broadcast", h("div", { class: "figures" }, points("Delivery latency", "latency [ms]", latencies, faults)), facts(outcome));
 }
 
-const VIEWS = { consensus, auction, bundles, hierarchy, delivery };
+/** The operations of Maelstrom's clients, in the order of their invocations. */
+function history(trace) {
+  const operations = [];
+  const open = new Map();
+  const text = (value) => (value == null ? "" : typeof value === "string" ? value : JSON.stringify(value));
+  trace.eachSaid(["operation_begun", "operation_ended"], (row, said) => {
+    const key = `${trace.agent[row]} ${said.process}`;
+    if (trace.subjectOf(row) === "operation_begun") {
+      operations.push({ lane: trace.nameOf(trace.agent[row]), from: trace.time[row], name: said.function, argument: text(said.value), end: "open" });
+      open.set(key, operations[operations.length - 1]);
+    } else if (open.has(key)) {
+      Object.assign(open.get(key), { until: trace.time[row], end: said.end, result: said.problem || text(said.value) });
+      open.delete(key);
+    }
+  });
+  return operations;
+}
+
+function maelstrom(outcome, trace, faults) {
+  const operations = trace ? history(trace) : [];
+  const ended = operations.filter((one) => one.until !== undefined);
+  const ends = (end) => ended.filter((one) => one.end === end).map((one) => one.until).sort((a, b) => a - b);
+  const bar = (one) => ({ ...one, until: one.until ?? trace.activeUntil, label: `${one.name} ${one.argument}: ${one.end}`, bad: one.end !== "ok" });
+  return section("Operations",
+    h("div", { class: "figures" },
+      points("Operation latency", "latency [ms]", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults),
+      rates("Operations by result", ["ok", "fail", "info"].map((end) => [end, ends(end)]), faults)),
+    gantt("Operations of each client", operations.map(bar), faults),
+    operations.length > 0 && table([
+      { name: "client", value: (one) => one.lane },
+      { name: "invoked", unit: "ns", value: (one) => one.from, show: (one) => moment(one.from) },
+      ms("latency", (one) => (one.until === undefined ? null : one.until - one.from)),
+      { name: "function", value: (one) => one.name },
+      { name: "argument", value: (one) => one.argument },
+      { name: "outcome", value: (one) => one.end },
+      { name: "result", value: (one) => one.result },
+    ], operations, "operations"),
+    facts(outcome));
+}
+
+/** The plain values of an outcome, and its objects of durations such as percentiles. */
+function facts(outcome) {
+  const shown = (name, value) => {
+    if (typeof value === "number") return name.endsWith("_ns") ? duration(value) : rounded(value, 4);
+    if (value === null || Array.isArray(value)) return null;
+    if (typeof value !== "object") return String(value);
+    const parts = name.endsWith("_ns") ? Object.entries(value).filter(([key, part]) => key !== "count" && key !== "variance" && typeof part === "number") : [];
+    return parts.map(([key, part]) => `${key} ${duration(part)}`).join(", ") || null;
+  };
+  const rows = Object.entries(outcome).map(([name, value]) => [name.replace(/_ns$/, "").replaceAll("_", " "), shown(name, value)]);
+  return h("dl", {}, rows.filter(([, text]) => text !== null).map(([name, text]) => [h("dt", {}, name), h("dd", {}, text)]));
+}
+
+const VIEWS = { consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom };
 
 export function families(outcomes, trace, faults) {
   return Object.entries(outcomes).map(([family, outcome]) =>

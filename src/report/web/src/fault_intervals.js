@@ -5,7 +5,7 @@ import { KINDS } from "./trace.js";
 export function faultIntervals(trace) {
   const spans = [];
   const off = new Map();
-  const near = trace.end / 200; // single faults closer than that are one span
+  const near = trace.activeUntil / 200; // single faults closer than that are one span
   const add = (from, until) => {
     const last = spans[spans.length - 1];
     if (last && from <= last[1] + near) last[1] = Math.max(last[1], until);
@@ -14,12 +14,14 @@ export function faultIntervals(trace) {
   for (let row = 0; row < trace.size; row++) {
     const kind = KINDS[trace.kind[row]];
     const time = trace.time[row];
-    if (kind === "stopped") off.set(trace.agent[row], time);
-    if (kind === "restarted" && off.has(trace.agent[row])) {
+    const injected = kind === "emitted" && trace.subjectOf(row) === "fault_injected";
+    const what = injected ? trace.record(row).what : "";
+    if (kind === "stopped" || what === "crashed") off.set(trace.agent[row], time);
+    if ((kind === "restarted" || what.startsWith("recovered")) && off.has(trace.agent[row])) {
       spans.push([off.get(trace.agent[row]), time]);
       off.delete(trace.agent[row]);
     }
-    if (kind === "dropped" || (kind === "emitted" && trace.subjectOf(row) === "fault_injected")) add(time, time + near / 4);
+    if (kind === "dropped" || injected) add(time, time + near / 4);
   }
   for (const time of off.values()) spans.push([time, trace.end]);
   spans.sort((a, b) => a[0] - b[0]);

@@ -4,7 +4,7 @@ import { h, section, svg } from "./dom.js";
 import { KINDS } from "./trace.js";
 import { duration } from "./units.js";
 
-const RESULTS = ["request_completed", "message_received", "broadcast_delivered", "task_closed", "job_accepted", "bundle_agreed"];
+const RESULTS = ["request_completed", "message_received", "broadcast_delivered", "task_closed", "job_accepted", "bundle_agreed", "operation_ended"];
 const PARTS = [
   ["network", "messages in transit, including queueing at links and receivers", "#0072b2"],
   ["faults", "delays injected by link faults", "#b3261e"],
@@ -33,11 +33,14 @@ export function waits(trace) {
   trace.eachSaid(RESULTS, (row) => ends.length < RESULTS_MAX && ends.push(row));
   if (!ends.length) return null;
   const former = formerInputs(trace);
+  const invoking = new Set(); // inputs at which a Maelstrom client began an operation
+  trace.eachSaid(["operation_begun"], (row) => invoking.add(trace.cause[row]));
   const spent = Object.fromEntries(PARTS.map(([name]) => [name, 0]));
   for (const end of ends) {
     for (let at = end, steps = 0; steps < 10000; steps++) {
       const kind = KINDS[trace.kind[at]];
       if (kind === "started" || kind === "requested" || kind === "restarted" || kind === "stopped") break;
+      if (invoking.has(at) && steps > 1) break;
       const before = kind === "timer" || kind === "worked" ? former[at] : trace.cause[at];
       if (before === at) break;
       const time = trace.time[at] - trace.time[before];

@@ -1,7 +1,7 @@
 // An organisation as a tree, at any moment of the run.
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
-import { NOBODY } from "./trace.js";
+import { BENIGN, NOBODY } from "./trace.js";
 import { moment } from "./units.js";
 
 /** Who reported to whom at a moment: a map from member to manager. `joined` are { time, member, manager }, in order. */
@@ -43,10 +43,11 @@ function drawTree(trace, members, off) {
     }),
     drawn.map((member) => {
       const [x, y] = at(member);
-      const bad = off.has(member) || trace.faulty.has(member);
+      const fault = trace.faultOf(member);
+      const colour = fault && fault !== BENIGN ? "#b3261e" : fault || off.has(member) ? "#a87400" : "#0072b2";
       return [
-        svg("circle", { cx: x, cy: y, r: 8, fill: off.has(member) ? "#fff" : bad ? "#b3261e" : "#0072b2", stroke: bad ? "#b3261e" : "#0072b2", "stroke-width": 2 },
-          svg("title", {}, trace.nameOf(member) + (off.has(member) ? ", down" : bad ? ", faulty" : ""))),
+        svg("circle", { cx: x, cy: y, r: 8, fill: off.has(member) ? "#fff" : colour, stroke: colour, "stroke-width": 2 },
+          svg("title", {}, [trace.nameOf(member), fault, off.has(member) && "down"].filter(Boolean).join(", "))),
         svg("text", { x, y: y + 22, "text-anchor": "middle" }, step < 80 ? String(trace.nameOf(member).match(/\d+/g).pop()) : trace.nameOf(member)),
       ];
     }));
@@ -80,6 +81,7 @@ export function organisation(trace) {
   show(changes[changes.length - 1]);
   const rows = () => [["member", "reports to"], ...[...members].map((pair) => pair.map((agent) => trace.nameOf(agent)))];
   return figure("Reporting structure", { drawing: () => holder.firstChild.outerHTML, rows },
-    h("div", { class: "tools" }, h("label", {}, "step through changes ", slider), status, h("span", { class: "bad" }, "red: faulty; hollow: down")),
+    h("div", { class: "tools" }, h("label", {}, "step through changes ", slider), status,
+      h("span", { class: "bad" }, `red: ${trace.byzantine ? "Byzantine" : "faulty"}`), h("span", { class: "warn" }, "amber: benign fault; hollow: down")),
     holder);
 }

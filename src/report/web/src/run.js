@@ -9,6 +9,7 @@ import { SpaceTime } from "./space_time.js";
 import { table } from "./table.js";
 import { Trace } from "./trace.js";
 import { count, duration, moment } from "./units.js";
+import { workSection } from "./work.js";
 
 const WORDS = { pass: "PASS", fail: "FAIL", interrupted: "INTERRUPTED" };
 
@@ -18,7 +19,7 @@ function causes(story, passed, pick) {
   const step = (one) => h("li", { class: one.fault ? "fault" : null },
     h("time", {}, moment(one.time)),
     h("button", { type: "button", onclick: () => pick(one.row) }, one.text, one.fault && h("span", { class: "mark" }, one.fault.replaceAll("_", " "))));
-  return section(passed ? "The first request, step by step" : "Events leading to the failure",
+  return section(passed ? `The first ${story.work}, step by step` : "Events leading to the failure",
     h("ol", { class: "causes" }, story.steps.map(step)),
     story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · ")),
     story.picture && picture(story.picture));
@@ -122,6 +123,7 @@ export function runReport(about) {
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
     causes(story, verdict.verdict === "pass", goTo),
     about.lost && noReturn(about.lost),
+    workSection(verdict),
     section("Reproduce this run", commandLine(about.command),
       verdict.verdict === "fail" && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
     checksOf(verdict.checks),

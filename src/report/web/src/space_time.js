@@ -1,7 +1,7 @@
 // The space-time diagram of a run: a line for each agent, time to the right, and an arrow for each message. If there
 // are too many messages in view, it shows their density instead.
 import { h, save, section, svg } from "./dom.js";
-import { KINDS, NOBODY } from "./trace.js";
+import { BENIGN, KINDS } from "./trace.js";
 import { count, duration, moment, ticks } from "./units.js";
 
 const ARROWS_MAX = 3000; // drawn one by one
@@ -11,15 +11,16 @@ const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
 const SIGNS = { fault: ["!", "--bad"], decision: ["◆", "--good"], stopped: ["■", "--bad"], restarted: ["▶", "--good"] };
 const DROPPED = KINDS.indexOf("dropped");
 
+/** The sign before an agent's name, and its colour. */
+const agentStyle = (fault) => (!fault ? ["", "--ink"] : fault === BENIGN ? ["○ ", "--warn"] : ["⚠ ", "--bad"]);
+
 export class SpaceTime {
   /** `legend` lists the message kinds whose colours another diagram has fixed. `picked` is called with a selected row. */
   constructor(trace, legend, picked) {
     this.trace = trace;
     this.picked = picked;
     this.from = 0;
-    // Timers may fire long after the last message. That idle time is outside the first view.
-    const lastArrival = trace.time[trace.arrivals[trace.arrivals.length - 1]];
-    this.until = Math.max(lastArrival < trace.end / 2 ? 1.05 * lastArrival : trace.end, 1);
+    this.until = Math.max(Math.min(trace.activeUntil, 1.05 * trace.lastArrival), 1);
     this.selected = null;
     this.canvas = h("canvas", {
       tabindex: 0,
@@ -160,16 +161,17 @@ export class SpaceTime {
       }
       if (y < free) continue;
       free = y + 14;
-      const faulty = this.trace.faulty.has(agent);
-      pen.fillStyle = colour(faulty ? "--bad" : "--ink");
+      const [sign, ink] = agentStyle(this.trace.faultOf(agent));
+      pen.fillStyle = colour(ink);
       pen.textAlign = "right";
-      pen.fillText((faulty ? "⚠ " : "") + this.trace.nameOf(agent), LEFT - 8, y, LEFT - 10);
+      pen.fillText(sign + this.trace.nameOf(agent), LEFT - 8, y, LEFT - 10);
     }
     pen.textAlign = "center";
     pen.fillStyle = colour("--quiet");
     for (const time of ticks(this.from, this.until, this.width / 130)) {
       const x = this.x(time);
-      pen.fillText(duration(time, 6), x, this.height - 10);
+      const label = duration(time, 6);
+      pen.fillText(label, Math.min(x, this.width - pen.measureText(label).width / 2), this.height - 10);
       pen.fillRect(x, TOP - 8, 0.5, this.height - TOP - 12);
     }
   }
@@ -424,6 +426,10 @@ export class SpaceTime {
     const legend = this.kinds.slice(0, this.colours.length).map((kind, i) => h("span", { class: "key" },
       h("i", { style: `background: var(${this.colours[i]})` }),
       i === this.colours.length - 1 && this.kinds.length > this.colours.length ? "others" : this.trace.names[kind].replaceAll("_", " ")));
+    const faults = [...new Set([...this.trace.faulty].map((agent) => this.trace.faultOf(agent)))].sort().map((fault) => {
+      const [sign, ink] = agentStyle(fault);
+      return h("span", { class: "class", style: `color: var(${ink})` }, sign + fault);
+    });
     return section(
       "Space-time diagram",
       share > 1 && h("p", { class: "note" }, `The trace is too large to show in full. The diagram has 1 in ${share} messages, each with all its arrivals.`),
@@ -437,7 +443,7 @@ export class SpaceTime {
           button("whole run", "Show the whole run", () => this.show(0, this.trace.end)),
           button("SVG", "Save the current view as SVG", () => save("space_time.svg", "image/svg+xml", this.toSvg())))),
       this.canvas,
-      h("p", { class: "legend" }, legend, h("span", {}, "◆ decision"), h("span", { class: "bad" }, "! fault  ■ host down  × lost")),
+      h("p", { class: "legend" }, legend, h("span", {}, "◆ decision"), h("span", { class: "bad" }, "! fault  ■ host down  × lost"), faults),
       this.status,
     );
   }

@@ -2,6 +2,7 @@
 import { duration } from "./units.js";
 
 export const NOBODY = 4294967295;
+export const BENIGN = "benign fault";
 export const KINDS = ["started", "stopped", "restarted", "requested", "sent", "delivered", "dropped", "timer", "worked", "emitted"];
 const KIND = Object.fromEntries(KINDS.map((name, i) => [name, i]));
 const REASONS = ["its host is down", "a link is down", "lost in transit", "blocked by a partition", "corrupted"];
@@ -30,6 +31,8 @@ export class Trace {
     this.names = about.names;
     this.groups = about.roster.groups;
     this.faulty = new Set(about.roster.faulty);
+    /** Null for an older trace, which does not tell Byzantine from benignly faulty agents. */
+    this.byzantine = about.roster.byzantine && new Set(about.roster.byzantine);
     this.size = this.time.length;
     this.agents = this.groups.reduce((sum, group) => sum + group.count, 0);
     this.textAt = new Float64Array(this.size);
@@ -41,6 +44,28 @@ export class Trace {
     /** Arrivals, in the order in which they came. */
     this.arrivals = Uint32Array.from(this.rowsOf((i) => this.arrival(i) && this.cause[i] !== i));
     this.slowest = this.arrivals.reduce((most, i) => Math.max(most, this.time[i] - this.time[this.cause[i]]), 0);
+    this.lastArrival = this.arrivals.length ? this.time[this.arrivals[this.arrivals.length - 1]] : this.end;
+    this.activeUntil = this.endOfActivity(about);
+  }
+
+  /** Timers and heartbeats can go on long after the work is done. Time axes leave that out. */
+  endOfActivity({ verdict, story, outcome }) {
+    // Below another family, delivery layers also record its heartbeats.
+    const layered = Object.keys(outcome).length > 1;
+    const idle = (row) => !this.is(row, "emitted") || (layered && /^(message_|buffer_level$|retransmitted$)/.test(this.subjectOf(row)));
+    let row = this.size - 1;
+    while (row >= 0 && idle(row)) row--;
+    const open = Object.entries(verdict.work ?? {}).some(([kind, counts]) => counts.open > 0 && !(layered && kind === "messages"));
+    const lastRecord = row < 0 ? 0 : this.time[row];
+    const last = Math.max(lastRecord, open || lastRecord === 0 ? this.lastArrival : 0, ...story.steps.map((step) => step.time));
+    return Math.max(Math.min(1.05 * last, this.end), 1);
+  }
+
+  /** "Byzantine", "benign fault", "faulty" if the trace does not tell which, or "" for a correct agent. */
+  faultOf(agent) {
+    if (!this.faulty.has(agent)) return "";
+    if (!this.byzantine) return "faulty";
+    return this.byzantine.has(agent) ? "Byzantine" : BENIGN;
   }
 
   *rowsOf(chosen) {
