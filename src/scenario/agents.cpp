@@ -6,6 +6,7 @@
 #include <span>
 
 #include "core/group_rules.hpp"
+#include "scenario/delivery_stacks.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/job_file.hpp"
 #include "scenario/program_group.hpp"
@@ -199,6 +200,7 @@ void check_groups(const Value& entries, Draft& draft) {
                       group.workload ? std::optional<std::uint64_t>(group.workload->requests) : std::nullopt,
                       [&](std::string_view key) { return written_at(entries, group, key); }});
   apply_group_rules(groups, draft.diagnostics, draft.scenario.warnings);
+  if (draft.diagnostics.empty()) check_traffic_receivers(draft.scenario.groups, draft.diagnostics);
 }
 
 }  // namespace

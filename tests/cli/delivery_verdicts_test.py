@@ -1,9 +1,10 @@
 """Delivery checkers and the outcome: downtime, deadlines, conversations, work counts and causes."""
 
+import json
 import unittest
 
 from delivery_support import DeliveryTest, pair, peers, wipe
-from support import CHECK_FAILED, PROJECT
+from support import CHECK_FAILED, PROJECT, USAGE
 
 ONCE = ["exactly_once"]
 WITHIN_1S = [{"conservation": {"within": "1s"}}]
@@ -94,6 +95,26 @@ class Results(DeliveryTest):
                                "--set", "checks=[no_duplication]", "--set", "crypto.signatures=modelled")
         self.assertLess(report["outcome"]["delivery"]["delivered"], report["outcome"]["delivery"]["sent"])
         self.assertEqual(report["work"]["messages"]["offered"], report["work"]["messages"]["completed"])
+
+
+class Options(DeliveryTest):
+    def test_a_minimum_wait_above_the_maximum_is_rejected(self):
+        scenario = {**pair(ONCE, 1, "1s", exactly_once={"least": "2s", "cap": "1s"}), "stop_at": "1s"}
+        result = self.expect(USAGE, self.conclave("run", self.write("scenario.yaml", json.dumps(scenario))))
+        self.assertIn("`least` is longer than the maximum wait `cap`", result.stderr)
+
+    def test_a_receiver_with_other_layers_is_rejected(self):
+        scenario = {**pair(ONCE, 1, "1s"), "stop_at": "1s"}
+        scenario["agents"][1]["stack"] = ["traffic"]
+        result = self.expect(USAGE, self.conclave("run", self.write("scenario.yaml", json.dumps(scenario))))
+        self.assertIn("cannot read messages sent through [exactly_once]", result.stderr)
+
+    def test_a_fan_in_of_flows_causes_no_retransmission(self):
+        scenario = pair(ONCE, 2, "2s", "100Mbps", "100kB", traffic={"burst": 10})
+        scenario["agents"][0]["count"] = 20
+        scenario["platform"]["star"]["hosts"] = 21
+        result = self.simulate(scenario, network={"model": "flow"})["outcome"]["delivery"]
+        self.assertEqual((400, 0), (result["delivered"], result["retransmissions"]))
 
 
 if __name__ == "__main__":

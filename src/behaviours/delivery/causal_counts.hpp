@@ -26,7 +26,9 @@ struct CausalCountsEditor : FieldEditor {
     value += by;
     changes++;
   }
-  bool enters(const Record& inside) override { return inside.type->name == "causal_envelope"; }
+  bool enters(const Record& inside) override {
+    return inside.type->name == "causal_envelope" || inside.type->name == "causal_compact_envelope";
+  }
 
  private:
   AgentId to_ = kNobody;

@@ -41,7 +41,14 @@ std::uint64_t shape_of(const CausalCounts& counts) {
 
 std::uint64_t CausalKnowledge::had(const CausalStream& stream) const {
   const std::size_t at = find(stream);
-  return at < sent_.size() ? had_[at] : count_of(sent_, life_of(std::get<2>(stream)));
+  return at < sent_.size() ? had_[at] : had_outside(stream);
+}
+
+/// The same for a stream that is not among the counts.
+std::uint64_t CausalKnowledge::had_outside(const CausalStream& stream) const {
+  const auto [to, receivers, from] = stream;
+  const auto known = receivers == 1 ? uncounted_.find(from) : uncounted_.end();
+  return std::max(life(from), known == uncounted_.end() ? 0 : known->second);
 }
 
 /// Its position; their number if it is not known.
@@ -64,7 +71,7 @@ std::size_t CausalKnowledge::place(const CausalStream& stream) {
 
 /// What is had of a stream of which nothing was known.
 std::uint64_t CausalKnowledge::at_first(const CausalCount& count) const {
-  return count.reaches(self_) ? count_of(sent_, life_of(count.from)) : kEverything;
+  return count.reaches(self_) ? had_outside(count.stream()) : kEverything;
 }
 
 void CausalKnowledge::send(const CausalStream& stream, std::uint64_t base) {
@@ -98,6 +105,12 @@ void CausalKnowledge::pass(const CausalStream& stream, std::uint64_t number) {
   const std::size_t at = place(stream);
   had_[at] = std::max(had_[at], number);
   sent_[at].count = std::max(sent_[at].count, number);
+}
+
+void CausalKnowledge::pass(const CausalStream& stream, std::uint64_t number, bool counted) {
+  if (counted || find(stream) < sent_.size()) return pass(stream, number);
+  std::uint64_t& had = uncounted_[std::get<2>(stream)];
+  had = std::max(had, number);
 }
 
 void CausalKnowledge::learn(const CausalCounts& counts, std::uint64_t shape) {

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <tuple>
 #include <vector>
@@ -71,6 +72,10 @@ class CausalKnowledge {
   CausalPlace judge(const CausalCounts& counts, std::uint64_t shape, const CausalStream& own) const;
   /// Everything up to that number has been handed over, or will never come.
   void pass(const CausalStream& stream, std::uint64_t number);
+  /// The same. Unless `counted`, the stream is one of unicasts to this agent and is not added to sent().
+  void pass(const CausalStream& stream, std::uint64_t number, bool counted);
+  /// When the latest known life of an agent began.
+  std::uint64_t life(AgentId id) const { return count_of(sent_, life_of(id)); }
   /// Learns what the sender of a message knew.
   void learn(const CausalCounts& counts, std::uint64_t shape);
   /// An agent has begun a life at that time; true if that is news.
@@ -80,6 +85,7 @@ class CausalKnowledge {
 
  private:
   static CausalStream life_of(AgentId id) { return {kNobody, 0, id}; }
+  std::uint64_t had_outside(const CausalStream& stream) const;
   std::size_t find(const CausalStream& stream) const;
   std::size_t place(const CausalStream& stream);
   void extend(const CausalCounts& counts);
@@ -89,6 +95,7 @@ class CausalKnowledge {
   CausalCounts sent_;
   std::vector<std::uint64_t>
       had_;  ///< by position in sent_; of streams that do not reach this agent more than any count
+  std::map<AgentId, std::uint64_t> uncounted_;  ///< what is had of unicast streams outside sent_, by sender
   std::uint64_t shape_ = shape_of({});
 };
 

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "protocols/delivery/causal_options.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
@@ -62,6 +63,7 @@ class Conversations final : public Layer {
   struct Options {
     std::vector<ConversationOrder> orders{ConversationOrder::strict};
     Duration again = std::chrono::seconds(1);
+    std::optional<CausalAlgorithm> algorithm;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -69,7 +71,9 @@ class Conversations final : public Layer {
                    "the order of conversations 0, 1, 2 and so on; the last entry applies to all further ones")
               .add("again", &Options::again,
                    "the option `again` of `causal` and `dag`. If not given, it is raised to two round trips",
-                   {.least = Duration(1)});
+                   {.least = Duration(1)})
+              .add("algorithm", &Options::algorithm,
+                   "the option `algorithm` of `causal`, with the same default; its `patience` is 4 times `again`");
       return table;
     }
   };
@@ -82,6 +86,10 @@ class Conversations final : public Layer {
         given.set("naks", Value::scalar("0"));
       else
         given.set("again", ParamType<Duration>::write(options.again));
+      if (kLayers[i] == "causal") {
+        given.set("patience", ParamType<Duration>::write(repeated(options.again, 4)));
+        if (options.algorithm) given.set("algorithm", ParamType<CausalAlgorithm>::write(*options.algorithm));
+      }
       lines_[i].layer = LayerCatalog::configure(kLayers[i], given, none).make(deployment);
       const auto listen = [this, i](std::uint64_t) {
         auto ear = std::make_unique<Ear>();
@@ -94,6 +102,7 @@ class Conversations final : public Layer {
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
+    if (!options.algorithm) options.algorithm = default_causal_algorithm(deployment);
   }
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/hash.hpp"
+#include "protocols/delivery/causal_messages.hpp"
 
 namespace conclave {
 
@@ -30,10 +31,17 @@ std::uint32_t conversation_of(const Record& message) {
 }
 
 bool is_ordered(const Record& message) {
-  static constexpr std::uint32_t kTags[] = {record_tag("sequenced_envelope"),    record_tag("causal_envelope"),
-                                            record_tag("dag_envelope"),          record_tag("ordered_envelope"),
-                                            record_tag("conversation_envelope"), record_tag("sequencer_request")};
+  static constexpr std::uint32_t kTags[] = {record_tag("sequenced_envelope"),     record_tag("causal_envelope"),
+                                            record_tag("dag_envelope"),           record_tag("ordered_envelope"),
+                                            record_tag("conversation_envelope"),  record_tag("sequencer_request"),
+                                            record_tag("causal_compact_envelope")};
   return std::find(std::begin(kTags), std::end(kTags), message.type->tag) != std::end(kTags);
+}
+
+bool needs_confirmation(const Record& message) {
+  const Record* inside = message.type->tag == record_tag("conversation_envelope") ? message.enclosed() : &message;
+  const auto* envelope = inside ? inside->as<CausalCompactEnvelope>() : nullptr;
+  return envelope && envelope->receivers == 1;
 }
 
 bool is_declaration(const Record& message) {

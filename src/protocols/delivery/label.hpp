@@ -61,6 +61,9 @@ std::uint32_t conversation_of(const Record& message);
 /// Whether a layer that keeps an order has wrapped the message.
 bool is_ordered(const Record& message);
 
+/// True if the ordering layer that wrapped the message must learn of its delivery without delay.
+bool needs_confirmation(const Record& message);
+
 /// Whether it says no more than what has become of others.
 bool is_declaration(const Record& message);
 

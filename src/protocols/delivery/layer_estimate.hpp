@@ -14,7 +14,8 @@ class LayerEstimate {
  public:
   explicit LayerEstimate(const Deployment& deployment)
       : path_(deployment.estimate.between(deployment.group.agents, everyone(deployment))),
-        message_{.bytes = path_.receivers.payload_bytes + kHeaderBytes, .signatures = 1} {}
+        message_{.bytes = path_.receivers.payload_bytes + kHeaderBytes, .signatures = 1},
+        burst_(burst_of(deployment)) {}
 
   const PathEstimate& path() const { return path_; }
   /// The size of a message with the largest payload of any workload.
@@ -26,11 +27,11 @@ class LayerEstimate {
   Duration round_trip_behind(std::uint64_t messages) const {
     return std::max(path_.broadcast(message_, messages), path_.fan_in(message_, messages)) + path_.reversed().message();
   }
-  /// A reply from an agent to which all others have just sent a message. The queue of a periodic workload must drain
+  /// A reply from an agent to which all others have just sent a burst. The queue of a periodic workload must drain
   /// within one period, which bounds this figure if the agents do not in fact share a receiver.
   Duration round_trip_after_fan_in() const {
     const AgentsEstimate& all = path_.receivers;
-    const Duration queued = round_trip_behind(std::max(all.count, 2u) - 1);
+    const Duration queued = round_trip_behind((std::max(all.count, 2u) - 1) * burst_);
     const bool periodic = all.requests > all.count;
     return periodic ? std::min(queued, round_trip_behind(1) + all.every) : queued;
   }
@@ -38,8 +39,17 @@ class LayerEstimate {
  private:
   static constexpr std::uint64_t kHeaderBytes = 128;
 
+  /// The messages that one request causes at once. Flows share a link, so none of them arrives before the others.
+  static std::uint64_t burst_of(const Deployment& deployment) {
+    const Value* traffic = deployment.estimate.options(deployment.group.name, "traffic");
+    const Value* burst = traffic ? traffic->find("burst") : nullptr;
+    Diagnostics none;
+    return burst ? std::max(ParamType<std::uint32_t>::read(*burst, none).value_or(1), 1u) : 1;
+  }
+
   PathEstimate path_;
   MessageEstimate message_;
+  std::uint64_t burst_;
 };
 
 /// Derives an ordering layer's `again`: the interval of its declarations and queries.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/delivery/label.hpp"
 #include "protocols/delivery/reliable_layer.hpp"
 #include "words/delivery/events.hpp"
 
@@ -16,7 +17,7 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
   if (ack.receiver < *stream.receiver) return;  // the receiver has lost this state since
   stream.granted = std::clamp(ack.credit, 1u, options_.window);
   stream.heard = view.now;
-  stream.probe = 0;
+  const std::uint64_t probe = std::exchange(stream.probe, 0);
   stream.unanswered = 0;
   Pending* pending = stream.pending.contains(ack.sequence) ? &stream.pending[ack.sequence] : nullptr;
   if (pending && !pending->body) pending = nullptr;
@@ -44,6 +45,7 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
   release(view, from, stream, out);
   const bool full = stream.untried < stream.pending.next() || stream.suspended > 0;
   if (sent && (held || full)) hurry(view, from, stream, *sent, out);
+  if (probe != 0) end_silence(view, from, stream, probe, out);
 }
 
 /// When the acknowledged attempt left. The first attempt is remembered because only its late acknowledgement reveals a
@@ -100,7 +102,7 @@ void ReliableLayer::on_refused(const View& view, AgentId from, Outgoing& stream,
 void ReliableLayer::arrived(AgentId from, Outgoing& stream, Pending& pending) {
   enter(stream, pending, Stage::waiting);
   stream.open--;
-  end(from, pending, TokenState::delivered, options_.confirm);
+  end(from, pending, TokenState::delivered, options_.confirm || needs_confirmation(*pending.body));
 }
 
 void ReliableLayer::give_up(AgentId to, Outgoing& stream, std::uint64_t sequence, TokenState state,

@@ -57,6 +57,9 @@ namespace conclave {
 
 class ReliableLayer : public Layer {
  public:
+  static void check(const ReliableOptions& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
+    check_reliable_options(options, written, diagnostics);
+  }
   static void derive(ReliableOptions& options, const Deployment& deployment, Derivation& derivation) {
     derive_reliable_options(options, deployment, derivation);
   }
@@ -161,7 +164,7 @@ class ReliableLayer : public Layer {
   void submit(const View& view, const Send& send, Outbox& out);
   Outgoing& outgoing_to(AgentId to);
   std::optional<CopyKey> accept(const View& view, AgentId to, const RecordPtr& body, std::uint64_t bytes, Outbox& out);
-  Duration patience_with(const Outgoing& stream) const;
+  Duration patience_with(const Outgoing& stream, const Record& body) const;
   void note_attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
   std::shared_ptr<const DeliveryEnvelope> envelope(const CopyKey& key, std::uint32_t attempt,
                                                    const RecordPtr& body) const;
@@ -182,6 +185,7 @@ class ReliableLayer : public Layer {
   static bool may_probe(Outgoing& stream, std::uint64_t sequence);
   void suspend(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
   void resume_suspended(const View& view, AgentId to, Outgoing& stream, Outbox& out);
+  void end_silence(const View& view, AgentId to, Outgoing& stream, std::uint64_t probe, Outbox& out);
   void hurry(const View& view, AgentId to, Outgoing& stream, Time answered, Outbox& out);
   void retransmit(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out);
 

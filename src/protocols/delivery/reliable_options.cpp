@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roster.hpp"
+#include "core/units.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 
 namespace conclave {
@@ -59,6 +60,17 @@ void derive_window_bytes(ReliableOptions& options, const LayerEstimate& estimate
 }
 
 }  // namespace
+
+void check_reliable_options(const ReliableOptions& options, const Value& written, Diagnostics& diagnostics) {
+  // Derived options count as given, but have no position in the scenario.
+  const auto place = [&](std::string_view option) {
+    const Value* value = written.is_map() ? written.find(option) : nullptr;
+    return value ? value->at : Location();
+  };
+  if (options.least > options.cap && place("least") != Location() && place("cap") != Location())
+    diagnostics.error(place("least"), "the minimum wait `least` is longer than the maximum wait `cap`",
+                      "expected at most " + text(options.cap));
+}
 
 void derive_reliable_options(ReliableOptions& options, const Deployment& deployment, Derivation& derivation) {
   const LayerEstimate estimate(deployment);

@@ -50,7 +50,7 @@ Params<Options> reliable_params() {
            "first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
       .add("timeout", &Options::timeout,
            "wait for an acknowledgement before the first retransmission. If not given, it is raised to twice the round "
-           "trip to an agent that has just received a workload message from all others",
+           "trip to an agent that has just received the messages of one request from all others",
            {.least = Duration(1)})
       .add("least", &Options::least,
            "minimum of the adaptive timer. If neither this nor `timer` is given, it is raised to 200 ms, or to twice "
@@ -92,6 +92,9 @@ Params<Options> reliable_params() {
            {.most = kMessagesMax})
       .add("confirm", &Options::confirm, "notify the sender of each delivery, not only of messages that are given up");
 }
+
+/// Rejects given options that contradict each other.
+void check_reliable_options(const ReliableOptions& options, const Value& written, Diagnostics& diagnostics);
 
 /// Applies the rules in the descriptions above, and warns about given values that cannot work.
 void derive_reliable_options(ReliableOptions& options, const Deployment& deployment, Derivation& derivation);

@@ -24,6 +24,8 @@ constexpr std::uint64_t kProbeBytes = 8192;
 constexpr std::uint32_t kUnansweredMax = 32;
 /// A send buffer shorter than this fraction of the timeout does not defer a retransmission.
 constexpr std::int64_t kBacklogPart = 8;
+/// A probe with more than this left to wait is retransmitted as soon as its receiver answers another message.
+constexpr Duration kLongBackoff = std::chrono::milliseconds(500);
 /// Fast retransmission tolerates at least this much reordering.
 constexpr Duration kReorderingLeast = std::chrono::milliseconds(1);
 
@@ -142,6 +144,17 @@ void ReliableLayer::resume_suspended(const View& view, AgentId to, Outgoing& str
       start_timeout(to, stream, next, view.now);
     }
   }
+}
+
+/// The receiver answers again. A probe whose backoff has grown long does not wait for the rest of it.
+void ReliableLayer::end_silence(const View& view, AgentId to, Outgoing& stream, std::uint64_t probe, Outbox& out) {
+  if (!stream.pending.contains(probe)) return;
+  Pending& pending = stream.pending[probe];
+  if (!pending.body || pending.stage != Stage::flying || stream.acknowledged <= pending.transmission) return;
+  const bool spent = pending.attempts - pending.answered >= options_.attempts || !budget_left();
+  if (spent || pending.due - view.now <= std::max(kLongBackoff, 2 * timeout_of(stream))) return;
+  pending.backoff = {};
+  retransmit(view, to, stream, probe, out);
 }
 
 /// Fast retransmission (RFC 8985), used while other messages wait for their turn or for room in the window. A message

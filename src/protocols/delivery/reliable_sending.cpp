@@ -60,14 +60,14 @@ std::optional<ReliableLayer::CopyKey> ReliableLayer::accept(const View& view, Ag
     if (stream.suspended > 0 && stream.probe != 0) send_untried(view, to, stream, 1, out);
     return {};
   }
-  return CopyKey{sequence, stream.floor, patience_with(stream)};
+  return CopyKey{sequence, stream.floor, patience_with(stream, *body)};
 }
 
 /// How long the receiver may delay its acknowledgement of the next message: not at all if the window is half full.
-Duration ReliableLayer::patience_with(const Outgoing& stream) const {
+Duration ReliableLayer::patience_with(const Outgoing& stream, const Record& body) const {
   const bool half_full =
       2 * (stream.flying + 1) >= stream.granted || 2 * stream.flying_bytes >= options_.window_bytes.bytes;
-  return half_full ? Duration::zero() : patience_;
+  return half_full || needs_confirmation(body) ? Duration::zero() : patience_;
 }
 
 /// Records a transmission that is queued now, and starts its timer from the time at which it will have left.
@@ -99,7 +99,7 @@ std::shared_ptr<const DeliveryEnvelope> ReliableLayer::envelope(const CopyKey& k
 
 void ReliableLayer::attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out) {
   const Pending& pending = stream.pending[sequence];
-  const Duration patience = pending.attempts == 0 ? patience_with(stream) : Duration::zero();
+  const Duration patience = pending.attempts == 0 ? patience_with(stream, *pending.body) : Duration::zero();
   note_attempt(view, to, stream, sequence);
   out.send(to, envelope({sequence, stream.floor, patience}, pending.attempts, pending.body));
 }

@@ -14,8 +14,9 @@
 //
 // What is promised, while the sequencer lives and is honest: total order and no duplicates; that includes first in,
 // first out if what is outside keeps requests in order (`fifo`). Nothing may get lost: use it inside of `exactly_once`.
-// A sequencer that comes back without its memory begins a new epoch. Not promised: anything when the sequencer is down
-// or lies. That somebody takes over needs agreement on who, and on what was ordered before, which is consensus:
+// A sequencer that comes back without its memory begins a new epoch (sequencer_recovery.hpp). Not promised: anything
+// when the sequencer is down or lies, and the messages that it was passing on when it lost its memory.
+// That somebody takes over needs agreement on who, and on what was ordered before, which is consensus:
 // `atomic_broadcast` where members crash, `pbft` where they lie.
 
 #include <fmt/core.h>
@@ -33,6 +34,7 @@
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
+#include "protocols/delivery/sequencer_recovery.hpp"
 #include "protocols/delivery/turns.hpp"
 
 namespace conclave {
@@ -99,8 +101,8 @@ class Sequencer final : public Layer {
               .add("buffer", &Options::buffer, "maximum number of out-of-order messages that a receiver buffers",
                    {.least = 1, .most = 1u << 20})
               .add("again", &Options::again,
-                   "wait before an undelivered notice of a given-up message is repeated. If not given, it is raised to "
-                   "two round trips",
+                   "wait before an undelivered notice of a given-up message is repeated, and longest wait of a "
+                   "sequencer without state for the members' answers. If not given, it is raised to two round trips",
                    {.least = Duration(1)});
       return table;
     }
@@ -109,6 +111,7 @@ class Sequencer final : public Layer {
       : options_(options),
         sequencer_(deployment.group.agents[options.rank]),
         group_(deployment.group.agents),
+        polling_(deployment.instance > 0 && deployment.self == sequencer_ && group_.count > 1),
         declarations_(options.again),
         high_water_("held in total order", options.buffer) {}
 
@@ -129,6 +132,10 @@ class Sequencer final : public Layer {
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (std::holds_alternative<Start>(input))
       declarations_.begin(epoch_ = number_ = static_cast<std::uint64_t>(nanoseconds(view.now)));
+    if (polling_ && (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input))) {
+      out.broadcast(group_, share(SequencerRestarted{.epoch = epoch_}));
+      out.set_timer_after_send(timer(kPoll), options_.again);
+    }
     if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
       declarations_.restart(timer(kDeclare), out);
       if (!untold_.empty()) out.set_timer(timer(kTell), options_.again);
@@ -140,6 +147,9 @@ class Sequencer final : public Layer {
     const auto* request = body.as<SequencerRequest>();
     if (request && request->body && view.self == sequencer_ && group_.contains(message->from)) {
       order(view, {message->from, request->number}, request->to, request->body, out);
+    } else if (const auto* answer = body.as<SequencerDelivered>(); answer && group_.contains(message->from)) {
+      if (answer->epoch == epoch_) former_.add(message->from, *answer);
+      if (former_.answers() + 1 == group_.count) end_poll(view, out);
     } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body) {
       forward(view, Message{message->from, bulk->body}, out);
     } else if (message->from == sequencer_ && !request) {
@@ -168,13 +178,14 @@ class Sequencer final : public Layer {
     out.send(sequencer_, share(std::move(request)));
   }
 
-  void on_timer(const View&, TimerKey key, Outbox& out) override {
+  void on_timer(const View& view, TimerKey key, Outbox& out) override {
+    if (key.name == kPoll) return end_poll(view, out);
     if (key.name == kDeclare) return declarations_.say_again(out);
     for (auto& [author, receipt] : std::exchange(untold_, {})) out.send(author, std::move(receipt));
   }
 
  private:
-  enum Timer : std::uint32_t { kDeclare, kTell };
+  enum Timer : std::uint32_t { kDeclare, kTell, kPoll };
   /// Who wrote a message, and how it knows it.
   using Name = std::pair<AgentId, std::uint64_t>;
   struct Held {
@@ -183,11 +194,42 @@ class Sequencer final : public Layer {
     std::uint64_t ticket = 0;  ///< 0 if it did not have to wait
   };
 
+  struct Postponed {
+    Name name;
+    Addressees to;
+    RecordPtr body;
+    std::uint64_t ticket = 0;  ///< 0 for the sequencer's own
+  };
+
   // At the sequencer.
+
+  void end_poll(const View& view, Outbox& out) {
+    polling_ = false;
+    for (const Postponed& request : std::exchange(postponed_, {})) {
+      if (request.ticket > 0) turns_.had(view.self, request.ticket, out);
+      order(view, request.name, request.to, request.body, out);
+    }
+  }
+
+  /// A request of which some members have a copy keeps its former place, so the others cannot get it any more.
+  void settle_former(const Name& name, const Addressees& to, const RecordPtr& body, const std::set<AgentId>& have,
+                     Outbox& out) const {
+    to.each(name.first, [&](AgentId receiver) {
+      const bool delivered = have.contains(receiver);
+      if (receiver == sequencer_ || (delivered && !turns_.confirmed())) return;
+      out.send(name.first, share(SequencerReceipt{.number = name.second,
+                                                  .to = receiver,
+                                                  .state = delivered ? "delivered" : "dead_lettered",
+                                                  .attempts = 1,
+                                                  .body = turns_.confirmed() ? nullptr : body}));
+    });
+  }
 
   /// Gives a message the next number of each of its receivers.
   void order(const View& view, const Name& name, const Addressees& to, const RecordPtr& body, Outbox& out) {
     const AgentId author = name.first;
+    if (polling_) return postponed_.push_back({name, to, body, author == view.self ? 0 : turns_.wait(view.self, out)});
+    if (const auto* have = former_.receivers({author, name.second})) return settle_former(name, to, body, *have, out);
     position_++;
     copies_.clear();
     bool for_itself = false;
@@ -243,17 +285,21 @@ class Sequencer final : public Layer {
       return tell(view, receipt->number, receipt->to, *receipt, receipt->body, out);
     const auto* envelope = body->as<OrderedEnvelope>();
     const auto* gone = body->as<SequencedSkip>();
-    if ((!envelope || !envelope->body) && !gone) return out.emit(refusal(sequencer_, *body, kNoSuchLayer));
-    const std::uint64_t epoch = envelope ? envelope->epoch : gone->epoch;
+    const auto* restarted = body->as<SequencerRestarted>();
+    if ((!envelope || !envelope->body) && !gone && !restarted)
+      return out.emit(refusal(sequencer_, *body, kNoSuchLayer));
+    const std::uint64_t epoch = envelope ? envelope->epoch : gone ? gone->epoch : restarted->epoch;
     if (!started_ || epoch > order_epoch_) {
       started_ = true;
       order_epoch_ = epoch;
       expected_ = 1;
       held_.clear();
       gone_ = {};
+      recent_.begin_epoch();
     }
     if (epoch < order_epoch_)
       return out.emit(violation("stale_epoch", sequencer_, order_epoch_, epoch, conversation_of(*body)));
+    if (restarted) return out.send(sequencer_, share(recent_.answer(epoch)));
     if (gone) {
       gone_.add(gone->first, gone->below);
     } else if (!hold(view, std::static_pointer_cast<const OrderedEnvelope>(body), out)) {
@@ -297,6 +343,7 @@ class Sequencer final : public Layer {
       expected_++;
       if (view.now > next.since) drained.count++, drained.waited += view.now - next.since;
       if (next.ticket > 0) turns_.had(view.self, next.ticket, out);
+      if (!recent_.deliver({next.envelope->author, next.envelope->number})) continue;
       forward(view, Message{next.envelope->author, next.envelope->body}, out);
     }
     if (drained.count == 0) return;
@@ -352,6 +399,7 @@ class Sequencer final : public Layer {
     const auto* notice = message.body->as<DeliveryNotice>();
     if (!notice) return forward(view, message, out);
     if (declarations_.hear(*notice, timer(kDeclare), out)) return;
+    if (notice->body->as<SequencerRestarted>() || notice->body->as<SequencerDelivered>()) return;
     if (const auto* request = notice->body->as<SequencerRequest>()) {
       on_request_notice(view, *notice, *request, out);
     } else if (const auto* envelope = notice->body->as<OrderedEnvelope>()) {
@@ -375,6 +423,9 @@ class Sequencer final : public Layer {
   std::uint64_t epoch_ = 0;
   Turns turns_;
   // Of the sequencer.
+  bool polling_;  ///< it has lost its memory, and waits for the members' answers
+  FormerDeliveries former_;
+  std::vector<Postponed> postponed_;  ///< until then
   std::uint64_t position_ = 0;
   std::map<AgentId, std::uint64_t> counts_;
   Declarations declarations_;
@@ -386,6 +437,7 @@ class Sequencer final : public Layer {
   std::uint64_t expected_ = 1;
   std::map<std::uint64_t, Held> held_;
   GoneNumbers gone_;
+  RecentDeliveries recent_;
   HighWater high_water_;
   // Of an author.
   std::uint64_t number_ = 0;  ///< of its last message; those of a life begin after the time of its start

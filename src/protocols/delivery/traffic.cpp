@@ -197,7 +197,7 @@ class Traffic final : public Protocol {
     while (!asked_.empty() && asked_.front().at <= view.now) {
       const Asked asked = std::move(asked_.front());
       asked_.pop_front();
-      named_ -= named_ > 0;
+      named_ > 0 ? named_-- : overtaken_++;
       const std::uint32_t copies = asked.to.count(view.self);
       asked.to.each(view.self, [&](AgentId to, std::uint32_t rank) {
         if (asked.token == 0) return;  // it has none for each copy
@@ -212,6 +212,7 @@ class Traffic final : public Protocol {
 
   void on_state(const DeliveryState& state, Outbox& out) {
     if (questions_.empty()) {
+      if (overtaken_ > 0) return void(overtaken_--);
       if (named_ < asked_.size()) asked_[named_++].token = state.state == "unknown" ? 0 : state.token;
       return;
     }
@@ -282,6 +283,7 @@ class Traffic final : public Protocol {
   std::vector<MessageName> recent_;                          ///< of its own
   std::deque<Asked> asked_;                                  ///< to be asked for, in that order
   std::size_t named_ = 0;                                    ///< those at the front of which the token is known
+  std::size_t overtaken_ = 0;                                ///< due before a layer had sent them and named the token
   std::deque<std::pair<std::uint64_t, AgentId>> questions_;  ///< that wait for an answer
 };
 

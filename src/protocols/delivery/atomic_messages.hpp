@@ -1,0 +1,130 @@
+// The messages of `atomic_broadcast`, apart from those of its Raft replica. An index is a position in the Raft log.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <memory>
+#include <string_view>
+#include <vector>
+
+#include "core/digest.hpp"
+#include "core/record.hpp"
+#include "core/time.hpp"
+#include "words/delivery/events.hpp"
+
+namespace conclave::atomic {
+
+struct BundleName {
+  AgentId author = kNobody;
+  std::uint64_t number = 0;
+  static void fields(auto& self, auto& field) {
+    field("author", self.author);
+    field("number", self.number);
+  }
+  auto operator<=>(const BundleName&) const = default;
+};
+
+struct BundledMessage {
+  Addressees to;
+  RecordPtr body;
+  static void fields(auto& self, auto& field) {
+    field("to", self.to);
+    field("body", self.body);
+  }
+};
+
+/// Messages of one author that have one place in the order.
+struct Bundle : RecordOf<Bundle> {
+  static constexpr std::string_view kName = "bundle";
+  AgentId author = kNobody;
+  std::uint64_t number = 0;  ///< increases with each bundle of the author, also across restarts
+  std::vector<BundledMessage> messages;
+  static void fields(auto& self, auto& field) {
+    field("author", self.author);
+    field("number", self.number);
+    field("messages", self.messages);
+  }
+  BundleName name() const { return {author, number}; }
+};
+using BundlePtr = std::shared_ptr<const Bundle>;
+
+struct OrderedBundle {
+  std::uint64_t index = 0;
+  Digest result;  ///< the replica's state after this entry
+  BundlePtr bundle;
+  static void fields(auto& self, auto& field) {
+    field("index", self.index);
+    field("result", self.result);
+    field("bundle", self.bundle);
+  }
+};
+
+/// Requests bundles that are not committed yet.
+struct BundleRequest : RecordOf<BundleRequest> {
+  static constexpr std::string_view kName = "bundle_request";
+  std::vector<BundleName> names;
+  static void fields(auto& self, auto& field) { field("names", self.names); }
+};
+
+/// Requests the bundles that follow an index.
+struct HistoryRequest : RecordOf<HistoryRequest> {
+  static constexpr std::string_view kName = "bundle_history_request";
+  std::uint64_t after = 0;
+  static void fields(auto& self, auto& field) { field("after", self.after); }
+};
+
+/// All bundles with an index in (after, through]. `after` exceeds the requested one if the sender has no older bundles.
+struct History : RecordOf<History> {
+  static constexpr std::string_view kName = "bundle_history";
+  std::uint64_t after = 0;
+  std::uint64_t through = 0;
+  bool more = false;  ///< the sender has delivered further bundles
+  std::vector<OrderedBundle> bundles;
+  static void fields(auto& self, auto& field) {
+    field("after", self.after);
+    field("through", self.through);
+    field("more", self.more);
+    field("bundles", self.bundles);
+  }
+};
+
+/// A member has delivered all bundles with an index in (skipped, delivered]. It will deliver no earlier one.
+struct Position {
+  std::uint64_t skipped = 0;
+  std::uint64_t delivered = 0;
+  static void fields(auto& self, auto& field) {
+    field("skipped", self.skipped);
+    field("delivered", self.delivered);
+  }
+};
+
+struct Progress : RecordOf<Progress> {
+  static constexpr std::string_view kName = "bundle_progress";
+  Position position;
+  static void fields(auto& self, auto& field) { field("position", self.position); }
+};
+
+/// The sender has lost its state.
+struct Rejoin : RecordOf<Rejoin> {
+  static constexpr std::string_view kName = "atomic_rejoin";
+  Duration sent{};  ///< since the start of the run; the answer repeats it
+  static void fields(auto& self, auto& field) { field("sent", self.sent); }
+};
+
+struct RejoinAnswer : RecordOf<RejoinAnswer> {
+  static constexpr std::string_view kName = "atomic_rejoin_answer";
+  Duration sent{};
+  bool voter = false;  ///< false if the sender is rejoining too
+  std::uint64_t term = 0;
+  Position position;            ///< the last that the receiver reported
+  std::uint64_t delivered = 0;  ///< by the sender
+  static void fields(auto& self, auto& field) {
+    field("sent", self.sent);
+    field("voter", self.voter);
+    field("term", self.term);
+    field("position", self.position);
+    field("delivered", self.delivered);
+  }
+};
+
+}  // namespace conclave::atomic
