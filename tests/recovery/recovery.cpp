@@ -173,7 +173,10 @@ class RecoveryTest {
     std::string problem = failed_check(variant, seen);
     if (problem.empty()) problem = missing_work(seen);
     if (problem.empty()) problem = absent_agent(seen);
-    if (drops_one && seen.dropped != 1) problem = fmt::format("the fault dropped {} messages, not 1", seen.dropped);
+    // Bulk transfers are among the deliveries, but loss rules neither drop nor count them.
+    const bool excused = seen.dropped == 0 && !annotation(file_, "# transfers data:").empty();
+    if (drops_one && seen.dropped != 1 && !excused)
+      problem = fmt::format("the fault dropped {} messages, not 1", seen.dropped);
     executions_++;
     if (!problem.empty() && failures_++ < kFailuresShown)
       fmt::print("{}\n    conclave run {} --set '{}'\n", problem, file_, change);
