@@ -1,5 +1,5 @@
-# The final polls skip the first message of each log.
+# A reader skips the message after those that it has read.
 set(source src/protocols/maelstrom/workloads/kafka.cpp)
-replace([[positions_[key] = 0;]] [[positions_[key] = 1;]])
+replace([[offset + 1 : offset]] [[offset + 2 : offset]])
 set(scenario tests/mutants/maelstrom/program_kafka.yaml)
 set(checker logs)
