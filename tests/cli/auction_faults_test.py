@@ -133,9 +133,10 @@ class Verdicts(AuctionTest):
 
     def test_trust_sees_through_layers(self):
         loss = "{ link: loss, probability: 20% }"
+        underpay = "{ behaviour: fake_second_price, agents: auctioneer }"
         cheat = '{ behaviour: selective_deadline, agents: auctioneer, victims: ["bidder[1]"] }'
         for layers in ("exactly_once,", "exactly_once, fifo,", "exactly_once, causal, witness,"):
-            for faults, code in ((loss, OK), (cheat, CHECK_FAILED), ("{ behaviour: fake_second_price, agents: auctioneer }", CHECK_FAILED)):
+            for faults, code in ((loss, OK), (cheat, CHECK_FAILED), (underpay, CHECK_FAILED)):
                 with self.subTest(layers=layers, faults=faults):
                     text = auction("mechanism: second_price", faults, "requests: 30, every: 50ms", layers=layers,
                                    checks="auction_trust", bidder="capacity: 9")
@@ -143,7 +144,8 @@ class Verdicts(AuctionTest):
 
     def test_dominance_says_when_it_bisects(self):
         for options, bisects in (("{}", True), ("{ exhaustive: true }", False)):
-            text = auction("mechanism: vcg, lot: 2", workload="requests: 1", bidders=101, checks=f"{{ auction_dominance: {options} }}")
+            text = auction("mechanism: vcg, lot: 2", workload="requests: 1", bidders=101,
+                           checks=f"{{ auction_dominance: {options} }}")
             self.assertEqual(bisects, "were not tried" in str(self.simulate(text)["checks"]))
 
 
@@ -151,7 +153,8 @@ class Bundles(AuctionTest):
     def test_an_agent_that_returns_leaves_the_others_their_tasks(self):
         for neighbours in ("all", "ring"):
             for fault in ("behaviour: pause, from: 15ms, until: 20s", "behaviour: crash_recover, at: 0s, until: 20s",
-                          "behaviour: crash_recover, at: 15ms, until: 20s", "behaviour: crash_recover, at: 5s, until: 6s, state: lost"):
+                          "behaviour: crash_recover, at: 15ms, until: 20s",
+                          "behaviour: crash_recover, at: 5s, until: 6s, state: lost"):
                 with self.subTest(neighbours=neighbours, fault=fault):
                     report = self.simulate(robots(f"neighbours: {neighbours}", f'{{ {fault}, agents: "robot[1]" }}'))
                     self.assert_work(report, 12, 12, kind="bundle_tasks")
@@ -163,6 +166,11 @@ class Bundles(AuctionTest):
             with self.subTest(last):
                 self.simulate(robots("", partition), CHECK_FAILED)
                 self.assert_work(self.simulate(robots("quorum: true", partition)), 12, 12, kind="bundle_tasks")
+
+    def test_an_agent_that_returns_respects_holders_that_it_cannot_reach(self):
+        partitions = ('{ link: partition, between: ["robot[0]", "robot[1..5]"], until: 5s }, '
+                      '{ link: partition, between: ["robot[0..2]", "robot[3..5]"], from: 3s, until: 50s }')
+        self.assert_work(self.simulate(robots("quorum: true", partitions)), 12, 12, kind="bundle_tasks")
 
     def test_retransmitted_tables_do_not_prolong_the_agreement(self):
         def messages(faults):

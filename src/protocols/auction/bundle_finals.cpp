@@ -12,8 +12,15 @@ void BundleFinals::add(AgentId self, AgentId from, const std::vector<AgentId>& w
   agreed_.insert(from);
   for (std::size_t task = 0; task < holders_.size(); task++) {
     if (winners[task] == from || (distant(winners[task]) && holders_[task] == kNobody)) holders_[task] = winners[task];
+    if (winners[task] != kNobody && winners[task] != self) reported_.emplace(task, winners[task]);
     if (distant(beliefs.winners[task])) beliefs.clear(task);
   }
+  apply(beliefs);
+}
+
+void BundleFinals::accept_reports(const std::set<AgentId>& heard, BundleBeliefs& beliefs) {
+  for (const auto& [task, holder] : reported_)
+    if (holders_[task] == kNobody && !heard.contains(holder) && !has_agreed(holder)) holders_[task] = holder;
   apply(beliefs);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "protocols/auction/bundle_consensus.hpp"
@@ -19,11 +20,14 @@ class BundleFinals {
   /// only for its sender and for agents that are further away. Requires one winner for each task.
   void add(AgentId self, AgentId from, const std::vector<AgentId>& winners, const std::vector<AgentId>& neighbours,
            BundleBeliefs& beliefs);
+  /// For neighbours that stay silent, the final tables of the others count as well.
+  void accept_reports(const std::set<AgentId>& heard, BundleBeliefs& beliefs);
   /// Makes the beliefs consistent with all recorded tables.
   void apply(BundleBeliefs& beliefs) const;
 
  private:
   std::set<AgentId> agreed_;
+  std::set<std::pair<std::size_t, AgentId>> reported_;  ///< tasks and their holders, according to other neighbours
   std::vector<AgentId> holders_;  ///< by task; kNobody if it is still open
 };
 

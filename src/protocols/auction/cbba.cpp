@@ -313,6 +313,10 @@ class Cbba final : public Protocol {
 
   void next_round(const View& view, Outbox& out) {
     if (agreed_) return;
+    if (rejoined_ && round_ - joined_in_ >= kSilentRoundsMost) {
+      finals_.accept_reports(heard_from_, beliefs_);
+      give_up_lost(view.self);
+    }
     build(view.self);
     if (beliefs_.bids != last_bids_ || beliefs_.winners != last_winners_) {
       changed_in_ = round_;

@@ -1,5 +1,6 @@
 """Auctions with an auctioneer: every task is done, and without faults every bid counts."""
 
+import math
 from typing import Iterator
 
 from draft import Case, Draft, Json, duration, expect
@@ -59,12 +60,15 @@ def generate(draft: Draft) -> Case:
     add_faults(draft, FaultModel("bidder", n, max(2, n // 10), BYZANTINE, lost_state=True), busy_for)
     if burst:
         draft.features.add("burst")
+    unanswered_calls = 0
     # A request to an auctioneer that is down is lost, so it goes down between two requests and is back for the next.
     if not burst and draft.random.random() < 0.3:
         interrupt_auctioneer(draft, every)
     elif draft.random.random() < 0.2:
         start, end = period(draft, busy_for)
         draft.faults.append({"link": "partition", "between": ["auctioneer", "bidder"], "from": start, "until": end})
+        # Each task is called for again with exponential backoff from 1 s, and a layer delivers those calls afterwards.
+        unanswered_calls = AUCTIONS * lot * math.ceil(math.log2(draft.longest_fault + 1))
 
     def oracle(outcome: Json) -> Iterator[str]:
         result = outcome["auction"]
@@ -78,4 +82,5 @@ def generate(draft: Draft) -> Case:
     stop_at = AUCTIONS * apart + 300
     work = AUCTIONS * lot * (rounds * n * 1500 + 2 * data)
     probes = stop_at * 500 if layers else 0
-    return draft.finish(f"{' '.join([*layers, mechanism])}, {n} bidders", stop_at, checks, oracle, 4 * work + probes)
+    return draft.finish(f"{' '.join([*layers, mechanism])}, {n} bidders", stop_at, checks, oracle,
+                        4 * work + probes + unanswered_calls * n * 1500)
