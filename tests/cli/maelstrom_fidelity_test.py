@@ -97,7 +97,9 @@ class Messages(FidelityTest):
         self.assertIn('"forwarded_message"', self.result("trace.jsonl"))
 
     def test_null_is_an_empty_list(self):
-        self.assertIn("lost", self.detail(self.report("broadcast", "deaf", code=CHECK_FAILED), "set_full"))
+        report = self.report("broadcast", "deaf", code=CHECK_FAILED)
+        self.assertIn("lost", self.detail(report, "set_full"))
+        self.assertEqual(report["outcome"]["maelstrom"]["ok"], report["outcome"]["maelstrom"]["operations"])
 
     def test_wide_integers_pass_through_clients_and_services(self):
         self.report("unique-ids", "wide")
