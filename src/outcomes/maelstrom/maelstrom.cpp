@@ -47,8 +47,7 @@ class MaelstromOutcome final : public Outcome {
                                {"messages_per_operation", per_operation(messages_)}};
     if (const std::vector<Duration> latencies = sets_.stable_latencies(); !latencies.empty()) {
       const auto at = [&](std::size_t percent) { return nanoseconds(SetHistory::percentile(latencies, percent)); };
-      all["stable_latency_ns"] = {
-          {"min", at(0)}, {"p50", at(50)}, {"p95", at(95)}, {"p99", at(99)}, {"max", at(100)}};
+      all["stable_latency_ns"] = {{"min", at(0)}, {"p50", at(50)}, {"p95", at(95)}, {"p99", at(99)}, {"max", at(100)}};
     }
     return all;
   }
