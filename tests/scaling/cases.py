@@ -226,11 +226,11 @@ add_fault("auction/selective_deadline", "auction/second_price",
 
 # Hierarchies
 
-def hierarchy(data: str) -> Callable[[int, int], dict]:
+def hierarchy(data: str, **options: object) -> Callable[[int, int], dict]:
     checks = ["tree", {"completion": {"within": "30s"}}, "assignment_certificate", "capacity", "prediction", "reorganisations",
               "role_holder", "supervision"]
     return lambda size, length: world(
-        [group("member", size, "hierarchy_member", hierarchy_member={"span": 5}),
+        [group("member", size, "hierarchy_member", hierarchy_member={"span": 5, **options}),
          group("owner", 1, "job_owner", workload=workload(2 * length, 3000),
                job_owner={"job": {"tasks": 6 * size, "layers": 3, "work": "100Mf", "spread": "50%", "bytes": data}})],
         6000 * length + 2000, checks)
@@ -238,6 +238,8 @@ def hierarchy(data: str) -> Callable[[int, int], dict]:
 
 CASES["hierarchy/tree"] = Case(hierarchy("1kB"), (75, 300), (20, 2))
 CASES["hierarchy/data"] = Case(hierarchy("100kB"), (75, 300), (20, 2))
+for each in ("earliest_finish", "heft", "least_loaded"):
+    CASES[f"hierarchy/{each}"] = Case(hierarchy("1kB", scheduler=each), (75, 300), (20, 2))
 add_behaviours("hierarchy", "hierarchy/tree", "member", {name: {} for name in (
     "claim_and_idle", "impersonate", "misreport", "over_claim", "report_twice", "stall")})
 for each in ("delegate_in_cycles", "favour", "flip_flop", "hoard"):  # these need managers, which a tenth may not include
