@@ -68,7 +68,7 @@ std::vector<Row> delivery_rows() {
       broadcast("causal, ", 10, 2000, 4),
       broadcast("causal, ", kAgents, 50, 4),
       broadcast("sequencer, ", 10, 2000, 3),
-      broadcast("atomic_broadcast, ", 10, 2000, 25),  // n^2 copies, and agreement
+      broadcast("atomic_broadcast, ", 10, 2000, 25),
   };
 }
 

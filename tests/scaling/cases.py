@@ -29,6 +29,7 @@ CASES: dict[str, Case] = {}
 
 # Growth that the problem itself causes, by case and dimension. docs/performance.md states each of these limits.
 INHERENT: dict[tuple[str, str], str] = {
+    ("delivery/causal_matrix", "size"): "Up to 32 agents, the header of a unicast has an entry for each pair.",
     ("engine/flow", "size"): "SimGrid visits the other flows whenever one ends.",
     **{(f"auction/{name}", "length"): "CBBA has no workload: a longer run has more tasks, and every message lists them all."
        for name in ("cbba", "phantom_winner", "stale_stamp")},
@@ -162,6 +163,7 @@ CASES["delivery/dag"] = Case(
     delivery(["exactly_once", "dag"], [*RELIABLE, "dependency_order"], 200, requires="50%"), (20, 160), (5, 8))
 CASES["delivery/causal"] = Case(
     delivery(["exactly_once", "causal"], [*RELIABLE, "causal_order"], 50, answers="20%"), (40, 160), (5, 20))
+CASES["delivery/causal_matrix"] = Case(delivery(["exactly_once", "causal"], RELIABLE, 100, answers="20%"), (8, 32), (5, 10))
 CASES["delivery/causal_broadcast"] = Case(
     delivery(["exactly_once", "causal"], [*RELIABLE, "causal_order"], 20, pattern="all"), (15, 45))
 CASES["delivery/conversations"] = Case(
@@ -179,7 +181,8 @@ add_fault("delivery/nak_storm", "delivery/fifo_alone", lambda size, length: {
 add_fault("delivery/restarts", "delivery/fifo", lambda size, _: {
     "behaviour": "crash_recover", "agents": tenth("peer", size), "at": "500ms", "until": "600ms", "state": "lost"})
 add_behaviours("delivery", "delivery/restarts", "peer", {"epoch_rollback": {"by": "10s", "probability": "20%", "from": "700ms"}})
-add_behaviours("delivery", "delivery/causal", "peer", {"clock_inflation": {}, "forged_dependency": {"probability": "20%"}})
+add_behaviours("delivery", "delivery/causal", "peer", {"clock_inflation": {}})
+add_behaviours("delivery", "delivery/causal_broadcast", "peer", {"forged_dependency": {"probability": "20%"}})
 
 
 # Auctions
