@@ -174,7 +174,7 @@ class Bundles(AuctionTest):
 
     def test_retransmitted_tables_do_not_prolong_the_agreement(self):
         def messages(faults):
-            return self.simulate(robots("", faults, "exactly_once,", 12))["metrics"]["messages_sent"]
+            return self.simulate(robots("neighbours: ring", faults, "exactly_once,", 12))["metrics"]["messages_sent"]
 
         self.assertLess(messages("{ link: loss, probability: 5% }"), 1.5 * messages(""))
 
