@@ -56,8 +56,8 @@ def mean_counts(program: str, agents: int) -> list[float]:
             merge(sent[agent], header)
             merge(delivered[agent], known)
             merge(delivered[agent], {pair: count for pair, count in header.items() if pair[1] == agent})
-        elif event.get("event") == "sent" and record.get("attempt") == 1 and "unconfirmed" in record.get("body", {}):
-            totals["acknowledged"] += 1 + sum(len(record["body"][field]) for field in ("sent", "overdue", "unconfirmed"))
+        elif event.get("event") == "sent" and "unconfirmed" in (envelope := event["body"].get("body", {})):
+            totals["acknowledged"] += 1 + sum(len(envelope[field]) for field in ("sent", "overdue", "unconfirmed"))
     return [totals[column] / totals["messages"] for column in COLUMNS]
 
 

@@ -27,19 +27,20 @@ class LayerEstimate {
   Duration round_trip_behind(std::uint64_t messages) const {
     return std::max(path_.broadcast(message_, messages), path_.fan_in(message_, messages)) + path_.reversed().message();
   }
-  /// A reply from an agent to which all others have just sent a burst. The queue of a periodic workload must drain
+  /// A reply from an agent to which all others have just sent a message. The queue of a periodic workload must drain
   /// within one period, which bounds this figure if the agents do not in fact share a receiver.
-  Duration round_trip_after_fan_in() const {
+  Duration round_trip_after_fan_in(std::uint64_t messages_each = 1) const {
     const AgentsEstimate& all = path_.receivers;
-    const Duration queued = round_trip_behind((std::max(all.count, 2u) - 1) * burst_);
+    const Duration queued = round_trip_behind((std::max(all.count, 2u) - 1) * messages_each);
     const bool periodic = all.requests > all.count;
     return periodic ? std::min(queued, round_trip_behind(1) + all.every) : queued;
   }
+  /// The messages that one request of the workload causes at once.
+  std::uint64_t burst() const { return burst_; }
 
  private:
   static constexpr std::uint64_t kHeaderBytes = 128;
 
-  /// The messages that one request causes at once. Flows share a link, so none of them arrives before the others.
   static std::uint64_t burst_of(const Deployment& deployment) {
     const Value* traffic = deployment.estimate.options(deployment.group.name, "traffic");
     const Value* burst = traffic ? traffic->find("burst") : nullptr;

@@ -11,6 +11,8 @@ namespace {
 
 /// The default minimum of an adaptive timer, as in Linux TCP.
 constexpr Duration kDefaultMinimumTimeout = std::chrono::milliseconds(200);
+/// The longest first timeout for which a burst is the only reason.
+constexpr Duration kBurstTimeoutMax = std::chrono::seconds(10);
 /// Workload messages that may be queued ahead of an acknowledgement at moderate load.
 constexpr std::uint64_t kQueuedMessages = 4;
 
@@ -41,6 +43,11 @@ void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, De
     derivation.at_least("cap", options.cap, longest, estimate.round_trip(),
                         "an acknowledgement takes that long, so every message is retransmitted");
   }
+  // Flows share a link, so no message of a fan-in of bursts arrives before the others. The first measurement corrects
+  // this timeout, and it must not raise `cap`, which also bounds the recovery from loss.
+  const Duration bursts = repeated(estimate.round_trip_after_fan_in(estimate.burst()), 2);
+  if (!fixed && estimate.burst() > 1)
+    derivation.at_least("timeout", options.timeout, std::min({bursts, options.cap, kBurstTimeoutMax}));
   if (options.deadline)
     derivation.at_least("deadline", *options.deadline, Duration::zero(), estimate.round_trip(),
                         "an acknowledgement takes that long, so messages expire although they arrive");

@@ -50,7 +50,8 @@ Params<Options> reliable_params() {
            "first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
       .add("timeout", &Options::timeout,
            "wait for an acknowledgement before the first retransmission. If not given, it is raised to twice the round "
-           "trip to an agent that has just received the messages of one request from all others",
+           "trip to an agent that has just received a workload message from all others, or a `burst` of `traffic` up "
+           "to 10 s",
            {.least = Duration(1)})
       .add("least", &Options::least,
            "minimum of the adaptive timer. If neither this nor `timer` is given, it is raised to 200 ms, or to twice "
