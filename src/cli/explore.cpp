@@ -51,7 +51,7 @@ std::string model_text(const Json& report) {
     text += fmt::format(" (f = {}{})", model["f"].get<std::uint64_t>(),
                         faulty == 0 ? "" : fmt::format(", {} faulty in the scenario", faulty));
   }
-  return model["links"] == "reliable" ? text + "; reliable links" : text;
+  return model["links"] == "lossy" ? text : fmt::format("{}; {} links", text, model["links"].get<std::string>());
 }
 
 void print(const Json& report) {
@@ -129,7 +129,7 @@ void add_explore(const Command& app) {
   explore.option("--method", command->method, "use a single search method (default: all)").one_of(kSearchMethods);
   explore.flag("--reliable", command->reliable,
                "delay messages instead of dropping them, for protocols that need reliable links");
-  explore.flag("--lossy", command->lossy, "drop messages even if the protocol assumes reliable links");
+  explore.flag("--lossy", command->lossy, "drop messages even if the protocol assumes reliable or timely links");
   explore.option("--state", command->state, "save progress to FILE, and resume from it if it exists").of("FILE");
   explore.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   explore.option("-o,--out,--output", command->out, "write the counterexample here (default: found.yaml)").of("FILE");

@@ -14,9 +14,6 @@ namespace conclave {
 
 namespace {
 
-/// Shipped protocols that never retransmit, because their specification assumes reliable links.
-constexpr std::string_view kNeedReliableLinks[] = {"bracha"};
-
 const ComponentInfo& protocol_info(const GroupSection& group) {
   return *find_component(ProtocolKind::kName, group.protocol.name);
 }
@@ -63,9 +60,19 @@ void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adve
     if ((known & only(id)) == 0) adversary.candidates.push_back(id);
 }
 
-LinkAssumption assumed_links(const GroupSection& group) {
-  const bool needs = std::ranges::find(kNeedReliableLinks, group.protocol.name) != std::end(kNeedReliableLinks);
-  return needs && group.layers.empty() ? LinkAssumption::reliable : LinkAssumption::lossy;
+/// What the specifications of the shipped protocols assume. For other protocols the user states it.
+LinkAssumption assumed_links(const Scenario& scenario) {
+  LinkAssumption links = LinkAssumption::lossy;
+  for (const GroupSection& group : scenario.groups) {
+    const auto has = [&group](std::string_view option, std::string_view text) {
+      const Value* value = group.protocol.options.find(option);
+      return value && value->text == text;
+    };
+    // Both take silence for agreement, so they cannot tell a late message from none.
+    if (group.protocol.name == "cbba" || has("mechanism", "bertsekas")) return LinkAssumption::timely;
+    if (group.protocol.name == "bracha" && group.layers.empty()) links = LinkAssumption::reliable;  // never retransmits
+  }
+  return links;
 }
 
 /// A scenario cannot restart an agent that has a behaviour in the same period.
@@ -82,7 +89,7 @@ bool Adversary::is_candidate(AgentId id) const {
   return std::ranges::find(candidates, id) != candidates.end();
 }
 
-void Adversary::confine(Schedule& schedule) const {
+void Adversary::confine(Schedule& schedule, Duration hop) const {
   const Duration longest = heal_at - kStartOfRun;
   AgentSet liars = 0;
   Schedule kept;
@@ -94,6 +101,8 @@ void Adversary::confine(Schedule& schedule) const {
     } else if (deviation.act == Deviation::Act::restart) {
       if ((restartable & only(deviation.agent)) == 0 || deviation.at >= heal_at) continue;
       deviation.by = std::min(deviation.by, heal_at - deviation.at);
+    } else if (links == LinkAssumption::timely) {
+      deviation.by = std::max(hop / 2, Duration(1));
     } else if (deviation.loses() && links == LinkAssumption::reliable) {
       deviation.by = longest / static_cast<std::int64_t>(kDeviationsMax);  // several add up
     } else {
@@ -127,7 +136,7 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
   adversary.f = tolerated_by(group);
   adversary.heal_at = Time(scenario.heal_at);
   adversary.layered = !group.layers.empty();
-  adversary.links = options.links.value_or(assumed_links(group));
+  adversary.links = options.links.value_or(assumed_links(scenario));
   if (adversary.links == LinkAssumption::lossy) adversary.restartable = without_behaviours(scenario);
   count_faulty(scenario, hosts_down, adversary);
   const std::uint32_t tolerated = protocol_info(group).crash_faults_only ? 0 : adversary.f.value_or(0);

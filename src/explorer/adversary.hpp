@@ -15,6 +15,7 @@ namespace conclave {
 enum class LinkAssumption {
   lossy,     ///< messages can be lost or delayed, and agents can restart
   reliable,  ///< messages are only delayed
+  timely,    ///< messages are only delayed, each time by half the longest latency at most
 };
 
 /// The user's choices. Each replaces what would be derived from the scenario.
@@ -36,8 +37,8 @@ struct Adversary {
   bool layered = false;  ///< the group's protocol runs inside layers
 
   bool is_candidate(AgentId id) const;
-  /// Shortens or removes the deviations that are outside the fault model.
-  void confine(Schedule& schedule) const;
+  /// Shortens or removes the deviations that are outside the fault model. `hop` is the longest latency.
+  void confine(Schedule& schedule, Duration hop) const;
 };
 
 /// The group with that name. Without a name: servers before clients, consensus before other families, then the largest.

@@ -146,10 +146,11 @@ Json describe(const Exploration& exploration, ScheduleRunner& runner, Counterexa
 }
 
 Json fault_model_json(const Adversary& adversary) {
+  constexpr const char* kLinks[] = {"lossy", "reliable", "timely"};  // by LinkAssumption
   return {{"group", adversary.group.name},
           {"f", adversary.f ? Json(*adversary.f) : Json()},
           {"faulty", adversary.faulty},
-          {"links", adversary.links == LinkAssumption::lossy ? "lossy" : "reliable"},
+          {"links", kLinks[static_cast<int>(adversary.links)]},
           {"heal_at_s", seconds(adversary.heal_at)}};
 }
 

@@ -267,7 +267,7 @@ class Search {
   }
 
   void try_out(Schedule schedule, Seen& seen) {
-    adversary_.confine(schedule);
+    adversary_.confine(schedule, runner_.hop());
     const Execution execution = runner_.run(schedule);
     seen.executions++;
     control_.schedules()++;

@@ -21,8 +21,18 @@ constexpr std::int64_t kExtension = 10;
 constexpr std::string_view kTimeBounds[] = {"within", "orphaned"};
 
 /// Options that state a target for the scenario's own workload and faults, not a guarantee of the protocol.
-constexpr std::pair<std::string_view, std::string_view> kTargets[] = {
-    {"auction_progress", "done"}, {"prediction", "error"}, {"accountability", "least"}};
+struct TargetOption {
+  std::string_view check;
+  std::string_view option;
+  std::string_view lenient;
+};
+constexpr TargetOption kTargets[] = {{"auction_progress", "done", "0%"},
+
+                                     {"reorganisations", "most", "1000000"},
+                                     {"accountability", "least", "0"}};
+
+/// A prediction assumes that nothing fails, so no bound on its error holds under arbitrary faults.
+constexpr std::string_view kUnsearchedCheck = "prediction";
 
 Scenario loaded_with(const std::string& file, const std::vector<std::string>& set) {
   Loaded loaded = load_scenario(file, {.set = set});
@@ -60,6 +70,17 @@ Duration default_heal_at(const Scenario& scenario) {
   return std::min(heal, kLongestDuration / 5);
 }
 
+/// Adds an override without that check, if the scenario has it and others. Returns whether it did.
+bool leave_out_unsearched(const Scenario& scenario, std::vector<std::string>& set) {
+  Value checks = *scenario.resolved.find("checks");
+  const auto unsearched = [](const Value& check) {
+    return check.is_map() ? check.find(kUnsearchedCheck) != nullptr : check.text == kUnsearchedCheck;
+  };
+  if (std::erase_if(checks.items, unsearched) == 0 || checks.items.empty()) return false;
+  set.push_back("checks=" + flow_text(checks));
+  return true;
+}
+
 void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector<std::string>& set) {
   for (const GroupSection& group : scenario.groups) {
     if (!group.workload || group.workload->requests == 0) continue;
@@ -80,10 +101,12 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
   for (std::size_t i = 0; i < scenario.checks.size(); i++) {
     const CheckerCatalog::Chosen& check = scenario.checks[i];
     Value options = check.options;
-    bool changed = std::erase_if(options.entries, [&](const Value::Entry& option) {
-                     const std::pair<std::string_view, std::string_view> name(check.name, option.key);
-                     return std::ranges::find(kTargets, name) != std::end(kTargets);
-                   }) > 0;
+    bool changed = false;
+    for (const TargetOption& target : kTargets) {
+      if (check.name != target.check) continue;
+      options.set(std::string(target.option), Value::scalar(std::string(target.lenient)));
+      changed = true;
+    }
     for (const std::string_view bound : kTimeBounds) {
       if (!options.find(bound)) continue;
       options.set(std::string(bound), Value::scalar(text((end - heal) / 10 * 9)));
@@ -97,9 +120,10 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
 }  // namespace
 
 SearchScenario load_for_search(const std::string& file, const std::vector<std::string>& set, std::uint64_t requests) {
-  const Scenario given = loaded_with(file, set);
-  require_searchable(given, file);
   std::vector<std::string> common = set;
+  Scenario given = loaded_with(file, common);
+  require_searchable(given, file);
+  if (leave_out_unsearched(given, common)) given = loaded_with(file, common);
   shorten_workloads(given, requests, common);
   const Duration heal = given.heal_at > Duration::zero() ? given.heal_at : default_heal_at(given);
   common.push_back(fmt::format("heal_at={}", text(heal)));
