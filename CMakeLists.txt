@@ -118,6 +118,8 @@ set_source_files_properties(src/explorer/exploration.cpp PROPERTIES SKIP_UNITY_B
 conclave_part(explorer "${SOURCES}")
 file(GLOB SOURCES CONFIGURE_DEPENDS src/report/*.cpp)
 conclave_part(report "${SOURCES}")
+file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/python/*.cpp)
+conclave_part(python "${SOURCES}" Eigen3::Eigen ${CMAKE_DL_LIBS})  # it needs neither the headers nor the library of Python
 
 # The command line, with `main` and the replaced operator new.
 file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/cli/*.cpp)

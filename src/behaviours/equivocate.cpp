@@ -69,6 +69,9 @@ class Equivocate final : public Behaviour {
     void number(std::string_view name, std::uint64_t& value) override {
       if (takes(Leaf::number, name)) value ^= 1;
     }
+    void real(std::string_view name, double& value) override {
+      if (takes(Leaf::number, name)) value = 2 * value + (value < 0 ? -1 : 1);
+    }
 
     bool takes(Leaf leaf, std::string_view name) {
       if (names && !names->empty()) {

@@ -12,6 +12,7 @@
 #include "cli/commands.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
+#include "process/interrupt.hpp"
 #include "engine/cores.hpp"
 #include "scenario/shipped.hpp"
 
@@ -105,7 +106,7 @@ void Command::runs(std::function<int()> execute) const {
       *exit_code = execute();
     } catch (const UserError& error) {
       fmt::print(stderr, "conclave: error: {}\n", error.what());
-      *exit_code = kExitUsage;
+      *exit_code = interrupt_asked ? kExitInterrupted : kExitUsage;
     } catch (const std::filesystem::filesystem_error& error) {  // a folder that is gone, or not ours to read
       if (std::string_view(error.what()).find("temp_directory_path") != std::string_view::npos) {
         const char* folder = std::getenv("TMPDIR");

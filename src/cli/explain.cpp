@@ -13,6 +13,7 @@
 #include "cli/reference.hpp"
 #include "cli/style.hpp"
 #include "core/component.hpp"
+#include "scenario/python_files.hpp"
 #include "scenario/sections.hpp"
 #include "sweep/blocks.hpp"
 #include "sweep/units.hpp"
@@ -157,6 +158,7 @@ void add_explain(const Command& app) {
   auto name = std::make_shared<std::string>("scenario");
   auto all = std::make_shared<bool>(false);
   auto part = std::make_shared<std::string>();
+  auto python = std::make_shared<std::vector<std::string>>();
   const Command command = app.add("explain", "describe a component, a scenario or sweep key, or a metric");
   command
       .option("NAME", *name,
@@ -166,10 +168,12 @@ void add_explain(const Command& app) {
   command.option("--reference", *part, "print one part of the reference, in Markdown: scenario, any, or a family")
       .of("PART")
       .such_as(reference_parts);
+  command.option("--python", *python, "also know the components of these Python files").of("FILE");
   command.examples(R"(conclave explain pbft                       the options of a component
 conclave explain metrics                    the numbers in results
 conclave explain --reference consensus      a page of the reference)");
-  command.runs([name, all, part] {
+  command.runs([name, all, part, python] {
+    import_python_files(*python);
     if (!*all && part->empty()) return explain(*name);
     fmt::print("{}", part->empty() ? whole_reference() : reference_part(*part));
     return kExitOk;

@@ -10,6 +10,7 @@
 #include "cli/commands.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
+#include "scenario/python_files.hpp"
 #include "words/auction/bid_measure.hpp"
 #include "words/auction/bidding_strategy.hpp"
 #include "words/auction/rules.hpp"
@@ -67,6 +68,7 @@ void add_list(const Command& app) {
   struct ListCommand {
     std::string kind;
     bool json = false;
+    std::vector<std::string> python;
   };
   auto wanted = std::make_shared<ListCommand>();
   const Command command = app.add("list", "list the available components");
@@ -77,8 +79,12 @@ void add_list(const Command& app) {
               "(default: all)")
       .such_as([] { return std::vector<std::string>(kKinds.begin(), kKinds.end()); });
   command.flag("--json", wanted->json, "print one JSON array");
+  command.option("--python", wanted->python, "also list the components of these Python files").of("FILE");
   command.examples("conclave list protocol\nconclave list checker --json");
-  command.runs([wanted] { return list(wanted->kind, wanted->json); });
+  command.runs([wanted] {
+    import_python_files(wanted->python);
+    return list(wanted->kind, wanted->json);
+  });
 }
 
 }  // namespace conclave

@@ -27,7 +27,8 @@ function(conclave_import_target target)
   target_include_directories(${target} INTERFACE ${CONCLAVE_PREFIX}/include/conclave)
   target_link_libraries(${target} INTERFACE
     -Wl,--whole-archive ${archives} -Wl,--no-whole-archive
-    PkgConfig::CONCLAVE_NEEDS fmt::fmt yaml-cpp SQLiteCpp nlohmann_json::nlohmann_json Eigen3::Eigen Threads::Threads)
+    PkgConfig::CONCLAVE_NEEDS fmt::fmt yaml-cpp SQLiteCpp nlohmann_json::nlohmann_json Eigen3::Eigen Threads::Threads
+    ${CMAKE_DL_LIBS})
   set_target_properties(${target} PROPERTIES INTERFACE_LINK_DEPENDS "${archives}" CONCLAVE_SHARE ${CONCLAVE_PREFIX}/share/conclave)
 endfunction()
 conclave_import_target(Conclave::Conclave libconclave.a libconclave_main.a)

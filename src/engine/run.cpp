@@ -74,6 +74,7 @@ struct Run::Parts {
   RunPlan plan;
   std::vector<std::string> warnings;
   bool windowed = false;
+  bool one_thread = false;  ///< see Scenario::python
   std::string executor_reason;
 
   explicit Parts(const Scenario& scenario, const char* log = kOnlyCritical) {
@@ -88,6 +89,7 @@ struct Run::Parts {
     int major = 0, minor = 0, patch = 0;
     sg_version_get(&major, &minor, &patch);
     choose_executor(scenario.executor);
+    one_thread = !scenario.python.empty();
     plan = {.executor = windowed ? "windowed" : "exact",
             .executor_reason = executor_reason,
             .simgrid_version = fmt::format("{}.{}.{}", major, minor, patch),
@@ -139,10 +141,10 @@ RunResult Run::start(const RunOptions& options) {
   Simulation& simulation = *parts_->simulation;
   for (Observer* observer : options.observers) simulation.stream.subscribe(*observer);
   std::optional<TellerThread> aside;  // ends here at the latest, before the observers do
-  if (options.aside) simulation.stream.tell_on(aside.emplace(simulation.stream.teller()));
+  if (options.aside && !parts_->one_thread) simulation.stream.tell_on(aside.emplace(simulation.stream.teller()));
   std::unique_ptr<Executor> made;
   if (parts_->windowed) {
-    made = std::make_unique<WindowedExecutor>(simulation, options.poll, options.threads);
+    made = std::make_unique<WindowedExecutor>(simulation, options.poll, parts_->one_thread ? 1 : options.threads);
   } else {
     made = std::make_unique<ExactExecutor>(simulation, options.poll);
   }

@@ -73,7 +73,7 @@ std::string page(const ExplorationOptions& request, const Value& document) {
 SearchName name_of_search(const ExplorationOptions& request, const Scenario& scenario, const Adversary& adversary) {
   const std::string settings = fmt::format("{} {} {} {}", write_yaml(scenario.resolved),
                                            static_cast<int>(adversary.links), request.method, adversary.group.name);
-  return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash128(settings).text()};
+  return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash128(settings + scenario.python_hash).text()};
 }
 
 /// A state of another version is copied first, because the search will replace it.

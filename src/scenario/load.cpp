@@ -8,6 +8,7 @@
 #include "scenario/include.hpp"
 #include "scenario/input_files.hpp"
 #include "scenario/override.hpp"
+#include "scenario/python_files.hpp"
 #include "scenario/scenario_text.hpp"
 #include "scenario/shipped.hpp"
 #include "scenario/swarm.hpp"
@@ -40,12 +41,14 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
   scenario.strict = section.strict.value_or(false);
   scenario.over_time = section.over_time;
   scenario.stop_at = section.stop_at;
+  if (section.python) section.python->assign(scenario.python.begin(), scenario.python.end());
   scenario.resolved = ScenarioSection::params().write(&section);
 }
 
 Scenario read_scenario(const Value& document, const std::filesystem::path& file, bool swarm, OtherFiles& files,
                        Diagnostics& diagnostics) {
   Draft draft{.document = document, .files = files, .diagnostics = diagnostics};
+  if (!read_python(draft)) return {};  // or else every name that the files declare would be reported as unknown
   ScenarioSection::params().read(document, &draft.section, diagnostics);
   read_platform(draft);
   check_network(draft);
@@ -54,6 +57,7 @@ Scenario read_scenario(const Value& document, const std::filesystem::path& file,
   read_faults(draft);
   check_times(draft);
   read_checks(draft);
+  add_exception_check(draft);
   check_expect(draft);
   if (draft.roster_complete)
     for (const auto& check : draft.checks_of_components) check();

@@ -224,6 +224,8 @@ const ParamTable& ScenarioSection::params() {
                "base scenarios, which this file overrides; maps are merged by key and agent groups by name")
           .add("title", &ScenarioSection::title, "one-line description; the file name by default")
           .require("seed", &ScenarioSection::seed, "random seed; the same seed reproduces the same run")
+          .add("python", &ScenarioSection::python,
+               "Python files that define protocols, checkers and other components; relative to the scenario")
           .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one of its keys")
           .add("network", &ScenarioSection::network, "network model")
           .add("crypto", &ScenarioSection::crypto, "signature scheme and its simulated cost")

@@ -19,6 +19,10 @@ fs::path shipped(const fs::path& name) {
 
 }  // namespace
 
+fs::path shipped_path(const fs::path& name) {
+  return shipped(name);
+}
+
 fs::path or_shipped(const fs::path& file) {
   return or_shipped({}, file);
 }

@@ -6,6 +6,8 @@
 
 namespace conclave {
 
+/// The shipped file of that name; empty if there is none.
+std::filesystem::path shipped_path(const std::filesystem::path& name);
 /// `file` if it exists, or else the shipped file of that name: `scenarios/consensus/pbft_4.yaml`,
 /// `platforms/wan_5_regions.xml`. Gives `file` back if there is neither.
 std::filesystem::path or_shipped(const std::filesystem::path& file);

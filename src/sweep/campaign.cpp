@@ -101,6 +101,7 @@ class PointSurvey {
 
   void record_files(const Scenario& scenario) {
     record_platform_files(scenario.platform);
+    if (!scenario.python.empty()) campaign_.python_hashes.insert(scenario.python_hash);
     for (const std::string& text : option_texts(scenario)) {
       if (!texts_.insert(text).second) continue;
       const std::filesystem::path file = file_named(text, campaign_.sweep.scenario.parent_path());
@@ -138,7 +139,9 @@ std::string load_scenario_of(Campaign& campaign) {
   if (std::string errors = PointSurvey(campaign).run(); !errors.empty()) return errors;
   campaign.declared_inputs = hash_declared_inputs(sweep);
   for (const InputFile& file : campaign.inputs->files()) campaign.identity_files.insert(file.path);
-  campaign.plan.provenance = provenance_of(sweep, campaign.document, campaign.inputs->files(), CONCLAVE_VERSION);
+  std::vector<InputFile> files = campaign.inputs->files();
+  for (const std::string& hash : campaign.python_hashes) files.push_back({.name = "python", .hash = hash});
+  campaign.plan.provenance = provenance_of(sweep, campaign.document, std::move(files), CONCLAVE_VERSION);
   return {};
 }
 

@@ -25,6 +25,7 @@ struct Campaign {
   std::set<std::filesystem::path> identity_files;   ///< the inputs that `plan.provenance.content` covers
   std::map<std::string, std::string> option_files;  ///< hashes by the option text that names the file
   std::string declared_inputs;                      ///< names and hashes of the sweep's `inputs`
+  std::set<std::string> python_hashes;              ///< Scenario::python_hash of the points
 
   std::uint64_t seed(std::size_t point, std::uint32_t repetition) const { return plan.first_seed(point) + repetition; }
   /// The scenario of one run.

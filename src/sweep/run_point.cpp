@@ -72,7 +72,7 @@ std::string given_options(const Scenario& scenario) {
 /// Requires that `files` has recorded the loading of the scenario. Throws InputError.
 std::string key_of_scenario(const Campaign& campaign, const Scenario& scenario, const InputRecord& files) {
   record_platform_files(scenario.platform);
-  std::string hashes = campaign.declared_inputs;
+  std::string hashes = campaign.declared_inputs + scenario.python_hash;
   for (const InputFile& file : files.files())
     if (file.kind != InputKind::yaml) hashes += file.hash;
   if (!campaign.option_files.empty())

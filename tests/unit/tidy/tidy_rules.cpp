@@ -32,6 +32,7 @@ const std::map<std::string, std::set<std::string>> kArrows{
     {"scenario", {"core"}},
     {"engine", {"core", "links", "scenario", "trace"}},
     {"process", {"core", "trace"}},
+    {"python", {"core", "words", "protocols", "scenario", "process"}},
     {"run", {"core", "scenario", "trace", "engine", "process"}},
     {"regression", {"core", "scenario", "trace", "process", "run"}},
     {"sweep", {"core", "scenario", "trace", "engine", "process", "programs", "run"}},

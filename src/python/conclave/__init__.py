@@ -1,0 +1,48 @@
+"""Conclave, the deterministic simulator for distributed protocols.
+
+Files that a scenario lists under `python:` use this package to define components. Scripts, notebooks and tests use `run`,
+`sweep` and `explore`. The manual is docs/python.md.
+"""
+
+import importlib
+from typing import TYPE_CHECKING, Any
+
+from ._agent import Agent, InvalidSignature, protocol
+from ._layer import Behaviour, Layer, behaviour, layer
+from ._observers import Checker, Outcome, checker, outcome
+from ._options import option
+from ._records import Record, built_in, digest, event, kind_of, message, replace, signer
+from ._registry import on
+from ._types import AgentId, Digest, Duration, Payload, Signature, Unsigned
+
+if TYPE_CHECKING:
+    from ._commands import explore, run, sweep
+    from ._program import ConclaveError, ScenarioError
+    from ._results import Check, Counterexample, Exploration, Run, Sweep
+
+__all__ = [
+    "Agent", "AgentId", "Behaviour", "Check", "Checker", "ConclaveError", "Counterexample", "Digest", "Duration", "Exploration",
+    "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep", "Unsigned",
+    "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option", "outcome",
+    "protocol", "replace", "run", "signer", "sweep",
+]
+
+# Imported at their first use, so that a simulation does not pay for them.
+_DEFERRED = {
+    "._commands": ("explore", "run", "sweep"),
+    "._program": ("ConclaveError", "ScenarioError"),
+    "._results": ("Check", "Counterexample", "Exploration", "Run", "Sweep"),
+}
+_FAMILIES = ("auction", "consensus", "hierarchy")
+_OF_CONCLAVE_RESULTS = ("load_run", "load_sweep", "mean_ci", "number", "series", "short_names", "t95")
+
+
+def __getattr__(name: str) -> Any:
+    for module, names in _DEFERRED.items():
+        if name in names:
+            return getattr(importlib.import_module(module, __name__), name)
+    if name in _FAMILIES:
+        return importlib.import_module(f".{name}", __name__)
+    if name in _OF_CONCLAVE_RESULTS:
+        return getattr(importlib.import_module("._results", __name__).analysis_module(), name)
+    raise AttributeError(f"module 'conclave' has no attribute '{name}'")

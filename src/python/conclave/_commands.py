@@ -1,0 +1,109 @@
+"""run(), sweep() and explore(), for scripts, notebooks and tests."""
+
+import json
+import os
+import pathlib
+import shlex
+import shutil
+import tempfile
+import weakref
+from typing import Any, Mapping
+
+from ._program import ScenarioError, call
+from ._results import Exploration, Run, Sweep
+
+Path = str | os.PathLike[str]
+Settings = Mapping[str, Any]
+
+
+def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | None = None, trace: bool = True,
+        out: Path | None = None, strict: bool = False, swarm: bool = False, twice: bool = False) -> Run:
+    """Runs a scenario, which is a file or a dict. Paths in a dict are relative to the current folder.
+
+    set: values to override, such as `{"agents.replica.count": 7}`.
+    trace: record the events, for Run.events().
+    out: the run folder; by default a temporary one, which is removed with the result.
+    twice: check determinism by running it again in a new process.
+    """
+    given = "-" if isinstance(scenario, Mapping) else os.fspath(scenario)
+    arguments = ["run", *_options(seed=seed, strict=strict, swarm=swarm, twice=twice), *_overrides(set), "--", given]
+    temporary = None if out else tempfile.mkdtemp(prefix="conclave-")
+    folder = pathlib.Path(out or os.path.join(temporary or "", "run")).absolute()
+    try:
+        options = _options(json=True, out=folder, no_trace=not trace)
+        done = call([arguments[0], *options, *arguments[1:]], _yaml(scenario) if given == "-" else "")
+        result = Run(json.loads(done.stdout), folder, shlex.join(["conclave", *arguments]), done.returncode == 0, done.stderr)
+    except BaseException:
+        if temporary:
+            shutil.rmtree(temporary, ignore_errors=True)
+        raise
+    if temporary:
+        weakref.finalize(result, shutil.rmtree, temporary, ignore_errors=True)
+    return result
+
+
+def sweep(design: Path | Settings, *, db: Path | None = None, jobs: int | None = None, where: str | None = None,
+          confirm: int | None = None) -> Sweep:
+    """Executes the missing runs of a sweep, which is a file or a dict with the same keys.
+
+    db: the database; by default `results/NAME.sqlite`, where NAME is that of the sweep file or, for a dict, of the scenario.
+    confirm: the number of runs, which is required for more than 10,000.
+    """
+    with tempfile.TemporaryDirectory(prefix="conclave-") as folder:
+        file = _write_design(design, pathlib.Path(folder)) if isinstance(design, Mapping) else pathlib.Path(design)
+        database = pathlib.Path(db or f"results/{file.stem}.sqlite").absolute()
+        call(["sweep", "run", *_options(db=database, jobs=jobs, where=where, confirm=confirm), "--", str(file)])
+    rows = call(["sweep", "export", *_options(format="jsonl", where=where), "--", str(database)]).stdout
+    return Sweep(database, [json.loads(line) for line in rows.split("\n") if line])
+
+
+def explore(scenario: Path, *, schedules: int | None = None, seconds: int | None = None, set: Settings | None = None,
+            seed: int | None = None, requests: int | None = None, byzantine: int | None = None, reliable: bool = False,
+            jobs: int | None = None, out: Path | None = None) -> Exploration:
+    """Searches fault schedules for a violation of the scenario's checks. Without a limit it executes 10,000 schedules.
+
+    out: the file for a counterexample; by default `results/NAME_found.yaml`.
+    """
+    if out is None:
+        out = pathlib.Path("results", f"{pathlib.Path(scenario).stem}_found.yaml")
+        out.parent.mkdir(exist_ok=True)
+    options = _options(json=True, schedules=10_000 if schedules is None and seconds is None else schedules, seconds=seconds,
+                       seed=seed, requests=requests, byzantine=byzantine, reliable=reliable, jobs=jobs, out=out)
+    return Exploration(json.loads(call(["explore", *options, *_overrides(set), "--", os.fspath(scenario)]).stdout))
+
+
+def _options(**given: object) -> list[str]:
+    flags = {f"--{name.replace('_', '-')}": value for name, value in given.items() if value is not None and value is not False}
+    return [flag if value is True else f"{flag}={value}" for flag, value in flags.items()]
+
+
+def _overrides(settings: Settings | None) -> list[str]:
+    return [f"--set={path}={_yaml(value)}" for path, value in (settings or {}).items()]
+
+
+def _yaml(value: object) -> str:
+    """JSON is YAML in flow style."""
+    return json.dumps(value, ensure_ascii=False, default=_plain)
+
+
+def _plain(value: Any) -> object:
+    if isinstance(value, os.PathLike):
+        return os.fspath(value)
+    if isinstance(value, (range, Mapping)):
+        return list(value) if isinstance(value, range) else dict(value)
+    if hasattr(value, "tolist"):  # of NumPy
+        return value.tolist()
+    raise TypeError(f"a scenario cannot hold a {type(value).__name__}")
+
+
+def _write_design(design: Settings, folder: pathlib.Path) -> pathlib.Path:
+    """Paths in the dict are relative to the current folder, so they become absolute."""
+    if not isinstance(design.get("scenario"), (str, os.PathLike)):
+        raise ScenarioError("a sweep needs the key `scenario`, with the path of a file")
+    scenario = pathlib.Path(design["scenario"])
+    absolute: dict[str, object] = {"scenario": scenario.absolute() if scenario.exists() else scenario}  # or else a shipped one
+    if "inputs" in design:
+        absolute["inputs"] = [os.path.abspath(each) for each in design["inputs"]]
+    file = folder / f"{scenario.stem}.yaml"
+    file.write_text(_yaml({**design, **absolute}), encoding="utf-8")
+    return file

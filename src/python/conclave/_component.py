@@ -1,0 +1,199 @@
+"""The base classes of components, and the form in which the simulator calls them."""
+
+import functools
+import importlib
+from typing import TYPE_CHECKING, Any, Callable, Hashable, Iterable, Mapping, TypeVar
+
+from ._native import native
+
+if TYPE_CHECKING:
+    import random
+
+T = TypeVar("T")
+Hook = Callable[..., Any]
+
+# The name in a timer's or a computation's key tells what its number means.
+NUMBERED, NAMED, AWAITED = range(3)
+
+
+class Entry:
+    """The functions by which the simulator calls the instances of one class. A call is skipped if its function is None."""
+    close = start = restart = message = timer = request = work = send = None  # type: Hook | None
+
+    def __init__(self, cls: "type[Component]") -> None:
+        self.cls = cls
+        self.handlers: dict[str, Hook] = {}
+        self.check_options = self._check_options if overrides(cls, "check_options") else None
+
+    def create(self, options: Mapping[str, object], agent: int | None, peers: range) -> "Component":
+        instance = self._configured(options, agent, peers)
+        self.cls.__init__(instance)
+        return instance
+
+    def _configured(self, options: Mapping[str, object], agent: int | None, peers: range) -> "Component":
+        instance = object.__new__(self.cls)
+        if agent is not None:
+            setattr(instance, "id", agent)
+            setattr(instance, "peers", peers)
+        for name, value in options.items():
+            setattr(instance, name, value)
+        return instance
+
+    def _check_options(self, options: Mapping[str, object], agent: int | None, peers: range) -> str | None:
+        try:
+            self._configured(options, agent, peers).check_options()
+        except ValueError as error:
+            return str(error)
+        return None
+
+
+@functools.cache
+def _random_stream() -> "random.Random":
+    importlib.import_module("random")  # first, because importing it is what imports and applies the patch
+    from ._randomness import stream
+    return stream
+
+
+def overrides(cls: type, name: str) -> bool:
+    """True if the method is not one of the defaults in this package."""
+    return not getattr(cls, name).__module__.startswith(f"{__package__}.")
+
+
+def hook(cls: type, name: str) -> Hook | None:
+    return getattr(cls, name) if overrides(cls, name) else None
+
+
+def require_method(cls: type, name: str) -> Hook:
+    found = hook(cls, name)
+    if found is None:
+        raise TypeError(f"{cls.__name__} must define {name}()")
+    return found
+
+
+def coroutine_methods(cls: type) -> list[str]:
+    is_coroutine = 0x80  # inspect.CO_COROUTINE; that module is slow to import
+    return [name for base in cls.__mro__ if not base.__module__.startswith(f"{__package__}.")
+            for name, member in vars(base).items()
+            if getattr(getattr(getattr(member, "__wrapped__", member), "__code__", None), "co_flags", 0) & is_coroutine]
+
+
+class Component:
+    """Options are attributes by the time `__init__` is called, which takes no arguments."""
+
+    @classmethod
+    def _entry(cls) -> Entry:
+        raise NotImplementedError
+
+    def check_options(self) -> None:
+        """Override it to reject a combination of options with ValueError. It is called when the scenario is loaded."""
+
+    @property
+    def now(self) -> float:
+        """The simulated time in seconds."""
+        return float(native.now())
+
+    @property
+    def random(self) -> "random.Random":
+        """This component's random stream. The functions of the module `random` use the same one."""
+        return _random_stream()
+
+    def group(self, name: str) -> range:
+        """The ids of the agents in a group of the scenario."""
+        agents: range = native.group(name)
+        return agents
+
+    def name_of(self, agent: int) -> str:
+        """An agent's name, such as `replica[3]`."""
+        return str(native.name(agent))
+
+
+class Participant(Component):
+    """What protocols, layers and behaviours can do during a step."""
+    id: int
+    peers: range  # the agent's group, itself included
+    _keys: "_Keys | None" = None
+
+    if TYPE_CHECKING:
+        def send(self, receiver: int, message: object, /) -> None:
+            """Sends a message to one agent, which may be this one."""
+
+        def broadcast(self, message: object, /) -> None:
+            """Sends a message to all other peers."""
+
+        def multicast(self, receivers: Iterable[int], message: object, /) -> None:
+            """Sends a message to each of these agents."""
+
+        def emit(self, event: object, /) -> None:
+            """Records an event for checkers, outcomes and the trace."""
+
+        def sign(self, message: T, /) -> T:
+            """A copy with this agent's signature."""
+
+        def verify(self, message: object, signer: int, /) -> bool:
+            """True if that agent has signed exactly this message."""
+
+        def spend(self, seconds: float, /) -> None:
+            """Makes this step take longer, which delays its effects."""
+    else:
+        send, broadcast, multicast = staticmethod(native.send), staticmethod(native.broadcast), staticmethod(native.multicast)
+        emit, sign, verify, spend = map(staticmethod, (native.emit, native.sign, native.verify, native.spend))
+
+    def on_start(self) -> Any:
+        """Called once, before any other input."""
+
+    def on_restart(self) -> Any:
+        """Called after a crash in which the agent kept its state. Its timers are gone."""
+
+    def on_timer(self, key: Any) -> Any:
+        """Called when a timer of set_timer() expires."""
+
+    def set_timer(self, key: Hashable, seconds: float) -> None:
+        """Starts a timer, which replaces a pending one with the same key."""
+        native.set_timer(*self._number_of(key, "timer"), seconds)
+
+    def cancel_timer(self, key: Hashable) -> None:
+        name, number = self._number_of(key, "timer")
+        native.cancel_timer(name, number)
+        self._key_of(name, number)
+
+    def _number_of(self, key: Hashable, use: str) -> tuple[int, int]:
+        if type(key) is int and 0 <= key < 2**64:
+            return NUMBERED, key
+        if self._keys is None:
+            self._keys = _Keys()
+        return NAMED, self._keys.number_of((use, key))
+
+    def _key_of(self, name: int, number: int) -> tuple[Hashable, ...]:
+        """The key, which is forgotten now; nothing if an earlier incarnation of the agent has used the number."""
+        if name == NUMBERED:
+            return (number,)
+        return self._keys.take(number)[1:] if self._keys else ()
+
+    def _timer_fired(self, name: int, number: int) -> Any:
+        key = self._key_of(name, number)
+        return self.on_timer(*key) if key else None
+
+
+class _Keys:
+    """Numbers for keys that are not numbers themselves."""
+
+    def __init__(self) -> None:
+        self.numbers: dict[tuple[Hashable, ...], int] = {}
+        self.keys: dict[int, tuple[Hashable, ...]] = {}
+        self.last = 0
+
+    def number_of(self, key: tuple[Hashable, ...]) -> int:
+        if key not in self.numbers:
+            self.numbers[key] = self.last = next_number(self.last)
+            self.keys[self.last] = key
+        return self.numbers[key]
+
+    def take(self, number: int) -> tuple[Hashable, ...]:
+        key = self.keys.pop(number, ())
+        self.numbers.pop(key, None)
+        return key
+
+
+def next_number(last: int) -> int:
+    """Follows the clock, so that an agent that restarts without its state does not use a number again."""
+    return max(last + 1, int(native.now_ns()))

@@ -1,0 +1,15 @@
+"""The simulator's functions. Outside the simulator they raise an error, so that components can still be imported."""
+
+import sys
+from typing import Any, Callable, NoReturn
+
+
+class _Absent:
+    def __getattr__(self, name: str) -> Callable[..., NoReturn]:
+        def refuse(*arguments: object) -> NoReturn:
+            raise RuntimeError(f"{name}() needs a running simulation: list this file under `python:` in a scenario")
+        return refuse
+
+
+IN_SIMULATOR = "_conclave" in sys.modules
+native: Any = sys.modules["_conclave"] if IN_SIMULATOR else _Absent()

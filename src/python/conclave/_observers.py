@@ -1,0 +1,104 @@
+"""Checkers and outcomes: components that see the events of a run, and never the state of an agent."""
+
+from typing import Any, Callable, Mapping, NamedTuple
+
+from . import _registry
+from ._component import Component, Entry, require_method
+from ._native import native
+from ._registry import ClassT
+
+EventPlace = tuple[int, int, int]
+SUMMARY_VALUES_MAX = 8
+
+
+def checker(name: str, *, family: str = "any", byzantine: bool = False) -> Callable[[ClassT], ClassT]:
+    """Registers a subclass of Checker for use in `checks`. With `byzantine=True` it also sees events of Byzantine agents."""
+    return _registry.component("checker", Checker, name, family, byzantine=byzantine)
+
+
+def outcome(name: str, *, family: str = "any", byzantine: bool = False) -> Callable[[ClassT], ClassT]:
+    """Registers a subclass of Outcome. Its results appear under `outcome.NAME` in every run that has the family."""
+    return _registry.component("outcome", Outcome, name, family, byzantine=byzantine)
+
+
+class Observer(Component):
+    """A method with @on(Kind) is called with the emitting agent and the event."""
+
+    def is_truthful(self, agent: int) -> bool:
+        """False for a Byzantine agent."""
+        return bool(native.truthful(agent))
+
+    def is_down(self, agent: int) -> bool:
+        """True while the agent is crashed or paused, or its host is off."""
+        return bool(native.down(agent))
+
+
+class _Verdict(NamedTuple):
+    holds: bool
+    detail: str
+    judged: int
+    events: list[EventPlace]
+
+
+class Checker(Observer):
+    """A check that handles no event and requires nothing is vacuous, and fails."""
+    _required = 0
+    _violation: tuple[str, list[EventPlace]] | None = None
+
+    def conclude(self) -> None:
+        """Called at the end of a complete run, for liveness properties."""
+
+    def require(self, condition: object, problem: str, *earlier: EventPlace) -> None:
+        """Fails the check unless the condition holds. `earlier` are saved values of `self.event` that reports should show."""
+        self._required += 1
+        if not condition and self._violation is None:
+            current = native.event()
+            prefix = f"{self.name_of(current[1])} at {self.now:g} s: " if current else ""
+            self._violation = prefix + problem, [current, *earlier] if current else list(earlier)
+
+    @property
+    def event(self) -> EventPlace:
+        """Identifies the event that is being handled."""
+        place: EventPlace = native.event()
+        return place
+
+    def _verdict(self, handled: int, interrupted: bool) -> _Verdict:
+        if not interrupted:
+            self.conclude()
+        judged = max(handled, self._required)
+        if self._violation:
+            return _Verdict(False, self._violation[0], judged, self._violation[1])
+        return _Verdict(True, f"holds in {judged} case{'' if judged == 1 else 's'}", judged, [])
+
+    @classmethod
+    def _entry(cls) -> Entry:
+        return _ObserverEntry(cls, cls._verdict)
+
+
+class Outcome(Observer):
+    def results(self) -> Mapping[str, Any]:
+        """Values that JSON can hold. Sweeps and `expect` find them as `outcome.NAME.KEY`."""
+        raise NotImplementedError
+
+    def _texts(self) -> tuple[str, str]:
+        import json
+        results = dict(self.results())
+        shown = [f"{key} {value:g}" for key, value in results.items() if isinstance(value, (int, float))]
+        return json.dumps(results, allow_nan=False, default=_plain_value), ", ".join(shown[:SUMMARY_VALUES_MAX])
+
+    @classmethod
+    def _entry(cls) -> Entry:
+        require_method(cls, "results")
+        return _ObserverEntry(cls, cls._texts)
+
+
+def _plain_value(value: Any) -> Any:
+    if hasattr(value, "tolist"):  # of NumPy
+        return value.tolist()
+    raise TypeError(f"JSON cannot hold a {type(value).__name__}")
+
+
+class _ObserverEntry(Entry):
+    def __init__(self, cls: type[Observer], conclude: Callable[..., Any]) -> None:
+        super().__init__(cls)
+        self.handlers, self.conclude = _registry.handlers_of(cls), conclude

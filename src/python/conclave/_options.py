@@ -1,0 +1,86 @@
+"""Options of components, which scenarios set and `conclave explain` lists."""
+
+import sys
+import typing
+from typing import Any, NamedTuple
+
+from ._types import Duration, without_none
+
+_REQUIRED: Any = object()
+_FORMS: list[object] = [bool, int, float, str, Duration]  # in the order of DeclaredOption::Form
+_RESERVED = ("id", "peers", "now", "random", "name")
+
+
+class _Declared(NamedTuple):
+    default: Any
+    meaning: str
+    least: float | None
+    most: float | None
+
+
+class Option(NamedTuple):
+    name: str
+    meaning: str
+    form: int
+    is_list: bool
+    choices: tuple[str, ...]
+    least: float | None
+    most: float | None
+    required: bool
+    default_yaml: str | None
+
+
+def option(default: Any = _REQUIRED, meaning: str = "", *, least: float | None = None, most: float | None = None) -> Any:
+    """Declares a class attribute as an option: `rounds: int = option(10, "number of rounds", least=1)`.
+
+    The annotation is bool, int, float, str, Duration, a Literal of strings, or a list of one of these. An option without a
+    default is required. With the default None it may be left out.
+    """
+    return _Declared(default, meaning, least, most)
+
+
+def options_of(cls: type) -> list[Option]:
+    """Includes inherited options. A subclass changes a default by assigning a plain value."""
+    found: dict[str, tuple[_Declared, object]] = {}
+    for base in reversed(cls.__mro__):
+        for name, member in vars(base).items():
+            if isinstance(member, _Declared):
+                found[name] = member, _annotation(base, name, member)
+            elif name in found:
+                found[name] = found[name][0]._replace(default=member), found[name][1]
+    return [_describe(name, declared, annotation) for name, (declared, annotation) in found.items()]
+
+
+def _annotation(cls: type, name: str, declared: _Declared) -> object:
+    annotation = getattr(cls, "__annotations__", {}).get(name, type(declared.default))
+    return eval(annotation, vars(sys.modules[cls.__module__])) if isinstance(annotation, str) else annotation
+
+
+def _describe(name: str, declared: _Declared, annotation: object) -> Option:
+    element, _ = without_none(annotation)
+    is_list = typing.get_origin(element) in (list, tuple)
+    if is_list:
+        element = typing.get_args(element)[0]
+    choices = typing.get_args(element) if typing.get_origin(element) is typing.Literal else ()
+    if choices and all(isinstance(choice, str) for choice in choices):
+        element = str
+    if name in _RESERVED:
+        raise TypeError(f"an option cannot be called `{name}`")
+    if element not in _FORMS:
+        raise TypeError(f"the option `{name}` has the type {annotation!r}: expected bool, int, float, str, Duration, a Literal of "
+                        "strings, or a list of one of these")
+    if element in (bool, str) and (declared.least, declared.most) != (None, None):
+        raise TypeError(f"the option `{name}` is not a number, so it cannot have `least` or `most`")
+    required = declared.default is _REQUIRED
+    default = None if required or declared.default is None else _yaml(declared.default, element == Duration)
+    return Option(name, declared.meaning, _FORMS.index(element), is_list, choices, declared.least, declared.most, required, default)
+
+
+def _yaml(value: object, duration: bool) -> str:
+    if isinstance(value, (list, tuple)):
+        return f"[{', '.join(_yaml(each, duration) for each in value)}]"
+    if isinstance(value, str):
+        return '"' + value.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n") + '"'
+    if isinstance(value, bool):
+        return str(value).lower()
+    return f"{round(value * 1e9)}ns" if duration and isinstance(value, (int, float)) else str(value)

@@ -1,0 +1,144 @@
+"""The results of run(), sweep() and explore(). Only the methods that return DataFrames need pandas."""
+
+import dataclasses
+import importlib
+import importlib.util
+import json
+import pathlib
+import sys
+from typing import TYPE_CHECKING, Any, Iterator
+
+from ._program import ConclaveError
+
+if TYPE_CHECKING:
+    import pandas
+
+
+def _import_pandas() -> Any:
+    try:
+        return importlib.import_module("pandas")
+    except ImportError:
+        raise ImportError("DataFrames need pandas: `pip install pandas`, or Debian's python3-pandas") from None
+
+
+def analysis_module() -> Any:
+    """`conclave_results`, which is installed beside this package and lies in analysis/ of a checkout."""
+    _import_pandas()
+    name = "conclave_results"
+    if name not in sys.modules and not importlib.util.find_spec(name):
+        checkout = pathlib.Path(__file__).resolve().parents[3]
+        spec: Any = importlib.util.spec_from_file_location(name, checkout / f"analysis/{name}.py")
+        module = importlib.util.module_from_spec(spec)
+        spec.loader.exec_module(module)
+        sys.modules[name] = module
+    return importlib.import_module(name)
+
+
+@dataclasses.dataclass(frozen=True)
+class Check:
+    name: str
+    passed: bool
+    detail: str
+
+
+class Run:
+    """One finished run. `json` is all that `conclave run --json` prints."""
+
+    def __init__(self, printed: dict[str, Any], folder: pathlib.Path, command: str, passed: bool, messages: str) -> None:
+        self.json, self.folder, self.command, self.passed = printed, folder, command, passed
+        self.fingerprint: str = printed["fingerprint"]
+        self.checks = [Check(check["name"], check["verdict"] == "pass", check["detail"]) for check in printed["checks"]]
+        self.warnings: list[str] = printed["warnings"]
+        self.metrics: dict[str, Any] = printed["metrics"]
+        self.outcome: dict[str, Any] = printed["outcome"]
+        self._messages = messages
+
+    def __repr__(self) -> str:
+        return f"<Run {self.json['title']!r}, seed {self.json['seed']}: {'pass' if self.passed else 'fail'}>"
+
+    def check(self, name: str) -> Check:
+        for check in self.checks:
+            if check.name == name:
+                return check
+        raise KeyError(f"no check `{name}`; the run has {', '.join(check.name for check in self.checks)}")
+
+    def assert_passed(self) -> None:
+        """Raises AssertionError with the failed checks and the command that reproduces the run."""
+        __tracebackhide__ = True  # for pytest
+        if not self.passed:
+            failures = [f"{check.name}: {check.detail}" for check in self.checks if not check.passed] or [self._messages.strip()]
+            raise AssertionError("\n".join([*failures, f"reproduce: {self.command}"]))
+
+    def trace(self) -> Iterator[dict[str, Any]]:
+        """Every line of the trace after its header."""
+        file = self.folder / "trace.jsonl"
+        if not file.exists():
+            raise ConclaveError("this run has no trace: run it with trace=True")
+        with file.open(encoding="utf-8", newline="\n") as lines:
+            next(lines)
+            yield from map(json.loads, lines)
+
+    def events(self, kind: str | None = None) -> list[dict[str, Any]]:
+        """The emitted events of one kind, or of all. Each has its fields, `name`, `time_s` and `emitter`."""
+        return [{"time_s": line["t"] / 1e9, "emitter": line["agent"], **line["record"]} for line in self.trace()
+                if line.get("event") == "emitted" and kind in (None, line["record"]["name"])]
+
+    def frame(self, kind: str | None = None) -> "pandas.DataFrame":
+        """events() as a DataFrame."""
+        return _import_pandas().DataFrame(self.events(kind))
+
+
+@dataclasses.dataclass(frozen=True)
+class Sweep:
+    """A finished sweep. `runs` has a dict per run, as `conclave sweep export --format jsonl` prints it."""
+    database: pathlib.Path
+    runs: list[dict[str, Any]] = dataclasses.field(repr=False)
+
+    @property
+    def passed(self) -> bool:
+        return not self._failed()
+
+    def assert_passed(self) -> None:
+        __tracebackhide__ = True
+        if failed := self._failed():
+            first = failed[0]
+            problems = [f"{check['name']}: {check['detail']}" for check in first["failed_checks"]] or [first.get("reason", "")]
+            raise AssertionError(f"{len(failed)} of {len(self.runs)} runs have failed; the first has seed {first['seed']} and "
+                                 + "\n".join([str(first["parameters"]), *problems]))
+
+    def frame(self) -> "pandas.DataFrame":
+        """A row per run, with its parameters, verdict and metrics. conclave.mean_ci() aggregates it."""
+        return analysis_module().load_sweep(self.database)
+
+    def _failed(self) -> list[dict[str, Any]]:
+        return [run for run in self.runs if run.get("verdict") != "pass"]
+
+
+@dataclasses.dataclass(frozen=True)
+class Counterexample:
+    check: str
+    detail: str
+    faults: list[str]
+    scenario: pathlib.Path  # run() reproduces the failure with it
+
+
+class Exploration:
+    """A finished search. `json` is all that `conclave explore --json` prints."""
+
+    def __init__(self, printed: dict[str, Any]) -> None:
+        self.json = printed
+        self.schedules: int = printed["schedules"]
+        self.warnings: list[str] = printed["warnings"]
+        found = printed.get("found")
+        self.counterexample: Counterexample | None = found and Counterexample(
+            found["check"], found["detail"], found["faults"], pathlib.Path(found["scenario"]).absolute())
+        self.passed = self.counterexample is None
+
+    def __repr__(self) -> str:
+        return f"<Exploration of {self.schedules} schedules: {self.counterexample or 'nothing found'}>"
+
+    def assert_passed(self) -> None:
+        __tracebackhide__ = True
+        if found := self.counterexample:
+            raise AssertionError("\n".join([f"{found.check}: {found.detail}", *found.faults,
+                                            f"reproduce: conclave run {found.scenario}"]))

@@ -1,0 +1,115 @@
+"""The functions that the simulator calls. Nothing else imports this module."""
+
+import collections
+import functools
+import gc
+import operator
+import os
+import sys
+import types
+from typing import Any, Iterable, Mapping, NamedTuple
+
+from . import _determinism, _guards, _imports
+from ._library import Library
+from ._records import wrap_built_in
+from ._types import Record
+
+__all__ = ["Library", "Record", "wrap_built_in"]
+_PACKAGE_FOLDER = os.path.dirname(__file__)
+
+
+def start() -> None:
+    sys.path.remove(os.path.dirname(_PACKAGE_FOLDER))
+    sys.stdout = sys.stderr  # standard output belongs to the results
+    getattr(sys.stderr, "reconfigure")(write_through=True, line_buffering=True)
+    sys.meta_path.insert(0, _imports.finder)
+    _determinism.install()
+    _guards.install()
+    _guards.start_watchdog()
+
+
+def begin_execution() -> None:
+    if not gc.get_freeze_count():
+        gc.freeze()  # later collections skip all that has been imported
+    unobserved_exceptions()
+    _determinism.begin_execution()
+    _guards.start_watchdog()
+
+
+def unobserved_exceptions() -> list[Any]:
+    event_loop = sys.modules.get(f"{__package__}._event_loop")
+    return list(event_loop.take_unobserved()) if event_loop else []
+
+
+def versions() -> str:
+    """Of Python, and of the installed packages that have been imported."""
+    found = [f"{name} {vars(module)['__version__']}" for name, module in list(sys.modules.items())
+             if "." not in name and name not in sys.stdlib_module_names and "__version__" in getattr(module, "__dict__", ())]
+    return "\n".join(["%d.%d.%d" % sys.version_info[:3], *sorted(found)])
+
+
+class Description(NamedTuple):
+    type: str
+    function: str
+    text: str
+
+
+def describe(error: BaseException) -> Description:
+    """The text has the exception in its first line, and then the traceback without the simulator's own frames."""
+    import traceback
+    described = traceback.TracebackException.from_exception(error)
+    _hide_own_frames(described)
+    lines = "".join(described.format()).rstrip().splitlines()
+    headline = f"{type(error).__name__}: {error}".removesuffix(": ").splitlines()[0]
+    text = "\n".join([headline, *lines] if len(lines) > 1 else [headline])
+    return Description(type(error).__name__, described.stack[-1].name if described.stack else "", text)
+
+
+def _hide_own_frames(described: Any) -> None:
+    hidden = (_PACKAGE_FOLDER + os.sep, "<frozen ", *(os.path.join(os.path.dirname(os.__file__), name, "") for name in
+                                                      ("asyncio", "importlib")))
+    described.stack[:] = [frame for frame in described.stack if not frame.filename.startswith(hidden)]
+    for related in (described.__cause__, described.__context__, *(getattr(described, "exceptions", None) or ())):
+        if related:
+            _hide_own_frames(related)
+
+
+# Conversions.
+
+@functools.cache
+def agent_range(first: int, count: int) -> range:
+    return range(first, first + count)
+
+
+@functools.cache
+def _structure_class(names: str) -> Any:
+    return collections.namedtuple("Structure", names, rename=True)
+
+
+def structure(names: str, values: tuple[object, ...]) -> Any:
+    return tuple.__new__(_structure_class(names), values)
+
+
+def read_only_map(keys_and_values: tuple[object, ...]) -> Mapping[object, object]:
+    return types.MappingProxyType(dict(zip(keys_and_values[::2], keys_and_values[1::2])))
+
+
+def named_values(given: Any) -> list[object]:
+    """Names and values in turn."""
+    values = given._asdict() if hasattr(given, "_asdict") else given
+    return [each for entry in _entries(values) for each in entry]
+
+
+def sorted_entries(given: Any) -> list[object]:
+    """Keys and values in turn. Equal dicts must have equal bytes."""
+    return [each for entry in sorted(_entries(given), key=operator.itemgetter(0)) for each in entry]
+
+
+def sorted_elements(given: Iterable[Any]) -> list[object]:
+    return sorted(set(given))
+
+
+def _entries(given: Any) -> Iterable[tuple[Any, object]]:
+    if not isinstance(given, Mapping):
+        raise TypeError(f"expected a dict, found {type(given).__name__}")
+    return given.items()

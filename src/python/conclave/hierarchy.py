@@ -1,0 +1,179 @@
+"""For hierarchies: task schedulers, and the messages and events of a protocol that serves `job_owner`."""
+
+from typing import Any, Callable, NamedTuple, Sequence
+
+from . import _registry
+from ._component import Component, Entry, overrides
+from ._native import native
+from ._records import BuiltIn
+from ._registry import ClassT
+
+
+def scheduler(name: str) -> Callable[[ClassT], ClassT]:
+    """Registers a subclass of Scheduler, for `hierarchy_member: { scheduler: NAME }`."""
+    return _registry.component("scheduler", Scheduler, name, "hierarchy")
+
+
+class Task(NamedTuple):
+    number: int  # its index in Problem.tasks
+    name: str
+    flops: int  # an estimate
+    uncertainty: float  # of that estimate, as a fraction
+    result_bytes: int
+    after: tuple[int, ...]  # its predecessors, which have lower numbers
+    takes: tuple[int, ...]  # the bytes that it needs from each of them
+
+
+class Worker(NamedTuple):
+    number: int  # its index in Problem.workers
+    agent: int
+    speed: int  # of one core, in flops per second
+    cores: int
+    machine: int  # workers with the same number share a host, unless it is 0
+
+
+class Problem(NamedTuple):
+    """A job and the workers that will execute it. Times are in seconds."""
+    job: int
+    tasks: tuple[Task, ...]
+    workers: tuple[Worker, ...]
+    latency: float
+    bits_per_second: int
+
+    def qualified(self, task: Task, worker: Worker) -> bool:
+        """True if the worker holds the role that the task needs."""
+        return bool(native.task_qualified(task.number, worker.number))
+
+    def duration(self, task: Task, worker: Worker) -> float:
+        return float(native.task_duration(task.number, worker.number))
+
+    def communication(self, size_bytes: int) -> float:
+        """The estimated time from the end of a task until a successor on another host has this much of its result."""
+        return float(native.task_communication(size_bytes))
+
+
+class Schedule(NamedTuple):
+    """Each list has an entry per task, or is empty."""
+    priorities: Sequence[float] = ()  # not negative; higher ones go first; by default the upward ranks in seconds
+    workers: Sequence[Worker | None] = ()  # a task without a worker is assigned online
+
+
+class ReadyTask(NamedTuple):
+    job: int
+    number: int
+    flops: int
+    priority: float
+
+
+class Candidate(NamedTuple):
+    """A worker that can take a ready task."""
+    agent: int
+    tasks: int  # that it has and that have not ended
+    start: float  # estimated times for this task
+    finish: float
+
+
+class Scheduler(Component):
+    """Override plan(), choose() or both. Each member of the hierarchy has its own instance."""
+    id: int
+    peers: range
+
+    def plan(self, problem: Problem) -> Schedule:
+        """Called at the root, once before a job starts."""
+        return Schedule()
+
+    def choose(self, task: ReadyTask, candidates: Sequence[Candidate]) -> Candidate:
+        """Called at each manager for a ready task that has no planned worker. By default, the earliest finish time wins."""
+        return min(candidates, key=lambda candidate: candidate.finish)
+
+    @classmethod
+    def _entry(cls) -> Entry:
+        return _SchedulerEntry(cls)
+
+
+class _SchedulerEntry(Entry):
+    task, worker, problem, ready_task, candidate = Task, Worker, Problem, ReadyTask, Candidate
+
+    def __init__(self, cls: type[Scheduler]) -> None:
+        super().__init__(cls)
+        self.chooses = overrides(cls, "choose")
+        if not self.chooses and not overrides(cls, "plan"):
+            raise TypeError(f"{cls.__name__} must define plan() or choose()")
+
+    def plan(self, instance: Scheduler, problem: Problem) -> tuple[list[int], list[int | None]]:
+        schedule = instance.plan(problem)
+        if not isinstance(schedule, Schedule):
+            raise TypeError(f"plan() must return a Schedule, not {type(schedule).__name__}")
+        if any(len(entries) not in (0, len(problem.tasks)) for entries in (schedule.priorities, schedule.workers)):
+            raise ValueError(f"the lists of a Schedule must be empty or have {len(problem.tasks)} entries, one per task")
+        if not set(schedule.workers) <= {None, *problem.workers}:
+            raise ValueError("Schedule.workers must hold elements of Problem.workers, or None")
+        if not all(0 <= priority < 1e10 for priority in schedule.priorities):
+            raise ValueError("a priority must be at least 0 and less than 1e10")
+        return [round(each * 1e9) for each in schedule.priorities], [each.agent if each else None for each in schedule.workers]
+
+    def choose(self, instance: Scheduler, task: ReadyTask, candidates: Sequence[Candidate]) -> int:
+        chosen = instance.choose(task, candidates)
+        if chosen not in candidates:
+            raise ValueError(f"choose() must return one of the candidates, not {chosen!r}")
+        return candidates.index(chosen)
+
+
+# For protocols of your own.
+
+class Epoch(NamedTuple):
+    term: int
+    revision: int = 0
+
+
+class Job(BuiltIn, kind="hierarchy_job"):
+    """From `job_owner`. Each task has `flops`, `actual_flops`, `bytes` and `after`."""
+    job: int
+    tasks: tuple[Any, ...]
+
+
+class Report(BuiltIn, kind="hierarchy_report"):
+    """To the owner. `sum` is that of true_value() over the completed tasks, modulo 2**64."""
+    epoch: Epoch
+    job: int
+    failed: tuple[int, ...]
+    sum: int
+
+
+class JobStarted(BuiltIn, kind="job_started"):
+    epoch: Epoch
+    job: int
+
+
+class TaskStarted(BuiltIn, kind="task_started"):
+    epoch: Epoch
+    job: int
+    task: int
+    manager: int | None
+
+
+class TaskSettled(BuiltIn, kind="task_settled"):
+    epoch: Epoch
+    job: int
+    task: int
+    completed: bool
+    worker: int | None
+
+
+class JobFinished(BuiltIn, kind="job_finished"):
+    epoch: Epoch
+    job: int
+    completed: int
+    failed: int
+    makespan: float
+
+
+def true_value(job: int, task: int) -> int:
+    """The correct result of a task, which lets the owner verify a report."""
+    return _mix((_mix(job) + task) % 2**64)
+
+
+def _mix(word: int) -> int:
+    word = (word ^ word >> 30) * 0xbf58476d1ce4e5b9 % 2**64
+    word = (word ^ word >> 27) * 0x94d049bb133111eb % 2**64
+    return word ^ word >> 31

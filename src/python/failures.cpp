@@ -1,0 +1,134 @@
+#include "python/failures.hpp"
+
+#include <fmt/core.h>
+
+#include <tuple>
+
+#include "core/component.hpp"
+#include "core/reporting.hpp"
+#include "core/units.hpp"
+#include "core/user_error.hpp"
+#include "process/interrupt.hpp"
+#include "python/library.hpp"
+#include "python/native.hpp"
+#include "scenario/python_files.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+/// The exception's message is left out: it may hold an address, which would change the fingerprint.
+struct ExceptionRaised : RecordOf<ExceptionRaised> {
+  static constexpr std::string_view kName = "exception_raised";
+  std::string exception;
+  std::string function;
+  static void fields(auto& self, auto& field) {
+    field("exception", self.exception);
+    field("function", self.function);
+  }
+};
+
+struct PythonFailure {
+  Time time;  ///< kNever if it is not known
+  AgentId agent;
+  std::string detail;
+};
+
+/// Of the current execution. The first is the earliest by time and agent, so it is the same under both executors.
+struct {
+  std::optional<PythonFailure> first;
+  std::uint64_t count = 0;
+} failures;
+
+/// The watchdog has raised KeyboardInterrupt in Python code that did not return after Ctrl-C.
+bool aborted = false;
+
+std::string record_failure(const Context& context, const Object& exception) {
+  const Object described = runtime("describe")(exception);
+  std::string place;
+  if (context.roster && context.self != kNobody) place += context.roster->name(context.self);
+  if (context.now) place += fmt::format("{}at {}", place.empty() ? "" : " ", rounded(*context.now - kStartOfRun));
+  if (context.component)
+    place +=
+        fmt::format("{}in the {} `{}`", place.empty() ? "" : ", ", context.component->kind, context.component->name);
+  std::string detail = fmt::format("{}: {}", place, described["text"].as<std::string>());
+  if (aborted) throw UserError("interrupted " + detail);
+  if (context.out)
+    context.out->emit(ExceptionRaised{.exception = described["type"].as<std::string>(),
+                                      .function = described["function"].as<std::string>()});
+  const PythonFailure failure{context.now.value_or(kNever), context.self, detail};
+  failures.count++;
+  if (!failures.first || std::tie(failure.time, failure.agent) < std::tie(failures.first->time, failures.first->agent))
+    failures.first = failure;
+  return detail;
+}
+
+class ExceptionCheck final : public Checker {
+ public:
+  ExceptionCheck(Library& library, const RunFacts& facts) : roster_(facts.roster) {
+    failures = {};
+    library.begin_execution();
+  }
+
+  void observe(const Event& event) override {
+    if (event.record->as<ExceptionRaised>() && failures.first && event.agent == failures.first->agent && !event_)
+      event_ = event;
+  }
+
+  Verdict conclude(const RunEnd&) override {
+    record_unobserved();
+    if (!failures.first) return {.detail = "no Python code raised an exception"};
+    Verdict verdict{.holds = false, .detail = failures.first->detail};
+    if (failures.count > 1) verdict.detail += fmt::format("\nand {} more", failures.count - 1);
+    if (failures.first->agent != kNobody) verdict.subject.agents = {failures.first->agent};
+    if (event_) verdict.subject.events = {*event_};
+    return verdict;
+  }
+
+ private:
+  /// Exceptions of asyncio tasks that were never awaited. Until the run ends, somebody might still handle them.
+  void record_unobserved() const {
+    for (const Object& lost : elements_of(runtime("unobserved_exceptions")().get())) {
+      const Time time{Duration(lost["time_ns"].as<std::int64_t>())};
+      record_failure({.roster = &roster_, .self = lost["agent"].as<AgentId>(), .now = time}, lost["exception"]);
+    }
+  }
+
+  const Roster& roster_;
+  std::optional<EventPlace> event_;
+};
+
+const bool registered = add_phrases({{"exception_raised", "raises {exception} in {function}"}}) &&
+                        add_native<0>("entries", [](Arguments) { return ContextScope::entries(); }) &&
+                        add_native<0>("interrupt_asked", [](Arguments) { return interrupt_asked.load(); }) &&
+                        add_native<0>("abort", [](Arguments) { aborted = true; });
+
+}  // namespace
+
+void declare_exception_check(Library& library) {
+  const ComponentInfo info{.name = kExceptionCheck,
+                           .family = "any",
+                           .summary = "no Python code raises an exception that it does not handle",
+                           .about = "Every scenario with `python` has this check."};
+  CheckerCatalog::declare(info, NoOptions::params(), [&library](const Value& written, Diagnostics& diagnostics) {
+    NoOptions::params().read(written, nullptr, diagnostics);
+    return CheckerCatalog::Chosen{
+        .name = std::string(kExceptionCheck),
+        .options = Value::map(),
+        .make = [&library](const RunFacts& facts) { return std::make_unique<ExceptionCheck>(library, facts); },
+        .check = [](const RunFacts&, Diagnostics&) {},
+        .written = std::make_shared<const Value>(written)};
+  });
+}
+
+std::string record_current_failure(const Context& context) {
+  try {
+    throw;
+  } catch (const Raised&) {  // the indicator is set
+  } catch (const WrongType& error) {
+    api.PyErr_SetString(api.type_error, error.what());
+  }
+  return record_failure(context, take_exception());
+}
+
+}  // namespace conclave::python

@@ -1,0 +1,20 @@
+// An exception that Python code does not handle is a result of the run: it fails the check `no_exceptions`, so that
+// sweeps count it and the explorer shrinks it like any other violation.
+#pragma once
+
+#include <string>
+
+#include "python/context.hpp"
+
+namespace conclave::python {
+
+class Library;
+
+/// Declares the checker. Making it begins an execution of the library.
+void declare_exception_check(Library& library);
+
+/// Call it in a catch block. Records the exception of Python, or the WrongType, that is being handled, and returns its
+/// description. Rethrows any other exception, and throws UserError if Ctrl-C has ended the Python code.
+std::string record_current_failure(const Context& context);
+
+}  // namespace conclave::python

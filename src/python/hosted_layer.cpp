@@ -1,0 +1,114 @@
+// Layers and behaviours in Python. Both intercept messages. A behaviour sees only those that its options select, and
+// reports each one that it does not pass on unchanged as an injected fault.
+
+#include "core/behaviour.hpp"
+#include "core/user_error.hpp"
+#include "python/instance.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+class HostedLayer final : public Behaviour {
+ public:
+  HostedLayer(const ConfigurationPtr& configuration, const Deployment& deployment)
+      : Behaviour(configuration->component.name, deployment, configuration->options.selection),
+        instance_(configuration, deployment.self, deployment.group.agents),
+        faulty_(configuration->component.kind == BehaviourKind::kName) {}
+
+ protected:
+  void on_input(const View& view, const Input& input, Outbox& out) override {
+    const Entry& entry = instance_.entry();
+    if (const auto* message = std::get_if<Message>(&input)) {
+      const Object& handler = entry.handler(*message->body->type);
+      if (!handler || !strikes(view, *message->body)) return forward(view, input, out);
+      Interception call(*this, view, out, message->body, nullptr);
+      call.run([&](const Object& self) { handler(self, message->from, call.message()); });
+      if (faulty_ && !call.unchanged()) inject(out, "intercepted", message->body->type->name, message->from);
+      return;
+    }
+    if (std::holds_alternative<Start>(input)) call_hook(view, out, entry.start);
+    if (std::holds_alternative<Restarted>(input)) call_hook(view, out, entry.restart);
+    forward(view, input, out);
+  }
+
+  void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    const std::optional<Outgoing> message = outgoing(view, wanted);
+    const Object& hook = instance_.entry().send;
+    if (!message || !hook || !strikes(view, *message->body)) return out.put(wanted);
+    std::vector<AgentId> receivers;
+    each_receiver(view, wanted, [&](AgentId to) { receivers.push_back(to); });
+    const std::size_t effects_before = out.effects().size();
+    Interception call(*this, view, out, message->body, &wanted);
+    call.run([&](const Object& self) { hook(self, receivers, call.message()); });
+    if (faulty_ && (!call.unchanged() || out.effects().size() != effects_before + 1))
+      inject(out, "intercepted", *message);
+  }
+
+  void on_timer(const View& view, TimerKey key, Outbox& out) override {
+    call_hook(view, out, instance_.entry().timer, key.name, key.id);
+  }
+
+ private:
+  /// One call of the Python object. Calls nest: a delivered message can make the protocol send one.
+  class Interception final : public LayerPassage {
+   public:
+    /// `body` is the intercepted message, if there is one, and `effect` the effect that would send it.
+    Interception(HostedLayer& layer, const View& view, Outbox& out, RecordPtr body, const Effect* effect)
+        : layer_(layer),
+          effect_(effect),
+          context_{.random = &layer.draws(),
+                   .roster = &view.roster,
+                   .self = view.self,
+                   .now = view.now,
+                   .view = &view,
+                   .out = &out,
+                   .layer = layer.depth(),
+                   .passage = this,
+                   .input = {{}, std::move(body)}} {}
+
+    template <class Work>
+    void run(const Work& work) {
+      layer_.instance_.run(context_, work);
+    }
+    const Object& message() { return context_.input.object = to_python(context_.input.record); }
+    bool unchanged() const { return passed_ == 1 && !altered_; }
+
+    void deliver(AgentId from, const RecordPtr& body) override {
+      if (effect_) throw UserError("deliver() is not possible in on_send(): use forward(), or set a timer");
+      note(body);
+      layer_.forward(*context_.view, Message{from, body}, *context_.out);
+    }
+    void forward(RecordPtr body) override {
+      if (!effect_) throw UserError("forward() is only possible in on_send(): use deliver() or send()");
+      note(body);
+      context_.out->put(with_body(*effect_, std::move(body)));
+    }
+
+   private:
+    void note(const RecordPtr& body) {
+      passed_++;
+      altered_ = altered_ || body != context_.input.record;
+    }
+
+    HostedLayer& layer_;
+    const Effect* effect_;
+    Context context_;
+    std::uint32_t passed_ = 0;
+    bool altered_ = false;
+  };
+
+  template <class... Values>
+  void call_hook(const View& view, Outbox& out, const Object& hook, const Values&... values) {
+    if (hook) Interception(*this, view, out, nullptr, nullptr).run([&](const Object& self) { hook(self, values...); });
+  }
+
+  Instance instance_;
+  const bool faulty_;
+};
+
+const bool registered = add_binding<LayerKind, HostedLayer>() && add_binding<BehaviourKind, HostedLayer>();
+
+}  // namespace
+
+}  // namespace conclave::python

@@ -1,0 +1,108 @@
+// Checkers and outcomes in Python. They are called only for the kinds of events that they have handlers for.
+
+#include <nlohmann/json.hpp>
+
+#include "core/catalog.hpp"
+#include "core/json.hpp"
+#include "core/user_error.hpp"
+#include "python/instance.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+template <class Base>
+class HostedObserver : public Base {
+ public:
+  HostedObserver(const ConfigurationPtr& configuration, const RunFacts& facts)
+      : instance_(configuration),
+        roster_(facts.roster),
+        faults_(facts.roster),
+        random_(Stream(facts.seed, configuration->component.name)),
+        sees_byzantine_(configuration->component.has_flag("byzantine")) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
+
+  void observe(const Event& event) override {
+    faults_.observe(event);
+    if (event.kind != EventKind::emitted || (!sees_byzantine_ && !roster_.truthful(event.agent))) return;
+    const Object& handler = instance_.entry().handler(*event.type);
+    if (!handler) return;
+    handled_++;
+    call(event.time, &event, [&](const Object& self) { handler(self, event.agent, event.record); });
+  }
+
+ protected:
+  template <class Work>
+  bool call(Time now, const Event* event, const Work& work) const {
+    Context context{.random = &random_, .roster = &roster_, .now = now, .event = event, .faults = &faults_};
+    return instance_.run(context, work);
+  }
+
+  mutable Instance instance_;
+  std::uint64_t handled_ = 0;
+
+ private:
+  const Roster& roster_;
+  FaultTimeline faults_;
+  mutable Random random_;
+  const bool sees_byzantine_;
+};
+
+class HostedChecker final : public HostedObserver<Checker> {
+ public:
+  using HostedObserver::HostedObserver;
+
+  Verdict conclude(const RunEnd& end) override {
+    Verdict verdict;
+    const bool concluded = call(end.at, nullptr, [&](const Object& self) {
+      const Object result = instance_.entry().described["conclude"](self, handled_, end.interrupted);
+      verdict = {result["holds"].as<bool>(), result["detail"].as<std::string>(), result["judged"].as<std::uint64_t>()};
+      for (const Object& place : elements_of(result["events"].get())) add_event(place, verdict.subject);
+    });
+    return concluded ? verdict : Verdict{.holds = false, .detail = *instance_.failure()};
+  }
+
+ private:
+  static void add_event(const Object& place, Subject& subject) {
+    const auto numbers = place.as<std::vector<std::int64_t>>();
+    if (numbers.size() != 3) wrong_type(place.get(), "a value of `self.event`");
+    EventPlace& event = subject.events.emplace_back();
+    event.time = Time(Duration(numbers[0]));
+    event.agent = agent(static_cast<std::size_t>(numbers[1]));
+    event.number = static_cast<std::uint64_t>(numbers[2]);
+    if (std::count(subject.agents.begin(), subject.agents.end(), event.agent) == 0)
+      subject.agents.push_back(event.agent);
+  }
+};
+
+class HostedOutcome final : public HostedObserver<Outcome> {
+ public:
+  using HostedObserver::HostedObserver;
+
+  nlohmann::ordered_json value(const RunEnd& end) const override {
+    return parse_json<nlohmann::ordered_json>(results(end).first);
+  }
+  std::string summary(const RunEnd& end) const override { return results(end).second; }
+
+ private:
+  /// JSON and a summary. The verdicts are final by now, so an exception at this point ends the command.
+  const std::pair<std::string, std::string>& results(const RunEnd& end) const {
+    if (results_) return *results_;
+    auto& results = results_.emplace("null", "");
+    const bool failed_before = instance_.failure() != nullptr;
+    const bool concluded = call(end.at, nullptr, [&](const Object& self) {
+      const auto texts = instance_.entry().described["conclude"](self).as<std::vector<std::string>>();
+      results = {texts.at(0), texts.at(1)};
+    });
+    return concluded || failed_before ? results : throw UserError(*instance_.failure());
+  }
+
+  mutable std::optional<std::pair<std::string, std::string>> results_;
+};
+
+const bool registered = add_binding<CheckerKind, HostedChecker>() && add_binding<OutcomeKind, HostedOutcome>();
+
+}  // namespace
+
+}  // namespace conclave::python

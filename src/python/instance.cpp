@@ -1,0 +1,41 @@
+#include "python/instance.hpp"
+
+namespace conclave::python {
+
+Instance::~Instance() {
+  if (!object_ || !entry_->close) return;
+  // Suspended coroutines end now, and not in a garbage collection during another agent's step.
+  Random random(Stream(0, "python close"));
+  Context context{.random = &random};
+  const ContextScope scope(context);
+  try {
+    entry_->close(object_);
+  } catch (const Raised&) {
+    api.PyErr_Clear();
+  }
+}
+
+void Instance::create() {
+  entry_ = configuration_->component.entry;
+  object_ = entry_->create(configuration_->options.declared, id_, peers_);
+}
+
+void check_options(const Configuration& configuration, const Deployment* deployment, Location at,
+                   Diagnostics& diagnostics) {
+  const Entry& entry = *configuration.component.entry;
+  const Object check = entry.described["check_options"];
+  if (check.is_none()) return;
+  configuration.component.library.mark_used();
+  Random random(Stream(0, "python import"));
+  Context context{.random = &random, .roster = deployment ? &deployment->roster : nullptr};
+  const ContextScope scope(context);
+  try {
+    const Object problem = check(configuration.options.declared, deployment ? deployment->self : kNobody,
+                                 deployment ? deployment->group.agents : AgentRange());
+    if (!problem.is_none()) diagnostics.error(at, problem.as<std::string>());
+  } catch (const Raised&) {
+    diagnostics.error(at, take_exception_text());
+  }
+}
+
+}  // namespace conclave::python

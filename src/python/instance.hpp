@@ -1,0 +1,99 @@
+// One Python object that stands for a component: an agent, a layer, a checker, a strategy.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "python/context.hpp"
+#include "python/failures.hpp"
+#include "python/library.hpp"
+
+namespace conclave::python {
+
+/// A component with the options that a scenario gives it.
+struct Configuration {
+  Component& component;
+  OptionValues options;
+};
+using ConfigurationPtr = std::shared_ptr<const Configuration>;
+
+/// The object is created at its first call. By then the execution has begun, so its class is that of the fresh modules.
+class Instance {
+ public:
+  /// `self` and `peers` become attributes of an object that belongs to an agent.
+  explicit Instance(ConfigurationPtr configuration, AgentId self = kNobody, AgentRange peers = {})
+      : configuration_(std::move(configuration)), id_(self), peers_(peers) {}
+  Instance(const Instance&) = delete;
+  Instance& operator=(const Instance&) = delete;
+  ~Instance();
+
+  const Configuration& configuration() const { return *configuration_; }
+  const Entry& entry() const { return entry_ ? *entry_ : *configuration_->component.entry; }
+  /// The description of the exception that has stopped this instance, or nullptr.
+  const std::string* failure() const { return failure_.get(); }
+
+  /// Calls work(object) within the context. An exception of Python is recorded and stops the instance: this call and
+  /// all later ones return false.
+  template <class Work>
+  bool run(Context& context, const Work& work) {
+    if (failure_) return false;
+    context.component = &configuration_->component;
+    const ContextScope scope(context);
+    try {
+      if (!object_) create();
+      work(object_);
+      return true;
+    } catch (...) {
+      failure_ = std::make_unique<std::string>(record_current_failure(context));
+      return false;
+    }
+  }
+
+ private:
+  void create();
+
+  ConfigurationPtr configuration_;
+  AgentId id_;
+  AgentRange peers_;
+  std::shared_ptr<const Entry> entry_;
+  Object object_;
+  std::unique_ptr<std::string> failure_;
+};
+
+/// Calls the class's `check_options`, if it has one, and reports its exception. `deployment` may be null.
+void check_options(const Configuration& configuration, const Deployment* deployment, Location at,
+                   Diagnostics& diagnostics);
+
+/// Puts a component into a catalog. `Hosted` is the product, with a constructor (ConfigurationPtr, const Context&).
+template <class Catalog, class Hosted>
+void declare_hosted(Component& component) {
+  using Place = typename Catalog::Context;
+  Catalog::declare(component.info(), component.options, [&component](const Value& written, Diagnostics& diagnostics) {
+    const auto chosen =
+        std::make_shared<const Configuration>(Configuration{component, component.options.values(written, diagnostics)});
+    return typename Catalog::Chosen{
+        .name = component.name,
+        .options = chosen->options.resolved,
+        .window = chosen->options.selection.window(),
+        .make =
+            [chosen](const Place& place) {
+              chosen->component.library.activate();
+              return std::make_unique<Hosted>(chosen, place);
+            },
+        .check =
+            [chosen, at = written.at]([[maybe_unused]] const Place& place, Diagnostics& found) {
+              const Deployment* deployment = nullptr;
+              if constexpr (std::is_same_v<Place, Deployment>) deployment = &place;
+              check_options(*chosen, deployment, at, found);
+            },
+        .written = std::make_shared<const Value>(written)};
+  });
+}
+
+/// Lets Python files declare components of this kind.
+template <class Kind, class Hosted>
+bool add_binding() {
+  return add_binding({Kind::kName, &declare_hosted<Catalog<Kind>, Hosted>, &Catalog<Kind>::withdraw});
+}
+
+}  // namespace conclave::python

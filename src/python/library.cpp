@@ -1,0 +1,260 @@
+#include "python/library.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <csignal>
+#include <set>
+
+#include "core/hash.hpp"
+#include "core/reporting.hpp"
+#include "core/user_error.hpp"
+#include "python/context.hpp"
+#include "python/failures.hpp"
+#include "python/native.hpp"
+#include "python/records.hpp"
+#include "scenario/python_files.hpp"
+#include "scenario/shipped.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+Library* active_library = nullptr;
+/// Where read_source() records the modules of the library that is being imported.
+std::vector<InputFile>* imported_sources = nullptr;
+
+std::vector<Binding>& bindings() {
+  static std::vector<Binding> all;
+  return all;
+}
+
+const Binding& binding_of(const Component& component) {
+  return *std::find_if(bindings().begin(), bindings().end(),
+                       [&](const Binding& binding) { return binding.kind == component.kind; });
+}
+
+Object hook_of(const Object& entry, const char* name) {
+  Object hook = entry[name];
+  return hook.is_none() ? Object() : hook;
+}
+
+std::string hash_of_package(const fs::path& folder) {
+  std::set<fs::path> modules;
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder))
+    if (entry.path().extension() == ".py") modules.insert(entry.path());
+  std::string hashes;
+  for (const fs::path& module : modules) hashes += hash_of_file(module);
+  return hashes;
+}
+
+/// Starts Python with the package that was shipped with this binary, whichever one is installed. Returns its hash.
+std::string start_runtime() {
+  const fs::path package = shipped_path("src/python/conclave");
+  if (package.empty())
+    throw UserError("the Python package is missing: expected share/conclave/src/python/conclave beside the program");
+  start_interpreter();
+  create_native_module();
+  api.PyList_Insert(api.PySys_GetObject("path"), 0, to_python(package.parent_path().string()).get());
+  struct sigaction before {};
+  ::sigaction(SIGINT, nullptr, &before);
+  try {
+    runtime("start")();
+  } catch (const Raised&) {
+    throw UserError(fmt::format("cannot import {}: {}", package.string(),
+                                Object::own(api.PyObject_Str(take_exception().get())).as<std::string>()));
+  }
+  ::sigaction(SIGINT, &before, nullptr);  // importing `signal` has replaced it
+  return hash_of_package(package);
+}
+
+/// Runs module-level code of the user. Its random numbers do not depend on the seed, so that it declares the same
+/// things in every run.
+template <class Work>
+void while_importing(const Work& work) {
+  Random random(Stream(0, "python import"));
+  Context context{.random = &random};
+  const ContextScope scope(context);
+  try {
+    work();
+  } catch (const Raised&) {
+    throw UserError(take_exception_text());
+  } catch (const WrongType& error) {
+    throw UserError(error.what());
+  }
+}
+
+/// Adds the place of a declaration to the errors that it causes.
+template <class Work>
+void at_declaration(const Object& declaration, const Work& work) {
+  try {
+    work();
+  } catch (const std::runtime_error& error) {
+    throw UserError(fmt::format("{}: {}", declaration["place"].as<std::string>(), error.what()));
+  }
+}
+
+Bytes read_source(const std::string& path, const std::string& name) {
+  if (!imported_sources)
+    throw UserError(fmt::format("{} is first imported during the run: import it at the top of a file", name));
+  return {*imported_sources->emplace_back(read_input(path, InputKind::data, name)).text};
+}
+
+std::string load_files(const std::vector<fs::path>& files) {
+  if (!files.empty()) return Library::load(files).hash();
+  Library::deactivate();
+  return {};
+}
+
+const bool registered = set_python_loader(&load_files) && add_native<2>("read_source", [](Arguments given) {
+                          return read_source(as<std::string>(given[0]), as<std::string>(given[1]));
+                        });
+
+}  // namespace
+
+bool add_binding(const Binding& binding) {
+  bindings().push_back(binding);
+  return true;
+}
+
+Entry::Entry(const Object& source)
+    : described(source),
+      create(source["create"]),
+      close(hook_of(source, "close")),
+      start(hook_of(source, "start")),
+      restart(hook_of(source, "restart")),
+      message(hook_of(source, "message")),
+      timer(hook_of(source, "timer")),
+      request(hook_of(source, "request")),
+      work(hook_of(source, "work")),
+      send(hook_of(source, "send")) {
+  const std::vector<Object> pairs = elements_of(runtime("named_values")(source["handlers"]).get());
+  for (std::size_t i = 0; i + 1 < pairs.size(); i += 2)
+    handlers.emplace_back(record_tag(pairs[i].as<std::string>()), pairs[i + 1]);
+}
+
+const Object& Entry::handler(const RecordType& type) const {
+  for (const auto& [tag, function] : handlers)
+    if (tag == type.tag) return function;
+  return message;
+}
+
+Component::Component(Library& owner, const Object& declared)
+    : library(owner),
+      declaration(declared),
+      kind(declared["kind"].as<std::string>()),
+      name(declared["name"].as<std::string>()),
+      family(declared["family"].as<std::string>()),
+      summary(declared["summary"].as<std::string>()),
+      about(declared["about"].as<std::string>()),
+      source(declared["place"].as<std::string>()),
+      flags(declared["flags"].as<std::vector<std::string>>()),
+      uses_host(has_flag("uses_host")),
+      options(elements_of(declared["options"].get()), kind == BehaviourKind::kName) {}
+
+ComponentInfo Component::info() const {
+  return {.name = name,
+          .family = family,
+          .summary = summary,
+          .uses_host = uses_host,
+          .about = about,
+          .crash_faults_only = has_flag("crash_faults_only"),
+          .source = source};
+}
+
+bool Component::has_flag(std::string_view flag) const {
+  return std::find(flags.begin(), flags.end(), flag) != flags.end();
+}
+
+Library& Library::load(const std::vector<fs::path>& files) {
+  static const std::string package_hash = start_runtime();
+  static auto* const libraries = new std::deque<Library>();  // never destroyed, like the interpreter
+  for (Library& known : *libraries)
+    if (known.files_ == files && known.is_current()) return known.activate(), known;
+  deactivate();
+  Library& library = libraries->emplace_back(files);
+  while_importing([&] { library.import(); });
+  library.activate();
+  std::string hashes = package_hash + runtime("versions")().as<std::string>();
+  for (const InputFile& source : library.sources_) hashes += source.name + source.hash;
+  library.hash_ = hash128(hashes).text();
+  return library;
+}
+
+bool Library::is_current() const {
+  try {
+    return !hash_.empty() && std::all_of(sources_.begin(), sources_.end(), [](const InputFile& source) {
+      return read_input(source.path, InputKind::data, source.name).hash == source.hash;
+    });
+  } catch (const InputError&) {
+    return false;
+  }
+}
+
+void Library::import() {
+  std::vector<std::string> paths(files_.begin(), files_.end());
+  described_ = runtime("Library")(paths);
+  imported_sources = &sources_;
+  const std::shared_ptr<void> reset(nullptr, [](void*) { imported_sources = nullptr; });
+  described_["execute"]();
+  for (const Object& kind : elements_of(described_["kinds"].get())) {
+    const DeclaredKind& made = kinds_.emplace_back(kind);
+    if (!made.phrase.empty()) add_phrases({{made.name, made.phrase}});
+  }
+  for (const Object& component : elements_of(described_["components"].get()))
+    at_declaration(component, [&] { components_.emplace_back(*this, component); });
+}
+
+void Library::bind() {
+  const std::vector<Object> kinds = elements_of(described_["kinds"].get());
+  for (std::size_t i = 0; i < kinds_.size(); i++) bind_class(kinds_[i], kinds[i]["python_class"]);
+  const std::vector<Object> entries = elements_of(described_["entries"].get());
+  for (std::size_t i = 0; i < components_.size(); i++) components_[i].entry = std::make_shared<Entry>(entries[i]);
+}
+
+void Library::declare() {
+  const std::vector<Object> kinds = elements_of(described_["kinds"].get());
+  for (std::size_t i = 0; i < kinds_.size(); i++) at_declaration(kinds[i], [&] { declare_record_type(kinds_[i]); });
+  declare_exception_check(*this);
+  for (Component& component : components_)
+    at_declaration(component.declaration, [&] { binding_of(component).declare(component); });
+}
+
+void Library::activate() {
+  if (active_library == this) return;
+  deactivate();
+  active_library = this;
+  try {
+    while_importing([&] {
+      described_["activate"]();
+      bind();
+      declare();
+    });
+  } catch (const UserError&) {
+    deactivate();
+    throw;
+  }
+}
+
+void Library::deactivate() {
+  const Library* library = std::exchange(active_library, nullptr);
+  if (!library) return;
+  for (const DeclaredKind& kind : library->kinds_) withdraw_record_type(kind);
+  for (const Component& component : library->components_) binding_of(component).withdraw(component.name);
+  CheckerCatalog::withdraw(kExceptionCheck);
+}
+
+void Library::begin_execution() {
+  activate();
+  while_importing([&] {
+    if (std::exchange(used_, true)) {
+      described_["execute"]();
+      bind();
+    }
+    runtime("begin_execution")();
+  });
+}
+
+}  // namespace conclave::python

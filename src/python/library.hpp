@@ -1,0 +1,93 @@
+// The kinds and components that the Python files of one scenario declare. One library at a time is active: its names
+// are in the catalogs. Libraries live as long as the process, because loaded scenarios point into them.
+#pragma once
+
+#include <deque>
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "python/declared_kind.hpp"
+#include "python/options.hpp"
+#include "scenario/input_files.hpp"
+
+namespace conclave::python {
+
+class Library;
+
+/// The functions by which the simulator calls the instances of a class: a `conclave._entry.Entry`. Each takes the
+/// instance first, and is null if the class does not need the call.
+struct Entry {
+  explicit Entry(const Object& source);
+  /// The handler for a kind of message or event, or else `message`.
+  const Object& handler(const RecordType& type) const;
+
+  Object described;  ///< also has the functions that are specific to a family
+  Object create, close, start, restart, message, timer, request, work, send;
+  std::vector<std::pair<std::uint32_t, Object>> handlers;  ///< by wire tag
+};
+
+struct Component {
+  /// `declared` is a `conclave._registry.Component`. Throws UserError.
+  Component(Library& owner, const Object& declared);
+  /// Borrows the texts.
+  ComponentInfo info() const;
+  /// An argument of the decorator, such as `truthful`.
+  bool has_flag(std::string_view flag) const;
+
+  Library& library;
+  Object declaration;
+  std::string kind, name, family, summary, about, source;
+  std::vector<std::string> flags;
+  bool uses_host;
+  OptionTable options;
+  std::shared_ptr<const Entry> entry;  ///< replaced whenever the modules are executed again
+};
+
+/// How the components of one kind enter and leave their catalog.
+struct Binding {
+  std::string_view kind;
+  void (*declare)(Component&);
+  void (*withdraw)(std::string_view name);
+};
+bool add_binding(const Binding& binding);
+
+class Library {
+ public:
+  /// Imports the files, or reuses the library that has done so if no source has changed. It becomes the active one.
+  /// Throws UserError.
+  static Library& load(const std::vector<std::filesystem::path>& files);
+  /// Withdraws the names of the active library, if there is one.
+  static void deactivate();
+
+  void activate();
+  /// Call it before each execution. Executes the modules again if an earlier execution may have changed their state.
+  void begin_execution();
+  /// Notes that code of the user has run outside an execution.
+  void mark_used() { used_ = true; }
+  /// The `conclave._library.Library`.
+  const Object& described() const { return described_; }
+  /// Of the user's modules, the package `conclave`, and the versions of Python and of imported packages.
+  const std::string& hash() const { return hash_; }
+
+  /// Use load().
+  explicit Library(std::vector<std::filesystem::path> files) : files_(std::move(files)) {}
+
+ private:
+  void import();
+  void bind();
+  void declare();
+  /// Reads the sources again, which also records them as inputs of the scenario that is being loaded.
+  bool is_current() const;
+
+  std::vector<std::filesystem::path> files_;
+  std::vector<InputFile> sources_;
+  std::string hash_;  ///< empty unless the import has succeeded
+  Object described_;
+  std::deque<DeclaredKind> kinds_;
+  std::deque<Component> components_;
+  bool used_ = false;
+};
+
+}  // namespace conclave::python

@@ -1,0 +1,123 @@
+// Functions of `_conclave` for a step: messages, timers, work, events and signatures.
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/user_error.hpp"
+#include "python/context.hpp"
+#include "python/library.hpp"
+#include "python/native.hpp"
+#include "python/records.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+AgentId receiver_of(Py object) {
+  const auto number = as<std::int64_t>(object);
+  const std::uint32_t agents = current_step().roster->size();
+  if (number >= 0 && number < agents) return agent(static_cast<std::size_t>(number));
+  throw UserError(fmt::format("there is no agent {}: the ids are 0 to {}", number, agents - 1));
+}
+
+/// Signs a message whose kind is declared with `signed=True`, unless it has a signature.
+RecordPtr outgoing_record(Py object) {
+  Context& step = current_step();
+  if (object == step.input.object.get() || object == step.last_signed.object.get()) return known_record(object);
+  std::shared_ptr<DeclaredRecord> record = declared_from_python(object);
+  if (!record) return known_record(object);
+  if (const DeclaredKind& kind = record->kind(); kind.signed_on_send && kind.signature_field) {
+    auto& signature = std::get<Signature>(record->values[*kind.signature_field].content);
+    if (signature == Signature()) step.view->crypto.sign(*record, signature);
+  }
+  return record;
+}
+
+const Signature& required_signature(const Record& record) {
+  if (const Signature* signature = signature_field(record)) return *signature;
+  throw UserError(fmt::format("`{}` has no signature: declare it with `signed=True`", record.type->name));
+}
+
+Object sign_message(Py object) {
+  Context& step = current_step();
+  const RecordPtr given = known_record(object);
+  const std::shared_ptr<Record> copy = given->type->make(given.get());
+  step.view->crypto.sign(*copy, const_cast<Signature&>(required_signature(*copy)));
+  step.last_signed = {to_python(copy), copy};
+  return step.last_signed.object;
+}
+
+void multicast_message(Py receivers, Py message) {
+  std::vector<AgentId> to;
+  for (const Object& receiver : elements_of(receivers)) to.push_back(receiver_of(receiver.get()));
+  std::sort(to.begin(), to.end());
+  to.erase(std::unique(to.begin(), to.end()), to.end());
+  Context& step = current_step();
+  RecordPtr body = outgoing_record(message);
+  if (std::erase(to, step.self) > 0) step.out->send(step.self, body);
+  if (!to.empty()) step.out->multicast(std::move(to), std::move(body));
+}
+
+Duration delay_of(Py seconds) {
+  const auto delay = as<Duration>(seconds);
+  return delay >= Duration::zero() ? std::min(delay, kLongestDuration) : throw UserError("a delay cannot be negative");
+}
+
+/// The first two arguments are its name and its id.
+template <class Key>
+Key key_of(Arguments given) {
+  return {.name = as<std::uint32_t>(given[0]), .layer = current_step().layer, .id = as<std::uint64_t>(given[1])};
+}
+
+Outbox& outbox_for_work() {
+  Context& step = current_step();
+  if (step.component->uses_host) return *step.out;
+  throw UserError("to compute or transfer, a protocol must be declared with `uses_host=True`");
+}
+
+LayerPassage& current_passage() {
+  LayerPassage* passage = current_step().passage;
+  return passage ? *passage : throw UserError("only a layer or a behaviour can pass a message on");
+}
+
+const bool registered =
+    add_native<2>("send",
+                  [](Arguments given) {
+                    const AgentId to = receiver_of(given[0]);
+                    current_step().out->send(to, outgoing_record(given[1]));
+                  }) &&
+    add_native<1>("broadcast",
+                  [](Arguments given) {
+                    Context& step = current_step();
+                    step.out->broadcast(step.view->peers, outgoing_record(given[0]));
+                  }) &&
+    add_native<2>("multicast", [](Arguments given) { multicast_message(given[0], given[1]); }) &&
+    add_native<1>("emit", [](Arguments given) { current_step().out->put(Emit{outgoing_record(given[0])}); }) &&
+    add_native<3>(
+        "set_timer",
+        [](Arguments given) { current_step().out->set_timer(key_of<TimerKey>(given), delay_of(given[2])); }) &&
+    add_native<2>("cancel_timer", [](Arguments given) { current_step().out->cancel_timer(key_of<TimerKey>(given)); }) &&
+    add_native<1>("spend", [](Arguments given) { current_step().out->spend(delay_of(given[0])); }) &&
+    add_native<3>(
+        "compute",
+        [](Arguments given) { outbox_for_work().compute(key_of<WorkKey>(given), as<std::uint64_t>(given[2])); }) &&
+    add_native<5>("transfer",
+                  [](Arguments given) {
+                    outbox_for_work().transfer(key_of<WorkKey>(given), receiver_of(given[2]),
+                                               as<std::uint64_t>(given[3]), outgoing_record(given[4]));
+                  }) &&
+    add_native<1>("sign", [](Arguments given) { return sign_message(given[0]); }) &&
+    add_native<2>("verify",
+                  [](Arguments given) {
+                    const RecordPtr record = known_record(given[0]);
+                    return current_step().view->crypto.verify(*record, required_signature(*record),
+                                                              as<AgentId>(given[1]));
+                  }) &&
+    add_native<2>("deliver",
+                  [](Arguments given) { current_passage().deliver(receiver_of(given[0]), known_record(given[1])); }) &&
+    add_native<1>("forward", [](Arguments given) { current_passage().forward(outgoing_record(given[0])); });
+
+}  // namespace
+
+}  // namespace conclave::python

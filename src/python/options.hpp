@@ -1,0 +1,53 @@
+// The options of a component that is declared in Python, as a table that `validate` and `explain` understand.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/behaviour.hpp"
+#include "python/object.hpp"
+
+namespace conclave::python {
+
+/// Options that one component may declare.
+inline constexpr std::size_t kOptionsMax = 64;
+
+/// One option, as `conclave._options.Option` describes it.
+struct DeclaredOption {
+  enum class Form : std::uint8_t { flag, integer, real, text, duration };
+  std::string name;
+  Form form{};
+  bool list = false;
+  std::vector<std::string> choices;  ///< of a text; any if empty
+  std::optional<double> least, most;
+};
+
+struct OptionValues {
+  MessageOptions selection;  ///< of a behaviour: when it acts, and on which messages
+  Object declared;           ///< a dict of immutable values
+  Value resolved;            ///< all options, defaults included
+};
+
+class OptionTable : public ParamTable {
+ public:
+  /// A behaviour also has the options of MessageOptions. Throws UserError.
+  OptionTable(const std::vector<Object>& declarations, bool behaviour);
+
+  OptionValues values(const Value& written, Diagnostics& diagnostics) const;
+
+ private:
+  /// What ParamTable reads into. Declared options stay as they are written until values() converts them.
+  struct Storage {
+    MessageOptions selection;  ///< first, so that the offsets of message_params() apply
+    std::array<Value, kOptionsMax> declared;
+  };
+
+  void add(const Object& declaration);
+
+  std::vector<DeclaredOption> options_;
+  Storage defaults_;
+};
+
+}  // namespace conclave::python

@@ -1,0 +1,75 @@
+#include "scenario/python_files.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/checker.hpp"
+#include "core/user_error.hpp"
+#include "scenario/draft.hpp"
+#include "scenario/named_file.hpp"
+
+namespace conclave {
+
+namespace {
+
+PythonLoader python_loader = nullptr;
+
+std::string load_python(const std::vector<std::filesystem::path>& files) {
+  if (python_loader) return python_loader(files);
+  return files.empty() ? "" : throw UserError("this program was built without support for Python");
+}
+
+/// Empty after an error.
+std::filesystem::path find_python_file(const std::filesystem::path& folder, const Value& name,
+                                       Diagnostics& diagnostics) {
+  if (name.is_scalar() && name.text.ends_with(".py")) return find_named_file(folder, name.text, name.at, diagnostics);
+  params_detail::wrong_type(name, "a file whose name ends in `.py`", diagnostics);
+  return {};
+}
+
+}  // namespace
+
+bool set_python_loader(PythonLoader loader) {
+  python_loader = loader;
+  return true;
+}
+
+void import_python_files(const std::vector<std::string>& files) {
+  Diagnostics diagnostics;
+  std::vector<std::filesystem::path> paths;
+  paths.reserve(files.size());
+  for (const std::string& file : files) paths.push_back(find_python_file({}, Value::scalar(file), diagnostics));
+  if (!diagnostics.empty()) throw UserError("--python: " + diagnostics.all().front().message);
+  load_python(paths);
+}
+
+bool read_python(Draft& draft) {
+  const Value* written = draft.document.find("python");
+  const std::size_t errors_before = draft.diagnostics.count();
+  std::vector<std::filesystem::path>& paths = draft.scenario.python;
+  if (written && !written->is_list())
+    params_detail::wrong_type(*written, "a list of files, such as `[my_protocol.py]`", draft.diagnostics);
+  for (const Value& name : written ? written->items : std::vector<Value>())
+    paths.push_back(find_python_file(draft.files.folder(name.at), name, draft.diagnostics));
+  if (draft.diagnostics.count() > errors_before) return false;
+  try {
+    draft.scenario.python_hash = load_python(paths);
+    return true;
+  } catch (const UserError& error) {
+    const std::string_view text = error.what();
+    const std::size_t first_line = std::min(text.find('\n'), text.size());
+    draft.diagnostics.error(place_of(draft.document, "python"), std::string(text.substr(0, first_line)),
+                            std::string(text.substr(std::min(first_line + 1, text.size()))));
+    return false;
+  }
+}
+
+void add_exception_check(Draft& draft) {
+  std::vector<CheckerCatalog::Chosen>& checks = draft.scenario.checks;
+  const auto listed = [](const CheckerCatalog::Chosen& check) { return check.name == kExceptionCheck; };
+  if (draft.scenario.python.empty() || std::any_of(checks.begin(), checks.end(), listed)) return;
+  checks.push_back(CheckerCatalog::configure(kExceptionCheck, Value::map(), draft.diagnostics));
+}
+
+}  // namespace conclave

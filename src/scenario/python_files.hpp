@@ -1,0 +1,30 @@
+// `python`: files whose components and kinds of messages the rest of a scenario can name. The module `python` installs
+// the function that imports them, so the loader does not depend on it.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace conclave {
+
+struct Draft;
+
+/// The check that fails if Python code raises an exception. Every scenario with `python` has it.
+inline constexpr std::string_view kExceptionCheck = "no_exceptions";
+
+/// Declares what the files define, in place of what other files have defined. Returns Scenario::python_hash. Without
+/// files it does not start Python. Throws UserError.
+using PythonLoader = std::string (*)(const std::vector<std::filesystem::path>& files);
+bool set_python_loader(PythonLoader loader);
+
+/// For commands that describe components without a scenario. Throws UserError.
+void import_python_files(const std::vector<std::string>& files);
+
+/// Call it before any other section is read. Returns false after an error.
+bool read_python(Draft& draft);
+/// Requires read_checks(). Appends kExceptionCheck, which does not appear in the resolved scenario.
+void add_exception_check(Draft& draft);
+
+}  // namespace conclave
