@@ -12,12 +12,17 @@ S ?= scenarios/consensus/pbft_4.yaml
 # Bash counts up a SECONDS of its own, so only one given to make itself is meant.
 FUZZ_SECONDS := $(if $(filter command line,$(origin SECONDS)),$(SECONDS),60)
 
-# Every Debian package that building, testing and running needs.
+# Every Debian package that building, testing and running needs. libpython3-dev only brings the shared library of the default
+# Python, which scenarios with `python:` load.
 PACKAGES := g++ cmake ninja-build pkg-config libsimgrid-dev libboost-dev libyaml-cpp-dev libeigen3-dev doctest-dev libfmt-dev \
-            libsqlitecpp-dev libsodium-dev libxxhash-dev libzstd-dev libprotozero-dev liblemon-dev libcli11-dev nlohmann-json3-dev python3 perl
+            libsqlitecpp-dev libsodium-dev libxxhash-dev libzstd-dev libprotozero-dev liblemon-dev libcli11-dev nlohmann-json3-dev python3 perl \
+            libpython3-dev
 
 # What only analysis/ needs on top: `make figures` draws with it, and `make test` tests it.
 ANALYSIS := python3-pandas python3-matplotlib
+
+# What the tests of the Python package need on top.
+PYTHON_TESTS := python3-pip python3-venv python3-wheel git
 
 # The browser in which `make test` opens reports.
 BROWSER := chromium
@@ -89,18 +94,22 @@ container: ## build on Debian 13 by the recipe for containers, and run the scena
 
 test: MUTANTS := ON
 test: build ## build and run all tests
-	$(call install,$(ANALYSIS) $(BROWSER))
+	$(call install,$(ANALYSIS) $(BROWSER) $(PYTHON_TESTS))
 	-$(call install,$(CLUSTER))
 	-$(call install,$(GO))
 	@cd $(BUILD) && ctest --output-on-failure -j $(JOBS)
 
 quick: build ## build and run the tests without mutants and without those labelled slow (R=regex selects tests)
-	$(call install,$(ANALYSIS) $(BROWSER))
+	$(call install,$(ANALYSIS) $(BROWSER) $(PYTHON_TESTS))
 	@cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error $(if $(R),-R '$(value R)',-LE slow)
 
-bench: TARGET := --target conclave_bench
+bench: TARGET := --target conclave_bench conclave_unison_consensus
 bench: build ## measure speed and memory (ROWS=realistic/ selects rows by title); writes build/bench.json
 	@$(BUILD)/tests/conclave_bench --json $(BUILD)/bench.json $(ROWS)
+ifeq ($(ROWS),)
+	$(call install,python3-simpy3)
+	@/usr/bin/python3 tests/bench/python/compare.py $(BUILD)/conclave $(BUILD)/tests/installed/conclave_unison_consensus
+endif
 
 scaling: TARGET := --target conclave
 scaling: build ## list the components whose time or memory grows faster than their events (CASES=delivery/ selects cases)
@@ -163,6 +172,7 @@ lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new s
 	@/usr/bin/python3 tests/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp')
 	@$(NEW) '*.py' | xargs -r flake8 --max-line-length 132
 	@$(NEW) 'analysis/*.py' | xargs -r mypy --strict --ignore-missing-imports
+	@mypy --strict --ignore-missing-imports src/python/conclave
 
 matrix: tools ## the scenarios under gcc and clang, Debug and Release, and on Debian 13 (root only): equal fingerprints
 	@for compiler in g++ clang++; do for type in Debug Release; do \

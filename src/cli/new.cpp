@@ -1,6 +1,6 @@
 // conclave new protocol NAME: a folder with a protocol that works, its scenarios and tests, to begin one's own with.
 // Each folder of docs/templates/ is such a project, together with what is in common/, of a protocol called unison; here
-// it gets its name.
+// it gets its name. docs/templates/python/ has the same folders for projects in Python.
 
 #include <fmt/core.h>
 #include <fmt/ranges.h>
@@ -26,6 +26,7 @@ namespace {
 
 constexpr std::string_view kTemplateName = "unison";
 constexpr std::string_view kForAllFamilies = "common";
+constexpr std::string_view kPythonTemplates = "python";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 
@@ -33,6 +34,7 @@ struct NewCommand {
   std::string name;
   std::string family = "consensus";
   std::string from;
+  bool python = false;
 };
 
 /// `my_protocol` as a type: `MyProtocol`.
@@ -73,14 +75,15 @@ std::vector<std::string> known_families(const fs::path& templates) {
   std::vector<std::string> families;
   if (fs::is_directory(templates))
     for (const auto& entry : fs::directory_iterator(templates))
-      if (entry.path().filename() != kForAllFamilies) families.push_back(entry.path().filename());
+      if (entry.path().filename() != kForAllFamilies && entry.path().filename() != kPythonTemplates)
+        families.push_back(entry.path().filename());
   std::sort(families.begin(), families.end());
   return families;
 }
 
 /// The folders that make a project of that family.
-std::vector<fs::path> templates_of(const std::string& family) {
-  const fs::path templates = or_shipped("docs/templates");
+std::vector<fs::path> templates_of(const std::string& family, bool python) {
+  const fs::path templates = or_shipped(fs::path("docs/templates") / (python ? kPythonTemplates : ""));
   const std::vector<std::string> families = known_families(templates);
   if (std::find(families.begin(), families.end(), family) != families.end())
     return {templates / kForAllFamilies, templates / family};
@@ -110,7 +113,7 @@ std::string adapted(std::string text, const NewCommand& command) {
 
 void copy_adapted(const fs::path& source, const fs::path& target, const NewCommand& command) {
   for (const auto& entry : fs::recursive_directory_iterator(source)) {
-    if (!entry.is_regular_file()) continue;
+    if (!entry.is_regular_file() || entry.path().extension() == ".pyc") continue;
     std::string name = fs::relative(entry.path(), source).string();
     replace_all(name, kTemplateName, command.name);
     std::ifstream stream(entry.path(), std::ios::binary);
@@ -122,13 +125,24 @@ void copy_adapted(const fs::path& source, const fs::path& target, const NewComma
   }
 }
 
+void print_python_steps(const std::string& name) {
+  fmt::print(
+      "{0}/ holds a working protocol with scenarios and tests\n\n"
+      "  cd {0}\n"
+      "  {1} run scenarios/{0}.yaml\n"
+      "  python3 -m pytest\n\n"
+      "{0}.py is the file to edit. Its docstring describes the protocol and its limits.\n",
+      name, program_name());
+}
+
 int create(const NewCommand& command) {
   check_protocol_name(command.name);
   check_source(command.from);
-  const std::vector<fs::path> sources = templates_of(command.family);
+  const std::vector<fs::path> sources = templates_of(command.family, command.python);
   const fs::path target = command.name;
   if (fs::exists(target)) throw UserError(fmt::format("{} exists already", target.string()));
   for (const fs::path& source : sources) copy_adapted(source, target, command);
+  if (command.python) return print_python_steps(command.name), kExitOk;
   fmt::print(
       "{0}/ holds a working protocol with scenarios and tests\n\n"
       "  cd {0}\n"
@@ -151,8 +165,10 @@ void add_new(const Command& app) {
   protocol.option("--family", command->family,
                   "the template: consensus or hierarchy (protocols), delivery (a layer), auction (a mechanism); "
                   "default: consensus");
+  protocol.flag("--python", command->python, "write it in Python, which needs no compiler (default: C++)");
   protocol.option("--from", command->from, "the git URL from which CMake and CI fetch Conclave if it is not installed");
   const std::string examples = R"(conclave new protocol my_paxos
+conclave new protocol my_paxos --python
 conclave new protocol my_layer --family delivery)";
   start.examples(examples);
   protocol.examples(examples);

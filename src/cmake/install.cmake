@@ -18,9 +18,11 @@ add_custom_target(conclave_installable ALL DEPENDS ${TEXTS} conclave conclave_li
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME conclave)
 install(TARGETS conclave RUNTIME DESTINATION bin)
-install(DIRECTORY docs/templates DESTINATION share/conclave/docs PATTERN results EXCLUDE PATTERN build EXCLUDE)
+install(DIRECTORY docs/templates DESTINATION share/conclave/docs PATTERN results EXCLUDE PATTERN build EXCLUDE
+        PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY scenarios platforms analysis DESTINATION share/conclave
         PATTERN __pycache__ EXCLUDE PATTERN results EXCLUDE)
+install(DIRECTORY src/python/conclave DESTINATION share/conclave/src/python PATTERN __pycache__ EXCLUDE)  # the binary loads this copy
 install(PROGRAMS tests/programs/node.py DESTINATION share/conclave/tests/programs)  # scenarios/programs/ runs it
 install(FILES ${TOLD}/scenario.schema.json DESTINATION share/conclave)
 install(DIRECTORY docs DESTINATION share/doc/conclave PATTERN templates EXCLUDE)
@@ -50,7 +52,8 @@ install(FILES src/cmake/ConclaveConfig.cmake src/cmake/ConclaveProgram.cmake src
         ${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake
         DESTINATION lib/cmake/Conclave)
 
-# `import conclave_results`: where Python looks for modules below the prefix, which is known when things are installed.
+# `import conclave` and `import conclave_results`: where Python looks for modules below the prefix, which is known when
+# things are installed.
 find_program(CONCLAVE_PYTHON python3 HINTS /usr/bin)
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME conclave)
 string(CONFIGURE [[
@@ -62,5 +65,6 @@ print(next((each for each in searched if each.startswith(below)), below + 'pytho
             "${CMAKE_INSTALL_PREFIX}"
     OUTPUT_VARIABLE modules)
   file(INSTALL DESTINATION "${modules}" TYPE FILE FILES "@PROJECT_SOURCE_DIR@/analysis/conclave_results.py")
+  file(INSTALL DESTINATION "${modules}" TYPE DIRECTORY FILES "@PROJECT_SOURCE_DIR@/src/python/conclave" PATTERN __pycache__ EXCLUDE)
 ]] code @ONLY)
 install(CODE "${code}")

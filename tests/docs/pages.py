@@ -41,7 +41,7 @@ def environment_for(program: pathlib.Path, scratch: pathlib.Path) -> dict[str, s
     prefix = program.parent.parent
     modules = list(prefix.glob("lib/python3*/*-packages"))
     if not is_installed(program):
-        prefix, modules = scratch / "prefix", [PROJECT / "analysis"]
+        prefix, modules = scratch / "prefix", [PROJECT / "analysis", PROJECT / "src/python"]
         (prefix / "bin").mkdir(parents=True)
         (prefix / "share").mkdir()
         shutil.copy(program, prefix / "bin/conclave")  # it locates shipped files relative to its real path

@@ -15,6 +15,11 @@ foreach(family auction consensus delivery hierarchy)
   add_test(NAME "template: ${family}" COMMAND conclave_unison_${family} test ${template}/scenarios)
 endforeach()
 
+add_test(NAME "template: Python equals C++"
+         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/python_template_test.py $<TARGET_FILE:conclave_unison_consensus>)
+set_tests_properties("template: Python equals C++" PROPERTIES ENVIRONMENT CONCLAVE=$<TARGET_FILE:conclave>)
+add_test(NAME "template: Python in a program of one's own" COMMAND conclave_unison_consensus test ${PROJECT_SOURCE_DIR}/scenarios/python)
+
 # The API as a part of this project; installed_test.py builds the same program against the installed files.
 add_executable(conclave_api_test api/api_test.cpp)
 target_link_libraries(conclave_api_test PRIVATE conclave_test_options)

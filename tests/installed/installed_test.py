@@ -121,6 +121,12 @@ class Installed(Prefix):
         module, = self.prefix.glob("lib/python3*/*-packages/conclave_results.py")
         self.assertEqual(pathlib.Path(SOURCE, "analysis/conclave_results.py").read_bytes(), module.read_bytes())
 
+    def test_runs_components_in_python_and_is_found_by_its_package(self):
+        packages, = self.prefix.glob("lib/python3*/*-packages")
+        call(self.program, "new", "protocol", "in_python", "--python", cwd=self.home)
+        script = "import conclave; conclave.run('in_python/scenarios/in_python.yaml').assert_passed()"
+        call(sys.executable, "-c", script, cwd=self.home, PYTHONPATH=str(packages), CONCLAVE="", PATH="/no/such/folder")
+
     def test_completes_command_lines(self):
         script = self.prefix / "share/bash-completion/completions/conclave"
 

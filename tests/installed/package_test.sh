@@ -15,8 +15,9 @@ inside "$root" '
 
 echo "== all scenarios, and a protocol of somebody else, which includes every header that is made for it"
 inside "$root" '
-  apt-get install -y -qq --no-install-recommends /packages/conclave-dev_*.deb g++ make python3 >/dev/null
+  apt-get install -y -qq --no-install-recommends /packages/conclave-dev_*.deb g++ make python3 libpython3.11 >/dev/null
   conclave test | tail -n 1
+  python3 -c "import conclave; conclave.run(\"scenarios/python/attestations.yaml\").assert_passed()"
   cd /work && rm -rf ledger && conclave new protocol ledger >/dev/null && cd ledger
   (cd /usr/include/conclave && find core words -name "*.hpp" -printf "#include \"%p\"\n" | sort) >headers.cpp
   sed -i "s/ledger.cpp)/ledger.cpp headers.cpp)/" CMakeLists.txt

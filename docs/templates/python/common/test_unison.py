@@ -1,0 +1,15 @@
+import pathlib
+
+import conclave
+
+SCENARIOS = pathlib.Path(__file__).parent / "scenarios"
+
+
+def test_scenarios_pass_with_several_seeds() -> None:
+    for scenario in sorted(SCENARIOS.glob("*.yaml")):
+        for seed in range(1, 4):
+            conclave.run(scenario, seed=seed, trace=False).assert_passed()
+
+
+def test_runs_are_deterministic() -> None:
+    conclave.run(SCENARIOS / "unison.yaml", twice=True, trace=False).assert_passed()

@@ -1,0 +1,17 @@
+title: bidders in Python learn to bid their true cost under second price
+seed: 7
+python: [learning_bidders.py]
+platform: { star: { hosts: 5 } }
+crypto: { signatures: modelled }
+agents:
+  - group: auctioneer
+    count: 1
+    stack: [auctioneer]
+    auctioneer: { mechanism: { second_price: { publish: bids } }, tasks: [{ reserve: 100 }] }
+    workload: { requests: 400, every: 200ms }
+  - { group: bidder, count: 4, stack: [bidder], bidder: { strategy: learner, cost_least: 0, cost_most: 100 } }
+stop_at: 2min
+checks: [auction_holders, { auction_progress: { done: 100% } }, auction_payments]
+expect:
+  verdict: pass
+  values: { outcome.shading.first: 0.8, outcome.shading.last: 0..0.02 }

@@ -1,0 +1,113 @@
+"""`import conclave` in scripts and tests, the package as pip installs it, and `conclave new --python`."""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import unittest
+
+from python_support import PythonTest
+from support import OK, PBFT_4, PROJECT
+
+sys.path.insert(0, str(PROJECT / "src/python"))
+import conclave  # noqa: E402
+
+EXAMPLES = PROJECT / "scenarios/python"
+
+
+class Commands(PythonTest):
+    def setUp(self):
+        super().setUp()
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(self.folder)
+
+    def test_run(self):
+        run = conclave.run(EXAMPLES / "attestations.yaml", seed=3, set={"agents.coordinator.coordinator.rounds": 2})
+        run.assert_passed()
+        self.assertEqual([1, 2], [event["round"] for event in run.events("attestations_concluded")])
+        self.assertEqual(4, run.frame("attestations_reported").groupby("problem").size()["inconsistent"])
+        self.assertEqual(2, run.outcome["attestations"]["invalid"])
+        folder = run.folder
+        del run
+        self.assertFalse(folder.exists())
+
+    def test_failures_and_errors(self):
+        self.define("class Mine(Base):\n    def on_start(self): 1 / 0")
+        scenario = {"seed": 1, "python": [self.folder / "mine.py"], "platform": {"star": {"hosts": 1}}, "stop_at": "1s",
+                    "agents": [{"group": "peer", "count": 1, "stack": ["mine"]}]}
+        self.assertFalse(conclave.run(scenario).check("no_exceptions").passed)
+        with self.assertRaisesRegex(AssertionError, r"(?s)ZeroDivisionError.*reproduce: conclave run --seed=4 -- mine.yaml"):
+            conclave.run("mine.yaml", seed=4).assert_passed()
+        with self.assertRaisesRegex(conclave.ScenarioError, "did you mean `stop_at`"):
+            conclave.run(PBFT_4, set={"stop_t": "1s"})
+        with self.assertRaisesRegex(AssertionError, "2 of 2 runs have failed"):
+            conclave.sweep({"scenario": "mine.yaml", "repetitions": 2, "parameters": [{"grid": {"stop_at": ["1s"]}}]},
+                           jobs=1).assert_passed()
+
+    def test_sweep(self):
+        design = {"scenario": EXAMPLES / "attestations.yaml", "parameters": [{"grid": {"agents.witness.count": range(12, 14)}}],
+                  "repetitions": 2, "metrics": {"certified": "outcome.attestations.certified"}}
+        sweep = conclave.sweep(design, jobs=1)
+        sweep.assert_passed()
+        fewer, enough = conclave.mean_ci(sweep.frame(), ["count"], "certified")["mean"]
+        self.assertLess(fewer, enough)
+        self.assertEqual(sweep.runs, conclave.sweep(design, jobs=1).runs)
+
+    def test_explore(self):
+        conclave.explore(PBFT_4, schedules=20, jobs=1).assert_passed()
+        self.define("""
+            class Mine(Base):
+                async def main(self):
+                    self.broadcast(Noted(""))
+                    for _ in range(2):
+                        await asyncio.wait_for(self.receive(), 1)
+            """)
+        found = conclave.explore("mine.yaml", schedules=200, jobs=1).counterexample
+        self.assertIn("TimeoutError", found.detail)
+        self.assertFalse(conclave.run(found.scenario).passed)
+
+    def test_components_can_be_imported_outside_the_simulator(self):
+        self.addCleanup(sys.path.remove, str(EXAMPLES))
+        sys.path.insert(0, str(EXAMPLES))
+        import attestations
+        self.assertNotEqual(attestations.Reported(1, 2, 3), attestations.Concluded(1, 2, 3))
+        with self.assertRaisesRegex(RuntimeError, "needs a running simulation"):
+            attestations.Witness().send(1, attestations.Document(1, {}))
+
+
+class Projects(PythonTest):
+    def test_every_family_has_a_working_project(self):
+        for family in ("consensus", "auction", "delivery", "hierarchy"):
+            with self.subTest(family):
+                name = f"my_{family}"
+                self.expect(OK, self.conclave("new", "protocol", name, "--python", "--family", family))
+                self.expect(OK, self.conclave("test", "scenarios", "--jobs", 1, cwd=self.folder / name))
+        tests = "import test_my_delivery as tests; [test() for name, test in vars(tests).items() if name.startswith('test_')]"
+        subprocess.run([sys.executable, "-c", tests], cwd=self.folder / "my_delivery", check=True,
+                       env={**os.environ, "PYTHONPATH": str(PROJECT / "src/python")})
+
+    def test_pip_installs_the_package_from_git(self):
+        for name in ("src/python/conclave", "analysis"):
+            shutil.copytree(PROJECT / name, self.folder / "clone" / name)
+        for name in ("pyproject.toml", "README.md"):
+            shutil.copy(PROJECT / name, self.folder / "clone")
+        subprocess.run("git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a", shell=True, check=True,
+                       cwd=self.folder / "clone")
+        subprocess.run([sys.executable, "-m", "pip", "install", "-q", "--no-index", "--no-build-isolation", "--target", "packages",
+                        f"git+file://{self.folder}/clone"], cwd=self.folder, check=True, capture_output=True)
+        self.assertTrue((self.folder / "packages/conclave/py.typed").exists())
+        version = self.expect(OK, self.conclave("--version")).stdout.split()[1]
+        self.assertTrue((self.folder / f"packages/conclave-{version}.dist-info").exists())
+
+        def script(code, **environment):
+            return subprocess.run([sys.executable, "-c", code], cwd=self.folder, capture_output=True, text=True,
+                                  env={"PYTHONPATH": "packages", **environment})
+        uses = ("import conclave, conclave_results; assert conclave.load_run is conclave_results.load_run; "
+                "print(conclave.run('scenarios/python/attestations.yaml').fingerprint)")
+        self.assertRegex(self.expect(OK, script(uses, PATH=os.path.dirname(os.environ["CONCLAVE"]))).stdout, r"^\w{32}$")
+        self.assertRegex(script(uses, PATH="/no/such/folder").stderr, re.escape("run `make install`"))
+
+
+if __name__ == "__main__":
+    unittest.main()
