@@ -1,5 +1,6 @@
 // Checkers and outcomes in Python. They are called only for the kinds of events that they have handlers for.
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "core/catalog.hpp"

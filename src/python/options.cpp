@@ -13,7 +13,7 @@ namespace conclave::python {
 
 namespace {
 
-using OptionForm = DeclaredOption::Form;
+using OptionForm = PythonOption::Form;
 
 /// Keeps a value as it is written.
 constexpr ParamKind kWrittenValue{
@@ -32,12 +32,12 @@ constexpr std::pair<std::string_view, std::string_view> kFormNames[] = {{"true o
                                                                         {"text", "string"},
                                                                         {"duration", "string"}};
 
-std::string limit_text(const DeclaredOption& option, double limit) {
+std::string limit_text(const PythonOption& option, double limit) {
   if (option.form == OptionForm::duration) return text(Duration(std::llround(limit * 1e9)));
   return fmt::format("{}", limit);
 }
 
-std::string limits_text(const DeclaredOption& option) {
+std::string limits_text(const PythonOption& option) {
   if (option.least && option.most) return limit_text(option, *option.least) + " to " + limit_text(option, *option.most);
   if (option.least) return limit_text(option, *option.least) + " or more";
   return option.most ? "at most " + limit_text(option, *option.most) : "";
@@ -58,7 +58,7 @@ std::optional<Number> read_number(const Value& value, std::string_view expected,
 }
 
 /// None after an error. A duration is rewritten in its usual unit.
-Object read_single(const DeclaredOption& option, Value& value, Diagnostics& diagnostics) {
+Object read_single(const PythonOption& option, Value& value, Diagnostics& diagnostics) {
   switch (option.form) {
     case OptionForm::flag: return to_python(ParamType<bool>::read(value, diagnostics));
     case OptionForm::integer: return to_python(read_number<std::int64_t>(value, "an integer", diagnostics));
@@ -77,7 +77,7 @@ Object read_single(const DeclaredOption& option, Value& value, Diagnostics& diag
   return to_python(chosen);
 }
 
-Object read_within_limits(const DeclaredOption& option, Value& value, Diagnostics& diagnostics) {
+Object read_within_limits(const PythonOption& option, Value& value, Diagnostics& diagnostics) {
   Object read = read_single(option, value, diagnostics);
   if (read.is_none() || (!option.least && !option.most)) return read;
   const auto number = read.as<double>();
@@ -86,7 +86,7 @@ Object read_within_limits(const DeclaredOption& option, Value& value, Diagnostic
   return read;
 }
 
-Object read_option(const DeclaredOption& option, Value& value, Diagnostics& diagnostics) {
+Object read_option(const PythonOption& option, Value& value, Diagnostics& diagnostics) {
   if (!option.list) return read_within_limits(option, value, diagnostics);
   if (!value.is_list()) params_detail::wrong_type(value, "a list", diagnostics);
   std::vector<Object> items;
@@ -106,7 +106,7 @@ OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour
 
 void OptionTable::add(const Object& declaration) {
   Value& fallback = defaults_.declared[options_.size()];
-  const DeclaredOption& option = options_.emplace_back(DeclaredOption{
+  const PythonOption& option = options_.emplace_back(PythonOption{
       declaration["name"].as<std::string>(), static_cast<OptionForm>(declaration["form"].as<std::uint8_t>()),
       declaration["is_list"].as<bool>(), declaration["choices"].as<std::vector<std::string>>(),
       declaration["least"].as<std::optional<double>>(), declaration["most"].as<std::optional<double>>()});

@@ -15,7 +15,7 @@ namespace conclave::python {
 inline constexpr std::size_t kOptionsMax = 64;
 
 /// One option, as `conclave._options.Option` describes it.
-struct DeclaredOption {
+struct PythonOption {
   enum class Form : std::uint8_t { flag, integer, real, text, duration };
   std::string name;
   Form form{};
@@ -46,7 +46,7 @@ class OptionTable : public ParamTable {
 
   void add(const Object& declaration);
 
-  std::vector<DeclaredOption> options_;
+  std::vector<PythonOption> options_;
   Storage defaults_;
 };
 

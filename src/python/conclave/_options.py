@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from ._types import Duration, without_none
 
 _REQUIRED: Any = object()
-_FORMS: list[object] = [bool, int, float, str, Duration]  # in the order of DeclaredOption::Form
+_FORMS: list[object] = [bool, int, float, str, Duration]  # in the order of PythonOption::Form
 _RESERVED = ("id", "peers", "now", "random", "name")
 
 
