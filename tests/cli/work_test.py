@@ -61,7 +61,8 @@ class Work(CliTest):
                                  "metrics: { open: work.requests.open }\n")
         self.conclave("sweep", "run", "sweep.yaml")
         rows = self.expect(OK, self.conclave("sweep", "export", "sweep.yaml", "--format", "jsonl")).stdout.splitlines()
-        self.assertEqual([("pass", 2), ("fail", 2)], [(row["verdict"], row["metrics"]["open"]["value"]) for row in map(json.loads, rows)])
+        found = [(row["verdict"], row["metrics"]["open"]["value"]) for row in map(json.loads, rows)]
+        self.assertEqual([("pass", 2), ("fail", 2)], found)
 
     def test_a_series_without_completed_work_has_no_latency(self):
         self.write("s.yaml", STALLS.replace("integrity", "") + "over_time: { every: 1s, after: 1s }\n")
