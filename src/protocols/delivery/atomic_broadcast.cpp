@@ -133,7 +133,7 @@ void AtomicBroadcast::on_own(const View& view, const Message& message, Outbox& o
   if (!notice) return forward(view, message, out);
   if (const auto* bundle = notice->body->as<Bundle>(); bundle && bundle->author == view.self)
     receipts_.transmitted(*notice, *bundle);
-  const auto* progress = notice->body->as<Progress>();
+  const auto* progress = notice->body->as<BundleProgress>();
   if (!progress || notice->state == "delivered") return;
   Member& receiver = member(view, notice->to);
   if (progress->position.delivered < receiver.reported) return;
@@ -151,7 +151,7 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
   member(view, from).unanswered = 0;
   if (body.as<Bundle>()) {
     log_.store(std::static_pointer_cast<const Bundle>(message.body));
-  } else if (const auto* progress = body.as<Progress>()) {
+  } else if (const auto* progress = body.as<BundleProgress>()) {
     receipts_.reported(from, progress->position);
     note_committed(from, progress->position.delivered);
   } else if (const auto* wanted = body.as<BundleRequest>()) {
@@ -159,8 +159,8 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
       if (const BundlePtr bundle = log_.find(name)) out.send(from, bundle);
   } else if (const auto* request = body.as<HistoryRequest>()) {
     on_history_request(view, from, *request, out);
-  } else if (body.as<History>()) {
-    on_history(view, from, std::static_pointer_cast<const History>(message.body), out);
+  } else if (body.as<BundleHistory>()) {
+    on_history(view, from, std::static_pointer_cast<const BundleHistory>(message.body), out);
   } else if (const auto* rejoin = body.as<Rejoin>()) {
     on_rejoin(from, *rejoin, out);
   } else if (const auto* answer = body.as<RejoinAnswer>()) {
@@ -252,7 +252,8 @@ void AtomicBroadcast::report(const View& view, Outbox& out) {
     }
   }
   if (report_armed_) out.set_timer(timer(kReport), options_.heartbeat);
-  if (!receivers.empty()) out.multicast(std::move(receivers), share(Progress{.position = {skipped_, to_report_}}));
+  if (!receivers.empty())
+    out.multicast(std::move(receivers), share(BundleProgress{.position = {skipped_, to_report_}}));
 }
 
 /// Counts a message that a later one would supersede. Returns false if it should not be sent to this silent member.

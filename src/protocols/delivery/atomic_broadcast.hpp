@@ -57,7 +57,7 @@ class AtomicBroadcast final : public Layer {
     std::uint64_t from = 0;   ///< the delivered index when the timer was set
     std::uint32_t tried = 0;  ///< members asked since the last progress
     AgentId source = kNobody;
-    std::shared_ptr<const History> beyond_gap;  ///< of the answers that begin too late, the earliest
+    std::shared_ptr<const BundleHistory> beyond_gap;  ///< of the answers that begin too late, the earliest
   };
   /// Answers of the other members, until they include one of every majority.
   struct Census {
@@ -109,9 +109,9 @@ class AtomicBroadcast final : public Layer {
   void try_next_source(const View& view, Outbox& out);
   void request_history(Outbox& out);
   void on_history_request(const View& view, AgentId from, const HistoryRequest& request, Outbox& out);
-  void on_history(const View& view, AgentId from, const std::shared_ptr<const History>& history, Outbox& out);
+  void on_history(const View& view, AgentId from, const std::shared_ptr<const BundleHistory>& history, Outbox& out);
   void skip_gap(const View& view, Outbox& out);
-  void apply(const View& view, const History& history, Outbox& out);
+  void apply(const View& view, const BundleHistory& history, Outbox& out);
   void ask_to_rejoin(const View& view, Outbox& out);
   void on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out) const;
   void on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer);

@@ -74,7 +74,7 @@ struct HistoryRequest : RecordOf<HistoryRequest> {
 };
 
 /// All bundles with an index in (after, through]. `after` exceeds the requested one if the sender has no older bundles.
-struct History : RecordOf<History> {
+struct BundleHistory : RecordOf<BundleHistory> {
   static constexpr std::string_view kName = "bundle_history";
   std::uint64_t after = 0;
   std::uint64_t through = 0;
@@ -98,7 +98,7 @@ struct Position {
   }
 };
 
-struct Progress : RecordOf<Progress> {
+struct BundleProgress : RecordOf<BundleProgress> {
   static constexpr std::string_view kName = "bundle_progress";
   Position position;
   static void fields(auto& self, auto& field) { field("position", self.position); }

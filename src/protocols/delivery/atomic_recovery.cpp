@@ -65,7 +65,7 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
   if (repeated_request || request.after >= log_.delivered()) return;
   asker.served_after = request.after;
   asker.served_at = view.now + view.backlog();
-  History answer{.after = std::max(request.after, log_.floor()), .through = log_.delivered(), .bundles = {}};
+  BundleHistory answer{.after = std::max(request.after, log_.floor()), .through = log_.delivered(), .bundles = {}};
   const std::deque<OrderedBundle>& history = log_.history();
   auto next = std::partition_point(history.begin(), history.end(),
                                    [&](const OrderedBundle& ordered) { return ordered.index <= request.after; });
@@ -81,7 +81,7 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
   out.send(from, share(std::move(answer)));
 }
 
-void AtomicBroadcast::on_history(const View& view, AgentId from, const std::shared_ptr<const History>& history,
+void AtomicBroadcast::on_history(const View& view, AgentId from, const std::shared_ptr<const BundleHistory>& history,
                                  Outbox& out) {
   if (!resumed() || history->through <= log_.delivered()) return;
   if (history->after > log_.delivered()) {
@@ -98,7 +98,7 @@ void AtomicBroadcast::on_history(const View& view, AgentId from, const std::shar
 
 /// Every other member has been asked, and none has supplied the next bundle.
 void AtomicBroadcast::skip_gap(const View& view, Outbox& out) {
-  const std::shared_ptr<const History> history = std::move(catch_up_.beyond_gap);
+  const std::shared_ptr<const BundleHistory> history = std::move(catch_up_.beyond_gap);
   report(view, out);  // the next report no longer covers the bundles before the gap
   GapSkipped gap;
   gap.from = catch_up_.source;
@@ -114,7 +114,7 @@ void AtomicBroadcast::skip_gap(const View& view, Outbox& out) {
   apply(view, *history, out);
 }
 
-void AtomicBroadcast::apply(const View& view, const History& history, Outbox& out) {
+void AtomicBroadcast::apply(const View& view, const BundleHistory& history, Outbox& out) {
   for (const OrderedBundle& ordered : history.bundles)
     if (ordered.bundle && ordered.index > log_.delivered()) hand_over(view, ordered, out);
   log_.advance_to(history.through);
