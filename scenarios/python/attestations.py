@@ -71,7 +71,7 @@ class Coordinator(conclave.Agent):
     async def collect(self, witness: int, document: Document, expected: Attestation) -> str | None:
         """The problem with this witness's attestation, if there is one."""
         try:
-            answer = await asyncio.wait_for(self.ask(witness, document), self.timeout)
+            answer = await self.ask(witness, document, self.timeout)
         except asyncio.TimeoutError:
             return "missing"
         except conclave.InvalidSignature:

@@ -75,6 +75,8 @@ void start_interpreter() {
                     "libpython{1}), or set CONCLAVE_PYTHON to another interpreter",
                     program, version));
   resolve(library);
+  // LeakSanitizer does not scan Python's arenas, so it would report everything that only Python refers to.
+  if (void* disable = ::dlsym(RTLD_DEFAULT, "__lsan_disable")) reinterpret_cast<void (*)()>(disable)();
   ::setenv("PYTHONHASHSEED", "0", 1);
   ::setenv("PYTHONUTF8", "1", 1);
   // Threads of numerical libraries do not survive fork(), and their number changes the rounding of sums.

@@ -1,5 +1,5 @@
 title: Min-Min in Python against the built-in schedulers
-scenario: min_min.yaml
+scenario: ../../scenarios/python/min_min.yaml
 parameters:
   - grid:
       agents.member.hierarchy_member.scheduler: [min_min, heft, least_loaded]
