@@ -61,5 +61,19 @@ class ViewChange(ConsensusTest):
         self.assertNotIn("view_timeout", "".join(warnings(extend_view_timeout=True) + warnings(**COMPACT)))
 
 
+class LoneViewChange(ConsensusTest):
+    def test_a_replica_that_has_left_the_view_alone_still_answers_clients(self):
+        """The client needs 2f + 1 replies. The f Byzantine replicas give none, and the last f start a view change."""
+        for f, commits, checkpoint in itertools.product((1, 2), ("signatures", "macs"), (8, 128)):
+            with self.subTest(f=f, commits=commits, checkpoint=checkpoint):
+                behind = f"replica[{2 * f + 1}..{3 * f}]"
+                faults = [{"behaviour": "withhold", "agents": f"replica[0..{f - 1}]", "when": {"role": "reply"}},
+                          {"link": "partition", "between": [f"replica[0..{2 * f}]", behind], "until": "12s"}]
+                options = {"view_timeout": "2s", "resend": "200ms", "commits": commits, "checkpoint": checkpoint}
+                result = self.complete(scenario("pbft", 3 * f + 1, {"requests": 60, "every": "100ms"}, options=options,
+                                                client={"read_only": "10%", "outstanding": 40}, faults=faults))
+                self.assertLessEqual(result["sent"]["decisions"], result["sent"]["status"])
+
+
 if __name__ == "__main__":
     unittest.main()

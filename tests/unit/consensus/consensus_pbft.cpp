@@ -2,6 +2,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <map>
 #include <string>
 
@@ -122,6 +123,43 @@ TEST_CASE("pbft: a batch that was prepared once is kept, for a certificate may c
   for (const char* checker : {"agreement", "validity", "integrity", "total_order", "certificates", "deadlock"}) {
     const Verdict verdict = rehearsal.verdict(checker);
     CHECK_MESSAGE(verdict.holds, verdict.detail);
+  }
+}
+
+TEST_CASE("pbft: a replica that has left the view alone executes what f + 1 replicas attest, and does not vote") {
+  for (const char* stack :
+       {"pbft{view_timeout=100ms, resend=40ms}", "pbft{view_timeout=100ms, resend=40ms, commits=macs}"}) {
+    CAPTURE(stack);
+    constexpr Time kHealed = kStartOfRun + milliseconds(200);
+    constexpr Time kSecondAttester = kStartOfRun + std::chrono::seconds(5);
+    Rehearsal rehearsal;
+    const AgentRange replicas = rehearsal.add("replica", 4, stack);
+    const AgentRange clients = rehearsal.add("client", 1, "consensus_client{ask=all}");
+    rehearsal.set_network([&](const lab::Letter& letter, Random&) -> std::vector<Duration> {
+      if (letter.to == replicas[3] && replicas.contains(letter.from) && letter.sent < kHealed) return {};
+      if (letter.body.as<PbftDecisions>() && letter.from != replicas[0] && letter.sent < kSecondAttester) return {};
+      return {kHop};
+    });
+    const auto of_last = [&](const std::vector<Event>& events) {
+      return std::ranges::count(events, replicas[3], &Event::agent);
+    };
+    rehearsal.start();
+    rehearsal.request(clients[0]);
+    rehearsal.run_until(kSecondAttester);
+    CHECK(rehearsal.sent().at("decisions") > 6);  // replica 0 has attested several times
+    CHECK(of_last(rehearsal.emitted<Decided>()) == 0);
+    rehearsal.request(clients[0]);
+    rehearsal.run_until(kSecondAttester + std::chrono::seconds(2));
+    CHECK(of_last(rehearsal.emitted<Executed>()) == 2);
+    CHECK(of_last(rehearsal.emitted<Voted>()) == 0);
+    CHECK(rehearsal.emitted<ViewEntered>().size() == 1);
+    const std::uint64_t attestations = rehearsal.sent().at("decisions");
+    rehearsal.run_until(kSecondAttester + std::chrono::seconds(20));
+    CHECK(rehearsal.sent().at("decisions") == attestations);
+    for (const char* checker : {"agreement", "validity", "integrity", "total_order", "certificates"}) {
+      const Verdict verdict = rehearsal.verdict(checker);
+      CHECK_MESSAGE(verdict.holds, verdict.detail);
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 // What a PBFT replica remembers of the slots between its watermarks.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -116,6 +117,24 @@ class Ballots {
   VoteSet forgotten_;                       ///< whose vote counts, but is known no more
 };
 
+/// Which replicas attest that they have executed which digest in a slot. Only the first attestation of each counts.
+class PbftAttestations {
+ public:
+  /// Returns the number of replicas that attest this digest, or 0 if this replica has attested before.
+  std::uint32_t add(std::uint32_t rank, std::uint32_t n, const Digest& digest) {
+    for (const auto& [known, replicas] : by_digest_)
+      if (replicas.contains(rank)) return 0;
+    auto entry = std::ranges::find(by_digest_, digest, &Entry::first);
+    if (entry == by_digest_.end()) entry = by_digest_.insert(entry, {digest, {}});
+    entry->second.add(rank, n);
+    return entry->second.count();
+  }
+
+ private:
+  using Entry = std::pair<Digest, VoteSet>;
+  std::vector<Entry> by_digest_;
+};
+
 /// One sequence number.
 struct PbftSlot {
   /// True if nobody has proposed or voted for anything but this digest, as mostly.
@@ -136,6 +155,7 @@ struct PbftSlot {
   PbftPreparedPtr certificate;    ///< of the latest view in which it was prepared
   std::vector<BatchPtr> batches;  ///< of every proposal that was accepted, see keep()
   std::optional<Digest> decided;
+  PbftAttestations attestations;
 
   /// Forgets the view that ends, but for the batches.
   void leave_view() {

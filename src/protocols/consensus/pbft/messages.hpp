@@ -313,6 +313,19 @@ struct PbftViewChanges : RecordOf<PbftViewChanges> {
   static void fields(auto& self, auto& field) { field("view_changes", self.view_changes); }
 };
 
+/// The digests that the sender has executed in consecutive slots, for a replica that has left the sender's view.
+struct PbftDecisions : RecordOf<PbftDecisions> {
+  static constexpr std::string_view kName = "decisions";
+  std::uint64_t first = 0;  ///< the slot of the first digest
+  std::vector<Digest> digests;
+  Signature signature;
+  static void fields(auto& self, auto& field) {
+    field("first", self.first);
+    field("digests", self.digests);
+    field("signature", self.signature);
+  }
+};
+
 /// Where the sender stands, for it makes no progress: whoever has what it lacks should send it again.
 struct PbftStatus : RecordOf<PbftStatus> {
   static constexpr std::string_view kName = "status";

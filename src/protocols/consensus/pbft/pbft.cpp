@@ -10,6 +10,7 @@
 //   view_change.cpp   a primary is given up, and what it may have decided is kept
 //   short_new_view.cpp   the same with a NEW-VIEW that names view changes by digest
 //   recovery.cpp      lost messages are sent again
+//   decisions.cpp     a replica that has left a view alone learns its decisions
 //   accusations.cpp   who lies, and what proves it
 //   certificates.cpp  the proofs, as pure functions
 //   options.cpp       the options, and the defaults that follow from the deployment
@@ -113,7 +114,7 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
   const RecordPtr& body = message.body;
   dispatch<PbftPrepare, PbftCommit, PbftMacCommit, PbftPrePrepare, PbftCheckpoint, PbftViewChange, PbftNewView,
            PbftStatus, PbftContent, PbftStable, PbftFetch, PbftState, PbftShortNewView, PbftViewChangeNotice,
-           PbftViewChangeFetch, PbftViewChanges>(
+           PbftViewChangeFetch, PbftViewChanges, PbftDecisions>(
       *body,
       Overload{
           [&](const PbftPrepare&) { on_prepare(view, from, body, out); },
@@ -132,6 +133,7 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
           [&](const PbftViewChangeNotice& notice) { on_view_change_notice(from, notice, out); },
           [&](const PbftViewChangeFetch& fetch) { on_view_change_fetch(view, from, fetch, out); },
           [&](const PbftViewChanges& answer) { on_view_changes(view, answer, out); },
+          [&](const PbftDecisions& decisions) { on_decisions(view, from, decisions, out); },
       });
 }
 

@@ -6,6 +6,7 @@
 //       |--- STATUS: view, executed, ... ----------->|
 //       |<-- its votes for later slots --------------|
 //       |<-- its VIEW-CHANGE, if a view is due ------|
+//       |<-- DECISIONS, if it is in an earlier view -| (decisions.cpp)
 //       |<-- its CHECKPOINTs not yet stable ---------|
 //       |                                            | and a few of them, others each time:
 //       |<-- NEW-VIEW, pre-prepares, batches --------| what anyone can pass on, as it proves itself
@@ -33,8 +34,6 @@ namespace conclave {
 
 namespace {
 
-/// Slots that one STATUS brings again at most; progress brings the next ones.
-constexpr std::uint64_t kSlotsAgainMax = 16;
 /// Replicas that pass on small messages in answer to one STATUS, if f + 1 is more.
 constexpr std::uint64_t kHelpersMax = 3;
 /// Without progress the time between two STATUS doubles at most so often.
@@ -157,6 +156,7 @@ void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, O
   for (const auto& [sequence, votes] : checkpoints_)
     if (const auto& own = votes.of(view.peers.rank(view.self)); own && sequence > status.stable) out.send(from, own);
   if (status.view == view_ && active_ && status.active) send_slots_again(view, from, status, turn, budget, out);
+  if (status.view > view_ && active_ && !status.active) send_decisions(view, from, status, out);
   std::uint64_t sent = 0;
   for (const PbftStatus::Missing& missing : status.missing) {
     const auto slot = slots_.find(missing.sequence);

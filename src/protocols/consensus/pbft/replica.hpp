@@ -77,6 +77,8 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
 
  private:
   enum Timer : std::uint32_t { kViewTimer, kResendTimer, kBatchTimer, kLinkTimer, kAssemblyTimer };
+  /// Slots that one STATUS brings again at most; progress brings the next ones.
+  static constexpr std::uint64_t kSlotsAgainMax = 16;
 
   // pbft.cpp
   void hear(const View& view, const Message& message, Outbox& out);
@@ -184,6 +186,10 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
                         Outbox& out);
   void on_content(const View& view, const PbftContent& content, Outbox& out);
   void note_heard(std::uint32_t rank, std::uint64_t sequence);
+
+  // decisions.cpp
+  void send_decisions(const View& view, AgentId to, const PbftStatus& status, Outbox& out) const;
+  void on_decisions(const View& view, AgentId from, const PbftDecisions& decisions, Outbox& out);
 
   // accusations.hpp
   template <class Kind>
