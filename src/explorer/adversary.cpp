@@ -62,7 +62,7 @@ void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adve
 
 /// What the specifications of the shipped protocols assume. For other protocols the user states it.
 LinkAssumption assumed_links(const Scenario& scenario) {
-  LinkAssumption links = LinkAssumption::lossy;
+  LinkAssumption links = needs_reliable_links(scenario) ? LinkAssumption::reliable : LinkAssumption::lossy;
   for (const GroupSection& group : scenario.groups) {
     const auto has = [&group](std::string_view option, std::string_view text) {
       const Value* value = group.protocol.options.find(option);
@@ -84,6 +84,20 @@ AgentSet without_behaviours(const Scenario& scenario) {
 }
 
 }  // namespace
+
+bool needs_reliable_links(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.groups, [&scenario](const GroupSection& group) {
+    const auto has = [&group](std::string_view name) {
+      return std::ranges::any_of(group.layers, [name](const auto& layer) { return layer.name == name; });
+    };
+    const auto conserves = [&group](const CheckerCatalog::Chosen& check) {
+      const Value* checked = check.options.find("group");
+      return check.name == "conservation" && (!checked || !checked->is_scalar() || checked->text == group.name);
+    };
+    return (has("fifo") || has("per_key")) && !has("at_least_once") && !has("exactly_once") &&
+           std::ranges::any_of(scenario.checks, conserves);
+  });
+}
 
 bool Adversary::is_candidate(AgentId id) const {
   return std::ranges::find(candidates, id) != candidates.end();

@@ -41,6 +41,10 @@ struct Adversary {
   void confine(Schedule& schedule, Duration hop) const;
 };
 
+/// Whether `conservation` checks a group that repairs losses by negative acknowledgements alone. Such a group cannot
+/// notice the loss of its last message, so the check holds only over reliable links.
+bool needs_reliable_links(const Scenario& scenario);
+
 /// The group with that name. Without a name: servers before clients, consensus before other families, then the largest.
 /// Throws UserError if there is no such group.
 const GroupSection& attacked_group(const Scenario& scenario, const std::string& name);

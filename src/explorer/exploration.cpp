@@ -179,6 +179,10 @@ std::string run_search(const Exploration& exploration, const SearchOptions& opti
               {"search_s", seconds_taken},
               {"warnings", search_warnings(searched.quick, survey, adversary, result)},
               {"interrupted", interrupt_asked.load()}};
+  if (searched.losses_removed)
+    report["warnings"].push_back(
+        "the scenario's `loss` and `partition` faults were left out, because `conservation` needs reliable links for "
+        "`fifo` or `per_key` without a reliable layer; --lossy keeps them");
   if (result.found) report["found"] = describe(exploration, runner, *result.found);
   return json_line(report);
 }
@@ -252,7 +256,8 @@ bool publish(const ExplorationOptions& request, const SearchControl& control, Js
 std::optional<Json> explore(const ExplorationOptions& request, const ExplorationMonitor& monitor) {
   const InputRecord inputs;
   require_scenario(request.file);
-  const SearchScenario searched = load_for_search(request.file, request.set, request.requests);
+  const SearchScenario searched =
+      load_for_search(request.file, request.set, request.requests, request.faults.links == LinkAssumption::lossy);
   const Scenario& scenario = searched.quick;
   check_outputs(request, scenario, inputs);
   attacked_group(scenario, request.faults.group);  // rejects an unknown name before anything runs

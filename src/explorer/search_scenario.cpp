@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "explorer/adversary.hpp"
 #include "explorer/deviation.hpp"
 #include "scenario/load.hpp"
 #include "scenario/yaml.hpp"
@@ -81,6 +82,20 @@ bool leave_out_unsearched(const Scenario& scenario, std::vector<std::string>& se
   return true;
 }
 
+/// Adds an override without the link faults that lose messages, if there are any. Returns whether it did.
+bool leave_out_losses(const Scenario& scenario, std::vector<std::string>& set) {
+  const Value* written = scenario.resolved.find("faults");
+  if (!written) return false;
+  Value faults = *written;
+  const auto loses = [](const Value& fault) {
+    const Value* link = fault.find("link");
+    return link && (link->text == "loss" || link->text == "partition");
+  };
+  if (std::erase_if(faults.items, loses) == 0) return false;
+  set.push_back("faults=" + flow_text(faults));
+  return true;
+}
+
 void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector<std::string>& set) {
   for (const GroupSection& group : scenario.groups) {
     if (!group.workload || group.workload->requests == 0) continue;
@@ -119,17 +134,21 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
 
 }  // namespace
 
-SearchScenario load_for_search(const std::string& file, const std::vector<std::string>& set, std::uint64_t requests) {
+SearchScenario load_for_search(const std::string& file, const std::vector<std::string>& set, std::uint64_t requests,
+                               bool lossy) {
   std::vector<std::string> common = set;
   Scenario given = loaded_with(file, common);
   require_searchable(given, file);
   if (leave_out_unsearched(given, common)) given = loaded_with(file, common);
+  // The shortened workload would send its last messages during losses that the scenario's own workload outlasts.
+  const bool losses_removed = !lossy && needs_reliable_links(given) && leave_out_losses(given, common);
   shorten_workloads(given, requests, common);
   const Duration heal = given.heal_at > Duration::zero() ? given.heal_at : default_heal_at(given);
   common.push_back(fmt::format("heal_at={}", text(heal)));
   const Duration stop_at = std::min(std::max(given.stop_at, 5 * heal), kLongestDuration);
   std::vector<std::string> extended = ending_at(given, heal, std::min(stop_at * kExtension, kLongestDuration), common);
-  return {extended, loaded_with(file, ending_at(given, heal, stop_at, common)), loaded_with(file, extended)};
+  return {extended, loaded_with(file, ending_at(given, heal, stop_at, common)), loaded_with(file, extended),
+          losses_removed};
 }
 
 }  // namespace conclave

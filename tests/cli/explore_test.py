@@ -3,12 +3,9 @@
 import json
 import unittest
 
-from support import OK, PROJECT, CliTest
+from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 CONSENSUS = PROJECT / "scenarios/consensus"
-# `fifo` without a reliable layer cannot notice the loss of the last message.
-# These scenarios pass because their losses end before their workload does.
-OUTSIDE_THE_FAULT_MODEL = ("fifo_alone.yaml", "nak_storm.yaml")
 
 
 class Quiet(CliTest):
@@ -21,6 +18,18 @@ class Quiet(CliTest):
                 self.assertEqual(10000, report["schedules"])
                 self.assertTrue(report["all_single"])
 
+    def test_fifo_alone_needs_reliable_links_only_for_conservation(self):
+        def explore(*options, code=OK):
+            result = self.conclave("explore", PROJECT / "scenarios/delivery/fifo_alone.yaml", "--schedules", 100, "--json",
+                                   *options)
+            return json.loads(self.expect(code, result).stdout)
+        report = explore()
+        self.assertEqual("reliable", report["fault_model"]["links"])
+        self.assertIn("--lossy", "".join(report["warnings"]))
+        self.assertEqual("conservation", explore("--lossy", code=CHECK_FAILED)["found"]["check"])
+        for change in ("checks=[no_duplication, fifo_order]", "agents.peer.stack=[exactly_once, fifo, traffic]"):
+            self.assertEqual("lossy", explore("--set", change)["fault_model"]["links"])
+
     def test_no_alarm_about_any_shipped_scenario_that_passes(self):
         explored = 0
         for listing in sorted(PROJECT.glob("scenarios/*/expected.txt")):
@@ -31,7 +40,7 @@ class Quiet(CliTest):
             schedules = 4 if folder.name in ("hierarchy", "pipeline", "programs") else 21
             options = ["--reliable"] if folder.name == "programs" else []  # these nodes never retransmit
             for name, verdict, *_ in (line.split() for line in listing.read_text().splitlines() if ".yaml " in line):
-                if verdict != "pass" or name in OUTSIDE_THE_FAULT_MODEL:
+                if verdict != "pass":
                     continue
                 with self.subTest(f"{folder.name}/{name}"):
                     result = self.conclave("explore", folder / name, "--method", "varied", "--schedules", schedules, *options)
