@@ -12,8 +12,8 @@
 #include "cli/commands.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
-#include "process/interrupt.hpp"
 #include "engine/cores.hpp"
+#include "process/interrupt.hpp"
 #include "scenario/shipped.hpp"
 
 namespace conclave {

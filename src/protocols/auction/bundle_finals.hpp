@@ -28,7 +28,7 @@ class BundleFinals {
  private:
   std::set<AgentId> agreed_;
   std::set<std::pair<std::size_t, AgentId>> reported_;  ///< tasks and their holders, according to other neighbours
-  std::vector<AgentId> holders_;  ///< by task; kNobody if it is still open
+  std::vector<AgentId> holders_;                        ///< by task; kNobody if it is still open
 };
 
 }  // namespace conclave
