@@ -10,7 +10,7 @@ agents:
     auctioneer:
       criteria:
         - { of: cost, unit: EUR, better: lower, most: 100, weight: 0.5 }
-        - { of: completion, unit: s, better: lower, most: 100, weight: 0.5 }
+        - { of: completion, unit: s, better: lower, most: 600, weight: 0.5 }
       tasks: [{ operations: 10Gf, within: 10min }]
     workload: { requests: 30, every: 3s }
   - { group: bidder, count: 5, stack: [bidder], bidder: { capacity: 10, cost_least: 20, cost_most: 20 } }

@@ -57,6 +57,20 @@ class Hierarchies(CliTest):
         scenario = hierarchy(9, "tasks: 40, work: 500Mf", "") + "outages: [{ host: host-0, at: 1401ms, until: 1701ms }]"
         self.assertEqual(9, self.simulate(scenario)["assigned"])
 
+    def test_members_are_excused_while_no_root_can_be_elected(self):
+        for election, electors in (("lease", "0..2"), ("lease", "0..1"), ("lease", "1..2"), ("bully", "0..2")):
+            with self.subTest(election=election, electors=electors):
+                crash = f'{{ behaviour: crash, agents: "member[{electors}]", at: 8s }}'
+                self.simulate(hierarchy(5, "tasks: 8, work: 20Mf", crash, options=f"election: {election}"))
+
+    def test_orphans_are_not_excused_while_a_root_can_be_elected(self):
+        for election, electors in (("lease", "0"), ("bully", "0..1")):
+            with self.subTest(election=election):
+                crash = f'{{ behaviour: crash, agents: "member[{electors}]", at: 8s }}'
+                scenario = hierarchy(5, "tasks: 8, work: 20Mf", crash, options=f"election: {election}, heartbeat: 0s")
+                result = self.conclave("run", self.write("orphans.yaml", scenario), "--no-trace")
+                self.assertIn("stands below member[0]", self.expect(CHECK_FAILED, result).stdout)
+
     def test_a_lost_charter_is_retransmitted(self):
         outcome = self.simulate(hierarchy(9, "tasks: 8, work: 2Gf", '{ link: loss, receivers: "member[8]", until: 100ms }',
                                           "requests: 3, every: 10s"))

@@ -193,6 +193,12 @@ class Scheduling(HierarchyTest):
                 outcome = self.outcome(scenario(7, {"data": "direct", **options}, job, faults=[crash(6, "1300ms")]))
                 self.assertGreater(outcome["results_lost"], 0)
 
+    def test_workers_ask_a_new_root_for_their_inputs(self):
+        job = owner({"tasks": 9, "layers": 3, "work": "300Mf", "bytes": "50kB"})
+        for options in ({"structure": "teams"}, {"span": 2}, {"structure": "flat"}):
+            with self.subTest(options):
+                self.outcome(scenario(7, {"data": "direct", **options}, job, faults=[crash(0, "200ms")]))
+
     def test_a_worker_can_use_all_cores(self):
         for options, workers in (({}, 6), ({"structure": "heft"}, 6), ({"span": 2}, 4), ({"structure": "teams"}, 4)):
             with self.subTest(options):

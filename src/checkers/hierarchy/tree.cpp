@@ -7,12 +7,16 @@
 //
 // A live member must not stay outside the tree for longer than `outside`, unless the root has decided so: it has no
 // role for the member, or has dismissed it. The time does not run while the member is cut off from the root.
+//
+// Only a root gives out places, so neither time runs while too few electors are up to elect one.
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
+#include <vector>
 
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -72,6 +76,7 @@ class Tree final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     if (violation_) return violation_.verdict(places_.size());
     if (ready_since_ == kNever) return {false, "no organisation was ever in place", 0};
+    repairable_since_ = std::max(heal_at_, root_possible_since(end.at));
     std::size_t inside = 0;
     for (const auto& [agent, place] : places_) {
       if (!faults_.live(agent, end.at)) continue;
@@ -128,6 +133,31 @@ class Tree final : public Checker {
         });
   }
 
+  /// Since when enough electors have been up to elect a root: a majority for a lease, otherwise one. kNever if too few
+  /// are up at the end.
+  Time root_possible_since(Time end) const {
+    if (root_ == kNobody) return {};
+    const Group& group = roster_.group_of(root_);
+    const Value* options = estimate_.options(group.name, "hierarchy_member");
+    if (!options) return {};
+    const Value* count = options->find("electors");
+    const Value* election = options->find("election");
+    Diagnostics none;  // the members have read it already
+    const std::uint32_t electors =
+        std::min(group.agents.count, count ? ParamType<std::uint32_t>::read(*count, none).value_or(3) : 3);
+    std::vector<Time> up;
+    for (std::uint32_t i = 0; i < electors; i++) up.push_back(faults_.up_since(group.agents[i], end));
+    std::sort(up.begin(), up.end());
+    const Time since = up.at(!election || election->text == "lease" ? electors / 2 : 0);
+    const bool still_leads = !faults_.down(root_, end) && !outside_.contains(root_);
+    return since == kNever && still_leads ? Time() : since;
+  }
+
+  /// True if a place that was lost at `lost` need not have been replaced by `end`.
+  bool in_time(Time lost, Time end) const {
+    return repairable_since_ == kNever || std::max(lost, repairable_since_) + orphaned_ > end;
+  }
+
   Duration outside_most(const Group& group) const {
     if (outside_most_) return *outside_most_;
     const Value* options = estimate_.options(group.name, "hierarchy_member");
@@ -145,7 +175,9 @@ class Tree final : public Checker {
     if (root_ == kNobody || !truthful_root_ || !faults_.live(agent, end) || unwanted_.contains(agent)) return {};
     const Group& group = roster_.group_of(root_);
     if (!group.agents.contains(agent)) return {};
-    Time since = std::max({outside.left.time, outside.cut_off, heal_at_, ready_since_, faults_.up_since(agent, end)});
+    Time since =
+        std::max({outside.left.time, outside.cut_off, repairable_since_, ready_since_, faults_.up_since(agent, end)});
+    if (since == kNever) return {};
     if (outside_.contains(root_) || faults_.down(root_, end)) {
       // A root that knows no organisation builds one only for a job.
       if (last_job_ < since) return {};
@@ -184,8 +216,8 @@ class Tree final : public Checker {
     while (at != kNobody && roster_.truthful(at)) {
       if (!path.insert(at).second) return fmt::format("{} is above itself", roster_.name(agent));
       if (const std::optional<Time> dead = down_since(at, end)) {
-        const Time due = std::max(*dead, heal_at_) + orphaned_;
-        if (due > end) return {};
+        if (in_time(*dead, end)) return {};
+        const Time due = std::max(*dead, repairable_since_) + orphaned_;
         if (!roster_.honest(at)) return judge_faulty(agent, at, end);  // the same failure, in its released words
         return fmt::format("{} stands below {}, which is gone since {:.6f} s, and has no other place by {:.6f} s",
                            roster_.name(agent), roster_.name(at), seconds(*dead), seconds(due));
@@ -197,14 +229,14 @@ class Tree final : public Checker {
       at = above->second.manager;
     }
     if (at != kNobody) return judge_faulty(agent, at, end);
-    if (std::max(place.joined.time, heal_at_) + orphaned_ > end) return {};
+    if (in_time(place.joined.time, end)) return {};
     return fmt::format("{} does not stand below the newest root, {}", roster_.name(agent), roster_.name(root_));
   }
 
   /// A faulty manager may stand in the tree as long as it is not gone.
   std::string judge_faulty(AgentId agent, AgentId manager, Time end) const {
     const std::optional<Time> dead = down_since(manager, end);
-    if (!dead || std::max(*dead, heal_at_) + orphaned_ > end) return {};
+    if (!dead || in_time(*dead, end)) return {};
     return fmt::format("{} stands below {}, which has crashed at {:.6f} s", roster_.name(agent), roster_.name(manager),
                        seconds(*dead));
   }
@@ -221,6 +253,7 @@ class Tree final : public Checker {
   std::map<AgentId, Outside> outside_;
   std::set<AgentId> unwanted_;  ///< a root has considered them and given them no role, or they were accused
   Time last_job_;
+  Time repairable_since_;  ///< the network has healed and a root can be elected; set by conclude()
   bool truthful_root_ = true;
   std::uint32_t span_ = 0;
   std::uint32_t most_reports_ = 0;

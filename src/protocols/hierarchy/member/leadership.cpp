@@ -33,6 +33,9 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
     office_.reopen(view, constitution_, ability);
     once_placed_.insert(constitution_[0].holder);
     std::vector<OrgNode> nodes = with_root(constitution_, view.self, ability);
+    // Workers send their requests for inputs to the root of their term, so the new term has to reach every branch.
+    if (options_.data == DataPath::direct)
+      for (OrgNode& node : nodes) node.appointment = nullptr;
     office_.forget_all_but(nodes);  // the others may have crashed; those that live register again
     reorganise(view, std::move(nodes), "somebody else leads", view.self, out);
     // The books are opened before the others say what is done.

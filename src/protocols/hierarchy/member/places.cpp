@@ -114,6 +114,8 @@ void HierarchyMember::keep_one_window() {
 
 /// The reports that need not be told: all is as it was below them, and team leaders have the same peers.
 std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector<OrgNode>>& before) const {
+  // With direct data, workers address the root of their term, and a new root has to learn which results they hold.
+  if (new_term_ && options_.data == DataPath::direct) return {};
   const bool same_peers = !teams_ || leaders_of(before) == leaders_of(branches_);
   std::map<AgentId, const std::vector<OrgNode>*> old;
   for (const auto& branch : before) old[branch[0].holder] = &branch;
