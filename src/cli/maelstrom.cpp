@@ -133,6 +133,9 @@ MaelstromTest understood(const MaelstromCommand& command) {
     throw UserError(
         fmt::format("--bin: `{}` cannot be run: {}", test.program[0],
                     access(test.program[0].c_str(), F_OK) == 0 ? "try `chmod +x`" : "there is no such file"));
+  if (std::error_code ignored; std::filesystem::is_directory(test.program[0], ignored))
+    throw UserError(
+        fmt::format("--bin: `{}` cannot be run: it is a folder; expected an executable file", test.program[0]));
   test.program[0] = std::filesystem::absolute(test.program[0]).lexically_normal().native();
   return test;
 }
@@ -197,10 +200,17 @@ void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Rep
       acted = acted || (scenario.link_faults[i].rule.name == rule && report.result.links_struck[i]);
     if (acted) continue;
     report.warnings.push_back(fmt::format(
-        "the nemesis `{}` never acted: {}", fault,
+        "the nemesis `{}` never acted: {}; it does not affect links to clients or to services such as `lin-kv`", fault,
         test.nodes < 2 ? "there is only one node" : "no message between nodes was affected while it was active"));
   }
   if (test.rate == 0) report.warnings.emplace_back("with --rate 0 the clients start no operations");
+}
+
+void warn_about_final_reads(Report& report) {
+  const nlohmann::ordered_json::json_pointer succeeded("/final_reads/ok");
+  for (const OutcomeResult& outcome : report.outcomes)
+    if (outcome.value.contains(succeeded) && outcome.value.at(succeeded) == 0)
+      report.warnings.emplace_back("no final read succeeded, so the final state of the nodes was not checked");
 }
 
 std::filesystem::path test_folder(const MaelstromCommand& command, const MaelstromTest& test) {
@@ -238,6 +248,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   logs.publish();
   progress.clear();
   warn_about_nemeses(test, scenario, report);
+  warn_about_final_reads(report);
   report.command = repeat_command(command, test);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
   fmt::print("{}", command.json ? json_line(report_value(report)) + "\n" : report_text(report, colour_allowed(stdout)));

@@ -1,4 +1,5 @@
 // Writes the standard error of each program to node-logs/NODE.log in the run folder, as Maelstrom does.
+// A hidden index there lists the logs with their hashes, so that the next run can tell them from the user's files.
 #pragma once
 
 #include <filesystem>
@@ -23,7 +24,8 @@ class NodeLogs final : public Observer {
   bool empty() const { return logs_.empty(); }
   EventKinds interests() const override { return {EventKind::emitted}; }
   void observe(const Event& event) override;
-  /// Requires that the run folder has been published. Throws OutputError.
+  /// Requires that the run folder has been published. Removes the unchanged logs of the previous run there. Throws
+  /// OutputError.
   void publish();
 
  private:
@@ -32,8 +34,10 @@ class NodeLogs final : public Observer {
     std::string buffered{};
   };
   void spill(Log& log);
+  void remove_previous_logs() const;
 
   const std::filesystem::path folder_;
+  const InputPaths inputs_;
   const bool echo_;
   std::map<AgentId, Log> logs_;
   std::optional<Scratch> scratch_;  ///< holds the start of long logs

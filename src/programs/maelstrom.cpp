@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <set>
@@ -22,6 +23,7 @@
 #include "core/json.hpp"
 #include "core/user_error.hpp"
 #include "programs/envelope.hpp"
+#include "programs/launch_hint.hpp"
 #include "programs/program.hpp"
 #include "programs/virtual_program.hpp"
 #include "words/maelstrom/events.hpp"
@@ -130,6 +132,9 @@ class MaelstromNode final : public Protocol {
       diagnostics.error(
           at, fmt::format("`{}` cannot be run", file),
           access(file.c_str(), F_OK) == 0 ? "it is not executable: try `chmod +x`" : "there is no such file");
+    else if (std::error_code ignored;
+             file.find('/') != std::string::npos && std::filesystem::is_directory(file, ignored))
+      diagnostics.error(at, fmt::format("`{}` cannot be run", file), "it is a folder; expected an executable file");
     for (const std::string& variable : options.environment)
       if (variable.find('=') == std::string::npos || variable.front() == '=')
         diagnostics.error(written.find("environment")->at, fmt::format("`{}` is not a variable assignment", variable),
@@ -165,7 +170,9 @@ class MaelstromNode final : public Protocol {
     std::string client;
     Json id;
     Duration timeout;
-    Duration waited{};  ///< while the node was running
+    Duration waited{};      ///< while the node was running
+    bool wrote = false;     ///< any line since the request
+    std::string mistake{};  ///< in a message that has the type of the reply
   };
 
   void start(const View& view) {
@@ -193,7 +200,7 @@ class MaelstromNode final : public Protocol {
       program_ = simulated ? start_virtual_program(command) : start_real_program(command);
     } catch (const UserError& error) {
       over_ = true;
-      return fail_setup(view, error.what(), {}, out);
+      return fail_setup(view, error.what() + launch_hint(options_.program), {}, out);
     }
     if (!simulated) {
       ProgramInRealTime said;
@@ -216,10 +223,29 @@ class MaelstromNode final : public Protocol {
   void renew_hold(const View& view, Outbox& out) {
     if (handshake_ && (handshake_->waited += kHoldRenewal) >= handshake_->timeout)
       return fail_setup(view,
-                        fmt::format("it did not reply to `{0}` with `{0}_ok` within {1:g} s", handshake_->type,
-                                    seconds(handshake_->timeout)),
+                        fmt::format("it did not reply to `{0}` with `{0}_ok` within {1:g} s{2}", handshake_->type,
+                                    seconds(handshake_->timeout), timeout_hint()),
                         program_->last_lines(), out);
     if (!program_ || handshake_) hold_clients(view, out);
+  }
+
+  /// The likely reason why the handshake got no reply, as a clause to append.
+  std::string timeout_hint() const {
+    if (!handshake_->mistake.empty()) return fmt::format("; its `{}_ok` {}", handshake_->type, handshake_->mistake);
+    if (program_->has_unfinished_line()) return "; its last output has no newline: end each message with one";
+    if (handshake_->wrote) return {};
+    return "; nothing arrived on its standard output: if that is buffered, flush it after each message";
+  }
+
+  /// Why a message is not the reply to the handshake; empty if it is.
+  std::string reply_mismatch(const OutputLine& message) const {
+    if (message.dest != handshake_->client)
+      return fmt::format("has `dest` `{}`, expected `{}`, the request's `src`", message.dest, handshake_->client);
+    const Json id = message.body.value("in_reply_to", Json());
+    if (id == handshake_->id) return {};
+    return fmt::format("has {}, expected {}, the request's `msg_id`",
+                       id.is_null() ? "no `in_reply_to`" : "`in_reply_to` " + exact_json_line(id),
+                       exact_json_line(handshake_->id));
   }
 
   void begin_handshake(const View& view, const std::string& client, const Json& request, Outbox& out) {
@@ -244,8 +270,10 @@ class MaelstromNode final : public Protocol {
   /// Takes a message that the program wrote during a handshake.
   void check_handshake(const View& view, const OutputLine& message, const std::string& line, Outbox& out) {
     const std::string request = handshake_->type, expected = request + "_ok";
-    if (message.dest != handshake_->client) return;
-    if (message.body.value("in_reply_to", Json()) != handshake_->id) return;
+    if (std::string mismatch = reply_mismatch(message); !mismatch.empty()) {
+      if (type_of(message.body) == expected) handshake_->mistake = std::move(mismatch);
+      return;
+    }
     if (type_of(message.body) != expected)
       return fail_setup(view, fmt::format("its reply to `{}` is not `{}`", request, expected), line, out);
     if (request == "topology" && message.body.size() > 2 + message.body.count("msg_id"))
@@ -285,7 +313,10 @@ class MaelstromNode final : public Protocol {
       take_log(out);
       const std::vector<std::string> output = program_->take_output();
       over_ = program_->ended().has_value();
-      if (over_) out.emit(fault(*program_->ended(), program_->last_lines()));
+      if (handshake_ && !output.empty()) handshake_->wrote = true;
+      const bool starting = handshake_ && handshake_->type == "init" && !handshake_->wrote;
+      if (over_)
+        out.emit(fault(*program_->ended() + (starting ? launch_hint(options_.program) : ""), program_->last_lines()));
       for (const std::string& line : output) say(view, line, out);
       if (over_ && handshake_) harness_->abort();
       if (over_) return end_handshake(view, out);

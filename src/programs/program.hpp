@@ -63,6 +63,8 @@ class Program {
   /// Whole lines that it has written since the last call.
   std::vector<std::string> take_output() { return take_lines(output_); }
   std::vector<std::string> take_log() { return take_lines(log_); }
+  /// Whether its output ends with a line that has no newline yet. Requires that take_output() was called.
+  bool has_unfinished_line() const { return !output_.text.empty(); }
   /// Why it does not run any more; nothing while it does.
   const std::optional<std::string>& ended() const { return ended_; }
   /// The end of what it has written, whole lines or not.

@@ -372,7 +372,8 @@ bool VirtualProgram::ask_again() {
     thread.state = State::ready;
     thread.deadline = deadline;
     resume(thread);
-    if (thread.state != State::poll || thread.deadline != deadline) return true;
+    // A call that finds nothing is one stop. After more, the thread has worked, even if it waits as it did before.
+    if (changes_ != before + 1 || thread.state != State::poll || thread.deadline != deadline) return true;
     thread.asked = changes_ = before;  // it found nothing: for the others nothing has happened
   }
   return !ready_.empty();

@@ -128,6 +128,19 @@ class Environment(FidelityTest):
                 node.chmod(0o755)
                 self.report("broadcast", "broadcast", "--availability", "total", "--twice", "--rate", 8, node=node)
 
+    def test_a_node_that_waits_in_select_wakes_the_next_stage_of_a_pipeline(self):
+        echo = self.write("echo.py", """import json, select, sys
+while select.select([0], [], []):
+    request = json.loads(sys.stdin.readline())
+    body = dict(request["body"], type=request["body"]["type"] + "_ok", in_reply_to=request["body"]["msg_id"])
+    print(json.dumps(dict(src="n0", dest=request["src"], body=body)), flush=True)
+""")
+        for stage in ("sed -u s/zzz/y/", 'while read -r line; do echo "$line"; done'):
+            with self.subTest(stage):
+                node = self.write("node", f"#!/bin/sh\n/usr/bin/python3 -SE {echo} | {stage}\n")
+                node.chmod(0o755)
+                self.report("echo", "none", "--node-count", 1, "--rate", 5, "--twice", node=node)
+
     def test_the_busy_limit_counts_cpu_time(self):
         text = self.scenario("unique-ids", "waits-for-file", "--node-count", 1).replace("disk: kept", "busy_limit: 400ms")
         self.write("busy.yaml", text.replace('"waits-for-file"', f'"waits-for-file", "{self.folder}"'))
@@ -152,7 +165,69 @@ class Environment(FidelityTest):
             self.assertIn("lost", self.detail(self.report("broadcast", quirk, *kill, *options, code=CHECK_FAILED), "set_full"))
 
 
+class Diagnostics(FidelityTest):
+    def script(self, body, interpreter="/usr/bin/python3 -SE"):
+        node = self.write("node", f"#!{interpreter}\n{body}")
+        node.chmod(0o755)
+        return node
+
+    def problem(self, node, argument="none"):
+        return self.detail(self.report("echo", argument, "--node-count", 1, node=node, code=CHECK_FAILED), "programs")
+
+    def test_a_missing_init_ok_has_a_cause(self):
+        for dest, reply, end_of_line, flush, words in (
+                (None, {}, "\n", True, "no `in_reply_to`, expected 1"), (None, {"in_reply_to": "1"}, "\n", True, '"1", expected 1'),
+                ("c0", {"in_reply_to": 1}, "\n", True, "has `dest` `c0`"), (None, {"in_reply_to": 1}, "", True, "no newline"),
+                (None, {"in_reply_to": 1}, "\n", False, "flush")):
+            with self.subTest(words):
+                node = self.script(f"""import json, sys
+request = json.loads(sys.stdin.readline())
+reply = dict(src="n0", dest={dest!r} or request["src"], body=dict({reply!r}, type="init_ok"))
+print(json.dumps(reply), end={end_of_line!r}, flush={flush})
+sys.stdin.read()
+""")
+                self.assertIn(words, self.problem(node))
+
+    def test_a_failed_launch_has_a_cause(self):
+        for interpreter, words in (("/bin/sh\r", "CRLF"), ("/usr/bin/env sh\r", "CRLF"), ("/no/sh -e", "interpreter `/no/sh`")):
+            self.assertIn(words, self.problem(self.script("", interpreter)))
+        self.assertIn("`node` is a relative path", self.problem("/bin/sh", "node"))
+        self.assertIn("is a folder", self.expect(USAGE, self.command("echo", "none", node=self.folder)).stderr)
+
+    def test_failed_final_reads_are_reported(self):
+        node = self.script("""import json, sys, time
+seen, start = [], time.time()
+for line in sys.stdin:
+    request = json.loads(line)
+    body = request["body"]
+    seen += [body["message"]] if "message" in body else []
+    reply = dict(type=body["type"] + "_ok", in_reply_to=body["msg_id"], **({"messages": seen} if body["type"] == "read" else {}))
+    if time.time() < start + 5:
+        print(json.dumps(dict(src="n0", dest=request["src"], body=reply)), flush=True)
+""")
+        report = self.report("broadcast", "none", "--node-count", 1, node=node)
+        self.assertIn("no final read succeeded", self.detail(report, "set_full"))
+        self.assertIn("no final read succeeded", report["warnings"][-1])
+
+    def test_an_unanswered_echo_is_explained(self):
+        node = self.script("""import json, sys
+request = json.loads(sys.stdin.readline())
+print(json.dumps(dict(src="n0", dest=request["src"], body=dict(type="init_ok", in_reply_to=1))), flush=True)
+sys.stdin.read()
+""")
+        report = self.report("echo", "none", "--node-count", 1, node=node, code=CHECK_FAILED)
+        self.assertIn("failed: no answer in time", self.detail(report, "echoes"))
+        self.assertIn("count as `info`", report["causes"][-1])
+
+
 class Options(FidelityTest):
+    def test_only_unchanged_logs_of_the_previous_run_are_removed(self):
+        self.report("echo", "echo", "--node-count", 4, node=WORKLOADS)
+        self.write("out/node-logs/n2.log", "edited")
+        self.write("out/node-logs/n7.log", "")
+        self.report("echo", "echo", "--node-count", 1, node=WORKLOADS)
+        self.assertEqual(self.files(self.folder / "out/node-logs"), [".conclave-logs", "n0.log", "n2.log", "n7.log"])
+
     def test_commands_of_the_tutorial_are_accepted(self):
         for options in ("-w echo --nodes n1 --log-stderr", "-w broadcast --topology tree --nemesis partition",
                         "-w lin-kv --node-count 3 --concurrency 2n --rate 0 --log-stderr",
@@ -165,7 +240,7 @@ class Options(FidelityTest):
 
     def test_each_node_has_its_name_and_its_log(self):
         result = self.expect(OK, self.command("broadcast", "none", "--nodes", "left, right", "--log-stderr", "--out", "out"))
-        self.assertEqual(self.files(self.folder / "out/node-logs"), ["left.log", "right.log"])
+        self.assertEqual(self.files(self.folder / "out/node-logs"), [".conclave-logs", "left.log", "right.log"])
         self.assertEqual((self.folder / "out/node-logs/right.log").read_text(), "started as right of left right\n")
         self.assertIn("right: started as right", result.stderr)
         for names, words in (("a,a", "two nodes"), ("a,c0", "c[0]"), ("../a", "not a valid name"), ("a,,b", "not a valid name")):

@@ -17,9 +17,11 @@ class Echoes final : public HistoryChecker {
     for (const HistoryOperation& operation : operations) {
       echoes += operation.ok();
       if (operation.ok() ? operation.answered == operation.asked : operation.excused) continue;
+      const std::string result = operation.ok()              ? "was answered by " + exact_json_line(operation.answered)
+                                 : operation.problem.empty() ? "got no answer until the end"
+                                                             : "failed: " + operation.problem;
       return violated(
-          fmt::format("{} at {:.6f} s was answered by {}", exact_json_line(operation.asked), seconds(operation.begun),
-                      operation.ok() ? exact_json_line(operation.answered) : operation.problem),
+          fmt::format("{} at {:.6f} s {}", exact_json_line(operation.asked), seconds(operation.begun), result),
           {&operation});
     }
     return {true, fmt::format("{} echoes, each as it was said", echoes)};

@@ -4,6 +4,7 @@
 
 #include "checkers/maelstrom/history.hpp"
 #include "core/units.hpp"
+#include "words/maelstrom/final_reads.hpp"
 #include "words/maelstrom/set_history.hpp"
 
 namespace conclave {
@@ -13,7 +14,7 @@ class SetFull final : public Checker {
  public:
   SetFull(const NoOptions&, const RunFacts&) {}
 
-  void observe(const Event& event) override { history_.observe(event); }
+  void observe(const Event& event) override { history_.observe(event), final_reads_.observe(event); }
 
   Verdict conclude(const RunEnd&) override {
     if (history_.reads() == 0) return unknown_verdict("no read succeeded");
@@ -32,13 +33,21 @@ class SetFull final : public Checker {
     }
     const std::vector<Duration> latencies = history_.stable_latencies();
     if (latencies.empty()) return unknown_verdict("no element was read by all in the end");
+    if (final_reads_.all_failed())  // Maelstrom accepts this history too
+      return {true, fmt::format("{} elements, none lost in the earlier reads, but no final read succeeded",
+                                latencies.size())};
     const auto at = [&](std::size_t percent) { return rounded(SetHistory::percentile(latencies, percent)); };
-    return {true, fmt::format("{} elements, none lost; readable by all after {} median, {} p95, {} p99, {} worst",
-                              latencies.size(), at(50), at(95), at(99), at(100))};
+    std::string detail =
+        fmt::format("{} elements, none lost; readable by all after {} median, {} p95, {} p99, {} worst",
+                    latencies.size(), at(50), at(95), at(99), at(100));
+    if (final_reads_.succeeded() < final_reads_.begun())
+      detail += fmt::format("; only {} of {} final reads succeeded", final_reads_.succeeded(), final_reads_.begun());
+    return {true, detail};
   }
 
  private:
   SetHistory history_;
+  FinalReads final_reads_;
 };
 
 const bool registered = CheckerCatalog::add<SetFull>(

@@ -9,6 +9,7 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "words/maelstrom/events.hpp"
+#include "words/maelstrom/final_reads.hpp"
 #include "words/maelstrom/messages.hpp"
 #include "words/maelstrom/operation_faults.hpp"
 #include "words/maelstrom/set_history.hpp"
@@ -27,6 +28,7 @@ class MaelstromOutcome final : public Outcome {
     if (event.kind == EventKind::sent) count_message(event);
     if (event.kind != EventKind::emitted) return;
     sets_.observe(event);
+    final_reads_.observe(event);
     if (event.record->as<OperationBegun>()) {
       begun_++;
       open_since_[event.agent] = event.time;
@@ -45,6 +47,8 @@ class MaelstromOutcome final : public Outcome {
                                {"between_servers", between_servers_},
                                {"between_servers_per_operation", per_operation(between_servers_)},
                                {"messages_per_operation", per_operation(messages_)}};
+    if (final_reads_.begun() > 0)
+      all["final_reads"] = {{"started", final_reads_.begun()}, {"ok", final_reads_.succeeded()}};
     if (const std::vector<Duration> latencies = sets_.stable_latencies(); !latencies.empty()) {
       const auto at = [&](std::size_t percent) { return nanoseconds(SetHistory::percentile(latencies, percent)); };
       all["stable_latency_ns"] = {{"min", at(0)}, {"p50", at(50)}, {"p95", at(95)}, {"p99", at(99)}, {"max", at(100)}};
@@ -70,6 +74,9 @@ class MaelstromOutcome final : public Outcome {
     for (const auto& [reason, failures] : sorted)
       if (all.size() < kCausesMax)
         all.push_back(fmt::format("{} of {} operations {}{}", failures.count, begun_, reason, failures.example));
+    if (const std::uint64_t unknown = ended_ - ok_ - failed_; unknown > 0)
+      all.push_back(fmt::format(
+          "the result of {} of the failed operations is unknown, so they count as `info`, not as `fail`", unknown));
     return all;
   }
 
@@ -114,6 +121,7 @@ class MaelstromOutcome final : public Outcome {
   const Roster& roster_;
   OperationFaults faults_;
   SetHistory sets_;
+  FinalReads final_reads_;
   std::map<AgentId, Time> open_since_;
   std::map<std::string, Failures> failures_;
   std::uint64_t begun_ = 0, ended_ = 0, completed_ = 0, ok_ = 0, failed_ = 0;
