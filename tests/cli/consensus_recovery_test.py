@@ -49,6 +49,18 @@ class StateTransfer(ConsensusTest):
         content["agents"][0]["raft"]["state"] = "0B"
         self.assertEqual(self.complete(content)["consensus"]["highest_view"], result["consensus"]["highest_view"])
 
+    def test_a_long_transfer_does_not_stop_the_group_and_is_not_repeated(self):
+        """The transfer takes over 8 s, in which more than `history` decisions pass. The last ones need replica[3]."""
+        for protocol in ("hotstuff", "tendermint"):
+            for faults in ([], [{"link": "loss", "probability": "10%", "kinds": ["state_chunk", "state_chunk_fetch"]}]):
+                with self.subTest(protocol=protocol, faults=faults):
+                    content = absence(protocol, options={"state": "10MB"}, faults=faults,
+                                      star={"latency": "5ms", "bandwidth": "10Mbps"})
+                    content["agents"][1]["workload"] = {"requests": 70, "every": "1s"}
+                    content["faults"][1]["at"] = "65s"
+                    content["checks"] = [*CHECKS, {"progress": {"within": "5s"}}]
+                    self.assertLess(self.complete(content)["bytes"], 15e6)
+
     def test_snapshots_cause_no_messages_until_they_are_needed(self):
         for protocol in SNAPSHOT:
             with self.subTest(protocol):

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/estimate.hpp"
+#include "protocols/consensus/client_load.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -15,6 +16,13 @@ namespace {
 constexpr std::size_t kSnapshotsKept = 4;
 /// Queries without progress after which a replica waits for the next `history_discarded`.
 constexpr std::uint32_t kStateQueriesMax = 8;
+/// A chunk occupies a link for a tenth of the protocol's retry period, but fills at least one packet.
+constexpr std::int64_t kChunksPerPeriod = 10;
+constexpr std::uint64_t kStateChunkBytesMin = 1500;
+/// A peer that has sent a chunk is asked again this often before it is replaced. Only it keeps the later decisions.
+constexpr std::uint32_t kChunkRetries = 3;
+/// Decisions beyond `history` that a replica keeps at most for peers that are catching up from a snapshot.
+constexpr std::uint64_t kDecisionsRetainedMax = 100'000;
 
 }  // namespace
 
@@ -22,7 +30,11 @@ StateTransfer::StateTransfer(const Settings& settings, const RetransmitPacing& p
     : settings_(settings), pacing_(pacing), fetch_timeout_(pacing.period()) {
   if (settings.state.bytes == 0) return;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
-  fetch_timeout_ += repeated(peers.message({.bytes = settings.state.bytes}), 2);
+  const std::uint64_t fitting = bytes_within(peers.bandwidth, pacing.period() / kChunksPerPeriod);
+  chunk_bytes_ = std::min(settings.state.bytes, std::max(fitting, kStateChunkBytesMin));
+  fetch_timeout_ += repeated(peers.message({.bytes = chunk_bytes_}), 2);
+  // The receiver needs time to fetch the decisions, and the longer the transfer, the more there are.
+  retention_ = repeated(fetch_timeout_, 10 + settings.state.bytes / chunk_bytes_ / kChunksPerPeriod);
 }
 
 // The side of the replica that has the state.
@@ -39,6 +51,13 @@ void StateTransfer::keep(StateSnapshotPtr snapshot) {
   snapshots_.push_back(std::move(snapshot));
 }
 
+std::uint64_t StateTransfer::decisions_to_keep(Time now, std::uint64_t height) {
+  std::erase_if(retained_until_, [now](const auto& entry) { return entry.second < now; });
+  const std::uint64_t history = settings_.history;
+  if (retained_until_.empty()) return history;
+  return std::clamp(height - retained_until_.begin()->first, history, history + kDecisionsRetainedMax);
+}
+
 void StateTransfer::refer(AgentId peer, Outbox& out) const {
   if (!snapshots_.empty()) out.send(peer, share(HistoryDiscarded{.height = snapshots_.back()->height}));
 }
@@ -52,14 +71,21 @@ void StateTransfer::on_query(AgentId from, const StateQuery& query, Outbox& out)
   out.send(from, share(std::move(offer)));
 }
 
-void StateTransfer::on_fetch(const View& view, AgentId from, const StateFetch& fetch, Outbox& out) {
+void StateTransfer::on_fetch(const View& view, AgentId from, std::uint64_t height, std::uint64_t offset, Outbox& out) {
   const auto offered = offered_.find(from);
-  if (offered == offered_.end() || pacing_.congested(view) || answers_.covers(view, from, 0)) return;
+  if (offered == offered_.end() || offset > settings_.state.bytes) return;
+  if (pacing_.congested(view) || answers_.covers(view, from, offset)) return;
   for (const StateSnapshotPtr& snapshot : offered->second) {
-    if (snapshot->height != fetch.height) continue;
-    const auto bytes = static_cast<std::uint32_t>(settings_.state.bytes);
+    if (snapshot->height != height) continue;
+    const std::uint64_t left = settings_.state.bytes - offset;
+    const auto bytes = static_cast<std::uint32_t>(std::min(left, chunk_bytes_));
+    if (chunk_bytes_ < settings_.state.bytes) retained_until_[height] = view.now + retention_;
+    if (bytes < left) {
+      out.send(from, share(StateChunk{.height = height, .offset = offset, .content = {bytes}}));
+      return answers_.note(view, from, offset, bytes, pacing_);
+    }
     out.send(from, share(StateContent{.snapshot = snapshot, .content = {bytes}}));
-    answers_.note(view, from, 0, bytes + snapshot->state->clients.size() * sizeof(ServiceState::Client), pacing_);
+    answers_.note(view, from, offset, bytes + snapshot->state->clients.size() * sizeof(ServiceState::Client), pacing_);
   }
 }
 
@@ -68,7 +94,7 @@ void StateTransfer::on_fetch(const View& view, AgentId from, const StateFetch& f
 StateSnapshotPtr StateTransfer::hear(const View& view, const Message& message, std::uint64_t height, Outbox& out) {
   StateSnapshotPtr verified;
   const AgentId from = message.from;
-  dispatch<HistoryDiscarded, StateQuery, StateOffer, StateFetch, StateContent>(
+  dispatch<HistoryDiscarded, StateQuery, StateOffer, StateFetch, StateChunkFetch, StateChunk, StateContent>(
       *message.body,
       Overload{
           [&](const HistoryDiscarded& discarded) {
@@ -76,7 +102,9 @@ StateSnapshotPtr StateTransfer::hear(const View& view, const Message& message, s
           },
           [&](const StateQuery& asked) { on_query(from, asked, out); },
           [&](const StateOffer& offer) { on_offer(view, from, offer, height, out); },
-          [&](const StateFetch& fetch) { on_fetch(view, from, fetch, out); },
+          [&](const StateFetch& asked) { on_fetch(view, from, asked.height, 0, out); },
+          [&](const StateChunkFetch& asked) { on_fetch(view, from, asked.height, asked.offset, out); },
+          [&](const StateChunk& chunk) { on_chunk(from, chunk, height, out); },
           [&](const StateContent& content) { verified = on_content(from, content.snapshot, height, out); },
       });
   return verified;
@@ -103,21 +131,47 @@ void StateTransfer::on_offer(const View& view, AgentId from, const StateOffer& o
   fetch_next(out);
 }
 
-/// False if no snapshot is chosen, or if all peers that have offered it have been asked.
+/// False if no snapshot is chosen, or if all peers that have offered it have been asked without progress.
 bool StateTransfer::fetch_next(Outbox& out) {
   if (!search_ || !search_->chosen) return false;
   const std::vector<AgentId>& peers = search_->offers[*search_->chosen];
   if (search_->fetches == peers.size()) return false;
-  out.send(peers[search_->fetches++], share(StateFetch{.height = search_->chosen->height}));
-  pacing_.set_timer(settings_.timer, fetch_timeout_, out);
+  search_->fetches++;
+  search_->source = peers[search_->next_source++ % peers.size()];
+  search_->retries = 0;
+  fetch(out);
   return true;
+}
+
+void StateTransfer::fetch(Outbox& out) {
+  const std::uint64_t height = search_->chosen->height;
+  if (search_->received == 0) {
+    out.send(search_->source, share(StateFetch{.height = height}));
+  } else {
+    out.send(search_->source, share(StateChunkFetch{.height = height, .offset = search_->received}));
+  }
+  pacing_.set_timer(settings_.timer, fetch_timeout_, out);
+}
+
+void StateTransfer::on_chunk(AgentId from, const StateChunk& chunk, std::uint64_t height, Outbox& out) {
+  if (!search_ || !search_->chosen || search_->chosen->height <= height || from != search_->source) return;
+  if (chunk.height != search_->chosen->height || chunk.offset != search_->received) return;
+  // A Byzantine peer must not prolong the transfer with short or additional chunks.
+  if (chunk.content.bytes != chunk_bytes_ || chunk.offset + chunk_bytes_ >= settings_.state.bytes) return;
+  search_->received += chunk_bytes_;
+  search_->fetches = 1;
+  search_->retries = kChunkRetries;
+  fetch(out);
 }
 
 StateSnapshotPtr StateTransfer::on_content(AgentId from, const StateSnapshotPtr& snapshot, std::uint64_t height,
                                            Outbox& out) {
   if (!search_ || !search_->chosen || search_->chosen->height <= height) return nullptr;
   if (!snapshot || !snapshot->state || snapshot->name() != *search_->chosen) {
-    if (from == search_->offers[*search_->chosen][search_->fetches - 1]) fetch_next(out);
+    if (from != search_->source) return nullptr;
+    search_->received = 0;  // the digest does not show which chunk was false
+    search_->retries = 0;
+    fetch_next(out);
     return nullptr;
   }
   search_.reset();
@@ -129,7 +183,12 @@ StateSnapshotPtr StateTransfer::on_content(AgentId from, const StateSnapshotPtr&
 
 void StateTransfer::on_timer(const View& view, std::uint64_t height, Outbox& out) {
   if (!search_) return;
-  if (search_->chosen && search_->chosen->height > height && fetch_next(out)) return;
+  const bool wanted = search_->chosen && search_->chosen->height > height;
+  if (wanted && search_->retries > 0) {
+    search_->retries--;
+    return fetch(out);
+  }
+  if (wanted && fetch_next(out)) return;
   if (search_->height == height && search_->queries < kStateQueriesMax)
     return query(view, height, search_->queries + 1, out);
   search_.reset();

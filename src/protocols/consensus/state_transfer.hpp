@@ -5,10 +5,13 @@
 //       |--- state_query, to all ----------------->|
 //       |<-- state_offer: heights and digests -----|  of their latest snapshots
 //       |--- state_fetch, to one ----------------->|  once f + 1 have offered the same snapshot
+//       |<-- state_chunk --------------------------|  only for a large state: one chunk at a time,
+//       |--- state_chunk_fetch ------------------->|  so that votes wait for one chunk at most
 //       |<-- state_content ------------------------|  installed if it has the offered digest
 //
 // Every replica takes a snapshot at the same heights, twice per `history`, so the decisions after its latest snapshot
-// are always available. Snapshots cause no messages until a replica needs one.
+// are always available. Snapshots cause no messages until a replica needs one. A peer that sends chunks keeps
+// the decisions after that snapshot beyond `history`, because a long transfer would otherwise be outdated at its end.
 //
 // Safety: one of f + 1 replicas is honest, and the digest covers the whole snapshot.
 // Liveness: f + 1 honest replicas have voted for the latest decision, so they lack at most that one, which its holders
@@ -90,6 +93,31 @@ struct StateFetch : RecordOf<StateFetch> {
   static void fields(auto& self, auto& field) { field("height", self.height); }
 };
 
+/// Asks for the bytes of a snapshot from `offset` on. The first chunk is the answer to StateFetch.
+struct StateChunkFetch : RecordOf<StateChunkFetch> {
+  static constexpr std::string_view kName = "state_chunk_fetch";
+  std::uint64_t height = 0;
+  std::uint64_t offset = 0;
+  static void fields(auto& self, auto& field) {
+    field("height", self.height);
+    field("offset", self.offset);
+  }
+};
+
+/// Any chunk of a snapshot but the last.
+struct StateChunk : RecordOf<StateChunk> {
+  static constexpr std::string_view kName = "state_chunk";
+  std::uint64_t height = 0;
+  std::uint64_t offset = 0;
+  Filler content;
+  static void fields(auto& self, auto& field) {
+    field("height", self.height);
+    field("offset", self.offset);
+    field("content", self.content);
+  }
+};
+
+/// The last chunk, or the only one.
 struct StateContent : RecordOf<StateContent> {
   static constexpr std::string_view kName = "state_content";
   StateSnapshotPtr snapshot;
@@ -112,6 +140,8 @@ class StateTransfer {
 
   /// To be called after each height has been executed.
   void executed(std::uint64_t height, std::uint64_t view_number, const Digest& decision, const Service& service);
+  /// The number of decisions up to `height` that the protocol must keep: `history`, or more during a transfer.
+  std::uint64_t decisions_to_keep(Time now, std::uint64_t height);
   /// Tells a peer that the decisions that it asked for have been discarded.
   void refer(AgentId peer, Outbox& out) const;
   /// Handles a peer's message of state transfer and ignores others. `height` is the last one that this replica has
@@ -129,7 +159,11 @@ class StateTransfer {
     VoteSet answered{};
     std::map<SnapshotName, std::vector<AgentId>> offers{};
     std::optional<SnapshotName> chosen{};
-    std::size_t fetches = 0;  ///< of the chosen snapshot, from its peers in turn
+    AgentId source = kNobody;     ///< one of the peers that have offered the chosen snapshot
+    std::size_t next_source = 0;  ///< index into those peers
+    std::size_t fetches = 0;      ///< peers asked since the last chunk, its sender included
+    std::uint32_t retries = 0;    ///< left before the source is replaced
+    std::uint64_t received = 0;   ///< bytes
   };
 
   void keep(StateSnapshotPtr snapshot);
@@ -137,12 +171,17 @@ class StateTransfer {
   void on_query(AgentId from, const StateQuery& query, Outbox& out);
   void on_offer(const View& view, AgentId from, const StateOffer& offer, std::uint64_t height, Outbox& out);
   bool fetch_next(Outbox& out);
-  void on_fetch(const View& view, AgentId from, const StateFetch& fetch, Outbox& out);
+  void fetch(Outbox& out);
+  void on_fetch(const View& view, AgentId from, std::uint64_t height, std::uint64_t offset, Outbox& out);
+  void on_chunk(AgentId from, const StateChunk& chunk, std::uint64_t height, Outbox& out);
   StateSnapshotPtr on_content(AgentId from, const StateSnapshotPtr& snapshot, std::uint64_t height, Outbox& out);
 
   Settings settings_;
   RetransmitPacing pacing_;
-  Duration fetch_timeout_;
+  std::uint64_t chunk_bytes_ = 0;
+  Duration fetch_timeout_;  ///< for one chunk
+  Duration retention_{};    ///< of the decisions after a snapshot, from the time when a chunk of it is sent
+  std::map<std::uint64_t, Time> retained_until_;              ///< by the height of the snapshot
   std::vector<StateSnapshotPtr> snapshots_;                   ///< the latest ones, by height
   std::map<AgentId, std::vector<StateSnapshotPtr>> offered_;  ///< kept until that peer's next query
   RecentAnswers answers_;

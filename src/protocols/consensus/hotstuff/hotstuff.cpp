@@ -286,6 +286,7 @@ void HotStuff::update(const View& view, const HotStuffCertificate& certificate, 
 // Commit: a block and its ancestors, the lowest first (onCommit).
 
 void HotStuff::commit(const View& view, const BlockName& name, std::uint64_t known_by, Outbox& out) {
+  tree_.set_history(transfer_.decisions_to_keep(view.now, std::max(name.height, tree_.root().height)));
   for (const HotStuffBlockPtr& block : tree_.commit(name)) {
     out.put(Emit{block->decided()});
     service_.execute(view, block->view, block->height, block->name().digest, block->batch->requests, answers_);

@@ -24,6 +24,9 @@ class HotStuffTree {
   /// Keeps `history` committed blocks below the last one.
   explicit HotStuffTree(std::size_t history);
 
+  /// Changes that number from the next commit on.
+  void set_history(std::size_t history) { history_max_ = history; }
+
   /// The last committed block.
   const BlockName& root() const { return root_; }
   /// A block of the tree, the root included, or nullptr. Valid until the tree changes.
@@ -48,7 +51,7 @@ class HotStuffTree {
   void keep_descendants(const HotStuffBlockPtr& root);
   void forget_strays(const BlockName& high);
 
-  const std::size_t history_max_;
+  std::size_t history_max_;
   BlockName root_;
   std::vector<HotStuffBlockPtr> blocks_;  ///< the root, then the others by name: parents come before their children
   std::deque<HotStuffBlockPtr> history_;  ///< the committed blocks up to the root, which is its last

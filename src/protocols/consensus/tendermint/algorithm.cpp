@@ -162,7 +162,8 @@ void Tendermint::decide(const View& view, TendermintPast past, const Digest& dig
   transfer_.executed(height_, 0, digest, service_);  // replicas may decide one value in different rounds
   history_.push_back(std::move(past));
   // The last decision stays: fewer than f + 1 replicas may know it, so no snapshot can replace it.
-  if (history_.size() > std::max(options_.history, 1U)) history_.pop_front();
+  const std::uint64_t kept = std::max<std::uint64_t>(transfer_.decisions_to_keep(view.now, height_), 1);
+  while (history_.size() > kept) history_.pop_front();
   start_height(view, height_ + 1, out);
 }
 
