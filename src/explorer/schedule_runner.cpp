@@ -98,7 +98,13 @@ class CoverageObserver final : public Observer {
   }
 
   void note(const Meaning& meaning, AgentId sender, const Record& message) {
-    if (meaning.role == MessageRole::view_change) mark(CoverageGoal::view_change);
+    // A protocol that elects its leaders has no view to leave before the first proposal.
+    const bool first_election = !first_view_ && (meaning.phase == "election" || meaning.phase == "pre-vote");
+    if (meaning.role == MessageRole::view_change && !first_election) mark(CoverageGoal::view_change);
+    if (meaning.role == MessageRole::new_view) {  // in HotStuff it carries the sender's timeout
+      const Record* statement = own_statement(message, sender);
+      if (statement && statement->meaning().role == MessageRole::view_change) mark(CoverageGoal::view_change);
+    }
     if (meaning.role != MessageRole::proposal || !meaning.view) return;
     if (!first_view_) first_view_ = meaning.view;
     if (*meaning.view > *first_view_) {

@@ -10,6 +10,7 @@
 #include "process/interrupt.hpp"
 #include "run/checker_set.hpp"
 #include "run/judged_run.hpp"
+#include "words/consensus/events.hpp"
 
 namespace conclave {
 
@@ -22,22 +23,40 @@ constexpr double kSurveyGraceSeconds = 2;
 
 class SurveyObserver final : public Observer {
  public:
-  explicit SurveyObserver(const Roster& roster) : timeline(roster) {}
+  explicit SurveyObserver(const Roster& roster) : timeline(roster), started(roster.size(), kNever) {}
 
-  EventKinds interests() const override { return {EventKind::sent, EventKind::stopped, EventKind::restarted}; }
+  EventKinds interests() const override {
+    return {EventKind::sent, EventKind::emitted, EventKind::started, EventKind::stopped, EventKind::restarted};
+  }
   void observe(const Event& event) override {
+    if (event.kind == EventKind::started) started[index(event.agent)] = event.time;
+    if (event.kind == EventKind::emitted) {  // not for the timeline: behaviours are counted from the scenario
+      timed_out = timed_out || event.record->as<PhaseTimedOut>() != nullptr;
+      return;
+    }
     if (event.kind != EventKind::sent) return void(timeline.observe(event));
     const Meaning meaning = protocol_message(*event.record).meaning();
     sends = true;
     // Acknowledgements come from delivery layers, whatever the protocol inside declares.
     roles = roles || (meaning.role != MessageRole::none && meaning.role != MessageRole::acknowledgement);
     views = views || meaning.view;
+    if (meaning.role != MessageRole::proposal || !meaning.view) return;
+    if (!first_view) first_view = meaning.view;
+    later_view = later_view || *meaning.view > *first_view;
+  }
+
+  bool down_after(AgentId id, Time time) const {
+    return started[index(id)] > time || timeline.was_down(id, {time, kNever});
   }
 
   FaultTimeline timeline;
+  std::vector<Time> started;  ///< by agent; one whose host is off at time zero starts late or never
   bool sends = false;
   bool roles = false;
   bool views = false;
+  std::optional<std::uint64_t> first_view;  ///< with a proposal
+  bool later_view = false;
+  bool timed_out = false;
 };
 
 /// Runs in a child process.
@@ -48,10 +67,11 @@ std::string observe_baseline(const SearchScenario& searched) {
   const Execution baseline = ScheduleRunner(scenario, searched.extended, run, false).observe(observer);
   AgentSet down = 0;
   for (const AgentId id : AgentRange{agent(0), scenario.roster.size()})
-    if (observer.timeline.was_down(id, {Time(scenario.heal_at), kNever})) down |= only(id);
+    if (observer.down_after(id, Time(scenario.heal_at))) down |= only(id);
   return json_line(Json{{"sends", observer.sends},
                         {"roles", observer.roles},
                         {"views", observer.views},
+                        {"rotates", observer.later_view && !observer.timed_out},
                         {"down", down},
                         {"fails", baseline.failure.has_value()},
                         {"vacuous", baseline.vacuous}});
@@ -79,7 +99,7 @@ std::optional<Survey> survey_scenario(const SearchScenario& scenario, const std:
   if (!answer) throw UserError(file + ": one execution takes longer than --seconds allows for the whole search");
   const Json seen = parse_json<Json>(*answer);
   if (seen["sends"] == false) throw UserError(file + ": no agent sends a message, so there is nothing to explore");
-  Survey survey{seen["roles"], seen["views"], seen["down"], seen["vacuous"]};
+  Survey survey{seen["roles"], seen["views"], seen["rotates"], seen["down"], seen["vacuous"]};
   if (seen["fails"] == true) return survey;  // the search reports that
   if (survey.vacuous.size() == scenario.quick.checks.size())
     throw UserError(file + ": every check is vacuous without faults, so a search could find nothing");
@@ -98,7 +118,7 @@ std::optional<Survey> survey_scenario(const SearchScenario& scenario, const std:
 std::vector<std::string> search_warnings(const Scenario& scenario, const Survey& survey, const Adversary& adversary,
                                          const SearchResult& result) {
   std::vector<std::string> warnings;
-  const bool byzantine = result.found && liars_of(result.found->schedule) != 0;
+  const bool byzantine = !result.found || liars_of(result.found->schedule) != 0;
   if (adversary.f && adversary.faulty + (byzantine ? adversary.byzantine : 0) > *adversary.f)
     warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
                                    adversary.faulty + adversary.byzantine, adversary.group.name, *adversary.f));
@@ -111,7 +131,7 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
   if (!survey.declares_meaning) {
     warnings.emplace_back("no message declares its `Meaning`, so the search cannot aim at views, slots or phases");
   } else if (adversary.f && survey.has_views && !reached(CoverageGoal::view_change) &&
-             !reached(CoverageGoal::later_view)) {
+             (survey.rotates_views || !reached(CoverageGoal::later_view))) {
     warnings.emplace_back("the search never reached a view change, where most consensus bugs are");
   }
   return warnings;

@@ -15,6 +15,7 @@ namespace conclave {
 struct Survey {
   bool declares_meaning = false;       ///< some message has a role
   bool has_views = false;              ///< some message belongs to a view
+  bool rotates_views = false;          ///< views advance without a timeout, so a later view shows no view change
   AgentSet hosts_down = 0;             ///< agents whose hosts are off at some time from `heal_at` on
   std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
 };

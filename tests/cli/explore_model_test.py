@@ -43,6 +43,9 @@ class FaultModel(ExploreTest):
                 (1, 'faults: [{ behaviour: crash_recover, agents: "replica[1]", at: 1s, until: 2s, state: lost }]'),
                 (0, 'faults: [{ behaviour: crash_recover, agents: "replica[1]", at: 1s, until: 9s }]'),
                 (1, "outages: [{ host: host-2, at: 8s }]"),
+                (1, "outages: [{ host: host-2, at: 0s }]"),
+                (0, "outages: [{ host: host-2, at: 0s, until: 2s }]\nheal_at: 2s"),
+                (1, "outages: [{ host: host-2, at: 0s, until: 3s }]\nheal_at: 2s"),
                 (0, "outages: [{ host: host-2, at: 1s, until: 2s }]\nheal_at: 2s"),
                 (1, "outages: [{ host: host-2, at: 1s, until: 3s }]\nheal_at: 2s"),
                 (1, 'outages: [{ host: host-2, at: 8s }]\nfaults: [{ behaviour: silent, agents: "replica[2]" }]'),
@@ -74,6 +77,16 @@ class Warnings(ExploreTest):
     def test_of_a_search_without_a_view_change(self):
         self.assertIn("never reached a view change", self.explore(SMALL, "--schedules", 2)["warnings"][0])
         self.assertEqual([], self.explore(SMALL, "--schedules", 60, "--method", "by_view")["warnings"])
+
+    def test_rotating_leaders_and_the_first_election_are_no_view_change(self):
+        for protocol in ("hotstuff", "raft"):
+            with self.subTest(protocol):
+                scenario = SMALL.replace("pbft", protocol)
+                self.assertIn("never reached a view change", "".join(self.explore(scenario, "--schedules", 2)["warnings"]))
+                self.assertEqual([], self.explore(scenario, "--schedules", 60, "--method", "by_view")["warnings"])
+
+    def test_of_more_byzantine_agents_than_f_when_nothing_is_found(self):
+        self.assertIn("tolerates only f = 1", self.explore(SMALL, "--schedules", 2, "--byzantine", 2)["warnings"][0])
 
     def test_of_messages_without_meaning(self):
         report = self.explore(PROJECT / "scenarios/delivery/exactly_once.yaml", "--schedules", 2)
