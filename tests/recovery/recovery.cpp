@@ -65,7 +65,7 @@ class Observation final : public Observer, private WorkLog {
 
   void observe(const Event& event) override {
     now_ = event.time;
-    if (event.kind == EventKind::dropped) dropped++;
+    if (event.kind == EventKind::dropped && static_cast<DropReason>(event.amount) != DropReason::host_off) dropped++;
     if (event.kind == EventKind::emitted) {
       for (const WorkTracker track : work_trackers()) track(event, roster_, *this);
       if (now_ >= kNewWorkAt) emitters[event.type->name].insert(event.agent);
@@ -82,7 +82,7 @@ class Observation final : public Observer, private WorkLog {
   std::uint64_t first_work_completed = 0;
   std::set<Step> steps;
   std::vector<Copy> copies;
-  std::uint64_t dropped = 0;
+  std::uint64_t dropped = 0;  ///< except by an outage, which a scenario may have before its new work
 
  private:
   void begin(std::string_view kind, const Key& key) override { open_.try_emplace({kind, key}, now_); }
