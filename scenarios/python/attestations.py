@@ -83,9 +83,8 @@ class Coordinator(conclave.Agent):
 class WrongRound(conclave.Behaviour):
     """attests to the right document, but signs the number of the previous round"""
 
-    def on_send(self, receivers: tuple[int, ...], answer: conclave.Record) -> None:
-        altered = conclave.replace(answer.body, round=answer.body.round - 1)
-        self.forward(conclave.replace(answer, body=self.sign(altered)))
+    def on_send(self, receivers: tuple[int, ...], attestation: Attestation) -> None:
+        self.forward(conclave.replace(attestation, round=attestation.round - 1))
 
 
 @conclave.checker("no_false_reports")

@@ -29,6 +29,24 @@ constexpr std::string_view kForAllFamilies = "common";
 constexpr std::string_view kPythonTemplates = "python";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
+/// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
+constexpr std::string_view kStandardPythonModules =
+    " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "
+    "binascii binhex bisect builtins bz2 calendar cgi cgitb chunk cmath cmd code codecs codeop collections colorsys "
+    "compileall compression concurrent configparser contextlib contextvars copy copyreg crypt csv ctypes curses "
+    "dataclasses datetime dbm decimal difflib dis distutils doctest email encodings ensurepip enum errno "
+    "faulthandler fcntl filecmp fileinput fnmatch fractions ftplib functools gc genericpath getopt getpass gettext "
+    "glob graphlib grp gzip hashlib heapq hmac html http idlelib imaplib imghdr imp importlib inspect io ipaddress "
+    "itertools json keyword lib2to3 linecache locale logging lzma mailbox mailcap marshal math mimetypes mmap "
+    "modulefinder msilib msvcrt multiprocessing netrc nis nntplib nt ntpath nturl2path numbers opcode operator "
+    "optparse os ossaudiodev pathlib pdb pickle pickletools pipes pkgutil platform plistlib poplib posix posixpath "
+    "pprint profile pstats pty pwd py_compile pyclbr pydoc pydoc_data pyexpat queue quopri random re readline "
+    "reprlib resource rlcompleter runpy sched secrets select selectors shelve shlex shutil signal site smtpd "
+    "smtplib sndhdr socket socketserver spwd sqlite3 sre_compile sre_constants sre_parse ssl stat statistics string "
+    "stringprep struct subprocess sunau symtable sys sysconfig syslog tabnanny tarfile telnetlib tempfile termios "
+    "textwrap this threading time timeit tkinter token tokenize tomllib trace traceback tracemalloc tty turtle "
+    "turtledemo types typing unicodedata unittest urllib uu uuid venv warnings wave weakref webbrowser winreg "
+    "winsound wsgiref xdrlib xml xmlrpc zipapp zipfile zipimport zlib zoneinfo ";
 
 struct NewCommand {
   std::string name;
@@ -60,6 +78,16 @@ void check_protocol_name(const std::string& name) {
         "`{}` is no name for a protocol\n      = a small letter, then small letters, digits and `_`", name));
   if (find_component("protocol", name) || find_component("layer", name) || find_component("mechanism", name))
     throw UserError(fmt::format("`{0}` is taken, see `{1} explain {0}`", name, program_name()));
+}
+
+/// The protocol's file is imported as a module with this name.
+void check_module_name(const std::string& name) {
+  const bool standard = kStandardPythonModules.find(' ' + name + ' ') != std::string_view::npos;
+  if (standard || name == "conclave" || name == "pytest")
+    throw UserError(
+        fmt::format("`{0}` is the name of {1}, so {0}.py could not be imported\n"
+                    "      = choose another name, such as `my_{0}`",
+                    name, standard ? "a standard Python module" : "a package that the project uses"));
 }
 
 /// It is written into CMake, YAML and a shell's variable.
@@ -137,6 +165,7 @@ void print_python_steps(const std::string& name) {
 
 int create(const NewCommand& command) {
   check_protocol_name(command.name);
+  if (command.python) check_module_name(command.name);
   check_source(command.from);
   const std::vector<fs::path> sources = templates_of(command.family, command.python);
   const fs::path target = command.name;

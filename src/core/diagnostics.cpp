@@ -46,6 +46,17 @@ std::string printable(std::string_view text) {
   return out;
 }
 
+/// A hint can have several lines, such as a traceback. All are indented, so that none looks like another error.
+std::string hint_lines(std::string_view hint) {
+  std::string out;
+  while (!hint.empty()) {
+    const std::string_view line = hint.substr(0, hint.find('\n'));
+    out += fmt::format("      {} {}\n", out.empty() ? '=' : ' ', printable(line));
+    hint.remove_prefix(std::min(line.size() + 1, hint.size()));
+  }
+  return out;
+}
+
 std::string place(const Location& at, std::string_view file, const std::vector<std::string>& overrides) {
   if (at.line > 0) return fmt::format("{}:{}:{}", file, at.line, at.column);
   if (at.column > 0 && at.column <= overrides.size()) return "--set " + overrides[at.column - 1];
@@ -77,7 +88,7 @@ std::string Diagnostics::text(std::string_view file, std::string_view source,
       out += fmt::format("{:>5} | {}\n", diagnostic.at.line, printable(line));
       out += fmt::format("      | {:>{}}\n", "^", diagnostic.at.column);
     }
-    if (!diagnostic.hint.empty()) out += fmt::format("      = {}\n", printable(diagnostic.hint));
+    out += hint_lines(diagnostic.hint);
   }
   if (left_out_ > 0) out += fmt::format("{}: error: {} more errors are not shown\n", file, left_out_);
   return out;

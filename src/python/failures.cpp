@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <tuple>
+#include <vector>
 
 #include "core/component.hpp"
 #include "core/reporting.hpp"
@@ -40,6 +41,10 @@ struct {
   std::uint64_t count = 0;
 } failures;
 
+std::vector<const FinalCall*> final_calls;
+/// Zero while the current run has no Python files.
+int exception_checks = 0;
+
 /// The watchdog has raised KeyboardInterrupt in Python code that did not return after Ctrl-C.
 bool aborted = false;
 
@@ -68,14 +73,19 @@ class ExceptionCheck final : public Checker {
   ExceptionCheck(Library& library, const RunFacts& facts) : roster_(facts.roster) {
     failures = {};
     library.begin_execution();
+    exception_checks++;
   }
+  ExceptionCheck(const ExceptionCheck&) = delete;
+  ExceptionCheck& operator=(const ExceptionCheck&) = delete;
+  ~ExceptionCheck() override { exception_checks--; }
 
   void observe(const Event& event) override {
     if (event.record->as<ExceptionRaised>() && failures.first && event.agent == failures.first->agent && !event_)
       event_ = event;
   }
 
-  Verdict conclude(const RunEnd&) override {
+  Verdict conclude(const RunEnd& end) override {
+    for (const FinalCall* call : final_calls) call->finish(end);
     record_unobserved();
     if (!failures.first) return {.detail = "no Python code raised an exception"};
     Verdict verdict{.holds = false, .detail = failures.first->detail};
@@ -98,12 +108,32 @@ class ExceptionCheck final : public Checker {
   std::optional<EventPlace> event_;
 };
 
-const bool registered = add_phrases({{"exception_raised", "raises {exception} in {function}"}}) &&
+/// Probable mistakes in Python code that raise no exception. `conclave/_warnings.py` collects them.
+class PythonWarnings final : public WarningSource {
+ public:
+  EventKinds interests() const override { return {}; }
+  void observe(const Event&) override {}
+  std::vector<std::string> warnings(const RunFacts&) const override {
+    if (exception_checks == 0) return {};
+    return runtime("run_warnings")().as<std::vector<std::string>>();
+  }
+};
+
+const bool registered = add_warning_source<PythonWarnings>("python", "any") &&
+                        add_phrases({{"exception_raised", "raises {exception} in {function}"}}) &&
                         add_native<0>("entries", [](Arguments) { return ContextScope::entries(); }) &&
                         add_native<0>("interrupt_asked", [](Arguments) { return interrupt_asked.load(); }) &&
                         add_native<0>("abort", [](Arguments) { aborted = true; });
 
 }  // namespace
+
+FinalCall::FinalCall() {
+  final_calls.push_back(this);
+}
+
+FinalCall::~FinalCall() {
+  std::erase(final_calls, this);
+}
 
 void declare_exception_check(Library& library) {
   const ComponentInfo info{.name = kExceptionCheck,

@@ -10,6 +10,18 @@ namespace conclave::python {
 
 class Library;
 
+/// Python code that runs at the end of a run. While the object exists, the check calls it before giving its verdict.
+class FinalCall {
+ public:
+  FinalCall();
+  FinalCall(const FinalCall&) = delete;
+  FinalCall& operator=(const FinalCall&) = delete;
+  virtual void finish(const RunEnd& end) const = 0;
+
+ protected:
+  ~FinalCall();
+};
+
 /// Declares the checker. Making it begins an execution of the library.
 void declare_exception_check(Library& library);
 

@@ -5,7 +5,6 @@
 
 #include "core/catalog.hpp"
 #include "core/json.hpp"
-#include "core/user_error.hpp"
 #include "python/instance.hpp"
 
 namespace conclave::python {
@@ -77,7 +76,7 @@ class HostedChecker final : public HostedObserver<Checker> {
   }
 };
 
-class HostedOutcome final : public HostedObserver<Outcome> {
+class HostedOutcome final : public HostedObserver<Outcome>, private FinalCall {
  public:
   using HostedObserver::HostedObserver;
 
@@ -87,16 +86,17 @@ class HostedOutcome final : public HostedObserver<Outcome> {
   std::string summary(const RunEnd& end) const override { return results(end).second; }
 
  private:
-  /// JSON and a summary. The verdicts are final by now, so an exception at this point ends the command.
+  void finish(const RunEnd& end) const override { results(end); }
+
+  /// JSON and a summary. After an exception, which fails `no_exceptions`, the value is null.
   const std::pair<std::string, std::string>& results(const RunEnd& end) const {
     if (results_) return *results_;
     auto& results = results_.emplace("null", "");
-    const bool failed_before = instance_.failure() != nullptr;
-    const bool concluded = call(end.at, nullptr, [&](const Object& self) {
+    call(end.at, nullptr, [&](const Object& self) {
       const auto texts = instance_.entry().described["conclude"](self).as<std::vector<std::string>>();
       results = {texts.at(0), texts.at(1)};
     });
-    return concluded || failed_before ? results : throw UserError(*instance_.failure());
+    return results;
   }
 
   mutable std::optional<std::pair<std::string, std::string>> results_;

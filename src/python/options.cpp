@@ -95,6 +95,18 @@ Object read_option(const PythonOption& option, Value& value, Diagnostics& diagno
   return to_python(items);
 }
 
+/// `least` or `most`: a number, or for a duration also a text with a unit.
+std::optional<double> declared_limit(const Object& declaration, const char* which) {
+  const Object limit = declaration[which];
+  const auto written = limit["text"].as<std::optional<std::string>>();
+  if (!written) return limit["number"].as<std::optional<double>>();
+  Diagnostics found;
+  if (const auto duration = ParamType<Duration>::read(Value::scalar(*written), found))
+    return to_python(*duration).as<double>();
+  throw UserError(fmt::format("`{}` of the option `{}`: {}", which, declaration["name"].as<std::string>(),
+                              found.all().front().message));
+}
+
 }  // namespace
 
 OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour)
@@ -109,7 +121,7 @@ void OptionTable::add(const Object& declaration) {
   const PythonOption& option = options_.emplace_back(PythonOption{
       declaration["name"].as<std::string>(), static_cast<OptionForm>(declaration["form"].as<std::uint8_t>()),
       declaration["is_list"].as<bool>(), declaration["choices"].as<std::vector<std::string>>(),
-      declaration["least"].as<std::optional<double>>(), declaration["most"].as<std::optional<double>>()});
+      declared_limit(declaration, "least"), declared_limit(declaration, "most")});
   const std::vector<std::string> taken = names();
   if (std::count(taken.begin(), taken.end(), option.name) > 0)
     throw UserError(fmt::format("every behaviour has an option `{}`: choose another name", option.name));

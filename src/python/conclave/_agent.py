@@ -3,8 +3,8 @@
 import types
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, TypeVar
 
-from . import _registry
-from ._component import AWAITED, Entry, Hook, Participant, coroutine_methods, hook, overrides
+from . import _registry, _warnings
+from ._component import AWAITED, Entry, Hook, Participant, coroutine_methods, hook, is_async, overrides, place_of
 from ._native import native
 from ._records import message
 from ._registry import ClassT
@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from ._event_loop import AgentLoop
 
 T = TypeVar("T")
+_HANDLERS = ("main", "on_start", "on_message", "on_invalid", "on_request", "on_restart", "on_timer", "on_work")
 
 
 @message(name="python_ask")
@@ -108,7 +109,17 @@ class Agent(Participant):
 
     @classmethod
     def _entry(cls) -> Entry:
-        return _AsyncEntry(cls) if coroutine_methods(cls) else _AgentEntry(cls)
+        if overrides(cls, "main") and not is_async(cls.main):
+            raise TypeError(f"{cls.__name__}.main() must be `async def`; code that awaits nothing can go into on_start()")
+        entry = _AsyncEntry(cls) if coroutine_methods(cls) else _AgentEntry(cls)
+        if not any(overrides(cls, name) for name in _HANDLERS) and not _registry.handlers_of(cls):
+            entry.start = _warn_of_no_handler
+        return entry
+
+
+def _warn_of_no_handler(agent: Agent) -> None:
+    _warnings.note(f"the protocol class {type(agent).__name__} has no handler, so its agents do nothing: expected a method with "
+                   f"@conclave.on, or one of {', '.join(_HANDLERS)}")
 
 
 def _envelope(kind: Any, number: int, body: Any) -> Any:
@@ -149,21 +160,37 @@ class _AgentEntry(Entry):
         handler = self._own.get(ask.body._kind, self._default) if ask.body else None
         result = handler(agent, sender, ask.body) if handler else None
         if isinstance(result, types.CoroutineType):
-            return _answer_later(sender, ask.number, result)
-        return _answer(sender, ask.number, result)
+            return _answer_later(agent, sender, ask, result)
+        return _answer(agent, sender, ask, result)
 
     def _answered(self, agent: Agent, sender: int, answer: Answer) -> None:
         if agent._loop and answer.body:
             agent._loop.take_answer(sender, answer.number, answer.body)
 
 
-def _answer(receiver: int, number: int, result: object) -> None:
-    if result is not None:
-        native.send(receiver, _envelope(Answer, number, result))
+def _answer(agent: Agent, asker: int, ask: Ask, result: object) -> None:
+    if isinstance(result, Record):
+        native.send(asker, _envelope(Answer, ask.number, result))
+    elif result is not None:
+        raise TypeError(f"{_responder(agent, asker, ask.body)} returned {type(result).__name__} as the answer to ask(): expected "
+                        "an instance of a class with @conclave.message")
+    elif ask.body and (asker, agent.id, ask.number) in _warnings.waiting_asks:
+        _warnings.waiting_asks[asker, agent.id, ask.number] = (
+            f"{_responder(agent, asker, ask.body)} returned no answer to `{ask.body._kind}`, so ask() never returned: return a "
+            "message from the handler, or give ask() a timeout")
 
 
-async def _answer_later(receiver: int, number: int, result: Coroutine[Any, Any, object]) -> None:
-    _answer(receiver, number, await result)
+async def _answer_later(agent: Agent, asker: int, ask: Ask, result: Coroutine[Any, Any, object]) -> None:
+    _answer(agent, asker, ask, await result)
+
+
+def _responder(agent: Agent, asker: int, question: Record) -> str:
+    """The handler of a question, for error messages."""
+    cls = type(agent)
+    handler = _registry.handlers_of(cls).get(question._kind, hook(cls, "on_message"))
+    if not _is_valid(question, asker):
+        handler = hook(cls, "on_invalid")
+    return place_of(handler) if handler else f"{cls.__name__}, which has no handler for it,"
 
 
 class _AsyncEntry(_AgentEntry):
@@ -189,7 +216,7 @@ class _AsyncEntry(_AgentEntry):
     def _start(self, agent: Agent) -> Any:
         result = agent.on_start()
         if isinstance(result, types.CoroutineType):
-            agent.spawn(result)
+            agent._own_loop().start_handler(result)
         return agent.main() if self._has_main else None
 
     def _restart(self, agent: Agent) -> Any:

@@ -70,11 +70,21 @@ def require_method(cls: type, name: str) -> Hook:
     return found
 
 
-def coroutine_methods(cls: type) -> list[str]:
+def is_async(function: object) -> bool:
     is_coroutine = 0x80  # inspect.CO_COROUTINE; that module is slow to import
+    return any(getattr(getattr(each, "__code__", None), "co_flags", 0) & is_coroutine
+               for each in (function, getattr(function, "__wrapped__", None)))
+
+
+def place_of(function: Hook) -> str:
+    """`file:line: Class.method()`."""
+    code = getattr(getattr(function, "__wrapped__", function), "__code__", None)
+    return f"{code.co_filename}:{code.co_firstlineno}: {function.__qualname__}()" if code else repr(function)
+
+
+def coroutine_methods(cls: type) -> list[str]:
     return [name for base in cls.__mro__ if not base.__module__.startswith(f"{__package__}.")
-            for name, member in vars(base).items()
-            if getattr(getattr(getattr(member, "__wrapped__", member), "__code__", None), "co_flags", 0) & is_coroutine]
+            for name, member in vars(base).items() if is_async(member)]
 
 
 class Component:

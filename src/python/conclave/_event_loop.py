@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Callable, Coroutine, NamedTuple, NoReturn
 
 from ._component import AWAITED, next_number
 from ._native import native
+from ._warnings import waiting_asks
 
 T = TypeVar("T")
 CALLBACKS_PER_STEP_MAX = 1 << 22
@@ -48,6 +49,7 @@ def take_unobserved() -> list[Unobserved]:
 
 class _Task(asyncio.Task[Any]):
     """asyncio keeps tasks and futures in sets, whose order must not depend on addresses."""
+    cancel_requested = False  # Task.cancelling() needs Python 3.11
 
     def __init__(self, coroutine: Any, *, loop: Any, name: str | None = None, **options: Any) -> None:
         self.number: int = loop.new_hash()
@@ -55,6 +57,10 @@ class _Task(asyncio.Task[Any]):
 
     def __hash__(self) -> int:
         return self.number
+
+    def cancel(self, *arguments: Any, **options: Any) -> bool:
+        self.cancel_requested = True
+        return super().cancel(*arguments, **options)
 
 
 class _Future(asyncio.Future[Any]):
@@ -90,7 +96,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         try:
             result = function(*arguments)
             if isinstance(result, types.CoroutineType):
-                self.create_critical_task(result)
+                self.start_handler(result)
             ready, remaining = self._ready, CALLBACKS_PER_STEP_MAX
             while ready and remaining and not self._error:
                 remaining -= 1
@@ -154,9 +160,14 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     async def answer_to(self, receiver: int, number: int, timeout: float | None) -> Any:
         future = self._asked[receiver, number] = self.create_future()
         timer = None if timeout is None else self.call_later(timeout, _resolve, future, None)
+        if timer is None:
+            waiting_asks[self.agent, receiver, number] = None
         try:
             answer = await future
         finally:
+            key = self.agent, receiver, number
+            if not (self._closed and waiting_asks.get(key)):
+                waiting_asks.pop(key, None)
             del self._asked[receiver, number]
             if timer:
                 timer.cancel()
@@ -172,6 +183,18 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
 
     def create_critical_task(self, coroutine: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
         return self._start_task(_Task(coroutine, loop=self), self._critical_task_done)
+
+    def start_handler(self, coroutine: Coroutine[Any, Any, object]) -> None:
+        self._start_task(_Task(coroutine, loop=self), self._handler_done)
+
+    def _handler_done(self, task: _Task) -> None:
+        """A CancelledError is an error, unless this task itself was cancelled."""
+        self._critical_task_done(task)
+        if task.cancelled() and not getattr(task, "cancelling", lambda: task.cancel_requested)():
+            try:
+                task.result()
+            except asyncio.CancelledError as error:
+                self._error = self._error or error
 
     def _start_task(self, task: _Task, done: Callable[[Any], None]) -> _Task:
         self._tasks[task] = None

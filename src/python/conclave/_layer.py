@@ -1,9 +1,12 @@
 """Layers and Byzantine behaviours: components that stand between a protocol and the network."""
 
-from typing import Any, Callable
+import functools
+from typing import Any, Callable, Iterable
 
 from . import _registry
-from ._component import Entry, Participant, hook
+from ._agent import Answer, Ask
+from ._ask_envelopes import Envelopes
+from ._component import Entry, Hook, Participant, hook
 from ._native import native
 from ._registry import ClassT
 
@@ -49,4 +52,53 @@ class Layer(Participant):
 
 
 class Behaviour(Layer):
-    """A layer that makes its agent Byzantine. The options `from`, `until`, `kinds`, `when` and `probability` select messages."""
+    """A layer that makes its agent Byzantine. The options `from`, `until`, `kinds`, `when` and `probability` select messages.
+
+    It sees the questions and answers of ask() as ordinary messages, which it can alter, drop, or keep and send later.
+    """
+
+    @functools.cached_property
+    def _outgoing(self) -> Envelopes:
+        return Envelopes(outgoing=True)
+
+    @functools.cached_property
+    def _incoming(self) -> Envelopes:
+        return Envelopes(outgoing=False)
+
+    def forward(self, message: object) -> None:
+        native.forward(self._outgoing.replacing_current(message))
+
+    def deliver(self, sender: int, message: object) -> None:
+        native.deliver(sender, self._incoming.for_peer(sender, message))
+
+    def send(self, receiver: int, message: object, /) -> None:
+        native.send(receiver, self._outgoing.for_peer(receiver, message))
+
+    def multicast(self, receivers: Iterable[int], message: object, /) -> None:
+        listed = list(receivers)
+        if not self._outgoing.send(listed, message):
+            native.multicast(listed, message)
+
+    def broadcast(self, message: object, /) -> None:
+        if not self._outgoing.send([peer for peer in self.peers if peer != self.id], message):
+            native.broadcast(message)
+
+    @classmethod
+    def _entry(cls) -> Entry:
+        entry = super()._entry()
+        on_send, on_message, handlers = entry.send, entry.message, entry.handlers
+
+        def send(self: Behaviour, receivers: tuple[int, ...], message: Any) -> None:
+            self._outgoing.intercept(cls.on_send, self, receivers, message, _is_enveloped(message))
+
+        def receive(self: Behaviour, sender: int, message: Any) -> None:
+            enveloped = _is_enveloped(message)
+            handler: Hook = handlers.get((message.body if enveloped else message)._kind, cls.on_message)
+            self._incoming.intercept(handler, self, sender, message, enveloped)
+        entry.send, entry.message = on_send and send, on_message and receive
+        entry.handlers = dict.fromkeys([*handlers, "python_ask", "python_answer"] if handlers else [], receive)
+        return entry
+
+
+def _is_enveloped(message: object) -> bool:
+    return isinstance(message, (Ask, Answer)) and message.body is not None

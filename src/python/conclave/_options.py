@@ -14,8 +14,13 @@ _RESERVED = ("id", "peers", "now", "random", "name")
 class _Declared(NamedTuple):
     default: Any
     meaning: str
-    least: float | None
-    most: float | None
+    least: float | str | None
+    most: float | str | None
+
+
+class Limit(NamedTuple):
+    number: float | None
+    text: str | None  # a duration with a unit
 
 
 class Option(NamedTuple):
@@ -24,17 +29,18 @@ class Option(NamedTuple):
     form: int
     is_list: bool
     choices: tuple[str, ...]
-    least: float | None
-    most: float | None
+    least: Limit
+    most: Limit
     required: bool
     default_yaml: str | None
 
 
-def option(default: Any = _REQUIRED, meaning: str = "", *, least: float | None = None, most: float | None = None) -> Any:
+def option(default: Any = _REQUIRED, meaning: str = "", *,
+           least: float | str | None = None, most: float | str | None = None) -> Any:
     """Declares a class attribute as an option: `rounds: int = option(10, "number of rounds", least=1)`.
 
     The annotation is bool, int, float, str, Duration, a Literal of strings, or a list of one of these. An option without a
-    default is required. With the default None it may be left out.
+    default is required. With the default None it may be left out. The limits of a Duration are seconds, or texts such as "1ms".
     """
     return _Declared(default, meaning, least, most)
 
@@ -71,9 +77,12 @@ def _describe(name: str, declared: _Declared, annotation: object) -> Option:
                         "strings, or a list of one of these")
     if element in (bool, str) and (declared.least, declared.most) != (None, None):
         raise TypeError(f"the option `{name}` is not a number, so it cannot have `least` or `most`")
+    least, most = (Limit(None, each) if isinstance(each, str) else Limit(each, None) for each in (declared.least, declared.most))
+    if element != Duration and (least.text, most.text) != (None, None):
+        raise TypeError(f"the option `{name}` is not a Duration, so its `least` and `most` must be numbers")
     required = declared.default is _REQUIRED
     default = None if required or declared.default is None else _yaml(declared.default, element == Duration)
-    return Option(name, declared.meaning, _FORMS.index(element), is_list, choices, declared.least, declared.most, required, default)
+    return Option(name, declared.meaning, _FORMS.index(element), is_list, choices, least, most, required, default)
 
 
 def _yaml(value: object, duration: bool) -> str:

@@ -9,12 +9,13 @@ import sys
 import types
 from typing import Any, Iterable, Mapping, NamedTuple
 
-from . import _determinism, _guards, _imports
+from . import _determinism, _guards, _imports, _warnings
 from ._library import Library
 from ._records import wrap_built_in
 from ._types import Record
+from ._warnings import run_warnings
 
-__all__ = ["Library", "Record", "wrap_built_in"]
+__all__ = ["Library", "Record", "run_warnings", "wrap_built_in"]
 _PACKAGE_FOLDER = os.path.dirname(__file__)
 
 
@@ -25,6 +26,7 @@ def start() -> None:
     sys.meta_path.insert(0, _imports.finder)
     _determinism.install()
     _guards.install()
+    _warnings.install()
     _guards.start_watchdog()
 
 
@@ -33,6 +35,7 @@ def begin_execution() -> None:
         gc.freeze()  # later collections skip all that has been imported
     unobserved_exceptions()
     _determinism.begin_execution()
+    _warnings.begin_execution()
     _guards.start_watchdog()
 
 

@@ -4,7 +4,7 @@ import typing
 from typing import Any, Callable, Iterable, Literal, Sequence
 
 from . import _registry
-from ._component import Component, Entry, require_method
+from ._component import Component, Entry, place_of, require_method
 from ._registry import ClassT
 
 
@@ -45,20 +45,41 @@ def criterion(name: str) -> Callable[[ClassT], ClassT]:
 # The arguments of the methods below are named tuples with these attributes.
 
 class Task(typing.Protocol):
+    """A task that is auctioned.
+
+    number: the auctioneer's number for it, from 1.
+    name: its name in the scenario.
+    operations: the work that the winner's host computes.
+    reserve: the highest price that the buyer pays.
+    quality_least: the lowest quality that the buyer accepts.
+    within: the longest duration that a bidder may promise, in seconds.
+    """
     number: int
     name: str
     operations: int
-    reserve: float  # the highest price that the buyer pays
+    reserve: float
     quality_least: float
     within: float
 
 
 class BidRequest(typing.Protocol):
+    """One task of a call for bids, and the bidder's private knowledge about it.
+
+    auctioneer: the agent that calls for bids.
+    auction: that auctioneer's number for the auction.
+    task: the task to bid for.
+    cost: the bidder's true cost for the task.
+    cost_least: the lower end of the range from which costs are sampled.
+    cost_most: the upper end of that range.
+    quality: the quality that the bidder will offer.
+    rivals: the number of other members of the bidder's group.
+    duration: the duration that the bidder will promise, in seconds.
+    """
     auctioneer: int
     auction: int
     task: Task
-    cost: float  # the bidder's true cost for the task
-    cost_least: float  # the range from which costs are sampled
+    cost: float
+    cost_least: float
     cost_most: float
     quality: float
     rivals: int
@@ -66,26 +87,52 @@ class BidRequest(typing.Protocol):
 
 
 class BidResult(typing.Protocol):
-    """A loser learns `winner` and `payment` only if the mechanism publishes them, and `rival_prices` with `publish: bids`."""
+    """The result of one bid.
+
+    request: the request that the bid answered.
+    price: the price that the strategy asked.
+    won: True if this bid has won.
+    winner: the winning agent; None for a loser, unless the mechanism publishes it.
+    payment: the amount promised to the winner; None in the same case.
+    rival_prices: with `publish: bids`, the prices of the other considered bids in ascending order.
+    """
     request: BidRequest
     price: float
     won: bool
     winner: int | None
     payment: float | None
-    rival_prices: tuple[float, ...]  # ascending
+    rival_prices: tuple[float, ...]
 
 
 class Bid(typing.Protocol):
+    """A bid that a mechanism considers.
+
+    position: its index in the bids.
+    bidder: the agent; None stands for not buying, when the buyer has `must_buy: false`.
+    task: an index into the tasks.
+    price: the price that the bidder asks.
+    score: the result of the scoring rule; higher is better.
+    tie: a random number for breaking ties.
+    """
     position: int
-    bidder: int | None  # None stands for not buying, when the buyer has `must_buy: false`
-    task: int  # an index into the tasks
+    bidder: int | None
+    task: int
     price: float
     score: float
-    tie: int  # a random number for breaking ties
+    tie: int
 
 
 class Column(typing.Protocol):
-    """One of the auction's criteria."""
+    """One of the auction's criteria.
+
+    of: the name of the measure, such as `cost`.
+    higher_is_better: the direction in which the measure improves.
+    least: the lower bound; a bid outside the bounds is not considered.
+    most: the upper bound.
+    ideal: the best value within the bounds.
+    weight: its weight; the weights of all criteria sum to 1.
+    worth: the money that one unit is worth, for quasi-linear scoring.
+    """
     of: str
     higher_is_better: bool
     least: float
@@ -96,12 +143,22 @@ class Column(typing.Protocol):
 
 
 class MeasuredBid(typing.Protocol):
+    """A bid that a criterion measures.
+
+    task: the task that it is for.
+    bidder: the agent.
+    quality: the promised quality.
+    performance: the promised performance, in Mf.
+    duration: the promised duration, in seconds.
+    contracts: the number of earlier contracts of this bidder with this auctioneer.
+    reliability: the auctioneer's estimate of the bidder's reliability.
+    """
     task: Task
     bidder: int
     quality: float | None
     performance: float | None
     duration: float
-    contracts: int  # earlier contracts of this bidder with this auctioneer
+    contracts: int
     reliability: float
 
 
@@ -112,7 +169,7 @@ class Strategy(Component):
     mechanism: str  # the name of the current auction's mechanism
 
     def price(self, request: BidRequest) -> float | None:
-        """The price to ask, or None to skip the task."""
+        """The price to ask, which must not be negative, or None to skip the task."""
         raise NotImplementedError
 
     def learn(self, result: BidResult) -> None:
@@ -190,7 +247,11 @@ class _StrategyEntry(Entry):
 
     def price(self, instance: Strategy, mechanism_name: str, request: BidRequest) -> float | None:
         instance.mechanism = mechanism_name
-        return instance.price(request)
+        price = instance.price(request)
+        if price is not None and hasattr(price, "__float__") and price < 0:
+            raise ValueError(f"{place_of(type(instance).price)} returned {price}: expected a price of 0 or more, or None to "
+                             "skip the task")
+        return price
 
     def learn(self, instance: Strategy, mechanism_name: str, result: BidResult) -> None:
         instance.mechanism = mechanism_name

@@ -1,0 +1,45 @@
+"""Probable mistakes that raise no exception. They become warnings of the run."""
+
+import gc
+import warnings
+from typing import Any
+
+from ._native import native
+
+_noted: set[str] = set()
+# Calls of ask() without a timeout that are waiting, by asker, receiver and number. The text is set if no answer will come.
+waiting_asks: dict[tuple[int, int, int], str | None] = {}
+_collecting = False
+
+
+def install() -> None:
+    show = warnings.showwarning
+
+    def note_or_show(message: Warning | str, category: type[Warning], file: str, line: int, *more: Any) -> None:
+        # The time of a garbage collection depends on earlier runs in this process, so a result must not depend on it.
+        if category is RuntimeWarning and str(message).endswith("was never awaited") and native.in_run() and not _collecting:
+            note(f"{file}:{line}: {message}, so it did not run: add `await`, or pass it to self.spawn()")
+        else:
+            show(message, category, file, line, *more)
+    setattr(warnings, "showwarning", note_or_show)
+    warnings.filterwarnings("always", "coroutine .* was never awaited", RuntimeWarning)
+    gc.callbacks.append(_collection_changed)
+
+
+def _collection_changed(phase: str, statistics: object) -> None:
+    global _collecting
+    _collecting = phase == "start"
+
+
+def begin_execution() -> None:
+    _noted.clear()
+    waiting_asks.clear()
+
+
+def note(text: str) -> None:
+    _noted.add(text)
+
+
+def run_warnings() -> list[str]:
+    """Sorted, so that both executors give the same list."""
+    return sorted(_noted.union(filter(None, waiting_asks.values())))
