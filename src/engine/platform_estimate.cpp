@@ -72,6 +72,11 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
   return path;
 }
 
+OfferSchedule PlatformEstimate::offers(AgentId id) const {
+  const auto& workload = scenario_.groups[span_of({id, 1}).first].workload;
+  return workload ? OfferSchedule{Time(workload->start), workload->every, workload->requests} : OfferSchedule{};
+}
+
 PlatformEstimate::GroupSpan PlatformEstimate::span_of(AgentRange agents) const {
   if (agents.count == 0) return {0, 0};
   const std::vector<Group>& groups = scenario_.roster.groups();

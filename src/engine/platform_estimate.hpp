@@ -10,12 +10,13 @@
 #include <vector>
 
 #include "core/estimate.hpp"
+#include "core/offer_schedule.hpp"
 #include "engine/platform/route_table.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
 
-class PlatformEstimate final : public NetworkEstimate {
+class PlatformEstimate final : public NetworkEstimate, public OfferSchedules {
  public:
   struct Host {
     double speed;  ///< operations per second of one core
@@ -36,6 +37,7 @@ class PlatformEstimate final : public NetworkEstimate {
   const Value* options(std::string_view group, std::string_view component) const override {
     return find_options_(group, component);
   }
+  OfferSchedule offers(AgentId id) const override;
 
  private:
   /// Consecutive groups, by their positions in the scenario: [first, second).

@@ -13,6 +13,7 @@
 #include "engine/build.hpp"
 #include "engine/derived_options.hpp"
 #include "engine/exact.hpp"
+#include "engine/late_starts.hpp"
 #include "engine/memory.hpp"
 #include "engine/network/usage.hpp"
 #include "engine/platform/probe.hpp"
@@ -139,7 +140,7 @@ const std::vector<std::string>& Run::option_warnings() const {
 
 RunResult Run::start(const RunOptions& options) {
   Simulation& simulation = *parts_->simulation;
-  for (Observer* observer : options.observers) simulation.stream.subscribe(*observer);
+  LateStarts subscribed(simulation, options.observers);
   std::optional<TellerThread> aside;  // ends here at the latest, before the observers do
   if (options.aside && !parts_->one_thread) simulation.stream.tell_on(aside.emplace(simulation.stream.teller()));
   std::unique_ptr<Executor> made;
@@ -177,7 +178,7 @@ RunResult Run::start(const RunOptions& options) {
 RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {
   const std::unique_ptr<Simulation> simulation =
       rebuild_simulation(*parts_->simulation, variant, parts_->profiles, parts_->hosts);
-  for (Observer* observer : options.observers) simulation->stream.subscribe(*observer);
+  LateStarts subscribed(*simulation, options.observers);
   ExactExecutor executor(*simulation, options.poll);
   do {
     for (const WorldRequest& request : std::exchange(executor.requests(), {}))

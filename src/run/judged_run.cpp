@@ -15,6 +15,7 @@
 #include "core/outcome.hpp"
 #include "core/reporting.hpp"
 #include "run/fault_coverage.hpp"
+#include "run/fault_log.hpp"
 #include "run/time_series.hpp"
 #include "run/work_summary.hpp"
 #include "trace/ladder.hpp"
@@ -53,6 +54,8 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   }
   checkers.subscribe(options.observers);
   for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
+  FaultLog faults(roster, !scenario.faults.empty());
+  options.observers.push_back(&faults);
 
   std::vector<std::unique_ptr<WarningSource>> sources;
   for (const WarningSourceInfo& source : warning_sources())
@@ -79,7 +82,7 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
     report.outcomes.push_back({name, outcome->value(end), outcome->summary(end)});
     observed.push_back(outcome.get());
   }
-  summarise_work(observed, report);
+  summarise_work(observed, faults, report);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }

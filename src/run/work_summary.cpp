@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/units.hpp"
+#include "run/fault_log.hpp"
 #include "run/report.hpp"
 
 namespace conclave {
@@ -16,6 +17,10 @@ namespace {
 
 /// The share of the run from which a resource counts as saturated.
 constexpr double kSaturated = 0.9;
+/// A resource was saturated for a part of the run if it was busy for at least this share, and the total queueing delay
+/// was at least this multiple of its busy time. With random arrivals, that multiple means a utilisation of about 90%.
+constexpr double kBusyLeast = 0.1;
+constexpr double kQueuedPerBusy = 4;
 
 std::string kind_in_words(std::string kind) {
   std::replace(kind.begin(), kind.end(), '_', ' ');
@@ -26,26 +31,38 @@ std::string incomplete_warning(const WorkCount& work) {
   std::vector<std::string> parts;
   if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));
   if (work.open() > 0) parts.push_back(fmt::format("{} still open at the end", work.open()));
-  return fmt::format("only {} of {} {} completed: {}", work.completed, work.offered, kind_in_words(work.kind),
-                     fmt::join(parts, ", "));
+  return fmt::format("{} of {} {} completed: {}", work.completed == 0 ? "none" : fmt::format("only {}", work.completed),
+                     work.offered, kind_in_words(work.kind), fmt::join(parts, ", "));
 }
 
 /// Names the busiest saturated resource. The agents of a host have one link each, so their shares add up.
-void add_saturation(const Metrics& metrics, std::vector<std::string>& causes) {
+/// A busy CPU explains only work that is `late`.
+void add_saturation(const Report& report, const FaultLog& faults, bool late, std::vector<std::string>& causes) {
+  const Metrics& metrics = report.result.metrics;
+  const double length = seconds(report.result.last_event);
+  const auto handles = [](const GroupSection& group) { return group.handling > Duration::zero(); };
+  const Scenario& scenario = report.scenario;
+  const bool costs = std::any_of(scenario.groups.begin(), scenario.groups.end(), handles) ||
+                     scenario.crypto.sign + scenario.crypto.verify > Duration::zero();
+  const std::string_view handling = !faults.any_slow() ? "`handling`, `crypto`"
+                                    : costs            ? "`behaviour: slow`, `handling`, `crypto`"
+                                                       : "`behaviour: slow`";
   double highest = 0;
   std::string cause;
   for (const HostUse& host : metrics.hosts) {
     const double agents = std::max(host.agents, 1u);
     const auto consider = [&](double share, std::string_view resource, std::string_view option) {
-      if (share < kSaturated || share <= highest) return;
+      const bool queued =
+          resource != "CPU" && share >= kBusyLeast && seconds(host.waited) >= kQueuedPerBusy * share * agents * length;
+      if ((share < kSaturated && !queued) || share <= highest) return;
       highest = share;
-      cause = fmt::format("{}'s {} was saturated, busy for {:.0f}% of the run ({})", host.host, resource,
-                          std::min(share, 1.0) * 100, option);
+      cause = fmt::format("{}'s {} was saturated{}, busy for {:.0f}% of the run ({})", host.host, resource,
+                          share < kSaturated ? " at times" : "", std::min(share, 1.0) * 100, option);
     };
     consider(host.sending / agents, "uplink", "`bandwidth`");
     consider(host.receiving / agents, "downlink", "`bandwidth`");
-    consider(host.handling / agents, "message handling", "`handling`, `crypto`");
-    consider(host.computing, "CPU", "`speed`, `cores`");
+    consider(host.handling / agents, "message handling", handling);
+    if (late) consider(host.computing, "CPU", "`speed`, `cores`");
   }
   if (!cause.empty()) causes.push_back(std::move(cause));
 }
@@ -64,7 +81,7 @@ void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
 
 }  // namespace
 
-void summarise_work(std::span<const Outcome* const> outcomes, Report& report) {
+void summarise_work(std::span<const Outcome* const> outcomes, const FaultLog& faults, Report& report) {
   const RunEnd& end = report.result.end;
   for (const Outcome* outcome : outcomes)
     for (WorkCount& work : outcome->work(end))
@@ -79,11 +96,13 @@ void summarise_work(std::span<const Outcome* const> outcomes, Report& report) {
     open = open || work.open() > 0;
   }
   const auto violated = [](const CheckResult& check) { return !check.verdict.holds; };
-  if (!incomplete && std::none_of(report.checks.begin(), report.checks.end(), violated)) return;
+  const bool violation = std::any_of(report.checks.begin(), report.checks.end(), violated);
+  if (!incomplete && !violation) return;
 
   for (const Outcome* outcome : outcomes)
     for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
-  add_saturation(report.result.metrics, report.causes);
+  for (std::string& cause : faults.causes(end.at)) report.causes.push_back(std::move(cause));
+  add_saturation(report, faults, open || violation, report.causes);
   if (incomplete) add_drops(report.result.metrics, report.causes);
   if (open && report.causes.empty() && end.at >= Time(report.scenario.stop_at))
     report.causes.push_back(fmt::format("the run ended at {} (`stop_at`)", text(report.scenario.stop_at)));

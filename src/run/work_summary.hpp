@@ -9,10 +9,11 @@
 
 namespace conclave {
 
+class FaultLog;
 struct Report;
 
 /// Sets `work` and `causes`, and adds the warnings. Requires the report's result and checks.
-void summarise_work(std::span<const Outcome* const> outcomes, Report& report);
+void summarise_work(std::span<const Outcome* const> outcomes, const FaultLog& faults, Report& report);
 
 /// The object `work` of the results.
 nlohmann::ordered_json work_value(std::span<const WorkCount> work);

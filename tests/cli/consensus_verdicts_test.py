@@ -38,7 +38,7 @@ class Backlog(ConsensusTest):
 
     def test_a_closed_loop_has_no_backlog(self):
         for content in (overloaded(closed_loop=True), overloaded(every="1us")):
-            self.assertEqual(1, self.simulate(content)["work"]["requests"]["open"])
+            self.assertEqual(0, self.simulate(content)["work"]["requests"]["open"])
         self.simulate(overloaded(every="1us", closed_loop=False), code=CHECK_FAILED)
 
 

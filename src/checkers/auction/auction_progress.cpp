@@ -14,6 +14,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/fault_timeline.hpp"
+#include "core/offer_schedule.hpp"
 #include "words/auction/missed.hpp"
 #include "words/auction/offered_tasks.hpp"
 
@@ -35,13 +36,14 @@ class AuctionProgress final : public Checker {
     }
   };
   AuctionProgress(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), options_(options), faults_(facts.roster), offered_(facts) {}
+      : roster_(facts.roster), options_(options), faults_(facts.roster), offered_(facts), backlog_(facts) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests | OfferedTasks::kInterests; }
 
   void observe(const Event& event) override {
     if (faults_.observe(event) || !roster_.truthful(event.agent)) return;
     offered_.observe(event);
+    backlog_.observe(event);
     if (event.kind != EventKind::emitted) return;
     if (const auto* opened = event.record->as<AuctionOpened>()) {
       for (const AuctionTask& task : opened->tasks) {
@@ -117,21 +119,31 @@ class AuctionProgress final : public Checker {
     due_.erase(due);
   }
 
+  /// The place of a task's request, with the time at which the workload offered it.
+  EventPlace as_offered(std::uint64_t task, EventPlace request) const {
+    if (offered_.request_of(request.agent, task))
+      request.time =
+          backlog_.schedule(request.agent).counts_from((task - 1) / offered_.lot(request.agent) + 1, request.time);
+    return request;
+  }
+
   void check_closed_task(const Event& event, const TaskClosed& closed) {
-    const EventPlace& offered = offered_in_.at({event.agent, closed.task});
+    const EventPlace& requested = offered_in_.at({event.agent, closed.task});
+    const EventPlace offered = as_offered(closed.task, requested);
     if (closed.done && event.time <= extended(offered, offered.time + *options_.within)) return;
     fail(fmt::format("task {} of {} {} {} after its request; it must be done within {}", closed.task,
                      roster_.name(event.agent), closed.done ? "was done" : "failed", rounded(event.time - offered.time),
                      rounded(*options_.within)),
-         {{event.agent}, {{"task", closed.task}}, {offered, event}});
+         {{event.agent}, {{"task", closed.task}}, {requested, event}});
   }
 
   void check_open_tasks(Time end) {
-    const auto check = [&](const TaskName& task, const EventPlace& offered) {
+    const auto check = [&](const TaskName& task, const EventPlace& requested) {
+      const EventPlace offered = as_offered(task.second, requested);
       if (extended(offered, offered.time + *options_.within) < end)
         fail(fmt::format("task {} of {} was not done within {} of its request at {:.6f} s", task.second,
                          roster_.name(task.first), rounded(*options_.within), seconds(offered.time)),
-             {{task.first}, {{"task", task.second}}, {offered}});
+             {{task.first}, {{"task", task.second}}, {requested}});
     };
     for (const auto& [task, due] : due_) check(task, offered_in_.at(task));
     for (const auto& [auctioneer, workload] : offered_.workloads()) {
@@ -140,6 +152,13 @@ class AuctionProgress final : public Checker {
         if (const TaskName first{auctioneer, (number - 1) * lot + 1};
             !offered_in_.contains(first) && !faults_.down(auctioneer, request.time))
           check(first, request);
+    }
+    for (const AgentId id : AgentRange{agent(0), roster_.size()}) {
+      if (!roster_.truthful(id) || roster_.group_of(id).protocol != "auctioneer") continue;
+      if (const auto offer = backlog_.oldest(id, faults_, end); offer && offer->at + *options_.within < end)
+        fail(fmt::format("request {} of {}, offered at {:.6f} s, was never taken up", offer->number, roster_.name(id),
+                         seconds(offer->at)),
+             {{id}, {{"request", offer->number}}, {}});
     }
   }
 
@@ -158,6 +177,7 @@ class AuctionProgress final : public Checker {
   const Options options_;
   FaultTimeline faults_;
   OfferedTasks offered_;
+  OfferBacklog backlog_;
   std::map<TaskName, EventPlace> offered_in_;  ///< the request, or the first call of a task without one
   std::map<TaskName, Due> due_;                ///< of tasks that have not ended
   std::uint64_t done_ = 0;

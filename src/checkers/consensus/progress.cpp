@@ -15,6 +15,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/offer_schedule.hpp"
 #include "words/consensus/request_ledger.hpp"
 
 namespace conclave {
@@ -44,7 +45,8 @@ class Progress final : public Checker {
         heal_at_(facts.heal_at),
         delta_(options.delta),
         within_(options.deltas > 0 ? options.delta * std::int64_t{options.deltas} : options.within),
-        ledger_(facts) {}
+        ledger_(facts),
+        backlog_(facts) {}
 
   static void check(const Options& options, const RunFacts&, const Value& written, Diagnostics& diagnostics) {
     if ((options.deltas > 0) == (options.delta > Duration::zero())) return;
@@ -59,11 +61,13 @@ class Progress final : public Checker {
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::delivered) return note_delay(event);
+    backlog_.observe(event);
     if (const auto request = ledger_.observe(event).completed) judge(*request, event.time, true);
   }
 
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [name, request] : ledger_.incomplete()) judge(request, end.at, false);
+    judge_backlog(end.at);
     if (delta_ > Duration::zero() && slowest_ > delta_)
       return {false,
               fmt::format("a message to {} took {} after the network was to be well, more than Δ = {}",
@@ -136,6 +140,23 @@ class Progress final : public Checker {
                     {{client}, {{"request", number}}, {request.event}});
   }
 
+  /// Checks the oldest request that each busy client has not taken up.
+  void judge_backlog(Time end) {
+    for (const Group& group : roster_.groups()) {
+      if (group.protocol != "consensus_client") continue;
+      for (const AgentId id : group.agents) {
+        if (!roster_.truthful(id) || ledger_.closed_loop(id)) continue;
+        const auto offer = backlog_.oldest(id, ledger_.timeline(), end);
+        if (!offer || std::max(offer->at, heal_at_) + within_ >= end) continue;
+        judged_++;
+        late_++;
+        violation_.note(fmt::format("request {} of {}, offered at {:.6f} s, was never taken up", offer->number,
+                                    roster_.name(id), seconds(offer->at)),
+                        {{id}, {{"request", offer->number}}, {}});
+      }
+    }
+  }
+
   static std::string history(const RequestLedger::Entry& request) {
     if (!request.issued) return fmt::format("offered at {:.6f} s and never issued", seconds(request.offered));
     const std::string issued = fmt::format("issued at {:.6f} s", seconds(*request.issued));
@@ -148,6 +169,7 @@ class Progress final : public Checker {
   const Duration delta_;  ///< zero where the bound is not in Δ
   const Duration within_;
   RequestLedger ledger_;
+  OfferBacklog backlog_;
   Duration slowest_{};  ///< the longest delay of a message since heal_at, where Δ is given
   AgentId slowest_to_ = kNobody;
   Duration worst_{};  ///< the longest that a request took of its bound

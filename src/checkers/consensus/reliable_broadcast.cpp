@@ -161,9 +161,10 @@ class ReliableBroadcast final : public Checker {
     if (missing == 0 && pending) return void(unjudged_++);
     judged_++;
     if (missing > 0)
-      fail(name, fmt::format("{}: {} and {} others had not delivered {}, due at {:.6f} s",
-                             broadcast.first ? "totality" : "validity", roster_.name(example), missing - 1, text(name),
-                             seconds(due)));
+      fail(name, fmt::format("{}: {}{} had not delivered {}, due at {:.6f} s",
+                             broadcast.first ? "totality" : "validity", roster_.name(example),
+                             missing == 1 ? "" : fmt::format(" and {} other{}", missing - 1, missing == 2 ? "" : "s"),
+                             text(name), seconds(due)));
     if (missing == 0 && late > due)
       fail(name, fmt::format("totality: {} was delivered by everyone only at {:.6f} s, due at {:.6f} s", text(name),
                              seconds(late), seconds(due)));

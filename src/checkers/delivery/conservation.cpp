@@ -3,7 +3,7 @@
 //
 //   submitted = received + given up, and its sender was told + in flight
 //
-// Each copy must be received or given up by its deadline: `within` after it was submitted, the network healed, or its
+// Each copy must be received or given up by its deadline: `within` after it was offered, the network healed, or its
 // sender or receiver was last down. A copy has no deadline if one of them stays down or its sender loses its state.
 // With `complete: true` nothing that is submitted from heal_at on may be given up either, except for such downtime.
 
@@ -11,6 +11,7 @@
 #include "core/fault_timeline.hpp"
 #include "core/units.hpp"
 #include "words/delivery/copy_book.hpp"
+#include "words/delivery/traffic_offers.hpp"
 
 namespace conclave {
 namespace {
@@ -37,14 +38,16 @@ class Conservation final : public DeliveryChecker {
         complete_(options.complete),
         excuses_(!options.faulty),
         heal_at_(facts.heal_at),
-        timeline_(facts.roster) {}
+        timeline_(facts.roster),
+        offers_(facts) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return TrafficOffers::kInterests; }
 
   void observe(const Event& event) override {
+    const Time offered = offers_.observe(event, timeline_);
     if (timeline_.observe(event) || event.kind != EventKind::emitted || !judges(event.agent)) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
-      book_.submit(event.agent, *submitted, {event.time, static_cast<std::uint32_t>(event.number)});
+      book_.submit(event.agent, *submitted, {event.time, offered, static_cast<std::uint32_t>(event.number)});
     } else if (const auto* received = event.record->as<MessageReceived>()) {
       Copy* copy = book_.find(received->message, event.agent);
       if (!copy) return;
@@ -57,7 +60,7 @@ class Conservation final : public DeliveryChecker {
       check_time(event, message, settled->to, *copy, "given up");
       copy->given_up = true;
       const TimeWindow open{copy->at, event.time + Duration(1)};
-      copy->excused = excuses_ && event.time <= deadline(event.agent, settled->to, copy->at) &&
+      copy->excused = excuses_ && event.time <= deadline(event.agent, settled->to, copy->offered) &&
                       (timeline_.was_down(event.agent, open) || timeline_.was_down(settled->to, open));
     }
   }
@@ -67,7 +70,8 @@ class Conservation final : public DeliveryChecker {
     book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
       if (judges(to)) count(message, to, copy, end.at, totals);
     });
-    if (totals.submitted == 0) return {false, "no message was submitted", 0};
+    check_backlog(end.at);
+    if (totals.submitted == 0 && !failed()) return {false, "no message was submitted", 0};
     if (late_ > 0) {
       Verdict first = first_late_.verdict({});
       fail(late_ == 1 ? first.detail : fmt::format("{} ({} were late)", first.detail, late_), std::move(first.subject));
@@ -84,6 +88,7 @@ class Conservation final : public DeliveryChecker {
  private:
   struct Copy {
     Time at;
+    Time offered;             ///< by the workload; earlier than `at` if its author was busy
     std::uint32_t event = 0;  ///< the author's, in which it was submitted
     bool received = false;
     bool given_up = false;
@@ -95,6 +100,22 @@ class Conservation final : public DeliveryChecker {
 
   static Subject subject(const MessageName& message, AgentId to, const Copy& copy) {
     return {{message.author, to}, {{"message", message.number}}, {place_of(copy.at, message.author, copy.event)}};
+  }
+
+  static std::string history(const Copy& copy) {
+    const std::string submitted = fmt::format("submitted at {:.6f} s", seconds(copy.at));
+    if (copy.at - copy.offered < std::chrono::milliseconds(1)) return submitted;
+    return fmt::format("offered at {:.6f} s, {}", seconds(copy.offered), submitted);
+  }
+
+  void check_backlog(Time end) {
+    for (const AgentId id : AgentRange{agent(0), roster().size()}) {
+      const auto offer = judges(id) ? offers_.oldest_waiting(id, timeline_, end) : std::nullopt;
+      if (offer && std::max(offer->at, heal_at_) + within_ < end)
+        fail(fmt::format("request {} of {}, offered at {:.6f} s, was never submitted", offer->number, roster().name(id),
+                         seconds(offer->at)),
+             {{id}, {{"request", offer->number}}, {}});
+    }
   }
 
   /// kNever if the copy need not arrive. Downtime that begins after the deadline does not extend it.
@@ -114,15 +135,14 @@ class Conservation final : public DeliveryChecker {
 
   /// The copy is received or given up in this event. Only the first of the two must meet the deadline.
   void check_time(const Event& event, const MessageName& message, AgentId to, const Copy& copy, std::string_view how) {
-    if (copy.received || copy.given_up || event.time <= copy.at + within_) return;
-    const Time due = deadline(message.author, to, copy.at);
+    if (copy.received || copy.given_up || event.time <= copy.offered + within_) return;
+    const Time due = deadline(message.author, to, copy.offered);
     if (event.time <= due || late_++ > 0) return;
     Subject about = subject(message, to, copy);
     about.events.emplace_back(event);
-    first_late_.note(
-        fmt::format("{} to {}, submitted at {:.6f} s, was {} at {:.6f} s, but `within` allows {:.6f} s", text(message),
-                    roster().name(to), seconds(copy.at), how, seconds(event.time), seconds(due)),
-        std::move(about));
+    first_late_.note(fmt::format("{} to {}, {}, was {} at {:.6f} s, but `within` allows {:.6f} s", text(message),
+                                 roster().name(to), history(copy), how, seconds(event.time), seconds(due)),
+                     std::move(about));
   }
 
   void count(const MessageName& message, AgentId to, const Copy& copy, Time end, Totals& totals) {
@@ -134,10 +154,10 @@ class Conservation final : public DeliveryChecker {
         fail(fmt::format("{} to {} was given up", text(message), roster().name(to)), subject(message, to, copy));
       return;
     }
-    const Time due = deadline(message.author, to, copy.at);
+    const Time due = deadline(message.author, to, copy.offered);
     if (due > end) return void((due == kNever ? totals.excused : totals.in_flight)++);
-    fail(fmt::format("{} to {}, submitted at {:.6f} s, was neither received nor given up by {:.6f} s", text(message),
-                     roster().name(to), seconds(copy.at), seconds(due)),
+    fail(fmt::format("{} to {}, {}, was neither received nor given up by {:.6f} s", text(message), roster().name(to),
+                     history(copy), seconds(due)),
          subject(message, to, copy));
   }
 
@@ -146,6 +166,7 @@ class Conservation final : public DeliveryChecker {
   const bool excuses_;  ///< downtime and lost state
   const Time heal_at_;
   FaultTimeline timeline_;
+  TrafficOffers offers_;
   CopyBook<Copy> book_;
   std::uint64_t late_ = 0;
   Violation first_late_;

@@ -1,6 +1,6 @@
 // Completion: every task of every job that a truthful owner submits is completed or reported as failed, once, within a
 // bound, and the results add up. Under one epoch a task is settled once; the owner accepts the end of a job once. The
-// bound counts from the job, or from heal_at when the network was still broken then; jobs that are due after the end
+// bound counts from the offer, or from heal_at when the network was still broken then; jobs that are due after the end
 // are not judged, and a run in which nothing could be judged does not hold. If the owner is down before a job is due,
 // the bound counts from its return. An owner that restarts without its state has forgotten its jobs.
 
@@ -9,10 +9,12 @@
 #include <map>
 #include <tuple>
 
+#include "checkers/job_name.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/fault_timeline.hpp"
+#include "core/offer_schedule.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -36,18 +38,19 @@ class Completion final : public Checker {
   Completion(const Options& options, const RunFacts& facts)
       : roster_(facts.roster),
         faults_(facts.roster),
+        backlog_(facts),
         heal_at_(facts.heal_at),
         within_(options.within),
         failed_most_(options.failed_most) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::requested}; }
 
   void observe(const Event& event) override {
-    if (faults_.observe(event) || !roster_.truthful(event.agent) || violation_) return;
+    if (backlog_.observe(event) || faults_.observe(event) || !roster_.truthful(event.agent) || violation_) return;
     dispatch<JobSubmitted, TaskSettled, JobFinished, JobAccepted>(
         *event.record, Overload{
                            [&](const JobSubmitted& job) {
-                             jobs_[job.job] = {event, job.tasks, false};
+                             jobs_[job.job] = {event, offered_at(event, job.job), job.tasks, false};
                            },
                            [&](const TaskSettled& task) { on_settled(event, task); },
                            [&](const JobFinished& job) { on_finished(event, job); },
@@ -59,10 +62,11 @@ class Completion final : public Checker {
     for (const auto& [id, job] : jobs_) {
       const Time due = deadline(job);
       if (job.accepted || due > end.at || violation_) continue;
-      violation_.note(fmt::format("job {} of {} tasks, submitted at {:.6f} s, has not ended by {:.6f} s", id, job.tasks,
-                                  seconds(job.since.time), seconds(due)),
+      violation_.note(fmt::format("{}, of {} tasks, submitted at {:.6f} s, has not ended by {:.6f} s",
+                                  job_name(roster_, id), job.tasks, seconds(job.since.time), seconds(due)),
                       {{job.since.agent}, {{"job", id}}, {job.since}});
     }
+    check_backlog(end.at);
     if (violation_) return violation_.verdict(accepted_);
     if (accepted_ == 0) return {false, "no job has ended", 0};
     return {true, fmt::format("{} jobs, {} tasks completed, {} reported as failed", accepted_, completed_, failed_),
@@ -72,15 +76,30 @@ class Completion final : public Checker {
  private:
   struct Job {
     EventPlace since;
+    Time offered;
     std::uint64_t tasks = 0;
     bool accepted = false;
   };
 
+  Time offered_at(const Event& submitted, std::uint64_t job) const {
+    return backlog_.schedule(submitted.agent).counts_from(job_number(job), submitted.time);
+  }
+
+  void check_backlog(Time end) {
+    for (const AgentId id : AgentRange{agent(0), roster_.size()}) {
+      if (!roster_.truthful(id) || roster_.group_of(id).protocol != "job_owner") continue;
+      if (const auto offer = backlog_.oldest(id, faults_, end); offer && std::max(offer->at, heal_at_) + within_ < end)
+        violation_.note(fmt::format("job {} of {}, offered at {:.6f} s, was never submitted", offer->number,
+                                    roster_.name(id), seconds(offer->at)),
+                        {{id}, {{"request", offer->number}}, {}});
+    }
+  }
+
   /// kNever if the owner is still down, or has lost the job with its state.
   Time deadline(const Job& job) const {
-    Time due = std::max(job.since.time, heal_at_) + within_;
+    Time due = std::max(job.offered, heal_at_) + within_;
     for (const Downtime& down : faults_.downtimes(job.since.agent)) {
-      if (down.window.from > due || down.window.until <= job.since.time) continue;
+      if (down.window.from > due || down.window.until <= job.offered) continue;
       if (down.window.until == kNever || down.state_lost) return kNever;
       due = std::max(due, down.window.until + within_);
     }
@@ -90,34 +109,39 @@ class Completion final : public Checker {
   void on_settled(const Event& event, const TaskSettled& task) {
     const auto [first, fresh] = settled_.try_emplace({task.epoch, task.job, task.task}, event);
     if (!fresh)
-      fail(event, task.job, fmt::format("settles task {} of job {} twice", task.task, task.job), {first->second});
+      fail(event, task.job, fmt::format("settles task {} of {} twice", task.task, job_name(roster_, task.job)),
+           {first->second});
   }
 
   void on_finished(const Event& event, const JobFinished& finished) {
     const auto job = jobs_.find(finished.job);
     if (job == jobs_.end())
-      return fail(event, finished.job, fmt::format("ends job {}, which nobody has submitted", finished.job));
+      return fail(event, finished.job,
+                  fmt::format("ends {}, which nobody has submitted", job_name(roster_, finished.job)));
     if (finished.completed + finished.failed != job->second.tasks)
       fail(event, finished.job,
-           fmt::format("ends job {} with {} of {} tasks", finished.job, finished.completed + finished.failed,
-                       job->second.tasks));
+           fmt::format("ends {} with {} of {} tasks", job_name(roster_, finished.job),
+                       finished.completed + finished.failed, job->second.tasks));
   }
 
   void on_accepted(const Event& event, const JobAccepted& accepted) {
     const auto job = jobs_.find(accepted.job);
     if (job == jobs_.end() || job->second.accepted)
-      return fail(event, accepted.job, fmt::format("accepts the end of job {} twice", accepted.job));
+      return fail(event, accepted.job, fmt::format("accepts the end of {} twice", job_name(roster_, accepted.job)));
     job->second.accepted = true;
     accepted_++, completed_ += accepted.completed, failed_ += accepted.failed;
     if (!accepted.sound)
-      return fail(event, accepted.job, fmt::format("accepts job {} with results that do not add up", accepted.job));
+      return fail(event, accepted.job,
+                  fmt::format("accepts {} with results that do not add up", job_name(roster_, accepted.job)));
     if (failed_most_ && accepted.failed > *failed_most_)
       return fail(event, accepted.job,
-                  fmt::format("is told that {} tasks of job {} failed", accepted.failed, accepted.job));
+                  fmt::format("is told that {} tasks of {} failed", accepted.failed, job_name(roster_, accepted.job)));
     if (event.time > deadline(job->second))
       fail(event, accepted.job,
-           fmt::format("hears of the end of job {}, submitted at {:.6f} s, too late", accepted.job,
-                       seconds(job->second.since.time)));
+           fmt::format(
+               "hears of the end of {}, {} at {:.6f} s, too late", job_name(roster_, accepted.job),
+               job->second.since.time - job->second.offered < std::chrono::milliseconds(1) ? "submitted" : "offered",
+               seconds(job->second.offered)));
   }
 
   void fail(const Event& event, std::uint64_t job, const std::string& what, std::vector<EventPlace> earlier = {}) {
@@ -127,6 +151,7 @@ class Completion final : public Checker {
 
   const Roster& roster_;
   FaultTimeline faults_;
+  OfferBacklog backlog_;
   const Time heal_at_;
   const Duration within_;
   const std::optional<std::uint32_t> failed_most_;

@@ -12,6 +12,7 @@
 #include <map>
 #include <set>
 
+#include "checkers/job_name.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -68,9 +69,9 @@ class Prediction final : public Checker {
   void on_predicted(const Event& event, const PerformancePredicted& said) {
     const bool first = known_.insert(said.job).second;
     if (first && begun_.contains(said.job))
-      return fail(event, fmt::format("predicts job {} when it is under way", said.job));
+      return fail(event, fmt::format("predicts {} when it is under way", job_name(roster_, said.job)));
     if (said.makespan < said.lower)
-      return fail(event, fmt::format("expects job {} to be done before it can be", said.job));
+      return fail(event, fmt::format("expects {} to be done before it can be", job_name(roster_, said.job)));
     predicted_.insert({said.epoch, said.job});
     const auto [own, fresh] =
         first_.try_emplace(said.job, Expectation{said.makespan, event.time, event.agent, work_ + said.lower});
@@ -80,7 +81,7 @@ class Prediction final : public Checker {
 
   void on_started(const Event& event, const JobStarted& job) {
     if (!predicted_.contains({job.epoch, job.job}))
-      fail(event, fmt::format("begins job {} without having said what it expects", job.job));
+      fail(event, fmt::format("begins {} without having said what it expects", job_name(roster_, job.job)));
   }
 
   void on_finished(const Event& event, const JobFinished& job) {
@@ -101,8 +102,8 @@ class Prediction final : public Checker {
     const bool off = error_ ? static_cast<double>(thousandths) > error_->value() * 1000
                             : (taken - later_work) / kTimesMost > expected;
     if (off)
-      fail(event, fmt::format("took {:.6f} s for job {}, where {:.6f} s were expected", seconds(taken), job.job,
-                              seconds(expected)));
+      fail(event, fmt::format("took {:.6f} s for {}, where {:.6f} s were expected", seconds(taken),
+                              job_name(roster_, job.job), seconds(expected)));
   }
 
   void fail(const Event& event, const std::string& what) { violation_.note(roster_, event, what); }

@@ -11,6 +11,7 @@
 
 #include <map>
 
+#include "checkers/job_name.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -87,8 +88,8 @@ class RoleHolder final : public Checker {
     begun_++;
     if (const Obeyed& obeyed = obeyed_[event.agent]; task.epoch < obeyed.epoch)
       fail(event,
-           fmt::format("begins task {} of job {} by an order of {}, whose epoch is over", task.task, task.job,
-                       roster_.name(task.manager)),
+           fmt::format("begins task {} of {} by an order of {}, whose epoch is over", task.task,
+                       job_name(roster_, task.job), roster_.name(task.manager)),
            {{}, {}, {obeyed.joined}});
   }
 
@@ -99,14 +100,15 @@ class RoleHolder final : public Checker {
     if (!exclusive_ || task.epoch.term >= newest_) return;
     const EventPlace& successor = roots_.at(newest_);
     fail(event,
-         fmt::format("settles task {} of job {} as root of term {} although {} leads term {}", task.task, task.job,
-                     task.epoch.term, roster_.name(successor.agent), newest_),
+         fmt::format("settles task {} of {} as root of term {} although {} leads term {}", task.task,
+                     job_name(roster_, task.job), task.epoch.term, roster_.name(successor.agent), newest_),
          {{successor.agent}, {}, {root->second, successor}});
   }
 
   void on_accepted(const Event& event, const JobAccepted& job) {
     Epoch& accepted = accepted_[event.agent];
-    if (job.epoch < accepted) fail(event, fmt::format("accepts job {} from a root that is none any more", job.job));
+    if (job.epoch < accepted)
+      fail(event, fmt::format("accepts {} from a root that is none any more", job_name(roster_, job.job)));
     accepted = job.epoch;
   }
 

@@ -132,11 +132,12 @@ class AuctionOutcome final : public Outcome {
     return out;
   }
 
-  std::string summary(const RunEnd&) const override {
+  std::string summary(const RunEnd& end) const override {
     if (auctions_.empty()) return {};
     const Totals totals = count();
-    std::string text = fmt::format("{} of {} tasks done, {} failed in {} auctions, {} awards", totals.done,
-                                   totals.tasks, totals.failed, auctions_.size(), totals.awards);
+    std::string text =
+        fmt::format("{} of {} tasks done, {} failed in {} auctions, {} awards", totals.done,
+                    std::max(totals.tasks, ledger_.work(end).offered), totals.failed, auctions_.size(), totals.awards);
     text += fmt::format(" · paid {:.6g}, welfare {:.6g}", static_cast<double>(paid_) / 1e6,
                         static_cast<double>(totals.welfare) / 1e6);
     if (totals.optimum_known) {

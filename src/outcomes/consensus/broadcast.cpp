@@ -1,6 +1,6 @@
 // What a run reports of its reliable broadcasts: how many were begun, how many everyone honest has delivered, and how
-// long that took, from the broadcast by an honest origin to its last delivery. An agent with a crash behaviour is
-// excused from the broadcasts during which it was down.
+// long that took, from the broadcast by an honest origin to its last delivery. An agent with a crash behaviour, or
+// whose host stays off, is excused from the broadcasts during which it was down.
 
 #include <fmt/format.h>
 
@@ -13,6 +13,7 @@
 #include "core/component.hpp"
 #include "core/fault_timeline.hpp"
 #include "core/median.hpp"
+#include "core/offer_schedule.hpp"
 #include "core/outcome.hpp"
 #include "core/quorum.hpp"
 #include "core/units.hpp"
@@ -25,7 +26,8 @@ namespace {
 
 class BroadcastOutcome final : public Outcome {
  public:
-  BroadcastOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), timeline_(facts.roster) {
+  BroadcastOutcome(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), timeline_(facts.roster), backlog_(facts) {
     for (const Group& group : roster_.groups())
       if (group.protocol == "bracha")
         origins_[group.agents.first] =
@@ -36,7 +38,7 @@ class BroadcastOutcome final : public Outcome {
 
   void observe(const Event& event) override {
     if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
-    if (event.kind == EventKind::requested) return on_requested(event);
+    if (backlog_.observe(event)) return on_requested(event);
     if (const auto* started = event.record->as<BroadcastStarted>()) {
       broadcasts_[{event.agent, started->number}].started = event.time;
       unstarted_.erase({event.agent, started->number});
@@ -75,6 +77,7 @@ class BroadcastOutcome final : public Outcome {
   /// Counts the broadcasts of truthful origins. One fails if its origin was down and nobody delivered it.
   std::vector<WorkCount> work(const RunEnd& end) const override {
     WorkCount work{.kind = "broadcasts", .offered = unstarted_.size()};
+    add_unseen(end.at, work);
     for (const auto& [name, offered] : unstarted_) work.failed += crashed_during(name.first, {offered, end.at});
     for (const auto& [name, broadcast] : broadcasts_) {
       if (!broadcast.started) continue;
@@ -125,8 +128,26 @@ class BroadcastOutcome final : public Outcome {
   void on_requested(const Event& event) {
     const AgentRange group = roster_.group_of(event.agent).agents;
     const auto origins = origins_.find(group.first);
-    if (origins != origins_.end() && group.rank(event.agent) < origins->second)
-      unstarted_.emplace(std::pair(event.agent, event.message), event.time);
+    if (origins == origins_.end() || group.rank(event.agent) >= origins->second) return;
+    unstarted_.emplace(std::pair(event.agent, event.message), event.time);
+    taken_up_[event.agent]++;
+  }
+
+  /// Adds the requests that caused no event, because their origin's host was off or it was busy until the end.
+  void add_unseen(Time end, WorkCount& work) const {
+    for (const auto& [first, origins] : origins_) {
+      const AgentRange group = roster_.group_of(first).agents;
+      for (const AgentId id : AgentRange{first, std::min(origins, group.count)}) {
+        if (!roster_.truthful(id)) continue;
+        const std::uint64_t offered = backlog_.schedule(id).before(end);
+        const auto taken = taken_up_.find(id);
+        const std::uint64_t unseen = offered - std::min(offered, taken == taken_up_.end() ? 0 : taken->second);
+        const auto oldest = backlog_.oldest(id, timeline_, end);
+        const std::uint64_t waiting = oldest ? offered - oldest->number + 1 : 0;
+        work.offered += unseen;
+        if (crashed_during(id, {kStartOfRun, kNever})) work.failed += unseen - std::min(unseen, waiting);
+      }
+    }
   }
 
   /// True if the agent was down in a way that loses messages.
@@ -137,10 +158,15 @@ class BroadcastOutcome final : public Outcome {
     });
   }
 
+  bool stays_off(AgentId id) const {
+    const auto all = timeline_.downtimes(id);
+    return !all.empty() && all.back().window.until == kNever;
+  }
+
   /// True if the agent should deliver the broadcast and has not.
   bool lacks(AgentId id, const Broadcast& broadcast) const {
     if (!roster_.truthful(id) || broadcast.delivered.contains(roster_.group_of(id).agents.rank(id))) return false;
-    return roster_.honest(id) || !crashed_during(id, {broadcast.begun(), kNever});
+    return (roster_.honest(id) && !stays_off(id)) || !crashed_during(id, {broadcast.begun(), kNever});
   }
 
   bool is_complete(const Broadcast& broadcast) const {
@@ -163,6 +189,8 @@ class BroadcastOutcome final : public Outcome {
 
   const Roster& roster_;
   FaultTimeline timeline_;
+  OfferBacklog backlog_;
+  std::map<AgentId, std::uint64_t> taken_up_;  ///< requests, by origin
   std::map<AgentId, std::uint32_t> origins_;  ///< by the first agent of each group: how many broadcast their workload
   std::map<std::pair<AgentId, std::uint64_t>, Broadcast> broadcasts_;
   std::map<std::pair<AgentId, std::uint64_t>, Time> unstarted_;  ///< offered by the workload, and when

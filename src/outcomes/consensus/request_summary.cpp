@@ -42,7 +42,14 @@ WorkCount RequestSummary::work(Time end) const {
                  .offered = latencies_.size() + ledger_.incomplete().size() + unseen.lost + unseen.waiting,
                  .completed = latencies_.size(),
                  .failed = unseen.lost};
-  for (const auto& [name, request] : ledger_.incomplete()) work.failed += ledger_.abandoned(request);
+  // A closed loop always has requests in flight. They are open work only if it has stalled.
+  const Duration worst = latencies_.empty() ? Duration{} : *std::max_element(latencies_.begin(), latencies_.end());
+  for (const auto& [name, request] : ledger_.incomplete()) {
+    if (ledger_.abandoned(request))
+      work.failed++;
+    else if (!latencies_.empty() && ledger_.closed_loop(name.first) && end - request.offered <= 2 * worst)
+      work.offered--;
+  }
   return work;
 }
 

@@ -23,6 +23,7 @@
 #include "outcomes/values.hpp"
 #include "words/delivery/copy_book.hpp"
 #include "words/delivery/events.hpp"
+#include "words/delivery/traffic_offers.hpp"
 
 namespace conclave {
 namespace {
@@ -82,14 +83,15 @@ struct SenderStack {
 class DeliveryOutcome final : public Outcome {
  public:
   DeliveryOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), timeline_(facts.roster), causes_(facts.roster) {
+      : roster_(facts.roster), timeline_(facts.roster), causes_(facts.roster), offers_(facts) {
     for (const Group& group : roster_.groups())
       stacks_.insert(stacks_.end(), group.agents.count, SenderStack(group, facts.estimate));
   }
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return TrafficOffers::kInterests; }
 
   void observe(const Event& event) override {
+    offers_.observe(event, timeline_);
     if (timeline_.observe(event) || event.kind != EventKind::emitted) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       on_submitted(event, *submitted);
@@ -146,7 +148,8 @@ class DeliveryOutcome final : public Outcome {
   }
 
   std::vector<WorkCount> work(const RunEnd& end) const override {
-    WorkCount work{"messages"};
+    const TrafficOffers::Unsent never = unsent(end);
+    WorkCount work{.kind = "messages", .offered = never.copies, .failed = never.lost};
     each_copy_of_work(end, [&](const MessageName&, AgentId, const Copy& copy) {
       work.offered++;
       work.completed += copy.receipts > 0;
@@ -156,7 +159,8 @@ class DeliveryOutcome final : public Outcome {
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
-    MissingCopies missing;
+    const TrafficOffers::Unsent never = unsent(end);
+    MissingCopies missing{.offered_while_down = never.lost, .not_submitted = never.copies - never.lost};
     each_copy_of_work(end, [&](const MessageName& message, AgentId to, const Copy& copy) {
       if (copy.receipts > 0 || copy.given_up) return;
       const TimeWindow since = since_submission(copy, end);
@@ -268,6 +272,17 @@ class DeliveryOutcome final : public Outcome {
     return count;
   }
 
+  TrafficOffers::Unsent unsent(const RunEnd& end) const {
+    TrafficOffers::Unsent all;
+    for (const AgentId id : AgentRange{agent(0), roster_.size()}) {
+      if (!roster_.truthful(id)) continue;
+      const TrafficOffers::Unsent own = offers_.unsent(id, timeline_, end.at);
+      all.copies += own.copies;
+      all.lost += own.lost;
+    }
+    return all;
+  }
+
   /// Requires a copy that has not been received.
   static TimeWindow since_submission(const Copy& copy, const RunEnd& end) {
     return {Time(Duration(copy.nanoseconds)), end.at + Duration(1)};
@@ -334,6 +349,7 @@ class DeliveryOutcome final : public Outcome {
   const Roster& roster_;
   FaultTimeline timeline_;
   DeliveryCauses causes_;
+  TrafficOffers offers_;
   std::vector<SenderStack> stacks_;  ///< by agent
   std::int64_t further_attempts_ = 0, further_squares_ = 0;
   CopyBook<Copy> book_;

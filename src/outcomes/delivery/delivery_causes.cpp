@@ -87,6 +87,8 @@ std::vector<std::string> DeliveryCauses::clauses(const MissingCopies& missing) c
   };
   add(missing.receiver_down, "are addressed to agents that were down at the end");
   add(missing.sender_failed, "were still undelivered when their sender went down or lost its state");
+  add(missing.offered_while_down, "were lost because the workload offered them while their sender was down");
+  add(missing.not_submitted, "were offered by the workload, but their sender never submitted them");
   add_by_reason(given_up_, "given up", clauses);
   add_by_reason(skipped_, "skipped by an ordering layer", clauses);
   add_by_reason(refused_, "rejected", clauses);

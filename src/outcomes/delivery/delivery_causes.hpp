@@ -15,6 +15,8 @@ namespace conclave {
 struct MissingCopies {
   std::uint64_t receiver_down = 0;
   std::uint64_t sender_failed = 0;  ///< it is down, or has lost its state
+  std::uint64_t offered_while_down = 0;
+  std::uint64_t not_submitted = 0;  ///< its sender was busy or paused
 };
 
 class DeliveryCauses {

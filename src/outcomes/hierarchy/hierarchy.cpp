@@ -180,13 +180,15 @@ class HierarchyOutcome final : public Outcome {
     return out;
   }
 
-  std::string summary(const RunEnd&) const override {
+  std::string summary(const RunEnd& end) const override {
     if (jobs_.empty()) return {};
-    const WorkCount jobs = progress_.jobs(), tasks = progress_.tasks();
+    const WorkCount jobs = progress_.jobs(end.at), tasks = progress_.tasks();
     std::string text = fmt::format("{} of {} jobs done", jobs.completed, jobs.offered);
     if (tasks.failed > 0) text += fmt::format(" ({} of {} tasks failed)", tasks.failed, tasks.offered);
     if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr)
-      text += fmt::format(" by a {} of {} members, span {}, {} levels", s->structure, s->members, s->span, s->levels);
+      text += fmt::format(" by a {}{} of {} members, span {}, {} level{}", s->structure,
+                          s->structure == "tree" ? "" : " structure", s->members, s->span, s->levels,
+                          s->levels == 1 ? "" : "s");
     if (changes_ > 0) text += fmt::format(" · {} reorganisations took {}", changes_, rounded(down_));
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan)
@@ -200,7 +202,7 @@ class HierarchyOutcome final : public Outcome {
     return text;
   }
 
-  std::vector<WorkCount> work(const RunEnd&) const override { return {progress_.jobs(), progress_.tasks()}; }
+  std::vector<WorkCount> work(const RunEnd& end) const override { return {progress_.jobs(end.at), progress_.tasks()}; }
   std::vector<std::string> causes(const RunEnd& end) const override { return progress_.causes(end); }
 
  private:

@@ -12,7 +12,9 @@ void JobProgress::observe(const Event& event) {
   if (event.kind == EventKind::requested) {
     if (roster_.group_of(event.agent).protocol != "job_owner") return;
     const std::uint64_t job = std::uint64_t{index(event.agent)} << 32 | event.message;
-    jobs_.try_emplace(job, Job{.owner = event.agent, .offered = event.time});
+    const Time offered = backlog_.schedule(event.agent).counts_from(event.message, event.time);
+    jobs_.try_emplace(job, Job{.owner = event.agent, .offered = offered});
+    taken_up_[event.agent]++;
   } else if (!faults_.observe(event)) {
     note_job_event(event);
     note_organisation_event(event);
@@ -30,7 +32,6 @@ void JobProgress::note_job_event(const Event& event) {
     Job& job = jobs_.try_emplace(submitted->job, Job{.owner = event.agent, .offered = event.time}).first->second;
     job.submitted = true;
     job.tasks.resize(submitted->tasks);
-    open_jobs_most_ = std::max(open_jobs_most_, ++open_jobs_);
   } else if (const auto* started = record.as<TaskStarted>()) {
     if (Task* task = find_task(started->job, started->task)) task->started = true;
   } else if (const auto* settled = record.as<TaskSettled>()) {
@@ -41,15 +42,19 @@ void JobProgress::note_job_event(const Event& event) {
     last_result_ = event.time;
   } else if (const auto* predicted = record.as<PerformancePredicted>()) {
     const auto job = jobs_.find(predicted->job);
-    if (job != jobs_.end()) job->second.began = event.time, job->second.predicted = predicted->makespan;
+    if (job == jobs_.end()) return;
+    if (!job->second.began && !job->second.finished) open_jobs_most_ = std::max(open_jobs_most_, ++open_jobs_);
+    job->second.began = event.time, job->second.predicted = predicted->makespan;
   } else if (const auto* finished = record.as<JobFinished>()) {
-    if (const auto job = jobs_.find(finished->job); job != jobs_.end()) job->second.finished = true;
+    const auto job = jobs_.find(finished->job);
+    if (job == jobs_.end() || job->second.finished) return;
+    job->second.finished = true;
+    if (job->second.began) open_jobs_--;
   } else if (const auto* accepted = record.as<JobAccepted>()) {
     const auto job = jobs_.find(accepted->job);
     if (job == jobs_.end() || job->second.accepted) return;
     job->second.accepted = event.time;
     job->second.failed = accepted->sound ? accepted->failed : job->second.tasks.size();
-    open_jobs_--;
   }
 }
 
@@ -75,8 +80,16 @@ void JobProgress::note_organisation_event(const Event& event) {
   }
 }
 
-WorkCount JobProgress::jobs() const {
+std::uint64_t JobProgress::unseen(AgentId id, Time end) const {
+  if (!roster_.truthful(id) || roster_.group_of(id).protocol != "job_owner") return 0;
+  const std::uint64_t offered = backlog_.schedule(id).before(end);
+  const auto taken = taken_up_.find(id);
+  return offered - std::min(offered, taken == taken_up_.end() ? 0 : taken->second);
+}
+
+WorkCount JobProgress::jobs(Time end) const {
   WorkCount count{.kind = "jobs", .offered = jobs_.size()};
+  for (const AgentId id : AgentRange{agent(0), roster_.size()}) count.offered += unseen(id, end);
   for (const auto& [id, job] : jobs_)
     if (job.accepted) (job.failed > 0 ? count.failed : count.completed)++;
   return count;
@@ -115,7 +128,7 @@ std::vector<Duration> JobProgress::latencies() const {
 
 std::vector<std::string> JobProgress::causes(const RunEnd& end) const {
   std::vector<std::string> causes;
-  if (jobs_.empty()) return causes;
+  if (jobs(end.at).offered == 0) return causes;
   explain_failures(causes);
   explain_open_jobs(end, causes);
   explain_organisation(end, causes);
@@ -141,10 +154,15 @@ void JobProgress::explain_failures(std::vector<std::string>& causes) const {
 }
 
 void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>& causes) const {
-  std::uint64_t owner_down = 0, unreported = 0, waiting = 0, running = 0, overdue = 0, started = 0;
+  std::uint64_t owner_down = 0, unreported = 0, waiting = 0, running = 0, overdue = 0, started = 0, queued = 0;
+  for (const AgentId id : AgentRange{agent(0), roster_.size()})
+    (faults_.downtimes(id).empty() ? queued : owner_down) += unseen(id, end.at);
   for (const auto& [id, job] : jobs_) {
     if (job.accepted) continue;
-    if (!job.submitted || faults_.down(job.owner, end.at) || faults_.lost_state(job.owner, {job.offered, kNever})) {
+    if (!job.submitted && faults_.downtimes(job.owner).empty()) {
+      queued++;
+    } else if (!job.submitted || faults_.down(job.owner, end.at) ||
+               faults_.lost_state(job.owner, {job.offered, kNever})) {
       owner_down++;
     } else if (job.finished) {
       unreported++;
@@ -162,10 +180,14 @@ void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>&
   const auto add = [&](std::uint64_t count, std::string_view text) {
     if (count > 0) causes.push_back(fmt::format("{} {}", count, text));
   };
-  add(owner_down, "jobs are open because their owner was down or lost its state");
-  add(unreported, "jobs had ended, but the report had not reached their owner (`retry` of the owner)");
-  add(waiting, "jobs were never started by a root (`electors`, `retry` of the owner)");
-  add(running, "jobs were predicted to end after the run (`stop_at`)");
+  const auto add_jobs = [&](std::uint64_t count, std::string_view text) {
+    add(count, fmt::format("{} {}", count == 1 ? "job" : "jobs", text));
+  };
+  add_jobs(owner_down, "stayed open because the owner was down or lost its state");
+  add_jobs(queued, "still waited for a busy owner");
+  add_jobs(unreported, "had ended, but the report had not reached the owner (`retry` of the owner)");
+  add_jobs(waiting, "had not been started by any root (`electors`, `retry` of the owner)");
+  add_jobs(running, "had a predicted end after the run (`stop_at`)");
   if (overdue > 0 && end.at - last_result_ > std::chrono::seconds(1))
     add(overdue, fmt::format("tasks were overdue, {} of them started, and no result had arrived since {} "
                              "(`enforce_deadlines`, `task_timeout`)",

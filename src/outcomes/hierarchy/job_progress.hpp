@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/fault_timeline.hpp"
+#include "core/offer_schedule.hpp"
 #include "core/outcome.hpp"
 #include "words/hierarchy/events.hpp"
 
@@ -17,12 +18,12 @@ class JobProgress {
  public:
   static constexpr EventKinds kInterests = FaultTimeline::kInterests | EventKinds{EventKind::requested};
 
-  explicit JobProgress(const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+  explicit JobProgress(const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster), backlog_(facts) {}
 
   void observe(const Event& event);
 
   /// A job with a failed task counts as failed.
-  WorkCount jobs() const;
+  WorkCount jobs(Time end) const;
   /// The tasks of a job that its owner never submitted are unknown, and are not counted.
   WorkCount tasks() const;
   /// From the workload's request until the owner has the result.
@@ -48,6 +49,8 @@ class JobProgress {
     std::uint64_t failed = 0;  ///< tasks, in the accepted report
   };
 
+  /// The jobs that the workload offered and this agent never took up.
+  std::uint64_t unseen(AgentId id, Time end) const;
   void note_job_event(const Event& event);
   void note_organisation_event(const Event& event);
   Task* find_task(std::uint64_t job, std::uint32_t task);
@@ -57,6 +60,8 @@ class JobProgress {
 
   const Roster& roster_;
   FaultTimeline faults_;
+  OfferBacklog backlog_;
+  std::map<AgentId, std::uint64_t> taken_up_;  ///< requests, by owner
   std::map<std::uint64_t, Job> jobs_;
   std::map<std::string, std::uint64_t> failures_;  ///< by reason
   std::map<std::string, std::string> vacancies_;   ///< by role that has had no holder: the reason
@@ -64,7 +69,7 @@ class JobProgress {
   std::uint64_t suspicions_ = 0;
   std::uint64_t live_suspects_ = 0;
   std::uint64_t results_lost_ = 0;
-  std::uint64_t open_jobs_ = 0;
+  std::uint64_t open_jobs_ = 0;  ///< that a root has begun and not finished
   std::uint64_t open_jobs_most_ = 0;
   bool designed_ = false;
   AgentId root_ = kNobody;

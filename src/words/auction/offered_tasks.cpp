@@ -4,6 +4,7 @@
 #include <string>
 
 #include "core/estimate.hpp"
+#include "core/offer_schedule.hpp"
 #include "words/auction/events.hpp"
 
 namespace conclave {
@@ -41,6 +42,8 @@ std::uint64_t OfferedTasks::requests(AgentId auctioneer, const FaultTimeline& fa
     seen = found->second.requests.rbegin()->first;
     last = found->second.requests.rbegin()->second.time;
   }
+  if (const OfferSchedule offers = offer_schedule(*estimate_, auctioneer); offers.requests > 0)
+    return std::max(seen, offers.before(end));
   // The number of a later request reveals the lost ones. After the last request, only the workload's rate does.
   Time off_until = last;
   for (const Downtime& downtime : faults.downtimes(auctioneer))

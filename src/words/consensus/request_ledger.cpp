@@ -17,7 +17,8 @@ RequestLedger::RequestLedger(const RunFacts& facts) : roster_(facts.roster), tim
     if (configured_option<bool>(facts.estimate, group, "closed_loop").value_or(all_at_once))
       has_closed_loop_ = true;
     else
-      workloads_.emplace(group.agents.first, Workload{load.every, requests});
+      workloads_.emplace(group.agents.first,
+                         Workload{load.every, requests, offer_schedule(facts.estimate, group.agents.first)});
   }
 }
 
@@ -55,6 +56,8 @@ const RequestLedger::Entry* RequestLedger::on_requested(const Event& event) {
   const bool scheduled = client.last_number > 0 && workload->second.requests > 0;
   client.last_offered =
       scheduled ? std::min(event.time, client.last_offered + repeated(workload->second.every, steps)) : event.time;
+  if (const OfferSchedule& offers = workload->second.offers; offers.requests > 0)
+    client.last_offered = std::min(event.time, offers.at(event.message));
   client.last_number = event.message;
   skipped_ += steps - 1;
   const Name name{event.agent, event.message};
@@ -86,16 +89,27 @@ void RequestLedger::on_fault(const Event& event) {
 
 RequestLedger::Unseen RequestLedger::unseen(Time end) const {
   Unseen unseen{.lost = skipped_};
-  for (const auto& [id, client] : clients_) {
-    if (client.last_number == 0 || end <= client.last_offered) continue;
-    const Workload& workload = workloads_.at(roster_.group_of(id).agents.first);
-    if (workload.requests <= client.last_number) continue;
-    std::uint64_t count = workload.requests - client.last_number;
-    if (workload.every > Duration::zero())
-      count = std::min(count, static_cast<std::uint64_t>((end - client.last_offered - Duration(1)) / workload.every));
-    (timeline_.down(id, end) ? unseen.lost : unseen.waiting) += count;
-  }
+  for (const auto& [first, workload] : workloads_)
+    for (const AgentId id : roster_.group_of(first).agents) {
+      if (!roster_.truthful(id)) continue;
+      const auto known = clients_.find(id);
+      const Client client = known == clients_.end() ? Client{} : known->second;
+      OfferSchedule offers = workload.offers;
+      if (offers.requests == 0 && client.last_number > 0)
+        offers = {client.last_offered - repeated(workload.every, client.last_number - 1), workload.every,
+                  workload.requests};
+      const std::uint64_t count = std::max(offers.before(end), client.last_number) - client.last_number;
+      const std::uint64_t lost =
+          timeline_.down(id, end) ? count : offers.lost(timeline_.downtimes(id), client.last_number, end);
+      unseen.lost += lost;
+      unseen.waiting += count - lost;
+    }
   return unseen;
+}
+
+bool RequestLedger::closed_loop(AgentId id) const {
+  const Group& group = roster_.group_of(id);
+  return group.protocol == "consensus_client" && !workloads_.contains(group.agents.first);
 }
 
 }  // namespace conclave

@@ -14,6 +14,7 @@
 
 #include "core/checker.hpp"
 #include "core/fault_timeline.hpp"
+#include "core/offer_schedule.hpp"
 
 namespace conclave {
 
@@ -55,6 +56,8 @@ class RequestLedger {
     std::uint64_t waiting = 0;  ///< the client was busy
   };
   Unseen unseen(Time end) const;
+  /// True if the agent is a client in a closed loop.
+  bool closed_loop(AgentId id) const;
   /// True if some group of clients is a closed loop.
   bool has_closed_loop() const { return has_closed_loop_; }
 
@@ -63,6 +66,7 @@ class RequestLedger {
   struct Workload {
     Duration every;
     std::uint64_t requests;  ///< of each agent
+    OfferSchedule offers;    ///< has no requests if the estimate does not know the start
   };
   struct Client {
     std::uint64_t last_number = 0;  ///< that the workload has offered

@@ -1,0 +1,68 @@
+#include "run/fault_log.hpp"
+
+#include <fmt/core.h>
+
+#include <map>
+#include <string_view>
+#include <tuple>
+
+#include "core/fault_events.hpp"
+#include "core/units.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::size_t kFaultPeriodsListed = 3;
+
+std::string_view downtime_text(Downtime::Cause cause) {
+  switch (cause) {
+    case Downtime::Cause::crash: return "down after a crash";
+    case Downtime::Cause::pause: return "paused";
+    case Downtime::Cause::host_off: break;
+  }
+  return "down in a host outage";
+}
+
+}  // namespace
+
+void FaultLog::observe(const Event& event) {
+  if (!timeline_.observe(event) || event.kind != EventKind::emitted) return;
+  if (event.record->as<FaultInjected>()->what == "slowed") any_slow_ = true;
+}
+
+std::vector<std::string> FaultLog::causes(Time end) const {
+  std::map<std::tuple<Time, Time, std::string_view>, std::vector<AgentId>> periods;
+  for (const AgentId id : AgentRange{agent(0), roster_->size()}) {
+    if (!roster_->truthful(id)) continue;
+    for (const Downtime& down : timeline_.downtimes(id)) {
+      Time from = down.window.from;
+      // The timeline sees a pause only at the agent's next input.
+      for (const PlannedFault& fault : roster_->planned_faults(id))
+        if (down.cause == Downtime::Cause::pause && fault.behaviour == "pause" && fault.window.contains(from))
+          from = fault.window.from;
+      periods[{from, down.window.until, downtime_text(down.cause)}].push_back(id);
+    }
+    // A step that outlasts the run leaves no event, so the planned period is reported.
+    for (const PlannedFault& fault : roster_->planned_faults(id))
+      if (fault.behaviour == "slow" && fault.window.from < end)
+        periods[{fault.window.from, fault.window.until, "slow"}].push_back(id);
+  }
+  std::vector<std::string> causes;
+  for (const auto& [period, agents] : periods) {
+    if (causes.size() == kFaultPeriodsListed) {
+      causes.back() += fmt::format("; {} periods of downtime or slowness in all", periods.size());
+      break;
+    }
+    const auto& [from, until, what] = period;
+    const std::string others = agents.size() == 1   ? "was"
+                               : agents.size() == 2 ? fmt::format("and {} were", roster_->name(agents.back()))
+                                                    : fmt::format("and {} others were", agents.size() - 1);
+    causes.push_back(fmt::format("{} {} {} from {} until {}", roster_->name(agents.front()), others, what,
+                                 from == kStartOfRun ? "the start" : rounded(from - kStartOfRun),
+                                 until >= end ? "the end" : rounded(until - kStartOfRun)));
+  }
+  return causes;
+}
+
+}  // namespace conclave

@@ -1,0 +1,32 @@
+// Records which truthful agents were down or slow, and when, as a cause of undone or late work in any family.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/fault_timeline.hpp"
+
+namespace conclave {
+
+class FaultLog final : public Observer {
+ public:
+  /// Borrows the roster. Without `behaviours`, only outages can occur.
+  FaultLog(const Roster& roster, bool behaviours) : roster_(&roster), behaviours_(behaviours), timeline_(roster) {}
+
+  EventKinds interests() const override {
+    return behaviours_ ? FaultTimeline::kInterests : EventKinds{EventKind::stopped, EventKind::restarted};
+  }
+  void observe(const Event& event) override;
+
+  bool any_slow() const { return any_slow_; }
+  /// One clause for each period, for the earliest few.
+  std::vector<std::string> causes(Time end) const;
+
+ private:
+  const Roster* roster_;
+  bool behaviours_;
+  FaultTimeline timeline_;
+  bool any_slow_ = false;
+};
+
+}  // namespace conclave
