@@ -172,6 +172,19 @@ class Bundles(AuctionTest):
                       '{ link: partition, between: ["robot[0..2]", "robot[3..5]"], from: 3s, until: 50s }')
         self.assert_work(self.simulate(robots("quorum: true", partitions)), 12, 12, kind="bundle_tasks")
 
+    def test_an_agent_that_returns_to_a_partly_agreed_ring_takes_no_task_twice(self):
+        for agent in (3, 16):
+            for until in range(200, 360, 20):
+                pause = f'{{ behaviour: pause, agents: "robot[{agent}]", from: 1ms, until: {until}ms }}'
+                with self.subTest(agent=agent, until=until):
+                    self.assert_work(self.simulate(robots("neighbours: ring", pause, count=20)), 40, 40, kind="bundle_tasks")
+
+    def test_an_agent_that_returns_while_the_others_agree_takes_no_task_twice(self):
+        text = robots(count=20).replace("seed: 1", "seed: 830")
+        text = text.replace("hosts: 20", "hosts: 20, latency: 20ms, bandwidth: 100Mbps")
+        report = self.simulate(text + "outages: [{ host: host-2, at: 1ms, until: 301ms }]\n")
+        self.assert_work(report, 40, 40, kind="bundle_tasks")
+
     def test_retransmitted_tables_do_not_prolong_the_agreement(self):
         def messages(faults):
             return self.simulate(robots("neighbours: ring", faults, "exactly_once,", 12))["metrics"]["messages_sent"]

@@ -21,7 +21,8 @@
 // "Agreed" is each agent's own guess: on a lossy network two can hold one task, or nobody.
 //
 // An agent that was down also asks its neighbours whether they have agreed meanwhile, and leaves them their tasks
-// (bundle_finals.hpp). With `quorum`, so does an agent that was cut off from the majority.
+// (bundle_finals.hpp). With `quorum`, so does an agent that was cut off from the majority. Other agents may agree
+// before its new bids reach them, so an agent that returns late bids only for tasks without a winner.
 
 #include <fmt/core.h>
 
@@ -235,13 +236,13 @@ class Cbba final : public Protocol {
         [&](const Message& message) {
           if (const auto* table = message.body->as<BundleTable>()) on_table(view, message.from, *table, out);
           if (const auto* last = message.body->as<BundleFinal>()) on_final(view, message.from, *last, out);
-          if (message.body->as<BundleQuery>() && agreed_) send_final(message.from, out);
+          if (message.body->as<BundleQuery>()) on_query(message.from, out);
         },
         [&](const TimerFired& timer) { timer.key.name == kArrival ? work(out) : end_round(view, timer.key.name, out); },
         [&](const WorkFinished& work) {
           if (work.key.id == done_) leave(work.completed, out);
         },
-        [&](const Restarted&) { agreed_ ? set_out(out) : rejoin(view, out); });
+        [&](const Restarted&) { agreed_ ? set_out(out) : restart(view, out); });
   }
 
  private:
@@ -313,6 +314,12 @@ class Cbba final : public Protocol {
 
   void next_round(const View& view, Outbox& out) {
     if (agreed_) return;
+    if (awaits_tables(view.self)) {
+      ask_neighbours(view.self, out);
+      round_++;
+      return start_round(view, options_.round, out);
+    }
+    catching_up_ = false;
     if (rejoined_ && round_ - joined_in_ >= kSilentRoundsMost) {
       finals_.accept_reports(heard_from_, beliefs_);
       give_up_lost(view.self);
@@ -356,6 +363,29 @@ class Cbba final : public Protocol {
     if (agreed_ || view.now <= round_ends_ + 2 * options_.round) return;
     round_ends_ = view.now;
     reset_quiet(view);
+    withdraw_if_late(view);
+  }
+  void restart(const View& view, Outbox& out) {
+    rejoin(view, out);
+    withdraw_if_late(view);
+  }
+  /// If a new bid may reach another agent only after that agent has agreed, this agent must not outbid any other.
+  /// It also withdraws its bids, because they may never have arrived. It repeats those whose tasks are still free.
+  void withdraw_if_late(const View& view) {
+    const std::int64_t spare_rounds = std::int64_t{quiet_max_} - diameter_ - 1;
+    if (spare_rounds > 0 && view.now < kStartOfRun + options_.round * spare_rounds) return;
+    late_ = catching_up_ = true;
+    asked_by_.clear();
+    for (const std::size_t task : bundle_) beliefs_.clear(task);
+    bundle_.clear(), route_.clear();
+  }
+  /// After withdrawing, it neither bids nor sends its table until it knows which tasks are free. It does not wait
+  /// for a neighbour that has asked the same question.
+  bool awaits_tables(AgentId self) const {
+    if (!catching_up_ || round_ - joined_in_ >= kSilentRoundsMost) return false;
+    const std::vector<AgentId> all = neighbours(self);
+    return std::any_of(all.begin(), all.end(),
+                       [&](AgentId each) { return !heard_from_.contains(each) && !asked_by_.contains(each); });
   }
   void rejoin(const View& view, Outbox& out) {
     reset_quiet(view);
@@ -380,6 +410,11 @@ class Cbba final : public Protocol {
       else
         open.push_back(neighbour);
     if (!open.empty()) out.multicast(std::move(open), share(BundleQuery()));
+  }
+
+  void on_query(AgentId from, Outbox& out) {
+    if (agreed_) return send_final(from, out);
+    if (catching_up_) asked_by_.insert(from);
   }
 
   void send_final(AgentId to, Outbox& out) const {
@@ -442,6 +477,7 @@ class Cbba final : public Protocol {
       BundleWorth::Insertion best_way;
       for (std::size_t task = 0; task < worth_.scores.size(); task++) {
         if (beliefs_.winners[task] == self || worth_.scores[task] <= 0) continue;
+        if (late_ && beliefs_.winners[task] != kNobody) continue;
         const BundleWorth::Insertion way = worth_.best_insertion(route_, task);
         if (way.gain <= 0 || (best && way.gain <= best_way.gain)) continue;
         if (!outbids(bid_for(way.gain), self, beliefs_.bids[task], beliefs_.winners[task])) continue;
@@ -548,13 +584,16 @@ class Cbba final : public Protocol {
   std::vector<Millionths> last_bids_;
   std::vector<AgentId> last_winners_;
   std::set<AgentId> heard_from_;
-  Duration slowest_{};  ///< that a table has travelled
-  Duration overrun_{};  ///< by which the last round was extended until its table had left
+  std::set<AgentId> asked_by_;  ///< since it withdrew its bids
+  Duration slowest_{};          ///< that a table has travelled
+  Duration overrun_{};          ///< by which the last round was extended until its table had left
   std::uint64_t round_ = 1;
   std::uint64_t changed_in_ = 0;
   Time changed_at_;
   Time round_ends_;
-  bool rejoined_ = false;  ///< it has been down or cut off, so neighbours may have agreed without it
+  bool rejoined_ = false;     ///< it has been down or cut off, so neighbours may have agreed without it
+  bool late_ = false;         ///< it has returned too late to outbid other agents
+  bool catching_up_ = false;  ///< it has withdrawn its bids and has not bid since
   std::uint64_t joined_in_ = 0;
   Time returned_at_;
   std::int64_t waiting_rounds_ = 0;  ///< between its tables while it waits for a quorum; otherwise 0
