@@ -179,6 +179,28 @@ checks: [{{ tree: {{ orphaned: 10s }} }}, {{ completion: {{ within: 800s, failed
 """
 
 
+class Reelection(CliTest):
+    def test_electors_confirm_their_places_under_a_manager_that_was_released(self):
+        scenario = self.write("outage.yaml", """
+seed: 719
+platform: { star: { hosts: 7, latency: 30us } }
+agents:
+  - group: member
+    count: 6
+    stack: [hierarchy_member]
+    hierarchy_member: { structure: deep, roles: [{ skill: build }, { skill: test }] }
+  - group: owner
+    count: 1
+    stack: [job_owner]
+    job_owner: { job: { tasks: 18, layers: 3, work: 1Gf, kinds: 2 } }
+    workload: { requests: 1 }
+outages: [{ host: host-0, at: 2411ms, until: 2711ms }]
+stop_at: 30s
+checks: [tree, role_holder]
+""")
+        self.assertEqual(18, self.run_json(scenario, "--no-trace")["work"]["job_tasks"]["completed"])
+
+
 class Honest(CliTest):
     def test_nobody_honest_is_accused_dismissed_or_given_up(self):
         for seed in range(1, 41):

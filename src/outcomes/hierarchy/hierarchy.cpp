@@ -367,8 +367,9 @@ class HierarchyOutcome final : public Outcome {
     placeless_.erase(event.agent);
     term_ = std::max(term_, joined.epoch.term);
     // A new root may not have heard of a removal. Then the member keeps its roles, which are not announced again.
+    // Its charter can be older than the removal, because unchanged managers keep their appointments.
     if (const auto removed = removed_.find(event.agent);
-        removed != removed_.end() && removed->second.first < joined.epoch) {
+        removed != removed_.end() && (removed->second.first < joined.epoch || removed->second.first.term < term_)) {
       if (roles_.try_emplace(event.agent, std::move(removed->second.second)).second) come_back(event.agent, event.time);
       removed_.erase(removed);
     }

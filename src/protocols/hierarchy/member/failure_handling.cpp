@@ -77,6 +77,13 @@ void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBea
 }
 
 void HierarchyMember::on_report_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
+  // A new root with an outdated copy of the organisation has restored an older appointment, which this subordinate
+  // rejects. Once released, it registers again, and the root renews the appointments above it.
+  if (beat.under == view.self && !team_.joined(from) && charter_epoch() < beat.epoch) {
+    HierarchyReleased released;
+    released.epoch = beat.epoch;
+    return out.send(from, share(std::move(released)));
+  }
   if (beat.under == view.self) {
     pulse_.note(from, beat.lag);
     team_.note_held(from, beat.held);

@@ -42,10 +42,12 @@ void HierarchyMember::refuse(AgentId from, Epoch sent, std::string_view message,
 
 void HierarchyMember::on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out) {
   if (charter.nodes.empty() || charter.nodes[0].holder != view.self || !parents_first(charter.nodes)) return;
-  if (charter.epoch < known_) return refuse(from, charter.epoch, HierarchyCharter::kName, out);
+  // An elector may know of a later term than that of its place. Confirming that place obeys nothing new.
+  const bool repeated = placed() && charter.epoch == place_epoch_ && from == manager_;
+  if (charter.epoch < known_ && !repeated) return refuse(from, charter.epoch, HierarchyCharter::kName, out);
   if (!entitled(view, from, charter)) return;
   if (leads_) resign(out);
-  if (placed() && charter.epoch == place_epoch_ && from == manager_) {
+  if (repeated) {
     if (ready_) ready_ = false, in_place(view, out);  // its answer was lost
     return;
   }
