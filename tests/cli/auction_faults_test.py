@@ -185,6 +185,13 @@ class Bundles(AuctionTest):
         report = self.simulate(text + "outages: [{ host: host-2, at: 1ms, until: 301ms }]\n")
         self.assert_work(report, 40, 40, kind="bundle_tasks")
 
+    def test_a_minority_does_not_displace_agents_that_agreed_before_the_rest_of_the_majority(self):
+        sides = [[f"robot[{i}]" for i in range(20) if (i in (1, 2, 3, 9, 10, 16)) == minority] for minority in (True, False)]
+        text = robots("quorum: true", f"{{ link: partition, between: {sides}, from: 1ms, until: 4001ms }}", count=20)
+        text = text.replace("seed: 1", "seed: 1171").replace("tasks: 40", "tasks: 20")
+        text = text.replace("hosts: 20", "hosts: 20, latency: 150ms, bandwidth: 20Mbps")
+        self.assert_work(self.simulate(text), 20, 20, kind="bundle_tasks")
+
     def test_retransmitted_tables_do_not_prolong_the_agreement(self):
         def messages(faults):
             return self.simulate(robots("neighbours: ring", faults, "exactly_once,", 12))["metrics"]["messages_sent"]

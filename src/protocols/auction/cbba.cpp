@@ -423,8 +423,14 @@ class Cbba final : public Protocol {
     out.send(to, share(std::move(last)));
   }
 
+  /// After a partition, the minority's bids reach agents that have not agreed yet and do not know that this one has.
+  void defend_bundle(AgentId self, AgentId from, const BundleTable& table, Outbox& out) const {
+    const auto disputed = [&](std::size_t task) { return table.winners[task] != self; };
+    if (options_.quorum && std::any_of(bundle_.begin(), bundle_.end(), disputed)) send_final(from, out);
+  }
+
   void on_final(const View& view, AgentId from, const BundleFinal& last, Outbox& out) {
-    if (agreed_ || !rejoined_ || !group_.contains(from) || finals_.has_agreed(from) ||
+    if (agreed_ || !(rejoined_ || options_.quorum) || !group_.contains(from) || finals_.has_agreed(from) ||
         last.winners.size() != worth_.scores.size())
       return;
     finals_.add(view.self, from, last.winners, neighbours(view.self), beliefs_);
@@ -499,9 +505,10 @@ class Cbba final : public Protocol {
 
   /// Phase 2.
   void on_table(const View& view, AgentId from, const BundleTable& table, Outbox& out) {
-    if (agreed_ || !group_.contains(from) || from == view.self || table.bids.size() != worth_.scores.size() ||
+    if (!group_.contains(from) || from == view.self || table.bids.size() != worth_.scores.size() ||
         table.winners.size() != worth_.scores.size() || table.heard.size() != group_.count)
       return;
+    if (agreed_) return defend_bundle(view.self, from, table, out);
     notice_pause(view);
     // A table that a later one has overtaken, such as a retransmission, has no news and does not measure the delay.
     const Time sent = table.heard[group_.rank(from)];
