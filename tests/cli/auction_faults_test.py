@@ -65,6 +65,11 @@ class Overlap(AuctionTest):
                 self.assert_work(report, 9, 9)
                 self.assertEqual({3}, {len(each["tasks"]) for each in report["outcome"]["auction"]["auctions"]})
 
+    def test_the_rest_of_a_lot_is_offered_again_if_bids_were_lost(self):
+        partition = '{ link: partition, between: [auctioneer, "bidder[1..5]"], until: 500ms }'
+        report = self.simulate(auction("mechanism: vcg, lot: 3", partition, "requests: 1", checks="auction_progress"))
+        self.assert_work(report, 3, 3)
+
     def test_without_retries_the_cause_is_capacity(self):
         report = self.simulate(auction("busy_retries: 0", workload="requests: 10, every: 100ms"))
         self.assert_work(report, 10, 5, 5)

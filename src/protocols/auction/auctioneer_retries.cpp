@@ -72,7 +72,10 @@ bool Auctioneer::another_call_may_help(const Session& session, std::size_t at) c
   if (state.attempts > 0) return state.maybe_lost || mechanism_->in_rounds();
   const auto errand = errands_.find(session.tasks[at].number);
   const bool is_retry = errand != errands_.end() && errand->second.attempts + errand->second.recalls > 0;
-  return session.bids.empty() && (is_retry || session.declined.size() < asked());
+  // Each bidder gets one task of a lot, so the bids that were lost may be the ones that this task needed.
+  const std::size_t bids = session.bids.size();
+  if (bids > 0) return bids < session.tasks.size() && bids + session.declined.size() < asked();
+  return is_retry || session.declined.size() < asked();
 }
 
 /// The time that bidding for one task usually takes.
