@@ -55,6 +55,7 @@ struct ComponentInfo {
   std::string_view example{};  ///< a line of a scenario that uses it
   /// A consensus protocol whose replicas never lie: its clients believe one answer.
   bool crash_faults_only = false;
+  bool persists = false;    ///< stores its state if the agent has a disk, and can recover from it
   std::string_view kind{};  ///< filled in by the catalog: protocol, behaviour, checker…
   TableOnDemand params{};
   std::string_view source{};  ///< the file that declared it at run time; empty if it is compiled in

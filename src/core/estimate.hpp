@@ -28,6 +28,8 @@ struct AgentsEstimate {
   std::uint64_t payload_bytes = 0;  ///< the largest payload of their workloads
   std::uint64_t requests = 0;       ///< in the workloads of all these agents together
   Duration every{};                 ///< the shortest time between two requests of one agent; 0 without a workload
+  Duration sync{};                  ///< that most syncs of their disks stay below; 0 without a disk
+  Bandwidth download{0};            ///< of an access link towards the agent; 0 if it equals `bandwidth`
 
   /// The time that an access link needs for this many bytes.
   Duration transmission(std::uint64_t bytes) const;

@@ -20,6 +20,9 @@
 
 namespace conclave {
 
+class DiskView;
+class ClockView;
+
 /// The first input of every agent.
 struct Start {};
 /// A message has arrived. `from` is stamped by the network and cannot be forged; what the body claims can be.
@@ -59,6 +62,8 @@ struct View {
   /// When the messages of earlier steps will have left this agent's link; in the past if they have. It is an estimate
   /// for messages that travel as flows, and it leaves out transfers.
   Time sent_until{};
+  const DiskView* disk = nullptr;    ///< null if the agent has no disk; see core/disk.hpp
+  const ClockView* clock = nullptr;  ///< null if the agent's clock is perfect; see core/clock.hpp
 
   /// The content of the send buffer, as the time that the link needs for it.
   Duration backlog() const { return sent_until > now ? sent_until - now : Duration::zero(); }

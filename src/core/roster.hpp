@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -13,6 +14,8 @@
 #include "core/time_window.hpp"
 
 namespace conclave {
+
+class Overlays;
 
 struct Group {
   std::string name;
@@ -56,11 +59,15 @@ class Roster {
   std::string name(AgentId id) const;
   /// The agent that people call so; nothing if there is none.
   std::optional<AgentId> agent_called(std::string_view name) const;
+  /// The overlay graphs of the run (core/overlay.hpp), or nullptr if there are none.
+  const Overlays* overlays() const { return overlays_.get(); }
+  void set_overlays(std::shared_ptr<const Overlays> overlays) { overlays_ = std::move(overlays); }
 
  private:
   std::vector<Group> groups_;
   std::vector<FaultClass> faulty_;
   std::map<AgentId, std::vector<PlannedFault>> planned_;
+  std::shared_ptr<const Overlays> overlays_;
 };
 
 }  // namespace conclave

@@ -41,6 +41,8 @@ struct StarPlatform {
   Bandwidth bandwidth{1'000'000'000};
   ComputeSpeed speed{1'000'000'000};
   std::uint32_t cores = 1;
+  std::optional<Bandwidth> upload;    ///< replaces `bandwidth` from a host
+  std::optional<Bandwidth> download;  ///< replaces `bandwidth` towards a host
   static const ParamTable& params();
 };
 
@@ -50,10 +52,13 @@ struct RegionsPlatform {
   std::vector<std::string> names;
   std::vector<std::vector<Duration>> round_trips;  ///< [from][to], symmetric, the diagonal within a region
   std::uint32_t hosts = 1;
+  std::vector<std::uint32_t> sizes;  ///< hosts of each region; empty if each has `hosts`
   Bandwidth bandwidth{1'000'000'000};
   Bandwidth core_bandwidth{10'000'000'000};
   ComputeSpeed speed{1'000'000'000};
   std::uint32_t cores = 1;
+  std::optional<Bandwidth> upload;    ///< replaces `bandwidth` from a host
+  std::optional<Bandwidth> download;  ///< replaces `bandwidth` towards a host
   static const ParamTable& params();
 };
 
@@ -67,6 +72,8 @@ struct ClusterPlatform {
   Bandwidth uplink_bandwidth{40'000'000'000};
   ComputeSpeed speed{1'000'000'000};
   std::uint32_t cores = 1;
+  std::optional<Bandwidth> upload;    ///< replaces `bandwidth` from a host
+  std::optional<Bandwidth> download;  ///< replaces `bandwidth` towards a host
   static const ParamTable& params();
 };
 
@@ -101,6 +108,10 @@ struct WorkloadSection {
   static const ParamTable& params();
 };
 
+struct DiskSection;
+struct ClockSection;
+struct OverlaySection;
+
 /// One entry of `agents`. Beside the declared keys, an entry holds the options of each element of its stack under that
 /// element's name.
 struct GroupSection {
@@ -112,6 +123,9 @@ struct GroupSection {
   std::optional<WorkloadSection> workload;
   ProtocolCatalog::Chosen protocol;
   std::vector<LayerCatalog::Chosen> layers;  ///< outermost first, as written in `stack`
+  std::shared_ptr<const DiskSection> disk;
+  std::shared_ptr<const ClockSection> clock;
+  std::shared_ptr<const OverlaySection> overlay;
   static const ParamTable& params();
 };
 
