@@ -1,0 +1,26 @@
+// How the operations of core/disk.hpp reach the disk layer: as emitted records, which keep their order with the other
+// effects of a step and pass through the layers in between. They never appear in a trace.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/ids.hpp"
+#include "core/record.hpp"
+
+namespace conclave {
+
+struct DiskRequest : RecordOf<DiskRequest> {
+  static constexpr std::string_view kName = "disk_request";
+  enum class Operation : std::uint8_t { write, compact, barrier, sync, send_unheld, emit_held };
+
+  Operation operation = Operation::sync;
+  RecordPtr record;                 ///< to write or emit; for send_unheld, the body of the Send that follows
+  std::vector<RecordPtr> snapshot;  ///< for compact
+  std::optional<WorkKey> key;       ///< for sync
+  static void fields(auto&, auto&) {}
+};
+
+}  // namespace conclave
