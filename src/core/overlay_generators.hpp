@@ -1,4 +1,5 @@
-// Random graphs for overlays. Each takes expected time linear in its number of edges, and depends only on its arguments.
+// Random graphs for overlays. Each takes expected time linear in its number of edges, and depends only on its
+// arguments.
 #pragma once
 
 #include <cstdint>

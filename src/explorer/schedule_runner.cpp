@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "core/hash.hpp"
+#include "core/overlay.hpp"
 #include "core/own_statement.hpp"
 #include "run/checker_set.hpp"
 #include "run/fault_coverage.hpp"
@@ -228,6 +229,7 @@ Execution ScheduleRunner::run_until(const Schedule& schedule, Time faults_end, s
                                   .until = kNever,
                                   .probability = Probability::of(1)});
   variant_.seed = scenario_.seed + number;
+  reseed_overlays(variant_.roster, variant_.seed);
   return execute();
 }
 

@@ -7,6 +7,7 @@
 #include "scenario/expect.hpp"
 #include "scenario/include.hpp"
 #include "scenario/input_files.hpp"
+#include "scenario/overlay_section.hpp"
 #include "scenario/override.hpp"
 #include "scenario/python_files.hpp"
 #include "scenario/scenario_text.hpp"
@@ -53,6 +54,7 @@ Scenario read_scenario(const Value& document, const std::filesystem::path& file,
   read_platform(draft);
   check_network(draft);
   read_agents(draft);
+  read_overlays(draft);
   read_swarm(draft, swarm);
   read_faults(draft);
   check_times(draft);

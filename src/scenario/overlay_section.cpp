@@ -129,12 +129,12 @@ bool check_join(const GroupSection& group, Draft& draft) {
     if (other.overlay && !other.overlay->join) owners.push_back(other.name);
   if (contains(owners, joined.text)) return true;
   const bool exists = draft.scenario.roster.find(joined.text) != nullptr;
-  draft.diagnostics.error(
-      joined.at,
-      exists ? fmt::format("the group `{}` declares no overlay graph", joined.text)
-             : fmt::format("unknown group `{}`", joined.text),
-      owners.empty() ? "one group must declare the graph, such as `overlay: { random_regular: { degree: 8 } }`"
-                     : suggestion(joined.text, owners));
+  draft.diagnostics.error(joined.at,
+                          exists ? fmt::format("the group `{}` declares no overlay graph", joined.text)
+                                 : fmt::format("unknown group `{}`", joined.text),
+                          owners.empty()
+                              ? "one group must declare the graph, such as `overlay: { random_regular: { degree: 8 } }`"
+                              : suggestion(joined.text, owners));
   return false;
 }
 

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "scenario/choices.hpp"
+#include "scenario/overlay_section.hpp"
 
 namespace conclave {
 
@@ -144,6 +145,7 @@ const ParamTable& GroupSection::params() {
           .require(
               "stack", &GroupSection::stack,
               "layers, outermost first, followed by one protocol; set the options of each under a key with its name")
+          .add("overlay", &GroupSection::overlay, "graph of connections among the agents; give exactly one kind")
           .add("handling", &GroupSection::handling, "simulated processing time per input")
           .add("hosts", &GroupSection::hosts,
                "hosts on which the agents are placed round-robin; `*` is a wildcard; all hosts if empty")
