@@ -11,6 +11,7 @@
 #include "core/stack.hpp"
 #include "core/verifying_absorber.hpp"
 #include "engine/agent_behaviours.hpp"
+#include "engine/agent_clocks.hpp"
 #include "engine/derived_options.hpp"
 #include "engine/platform/placement.hpp"
 #include "engine/platform/platform.hpp"
@@ -267,7 +268,8 @@ ProtocolCatalog::Chosen with_answer(const ProtocolCatalog::Chosen& protocol, con
 /// The stack of a group's agents: the protocol, then its layers from the innermost.
 StackPlan plan_of(const DerivedOptions::Stack& group, const ProtocolCatalog::Chosen& protocol) {
   StackPlan plan{.protocol = protocol.make, .layers = {}};
-  for (auto layer = group.layers.rbegin(); layer != group.layers.rend(); ++layer) plan.layers.push_back(layer->make);
+  for (auto layer = group.layers.rbegin(); layer != group.layers.rend(); ++layer)
+    plan.layers.emplace_back(HonestLayer{layer->make});
   return plan;
 }
 
@@ -315,6 +317,7 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
   const Scenario& scenario = simulation.scenario;
   simulation.keys = std::make_unique<KeyRing>(scenario.crypto.signatures, scenario.seed, scenario.roster.size());
   const AgentBehaviours behaviours(simulation);
+  const AgentClocks clocks(simulation);
 
   const Stream draws = Stream(scenario.seed, "agent");
   const CryptoCost cost{scenario.crypto.sign, scenario.crypto.verify};
@@ -338,7 +341,7 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
                                    .group = position,
                                    .peers = group.agents,
                                    .handling = section.handling,
-                                   .protocol = make_stack(plan, deployment),
+                                   .protocol = make_stack(clocks.plan(id, section, plan), deployment),
                                    .random = Random(draws.child(index(id))),
                                    .crypto = Crypto(*simulation.keys, id, cost)});
       Agent& added = simulation.agents.back();

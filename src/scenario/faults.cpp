@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/clock_options.hpp"
 #include "core/leader_order.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/honest_faults.hpp"
@@ -183,8 +184,9 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
     return draft.diagnostics.error(at, "no agent is known to lead before the run begins",
                                    "give a later time, or name the agent by its number");
   // The leader is not known yet, so its fault conflicts with no other one. It only counts as a layer.
-  if (leaders) claims.push_back({{}, {}, {}, false, chosen, at});
-  if (!leaders && !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at}, claims, draft))
+  const bool combines = leaders || is_clock_fault(section.behaviour);  // rates multiply and steps add up
+  if (combines) claims.push_back({{}, {}, {}, false, chosen, at});
+  if (!combines && !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at}, claims, draft))
     return;
   if (!check_height(chosen, claims, at, draft)) return;
   const FaultClass fault_class = fault_class_of(section.behaviour);
@@ -214,6 +216,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
 }  // namespace
 
 bool stays_honest(const BehaviourCatalog::Chosen& behaviour, const Group& group) {
+  if (is_clock_fault(behaviour.name)) return true;
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
   const Value* state = behaviour.options.find("state");
   return behaviour.name == "crash_recover" && state && state->text == "kept" && protocol &&

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/clock_options.hpp"
 #include "scenario/choices.hpp"
 #include "scenario/overlay_section.hpp"
 
@@ -146,6 +147,7 @@ const ParamTable& GroupSection::params() {
               "stack", &GroupSection::stack,
               "layers, outermost first, followed by one protocol; set the options of each under a key with its name")
           .add("overlay", &GroupSection::overlay, "graph of connections among the agents; give exactly one kind")
+          .add("clock", &GroupSection::clock, "drift and offset of the agents' clocks; they are perfect if not given")
           .add("handling", &GroupSection::handling, "simulated processing time per input")
           .add("hosts", &GroupSection::hosts,
                "hosts on which the agents are placed round-robin; `*` is a wildcard; all hosts if empty")

@@ -1,0 +1,31 @@
+#include "engine/agent_clocks.hpp"
+
+#include "core/clock_options.hpp"
+#include "engine/platform/platform.hpp"
+
+namespace conclave {
+
+AgentClocks::AgentClocks(const Simulation& simulation) : seed_(simulation.scenario.seed) {
+  std::size_t choice = 0;  // leader choices are in the order of their faults
+  for (const BehaviourFault& fault : simulation.scenario.faults) {
+    const LayerGate* gate = fault.leader_only ? simulation.leader_choices.at(choice++).get() : nullptr;
+    if (!is_clock_fault(fault.behaviour.name)) continue;
+    const ClockChange change = clock_change(fault.behaviour);
+    for (const AgentId id : fault.agents) faults_[id].push_back({change, gate});
+  }
+}
+
+std::shared_ptr<const StackPlan> AgentClocks::plan(AgentId id, const GroupSection& group,
+                                                   const std::shared_ptr<const StackPlan>& stack) const {
+  const auto own = faults_.find(id);
+  if (!group.clock && own == faults_.end()) return stack;
+  ClockPlan clock;
+  if (group.clock) clock.error = group.clock->sample(seed_, id);
+  if (own != faults_.end()) clock.faults = own->second;
+  auto clocked = std::make_shared<const StackPlan>(with_clock(*stack, std::move(clock)));
+  if (clocked->layers.size() > kLayersMax)
+    throw PlatformError("faults: the agents of `" + group.name + "` have too many behaviours to have clocks as well");
+  return clocked;
+}
+
+}  // namespace conclave

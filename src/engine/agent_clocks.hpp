@@ -1,0 +1,27 @@
+// Gives each agent the clock that its group's `clock` and its clock faults define.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <vector>
+
+#include "core/clock_layer.hpp"
+#include "engine/simulation.hpp"
+
+namespace conclave {
+
+class AgentClocks {
+ public:
+  /// Requires that AgentBehaviours has added the simulation's leader choices.
+  explicit AgentClocks(const Simulation& simulation);
+
+  /// Returns `stack` itself if the agent's clock is perfect.
+  std::shared_ptr<const StackPlan> plan(AgentId id, const GroupSection& group,
+                                        const std::shared_ptr<const StackPlan>& stack) const;
+
+ private:
+  std::uint64_t seed_;
+  std::map<AgentId, std::vector<ClockPlan::Fault>> faults_;
+};
+
+}  // namespace conclave
