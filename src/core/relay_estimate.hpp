@@ -1,0 +1,44 @@
+// The estimate of a deployment whose broadcasts are relayed over several hops. A layer that relays declares how:
+//
+//   const bool relays = declare_relay_layer("flood", [](const Value& options, const Deployment& deployment) { … });
+//
+// `Deployment::estimate` then describes the paths among its agents as the protocols inside experience them, so their
+// derived timers, and those of their clients, allow for the hops and the duplicates. The layer derives its own timers
+// from direct_estimate().
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string_view>
+
+#include "core/component.hpp"
+#include "core/estimate.hpp"
+
+namespace conclave {
+
+/// How a layer carries one broadcast if there are no faults.
+struct RelayProfile {
+  std::uint32_t hops = 1;           ///< to the most distant member
+  std::uint32_t copies = 1;         ///< that each relay sends, and that each member receives
+  std::uint32_t origin_copies = 1;  ///< that the origin sends
+  Duration hop_delay{};             ///< that the layer adds on each hop
+  Duration origin_delay{};          ///< that the layer adds once
+};
+
+/// `options` are those of the layer, as NetworkEstimate::options() returns them. `deployment.estimate` is direct.
+using RelayProfiler = RelayProfile (*)(const Value& options, const Deployment& deployment);
+
+/// `layer` must live as long as the process.
+bool declare_relay_layer(std::string_view layer, RelayProfiler profiler);
+
+/// Adds the effect of the relay layers in the roster's stacks. Returns `direct` itself if there are none. Borrows the
+/// roster.
+std::shared_ptr<const NetworkEstimate> with_relays(std::shared_ptr<const NetworkEstimate> direct, const Roster& roster);
+
+/// The estimate for messages that go straight from their sender to their receiver.
+const NetworkEstimate& direct_estimate(const NetworkEstimate& estimate);
+
+/// The path on which `direct.receivers.count` agents get a relayed broadcast. Unicasts are faster than it predicts.
+PathEstimate relayed_path(const PathEstimate& direct, const RelayProfile& profile);
+
+}  // namespace conclave
