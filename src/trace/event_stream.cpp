@@ -1,5 +1,7 @@
 #include "trace/event_stream.hpp"
 
+#include <algorithm>
+
 namespace conclave {
 
 void EventStream::subscribe(Observer& observer) {
@@ -14,14 +16,15 @@ void EventStream::note(EventLog& log, Event&& event) {
   log.events++;
 }
 
-void EventStream::keep_sent(const EventLog& log, AgentId self, Time time, std::uint64_t message, AgentId peer,
-                            std::uint64_t bytes, const RecordPtr& body) {
+void EventStream::keep_sent(const EventLog& log, AgentId self, Time time, std::uint64_t message,
+                            const Recipients& to, std::uint64_t bytes, const RecordPtr& body) {
   keep(log, {.time = time,
              .agent = self,
              .kind = EventKind::sent,
-             .peer = peer,
+             .peer = to.is_one() ? to.only() : kNobody,
              .message = message,
              .amount = bytes,
+             .copy = std::max(to.count(self), 1u) - 1,
              .type = body->type,
              .record = body});
 }

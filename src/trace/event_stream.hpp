@@ -60,7 +60,7 @@ class EventStream {
     const AgentId peer = to.is_one() ? to.only() : kNobody;
     extend(log, EventKind::sent, time, peer, message, content ^ to.hash());
     if (wanted_.contains(EventKind::sent)) [[unlikely]]
-      keep_sent(log, self, time, message, peer, bytes, body);
+      keep_sent(log, self, time, message, to, bytes, body);
     log.events++;
   }
   /// `injected` is asked only if somebody wants the event.
@@ -165,8 +165,9 @@ class EventStream {
                .copy = by_rules.copy,
                .type = body.type});
   }
-  void keep_sent(const EventLog& log, AgentId self, Time time, std::uint64_t message, AgentId peer, std::uint64_t bytes,
-                 const RecordPtr& body);
+  /// The event's `copy` is the number of receivers beyond the first.
+  void keep_sent(const EventLog& log, AgentId self, Time time, std::uint64_t message, const Recipients& to,
+                 std::uint64_t bytes, const RecordPtr& body);
   void note(EventLog& log, Event&& event);
   [[gnu::always_inline]] void keep(const EventLog& log, Event&& event) {
     event.number = log.events;
