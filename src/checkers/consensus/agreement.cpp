@@ -3,12 +3,15 @@
 #include <fmt/core.h>
 
 #include <map>
+#include <set>
 #include <utility>
 
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/quorum.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/recovery.hpp"
 
 namespace conclave {
 namespace {
@@ -32,15 +35,17 @@ class Agreement final : public Checker {
     std::uint64_t slot;
     Digest digest;
     EventPlace at;
+    VoteSet deciders{};
   };
 
   void judge(const Event& event) {
+    if (recovers_from_disk(event)) recovered_.insert(event.agent);
     const auto* decided = event.record->as<Decided>();
     if (!decided) return;
     const Decision decision{decided->sequence, decided->digest, event};
-    decisions_++;
-    const AgentId group = roster_.group_of(decision.at.agent).agents.first;
-    const Decision& first = first_.try_emplace({group, decision.slot}, decision).first->second;
+    const AgentRange group = roster_.group_of(decision.at.agent).agents;
+    Decision& first = first_.try_emplace({group.first, decision.slot}, decision).first->second;
+    decisions_ += first.deciders.add(group.rank(event.agent), group.count) || !recovered_.contains(event.agent);
     if (first.digest == decision.digest) return;
     violation_.note(fmt::format("slot {}: {} decided {} at {:.6f} s, but {} decided {} at {:.6f} s", decision.slot,
                                 roster_.name(decision.at.agent), decision.digest.text(), seconds(decision.at.time),
@@ -50,6 +55,7 @@ class Agreement final : public Checker {
 
   const Roster& roster_;
   std::map<std::pair<AgentId, std::uint64_t>, Decision> first_;  ///< by group and slot
+  std::set<AgentId> recovered_;                                  ///< from disk: they may repeat their decisions
   std::uint64_t decisions_ = 0;
   Violation violation_;
 };

@@ -16,6 +16,7 @@
 #include "core/component.hpp"
 #include "core/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/recovery.hpp"
 
 namespace conclave {
 namespace {
@@ -26,7 +27,7 @@ class Belief final : public Checker {
 
   void observe(const Event& event) override {
     if (!roster_.truthful(event.agent)) return;
-    if (FaultTimeline::loses_state(event)) last_executed_[index(event.agent)] = {};
+    if (FaultTimeline::loses_state(event) || recovers_from_disk(event)) last_executed_[index(event.agent)] = {};
     if (const auto* executed = event.record->as<Executed>()) {
       note_state(event, *executed);
     } else if (const auto* issued = event.record->as<RequestIssued>()) {

@@ -1,12 +1,13 @@
 // Certificates: what an honest replica takes for the vote of a quorum is one. A certificate names at least a quorum of
 // voters of the group, and every honest one of them has cast that very vote. And an honest replica casts one vote for
-// each phase, view and slot, unless it has lost its state since the first.
+// each phase, view and slot, unless it has lost its state since the first. A restart from disk is no excuse.
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <bit>
 #include <map>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -19,6 +20,7 @@
 #include "core/quorum.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/recovery.hpp"
 
 namespace conclave {
 
@@ -65,6 +67,8 @@ class Certificates final : public Checker {
       checkpoints_[event.agent] = std::max(checkpoints_[event.agent], checkpointed->sequence);
     } else if (FaultTimeline::loses_state(event)) {
       std::erase_if(ballots_, [&](const auto& ballot) { return ballot.first.second == event.agent; });
+    } else if (recovers_from_disk(event)) {
+      recovered_.insert(event.agent);
     }
   }
 
@@ -91,10 +95,10 @@ class Certificates final : public Checker {
   };
 
   void on_voted(const Event& event, const Voted& voted) {
-    votes_++;
     const AgentRange group = roster_.group_of(event.agent).agents;
     const Place place{group.first, voted.phase, voted.view, voted.sequence};
     const auto [first, fresh] = ballots_.try_emplace({place, event.agent}, voted.digest);
+    votes_ += fresh || !recovered_.contains(event.agent);
     if (first->second != voted.digest)
       return fail(
           event, place,
@@ -181,6 +185,7 @@ class Certificates final : public Checker {
   std::map<Statement, Words> cast_;                      ///< who has voted for it
   std::map<Statement, Claim> claimed_;
   std::map<AgentId, std::uint64_t> checkpoints_;  ///< the highest of each replica
+  std::set<AgentId> recovered_;                   ///< from disk: they may repeat their votes
   std::uint64_t votes_ = 0;
   std::uint64_t certificates_ = 0;
   Violation violation_;

@@ -24,6 +24,7 @@
 #include "core/fault_timeline.hpp"
 #include "core/quorum.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/recovery.hpp"
 
 namespace conclave {
 namespace {
@@ -54,6 +55,7 @@ class Forensics final : public Checker {
     } else if (event.kind == EventKind::emitted) {
       const auto* decided = event.record->as<Decided>();
       if (decided && roster_.truthful(event.agent)) group.decide(*decided, event);
+      if (recovers_from_disk(event)) group.recovered.insert(event.agent);
       if (FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
       const auto* fault = event.record->as<FaultInjected>();
       if (fault && fault->behaviour == "crash" && roster_.truthful(event.agent)) group.stopped.push_back(event.agent);
@@ -101,13 +103,15 @@ class Forensics final : public Checker {
     std::uint64_t decisions = 0;
     std::optional<Dispute> dispute{};  ///< the first one
     std::vector<AgentId> stopped{};    ///< truthful replicas that have crashed permanently
+    std::set<AgentId> recovered{};     ///< from disk: they may repeat their decisions
 
     AgentRange replicas() const { return group->agents; }
     void decide(const Decided& decided, const Event& event) {
-      decisions++;
-      if (decided.sequence <= settled) return;  // decided again after a restart without state
+      const bool may_repeat = recovered.contains(event.agent);
+      decisions += !may_repeat;
+      if (decided.sequence <= settled) return;  // decided again after a restart
       Decision& first = open.try_emplace(decided.sequence, Decision{decided.digest, event}).first->second;
-      first.deciders.add(replicas().rank(event.agent), replicas().count);
+      decisions += first.deciders.add(replicas().rank(event.agent), replicas().count) && may_repeat;
       if (first.digest != decided.digest && !dispute) dispute = Dispute{decided.sequence, first.at, event};
       while (!dispute && !open.empty() && open.begin()->first == settled + 1 && is_final(open.begin()->second)) {
         investigation->settle(++settled, open.begin()->second.digest);

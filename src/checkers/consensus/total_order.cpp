@@ -1,7 +1,8 @@
 // Total order without gaps: all honest replicas execute the same requests in the same order with the same results, and
 // none leaves a slot out. A replica may skip slots only by taking over the state of a stable checkpoint.
 //
-// The first honest replica of a group to come so far writes its log; every other one must repeat it.
+// The first honest replica of a group to come so far writes its log; every other one must repeat it. After a restart
+// from disk a replica may go back to any request that it had executed.
 
 #include <fmt/core.h>
 
@@ -15,6 +16,7 @@
 #include "core/component.hpp"
 #include "core/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/recovery.hpp"
 
 namespace conclave {
 namespace {
@@ -49,6 +51,10 @@ class TotalOrder final : public Checker {
       on_executed(event, *executed, replica);
     } else if (FaultTimeline::loses_state(event)) {
       replica = {};
+    } else if (recovers_from_disk(event)) {
+      replica.may_rewind = true;
+      replica.position_reached = std::max(replica.position_reached, replica.position);
+      replica.slot_reached = std::max(replica.slot_reached, replica.last);
     }
   }
 
@@ -65,15 +71,28 @@ class TotalOrder final : public Checker {
     }
   };
   struct Replica {
-    std::size_t position = 0;         ///< in the log, of its next execution
-    std::uint64_t last = 0;           ///< slot that it has executed
-    std::set<std::uint64_t> decided;  ///< slots beyond
+    std::size_t position = 0;          ///< in the log, of its next execution
+    std::uint64_t last = 0;            ///< slot that it has executed
+    std::set<std::uint64_t> decided;   ///< slots beyond
+    bool may_rewind = false;           ///< it has executed nothing since a restart from disk
+    std::size_t position_reached = 0;  ///< before its restarts from disk
+    std::uint64_t slot_reached = 0;
   };
+
+  /// Continues at this request if the replica had executed it, and otherwise at the beginning of its slot.
+  static void rewind(Replica& replica, const Executed& executed, const std::vector<Entry>& log) {
+    const auto end = log.begin() + static_cast<std::ptrdiff_t>(std::max(replica.position_reached, replica.position));
+    const auto slot = std::ranges::lower_bound(log.begin(), end, executed.sequence, {}, &Entry::sequence);
+    const auto same = std::find_if(slot, end, [&](const Entry& entry) { return entry.same(executed); });
+    replica.position = static_cast<std::size_t>((same == end ? slot : same) - log.begin());
+    replica.may_rewind = false;
+  }
 
   void on_executed(const Event& event, const Executed& executed, Replica& replica) {
     std::vector<Entry>& log = logs_[group_of(event)].entries;
-    executions_++;
-    for (std::uint64_t slot = replica.last + 1; slot < executed.sequence; slot++)
+    if (replica.may_rewind) rewind(replica, executed, log);
+    executions_ += replica.position >= replica.position_reached;
+    for (std::uint64_t slot = std::max(replica.last, replica.slot_reached) + 1; slot < executed.sequence; slot++)
       if (!replica.decided.contains(slot))
         return fail(event, slot, fmt::format("executed slot {} with slot {} left out", executed.sequence, slot));
     replica.last = executed.sequence;
@@ -106,7 +125,7 @@ class TotalOrder final : public Checker {
                                         [](std::uint64_t slot, const Entry& entry) { return slot < entry.sequence; });
     const auto position = static_cast<std::size_t>(after - log.begin());
     if (position <= replica.position && checkpointed.sequence <= replica.last) return;
-    if (position > replica.position) transfers_++;
+    if (position > std::max(replica.position, replica.position_reached)) transfers_++;
     replica.position = std::max(replica.position, position);
     replica.last = std::max(replica.last, checkpointed.sequence);
   }

@@ -4,19 +4,22 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
+#include <vector>
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/recovery.hpp"
 
 namespace conclave {
 namespace {
 
 class Validity final : public Checker {
  public:
-  Validity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  Validity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
 
   void observe(const Event& event) override {
     if (const auto* issued = event.record->as<RequestIssued>()) {
@@ -49,16 +52,24 @@ class Validity final : public Checker {
     std::uint64_t sequence;
     EventPlace at;
   };
+  struct Replica {
+    std::uint64_t executed = 0;  ///< its highest slot
+    std::uint64_t replays = 0;   ///< up to this slot, after a restart from disk
+  };
 
   /// Judged at the end: where messages take no time, an execution can stand before its request in the same instant.
   void note(const Event& event) {
+    Replica& replica = replicas_[index(event.agent)];
+    if (recovers_from_disk(event)) replica.replays = replica.executed;
     const auto* executed = event.record->as<Executed>();
     if (!executed) return;
-    executions_++;
+    executions_ += replica.replays == 0 || executed->sequence > replica.replays;
+    replica.executed = std::max(replica.executed, executed->sequence);
     executed_.try_emplace(executed->request_digest, First{executed->sequence, event});
   }
 
   const Roster& roster_;
+  std::vector<Replica> replicas_;
   std::set<Digest> issued_;
   std::map<Digest, First> executed_;
   std::uint64_t executions_ = 0;

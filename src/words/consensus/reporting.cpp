@@ -36,6 +36,7 @@ bool register_consensus_reporting() {
       {"certified", "has seen a quorum for {digest} ({phase}, slot {sequence}, view {view})"},
       {"decided", "decides {digest} for slot {sequence} in view {view}"},
       {"executed", "executes request {request} of {@client} at slot {sequence}"},
+      {"log_recovered", "recovers its log up to slot {sequence}"},
       {"phase_timed_out", "times out (phase {phase}, view {view})"},
       {"proposal_refused", "rejects what {@proposer} proposes for slot {sequence}: {reason}"},
       {"proposed", "proposes {digest} for slot {sequence} in view {view}"},

@@ -1,0 +1,226 @@
+// Durability: a write that was acknowledged to a client survives. It is lost in one of two ways:
+//
+//   overwritten   after its execution, an honest replica decides or executes another value in its slot
+//   forgotten     after its last execution, every honest replica of the group restarts without it
+//
+// A restart shows that a replica lacks a write if the replica has lost its state, or if its recovered log ends before
+// the write's slot. A replica that has been down since before the request lacks it too. Any other replica may still
+// have it, so neither a commit index that is not durable nor a run that ends during an outage is a violation.
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checkers/violation.hpp"
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "core/fault_timeline.hpp"
+#include "words/consensus/events.hpp"
+#include "words/consensus/recovery.hpp"
+
+namespace conclave {
+namespace {
+
+class Durability final : public Checker {
+ public:
+  Durability(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), timeline_(facts.roster) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
+
+  void observe(const Event& event) override {
+    timeline_.observe(event);
+    if (event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
+    const Observed at{event, ++observed_};
+    if (FaultTimeline::loses_state(event)) restarts_[event.agent].push_back({at, 0});
+    dispatch<Decided, Executed, Checkpointed, RequestIssued, RequestCompleted, LogRecovered>(
+        *event.record, Overload{
+                           [&](const Decided& decided) { note_value(at, decided.sequence, decided.digest); },
+                           [&](const Executed& executed) { on_executed(at, executed); },
+                           [&](const Checkpointed& checkpointed) { note_state(at, checkpointed.sequence); },
+                           [&](const RequestIssued& issued) { on_issued(event, issued); },
+                           [&](const RequestCompleted& completed) { on_completed(event, completed); },
+                           [&](const LogRecovered& log) {
+                             restarts_[event.agent].push_back({at, log.sequence});
+                           },
+                       });
+  }
+
+  Verdict conclude(const RunEnd& end) override {
+    for (auto& [group, log] : logs_) log.extend_states_downwards();
+    std::uint64_t judged = 0;
+    Violation violation;
+    for (const Acknowledgement& acknowledged : acknowledgements_) {
+      const Write& write = writes_.at(acknowledged.request);
+      const auto execution = write.executions.find(acknowledged.result);
+      if (execution == write.executions.end()) continue;  // a false result, which `belief` reports
+      judged++;
+      if (!violation) check_not_overwritten(acknowledged, execution->second, violation);
+      if (!violation) check_not_forgotten(acknowledged, execution->second, {write.issued, end.at}, violation);
+    }
+    if (violation) return violation.verdict(judged);
+    if (judged == 0) return {true, "nothing was judged: no write was acknowledged to an honest client", judged};
+    return {true, fmt::format("{} acknowledged writes, none lost", judged), judged};
+  }
+
+ private:
+  using ClientAndNumber = std::pair<AgentId, std::uint64_t>;
+  struct Observed {
+    EventPlace place;
+    std::uint64_t order = 0;  ///< in the event stream
+  };
+  /// The first execution of a request with one result.
+  struct Execution {
+    Observed at;
+    std::uint64_t slot;
+    Digest value;
+  };
+  struct Write {
+    Time issued = kStartOfRun;
+    bool read_only = false;
+    std::map<Digest, Execution> executions;  ///< by result
+  };
+  struct Acknowledgement {
+    ClientAndNumber request;
+    Digest result;
+    EventPlace at;
+  };
+  struct SlotValue {
+    Observed at;
+    Digest value;
+  };
+  struct Restart {
+    Observed at;
+    std::uint64_t highest_slot;  ///< that the replica may still hold
+  };
+  struct GroupLog {
+    std::map<std::uint64_t, std::vector<SlotValue>> values;  ///< by slot: each change of its value
+    std::map<std::uint64_t, std::uint64_t> states;           ///< by slot: the last event that shows a state after it
+
+    /// A state after a slot includes all earlier slots.
+    void extend_states_downwards() {
+      std::uint64_t latest = 0;
+      for (auto state = states.rbegin(); state != states.rend(); ++state)
+        latest = state->second = std::max(latest, state->second);
+    }
+  };
+
+  GroupLog& log_of(AgentId replica) { return logs_[roster_.group_of(replica).agents.first]; }
+
+  void note_value(const Observed& at, std::uint64_t slot, const Digest& value) {
+    std::vector<SlotValue>& values = log_of(at.place.agent).values[slot];
+    if (values.empty() || values.back().value != value) values.push_back({at, value});
+  }
+
+  void note_state(const Observed& at, std::uint64_t slot) { log_of(at.place.agent).states[slot] = at.order; }
+
+  void on_executed(const Observed& at, const Executed& executed) {
+    note_value(at, executed.sequence, executed.digest);
+    note_state(at, executed.sequence);
+    writes_[{executed.client, executed.request}].executions.try_emplace(
+        executed.result, Execution{at, executed.sequence, executed.digest});
+  }
+
+  void on_issued(const Event& event, const RequestIssued& issued) {
+    const auto [write, first] = writes_.try_emplace({event.agent, issued.request});
+    if (first) write->second.issued = event.time;
+    write->second.read_only = issued.read_only;
+  }
+
+  void on_completed(const Event& event, const RequestCompleted& completed) {
+    const ClientAndNumber request{event.agent, completed.request};
+    if (!writes_[request].read_only) acknowledgements_.push_back({request, completed.result, event});
+  }
+
+  /// A value that is replaced before the acknowledgement counts only if the write does not return to the slot.
+  void check_not_overwritten(const Acknowledgement& acknowledged, const Execution& execution, Violation& violation) {
+    const std::vector<SlotValue>& values = log_of(execution.at.place.agent).values.at(execution.slot);
+    const auto other = std::ranges::find_if(values, [&](const SlotValue& each) {
+      if (each.at.order < execution.at.order || each.value == execution.value) return false;
+      return each.at.place.time >= acknowledged.at.time || values.back().value != execution.value;
+    });
+    if (other == values.end()) return;
+    const EventPlace& at = other->at.place;
+    fail(acknowledged, execution, {at},
+         fmt::format("{} decided {} for that slot at {:.6f} s", roster_.name(at.agent), other->value.text(),
+                     seconds(at.time)),
+         violation);
+  }
+
+  /// `since_request` lasts until the end of the run.
+  void check_not_forgotten(const Acknowledgement& acknowledged, const Execution& execution, TimeWindow since_request,
+                           Violation& violation) {
+    if (restarts_.empty()) return;
+    const AgentId executor = execution.at.place.agent;
+    const std::uint64_t last_seen = log_of(executor).states.at(execution.slot);
+    std::vector<EventPlace> evidence;
+    for (const AgentId replica : roster_.group_of(executor).agents) {
+      if (!roster_.truthful(replica)) continue;
+      if (const auto restart = restart_without(replica, execution.slot, last_seen)) {
+        evidence.push_back(*restart);
+      } else if (!down_throughout(replica, since_request)) {
+        return;
+      }
+    }
+    if (evidence.empty()) return;
+    std::ranges::stable_sort(evidence, {}, &EventPlace::time);
+    const EventPlace last = evidence.back();
+    fail(acknowledged, execution, evidence,
+         fmt::format("no replica has had it since {} restarted without it at {:.6f} s", roster_.name(last.agent),
+                     seconds(last.time)),
+         violation);
+  }
+
+  /// The replica's first restart after an event that shows that it does not hold the slot.
+  std::optional<EventPlace> restart_without(AgentId replica, std::uint64_t slot, std::uint64_t after) const {
+    const auto restarts = restarts_.find(replica);
+    if (restarts == restarts_.end()) return std::nullopt;
+    for (const Restart& restart : restarts->second)
+      if (restart.at.order > after && restart.highest_slot < slot) return restart.at.place;
+    return std::nullopt;
+  }
+
+  bool down_throughout(AgentId replica, TimeWindow window) const {
+    return std::ranges::any_of(timeline_.downtimes(replica), [&](const Downtime& downtime) {
+      return downtime.cause != Downtime::Cause::pause && downtime.window.from < window.from &&
+             downtime.window.until > window.until;
+    });
+  }
+
+  /// Requires some evidence; its last event is the one that `loss` describes.
+  void fail(const Acknowledgement& acknowledged, const Execution& execution, const std::vector<EventPlace>& evidence,
+            const std::string& loss, Violation& violation) const {
+    const auto [client, number] = acknowledged.request;
+    Subject subject{{evidence.back().agent, client},
+                    {{"request", number}, {"slot", execution.slot}},
+                    {execution.at.place, acknowledged.at}};
+    subject.events.insert(subject.events.end(), evidence.begin(), evidence.end());
+    violation.note(fmt::format("request {} of {} was executed at slot {} and acknowledged at {:.6f} s, but {}", number,
+                               roster_.name(client), execution.slot, seconds(acknowledged.at.time), loss),
+                   std::move(subject));
+  }
+
+  const Roster& roster_;
+  FaultTimeline timeline_;
+  std::uint64_t observed_ = 0;
+  std::map<ClientAndNumber, Write> writes_;
+  std::vector<Acknowledgement> acknowledgements_;
+  std::map<AgentId, GroupLog> logs_;  ///< by the first replica of the group
+  std::map<AgentId, std::vector<Restart>> restarts_;
+};
+
+const bool registered = CheckerCatalog::add<Durability>(
+    {.name = "durability",
+     .family = "consensus",
+     .summary = "a write that was acknowledged to a client survives",
+     .about = "Fails if an honest replica puts another value into the slot of an acknowledged write, or if all honest "
+              "replicas of the group restart without that write. A replica that is still down or has not restarted "
+              "may hold the write, so a run can end during an outage. A commit index need not be durable.",
+     .example = "checks: [durability]"});
+
+}  // namespace
+}  // namespace conclave
