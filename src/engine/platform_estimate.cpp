@@ -116,6 +116,7 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
       share.total_down_ns += static_cast<double>(access.down_latency.count());
     }
   }
+  if (made.costs.download == made.costs.bandwidth) made.costs.download = {0};
   const std::size_t stride = routes_.on_demand() ? zones.size() / kSampledHostsMax + 1 : 1;
   std::size_t position = 0;
   for (const auto& [zone, share] : zones) {
@@ -140,6 +141,9 @@ void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, 
   // Flows share their host's link; messages have one link per agent.
   const std::uint32_t users = scenario_.network.model == NetworkModel::flow ? agents_on_[host] : 1;
   costs.bandwidth = least_known(costs.bandwidth, share_of(access_rate(host), users));
+  // In a platform file, the slower direction of a link counts for both.
+  if (!std::holds_alternative<PlatformFile>(scenario_.platform))
+    costs.download = least_known(costs.download, share_of(routes_.access[host].down, users));
 }
 
 SerialisationRate PlatformEstimate::access_rate(std::uint32_t host) const {

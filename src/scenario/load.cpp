@@ -44,6 +44,10 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
   scenario.stop_at = section.stop_at;
   if (section.python) section.python->assign(scenario.python.begin(), scenario.python.end());
   scenario.resolved = ScenarioSection::params().write(&section);
+  // A scenario without `sizes` must keep its resolved text, whose hash is stored with results.
+  if (Value* regions = scenario.resolved.find("platform")->find("regions"))
+    std::erase_if(regions->entries,
+                  [](const Value::Entry& entry) { return entry.key == "sizes" && entry.value.items.empty(); });
 }
 
 Scenario read_scenario(const Value& document, const std::filesystem::path& file, bool swarm, OtherFiles& files,

@@ -1,6 +1,6 @@
 // `platform`: exactly one kind, of a bearable size. What a platform file holds is for the engine to judge.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -101,8 +101,29 @@ bool fully_read(const RegionsPlatform& regions, const Value& names, const Value&
   return true;
 }
 
+void check_region_sizes(const RegionsPlatform& regions, const Value& sizes, Diagnostics& diagnostics) {
+  if (regions.sizes.size() != sizes.items.size() || regions.names.empty()) return;  // already reported
+  if (regions.sizes.size() != regions.names.size())
+    return diagnostics.error(sizes.at, fmt::format("{} sizes for {} regions", sizes.items.size(), regions.names.size()),
+                             fmt::format("expected one for each of: {}", fmt::join(regions.names, ", ")));
+  std::uint64_t total = 0;
+  for (std::size_t i = 0; i < regions.sizes.size(); i++) {
+    total += regions.sizes[i];
+    if (regions.sizes[i] == 0)
+      diagnostics.error(sizes.items[i].at, fmt::format("the region `{}` has no hosts", regions.names[i]),
+                        "expected 1 or more");
+  }
+  if (total > kHostsMax)
+    diagnostics.error(sizes.at, fmt::format("{} hosts are too many", total),
+                      fmt::format("expected at most {} in all", kHostsMax));
+}
+
 void check_regions(const RegionsPlatform& regions, const Value& written, Diagnostics& diagnostics) {
-  check_host_total(regions.names.size(), regions.hosts, written.at, diagnostics);
+  if (regions.sizes.empty()) {
+    check_host_total(regions.names.size(), regions.hosts, written.at, diagnostics);
+  } else {
+    check_region_sizes(regions, *written.find("sizes"), diagnostics);
+  }
   const Value* names = written.find("names");
   const Value* rows = written.find("round_trips");
   if (const Value* file = written.find("file")) {

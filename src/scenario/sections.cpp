@@ -24,6 +24,9 @@ constexpr Limits<ComputeSpeed> kSomeSpeed{.least = ComputeSpeed{1}};
 constexpr Limits<std::uint32_t> kSomeCores{.least = 1, .most = kCoresMax};
 constexpr Limits<std::uint32_t> kSomeHosts{.least = 1, .most = kHostsMax};
 
+constexpr std::string_view kUploadMeaning = "bandwidth of each access link from its host; replaces `bandwidth`";
+constexpr std::string_view kDownloadMeaning = "bandwidth of each access link towards its host; replaces `bandwidth`";
+
 /// One name, or a list of names.
 bool is_names(const Value& value) {
   return value.is_scalar() || (value.is_list() && std::all_of(value.items.begin(), value.items.end(),
@@ -54,6 +57,8 @@ const ParamTable& StarPlatform::params() {
           .add("spread", &StarPlatform::spread,
                "latency added per host: the link of host-i has `latency` + i × `spread`")
           .add("bandwidth", &StarPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
+          .add("upload", &StarPlatform::upload, kUploadMeaning, {.least = Bandwidth{1}})
+          .add("download", &StarPlatform::download, kDownloadMeaning, {.least = Bandwidth{1}})
           .add("speed", &StarPlatform::speed, "speed of one core", kSomeSpeed)
           .add("cores", &StarPlatform::cores, "cores per host", kSomeCores);
   return table;
@@ -69,7 +74,10 @@ const ParamTable& RegionsPlatform::params() {
           .add("round_trips", &RegionsPlatform::round_trips,
                "symmetric matrix of round-trip times; the diagonal is the time within a region")
           .add("hosts", &RegionsPlatform::hosts, "hosts per region", kSomeHosts)
+          .add("sizes", &RegionsPlatform::sizes, "hosts of each region, in the order of the names; replaces `hosts`")
           .add("bandwidth", &RegionsPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
+          .add("upload", &RegionsPlatform::upload, kUploadMeaning, {.least = Bandwidth{1}})
+          .add("download", &RegionsPlatform::download, kDownloadMeaning, {.least = Bandwidth{1}})
           .add("core_bandwidth", &RegionsPlatform::core_bandwidth, "bandwidth of the link between two regions",
                kSomeBandwidth)
           .add("speed", &RegionsPlatform::speed, "speed of one core", kSomeSpeed)
@@ -84,6 +92,8 @@ const ParamTable& ClusterPlatform::params() {
           .require("hosts", &ClusterPlatform::hosts, "hosts per rack", kSomeHosts)
           .add("latency", &ClusterPlatform::latency, "latency of each access link")
           .add("bandwidth", &ClusterPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
+          .add("upload", &ClusterPlatform::upload, kUploadMeaning, {.least = Bandwidth{1}})
+          .add("download", &ClusterPlatform::download, kDownloadMeaning, {.least = Bandwidth{1}})
           .add("uplink_latency", &ClusterPlatform::uplink_latency,
                "latency of the link between a rack and the core switch")
           .add("uplink_bandwidth", &ClusterPlatform::uplink_bandwidth,

@@ -23,11 +23,14 @@ double bytes_per_second(Bandwidth bandwidth) {
 }
 
 /// A host on a link of its own to the centre of its star.
-void add_host(sg::NetZone* star, const std::string& name, ComputeSpeed speed, std::uint32_t cores, Bandwidth bandwidth,
-              Duration latency) {
-  sg::Host* host = zones::add_host(star, name, static_cast<double>(speed.flops));
-  host->set_core_count(static_cast<int>(cores))->seal();
-  sg::SplitDuplexLink* link = zones::add_split_link(star, name + ".link", bytes_per_second(bandwidth));
+template <class Generated>
+void add_host(sg::NetZone* star, const std::string& name, const Generated& platform, Duration latency) {
+  sg::Host* host = zones::add_host(star, name, static_cast<double>(platform.speed.flops));
+  host->set_core_count(static_cast<int>(platform.cores))->seal();
+  const double upload = bytes_per_second(platform.upload.value_or(platform.bandwidth));
+  const double download = bytes_per_second(platform.download.value_or(platform.bandwidth));
+  sg::SplitDuplexLink* link = zones::add_split_link(star, name + ".link", upload);
+  if (download != upload) link->get_link_down()->set_bandwidth(download);
   link->set_latency(seconds(latency))->seal();
   zones::add_route<sg::Host>(star, host, nullptr, {{link, sg::LinkInRoute::Direction::UP}});
 }
@@ -35,7 +38,7 @@ void add_host(sg::NetZone* star, const std::string& name, ComputeSpeed speed, st
 void build(sg::NetZone* outside, const StarPlatform& star) {
   sg::NetZone* zone = zones::add_star(outside, "star");
   for (std::uint32_t i = 0; i < star.hosts; i++) {
-    add_host(zone, fmt::format("host-{}", i), star.speed, star.cores, star.bandwidth, star.latency + star.spread * i);
+    add_host(zone, fmt::format("host-{}", i), star, star.latency + star.spread * i);
   }
   zone->seal();
 }
@@ -47,10 +50,9 @@ void build(sg::NetZone* outside, const RegionsPlatform& regions, RegionLinks bet
     sg::NetZone* zone = zones::add_star(world, regions.names[r]);
     // Two hosts of a region are two access links apart: a quarter of the round trip each.
     const Duration access = regions.round_trips[r][r] / 4;
-    for (std::uint32_t i = 0; i < regions.hosts; i++) {
-      add_host(zone, fmt::format("{}-{}", regions.names[r], i), regions.speed, regions.cores, regions.bandwidth,
-               access);
-    }
+    const std::uint32_t hosts = regions.sizes.empty() ? regions.hosts : regions.sizes[r];
+    for (std::uint32_t i = 0; i < hosts; i++)
+      add_host(zone, fmt::format("{}-{}", regions.names[r], i), regions, access);
     zones::add_gateway(zone);
     zone->seal();
     parts.push_back(zone);
@@ -81,8 +83,7 @@ void build(sg::NetZone* outside, const ClusterPlatform& cluster) {
     const std::string name = fmt::format("rack-{}", r);
     sg::NetZone* rack = zones::add_star(core, name);
     for (std::uint32_t i = 0; i < cluster.hosts; i++) {
-      add_host(rack, fmt::format("{}-host-{}", name, i), cluster.speed, cluster.cores, cluster.bandwidth,
-               cluster.latency);
+      add_host(rack, fmt::format("{}-host-{}", name, i), cluster, cluster.latency);
     }
     zones::add_gateway(rack);
     rack->seal();

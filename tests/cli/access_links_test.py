@@ -1,0 +1,100 @@
+"""Generated platforms with different upload and download bandwidth, and regions of unequal size."""
+
+import json
+import re
+import unittest
+
+from support import USAGE, CliTest
+
+MS = 1_000_000
+# Two hosts are 10 ms apart on each platform. 1 MB takes 1 s at 8 Mbit/s.
+PLATFORMS = {
+    "star": "star: {{ hosts: 24, latency: 5ms, {} }}",
+    "regions": "regions: {{ names: [a, b], round_trips: [[20ms, 20ms], [20ms, 20ms]], sizes: [2, 22], {} }}",
+    "cluster": "cluster: {{ racks: 1, hosts: 24, latency: 5ms, {} }}",
+}
+UPLOADS = """\
+seed: 1
+platform: {{ {platform} }}
+network: {{ header: 0B }}
+agents:
+  - {{ group: producer, count: {producers}, stack: [traffic], traffic: {{ to: consumer }},
+      workload: {{ requests: 1, payload: 1MB }} }}
+  - {{ group: consumer, count: 1, stack: [traffic], traffic: {{ to: producer }} }}
+stop_at: 60s
+checks: [conservation]
+"""
+
+
+class AccessLinks(CliTest):
+    def assert_last_arrival(self, links, producers, transmissions_s):
+        """`transmissions_s` is the time per megabyte. The message's own fields add a few bytes to its payload."""
+        for name, platform in PLATFORMS.items():
+            self.write("s.yaml", UPLOADS.format(platform=platform.format(links), producers=producers))
+            fingerprints = {}
+            for setting in ("executor=exact", "executor=windowed", "network.model=flow"):
+                with self.subTest(platform=name, setting=setting):
+                    result = self.run_json("s.yaml", "--set", setting, "--no-trace")
+                    self.assertEqual(producers, result["metrics"]["messages_delivered"])
+                    megabytes = result["metrics"]["bytes_sent"] / producers / 1e6
+                    self.assertAlmostEqual(0.010 + transmissions_s * megabytes, result["sim_time_s"], places=7)
+                    fingerprints[setting] = result["fingerprint"]
+            self.assertEqual(fingerprints["executor=exact"], fingerprints["executor=windowed"])
+
+    def test_one_message_travels_at_the_slower_of_upload_and_download(self):
+        self.assert_last_arrival("upload: 8Mbps, download: 32Mbps", 1, 1)
+        self.assert_last_arrival("upload: 32Mbps, download: 4Mbps", 1, 2)
+
+    def test_a_fast_download_receives_from_several_slow_uploads_at_once(self):
+        self.assert_last_arrival("upload: 8Mbps, download: 32Mbps", 4, 1)
+
+    def test_more_senders_share_the_download(self):
+        self.assert_last_arrival("upload: 8Mbps, download: 32Mbps", 12, 3)
+
+    def test_bandwidth_applies_to_the_direction_that_is_not_given(self):
+        self.assert_last_arrival("bandwidth: 16Mbps, upload: 8Mbps", 4, 2)
+        self.assert_last_arrival("bandwidth: 8Mbps, download: 1Gbps", 4, 1)
+
+    def test_derived_timers_follow_both_directions(self):
+        def timers(links):
+            self.write("s.yaml", f"seed: 1\nplatform: {{ star: {{ hosts: 17, {links} }} }}\nagents:\n"
+                                 "  - { group: replica, count: 16, stack: [pbft] }\n"
+                                 "  - { group: client, count: 1, stack: [consensus_client],\n"
+                                 "      workload: { requests: 1, payload: 100kB } }\nstop_at: 1ms\n")
+            self.run_json("s.yaml", "--out", "run", "--no-trace")
+            recorded = (self.folder / "run/scenario.yaml").read_text()
+            units = {"ns": 1, "us": 1e3, "ms": 1e6, "s": 1e9, "min": 60e9}
+            return sum(int(number) * units[unit] for number, unit in re.findall(r": (\d+)(ns|us|ms|s|min)\b", recorded))
+
+        fast, slow = timers("bandwidth: 100Mbps"), timers("bandwidth: 1Mbps")
+        self.assertLess(fast, timers("upload: 1Mbps, download: 100Mbps"))
+        self.assertLess(timers("upload: 1Mbps, download: 100Mbps"), slow)
+        self.assertLess(fast, timers("upload: 100Mbps, download: 1Mbps"))
+
+
+class RegionSizes(CliTest):
+    def scenario(self, sizes, more=""):
+        platform = f"regions: {{ names: [a, b], round_trips: [[2ms, 80ms], [80ms, 2ms]]{sizes} }}"
+        return self.write("s.yaml", UPLOADS.format(platform=platform, producers=5).replace("1MB", "1B") + more)
+
+    def test_each_region_has_its_own_number_of_hosts(self):
+        first = self.run_json(self.scenario(", sizes: [2, 4]"), "--out", "run")
+        events = [json.loads(line) for line in (self.folder / "run/trace.jsonl").read_text().splitlines()]
+        self.assertEqual(6, events[0]["hosts"])
+        # The consumer is in `b` with three of the producers.
+        self.assertEqual([1, 1, 1, 40, 40], [event["t"] // MS for event in events if event.get("event") == "delivered"])
+        self.assertEqual(first["fingerprint"], self.run_json("run/scenario.yaml")["fingerprint"])
+
+    def test_the_resolved_scenario_has_no_sizes_unless_they_are_given(self):
+        self.run_json(self.scenario(", hosts: 3"), "--out", "run")
+        self.assertNotIn("sizes", (self.folder / "run/scenario.yaml").read_text())
+
+    def test_errors(self):
+        for sizes, message in (("[2]", "1 sizes for 2 regions"), ("[2, 0]", "the region `b` has no hosts"),
+                               ("[999999, 2]", "1000001 hosts are too many")):
+            result = self.expect(USAGE, self.conclave("validate", self.scenario(f", sizes: {sizes}")))
+            self.assertRegex(result.stderr, rf"s\.yaml:2:\d+: error: {message}")
+
+
+if __name__ == "__main__":
+    unittest.main()
