@@ -7,6 +7,7 @@
 #include <sstream>
 #include <stdexcept>
 
+#include "scenario/import/edge_list.hpp"
 #include "scenario/import/round_trip_table.hpp"
 #include "scenario/import/table_options.hpp"
 #include "scenario/import/workflow.hpp"
@@ -95,6 +96,20 @@ std::string meaning_as_records(std::string_view text) {
   return diagnostics.empty() ? params_detail::inline_text(rows) : "";
 }
 
+std::string meaning_as_edges(std::string_view text) {
+  Roster roster;
+  const AgentRange peers = roster.add("peer", 8, "");
+  roster.add("client", 2, "");
+  const std::vector<AgentRange> members{peers, roster.add("relay", 2, "")};
+  const EdgeList list = read_edge_list(text, roster, members);
+  std::string meaning = "edges";
+  for (const OverlayEdge edge : list.edges) {
+    require_import(edge.from < 10 && edge.to < 10 && edge.from != edge.to, "an edge joins two distinct members");
+    meaning += fmt::format(" {}-{}", edge.from, edge.to);
+  }
+  return meaning;
+}
+
 bool accepted_as_table(std::string_view text, std::string (*meaning)(std::string_view)) {
   const auto read = [&](std::string_view variant) {
     try {
@@ -140,7 +155,7 @@ ImportResult check_imports(std::string_view text) {
   ImportResult result;
   try {
     result.accepted += accepted_as_workflow(text);
-    for (const auto meaning : {meaning_as_round_trips, meaning_as_costs, meaning_as_records})
+    for (const auto meaning : {meaning_as_round_trips, meaning_as_costs, meaning_as_records, meaning_as_edges})
       result.accepted += accepted_as_table(text, meaning);
   } catch (const ImportViolation& violation) {
     result.violation = fmt::format("violated: {}", violation.what());
