@@ -6,7 +6,7 @@
 namespace conclave {
 
 inline bool only_crashes(const FaultInjected& fault) {
-  return fault.behaviour == "crash" || fault.behaviour == "crash_recover";
+  return fault.behaviour == "crash" || fault.behaviour == "crash_recover" || fault.behaviour == "churn";
 }
 
 }  // namespace conclave

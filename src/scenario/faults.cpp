@@ -219,8 +219,8 @@ bool stays_honest(const BehaviourCatalog::Chosen& behaviour, const Group& group)
   if (is_clock_fault(behaviour.name)) return true;
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
   const Value* state = behaviour.options.find("state");
-  return behaviour.name == "crash_recover" && state && state->text == "kept" && protocol &&
-         protocol->family == "consensus";
+  const bool restarts = behaviour.name == "crash_recover" || behaviour.name == "churn";
+  return restarts && state && state->text == "kept" && protocol && protocol->family == "consensus";
 }
 
 void read_faults(Draft& draft) {
