@@ -66,7 +66,9 @@ class TwoInstances : public Behaviour {
   }
   void give_second(const View& view, const Input& input, Outbox& out) {
     stepping_ = Instance::second;
-    forward(*second_, view, input, out);
+    View without_disk = view;  // a disk outside this layer belongs to the first instance
+    without_disk.disk = nullptr;
+    forward(*second_, without_disk, input, out);
   }
 
   void speak(const View& view, const Effect& wanted, const Send& send, Outbox& out) {

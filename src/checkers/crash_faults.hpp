@@ -6,7 +6,8 @@
 namespace conclave {
 
 inline bool only_crashes(const FaultInjected& fault) {
-  return fault.behaviour == "crash" || fault.behaviour == "crash_recover" || fault.behaviour == "churn";
+  return fault.behaviour == "crash" || fault.behaviour == "crash_recover" || fault.behaviour == "churn" ||
+         fault.behaviour == "process_kill" || fault.behaviour == "power_failure" || fault.behaviour == "disk_stall";
 }
 
 }  // namespace conclave

@@ -6,7 +6,9 @@ namespace conclave {
 
 void Companion::ask(const View& view, const Input& input, Outbox& out) {
   Outbox wanted;
-  companion_->step(view, input, wanted);
+  View without_disk = view;  // the disk belongs to the protocol inside
+  without_disk.disk = nullptr;
+  companion_->step(without_disk, input, wanted);
   out.spend(wanted.spent());
   std::vector<RecordPtr> said;
   for (Effect effect : wanted.effects()) {

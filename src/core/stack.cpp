@@ -4,6 +4,8 @@
 #include <stdexcept>
 #include <string_view>
 
+#include "core/disk_layer.hpp"
+
 namespace conclave {
 
 namespace {
@@ -40,11 +42,17 @@ std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vecto
 }  // namespace
 
 StackPlan with_behaviours(const StackPlan& honest, const std::vector<std::string>& stack,
-                          const std::vector<const BehaviourCatalog::Chosen*>& behaviours) {
+                          const std::vector<const BehaviourCatalog::Chosen*>& behaviours, const MakeLayer& disk) {
   StackPlan plan{.protocol = honest.protocol, .layers = {}};
   for (std::size_t inside = 0; inside <= honest.layers.size(); inside++) {
+    if (disk && inside == honest.layers.size()) {
+      plan.layers.push_back(disk);
+      for (const BehaviourCatalog::Chosen* behaviour : behaviours)
+        if (is_disk_fault(behaviour->name)) plan.layers.push_back(behaviour->make);
+    }
     for (const BehaviourCatalog::Chosen* behaviour : behaviours)
-      if (place_of(*behaviour, stack) == inside) plan.layers.push_back(behaviour->make);
+      if (!is_disk_fault(behaviour->name) && place_of(*behaviour, stack) == inside)
+        plan.layers.push_back(behaviour->make);
     if (inside < honest.layers.size()) plan.layers.push_back(honest.layers[inside]);
   }
   return plan;

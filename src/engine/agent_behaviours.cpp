@@ -16,13 +16,20 @@ AgentBehaviours::AgentBehaviours(Simulation& simulation)
     const BehaviourCatalog::Chosen* behaviour = fault.leader_only ? &gated(fault, simulation) : &fault.behaviour;
     for (const AgentId id : fault.agents) by_agent_[index(id)].push_back(behaviour);
   }
+  const HostRebooted rebooted = [&simulation](AgentId id, Time since, Time now) {
+    return ends_during(simulation.outages.of_host(simulation.agents[index(id)].host), since, now);
+  };
+  for (const GroupSection& group : simulation.scenario.groups)
+    disks_.push_back(group.disk ? disk_layer(group.disk, rebooted) : MakeLayer());
 }
 
 std::shared_ptr<const StackPlan> AgentBehaviours::plan(AgentId id, std::size_t position, const GroupSection& group,
                                                        const std::shared_ptr<const StackPlan>& honest) const {
   const auto& own = by_agent_[index(id)];
-  if (own.empty()) return honest;
-  if (choices_[position].empty()) return std::make_shared<const StackPlan>(with_behaviours(*honest, group.stack, own));
+  const MakeLayer& disk = disks_[position];
+  if (own.empty() && !disk) return honest;
+  if (choices_[position].empty())
+    return std::make_shared<const StackPlan>(with_behaviours(*honest, group.stack, own, disk));
   // Any element of the stack may be the one with a leader, and layers further out hide its messages.
   StackPlan observed{.protocol = honest->protocol, .layers = {}};
   for (std::size_t inside = 0; inside <= honest->layers.size(); inside++) {
@@ -32,9 +39,9 @@ std::shared_ptr<const StackPlan> AgentBehaviours::plan(AgentId id, std::size_t p
   }
   std::vector<std::string> names;  // an observer goes by the name of the element that it observes
   for (const std::string& name : group.stack) names.insert(names.end(), choices_[position].size() + 1, name);
-  if (observed.layers.size() + own.size() > kLayersMax)
+  if (observed.layers.size() + own.size() + (disk ? 1 : 0) > kLayersMax)
     throw PlatformError("faults: too many faults are about the leader of `" + group.name + "` at a given time");
-  return std::make_shared<const StackPlan>(with_behaviours(observed, names, own));
+  return std::make_shared<const StackPlan>(with_behaviours(observed, names, own, disk));
 }
 
 const BehaviourCatalog::Chosen& AgentBehaviours::gated(const BehaviourFault& fault, Simulation& simulation) {

@@ -1,10 +1,11 @@
-// Adds the behaviours in a scenario's `faults` to the stacks of its agents.
+// Adds disks, and the behaviours in a scenario's `faults`, to the stacks of its agents.
 #pragma once
 
 #include <deque>
 #include <memory>
 #include <vector>
 
+#include "core/disk_layer.hpp"
 #include "core/stack.hpp"
 #include "engine/simulation.hpp"
 
@@ -16,7 +17,7 @@ class AgentBehaviours {
   /// simulation's routes and options.
   explicit AgentBehaviours(Simulation& simulation);
 
-  /// The plan of an agent of the group at this position. Agents without behaviours share the honest plan.
+  /// The plan of an agent of the group at this position. Agents without a disk or behaviours share the honest plan.
   std::shared_ptr<const StackPlan> plan(AgentId id, std::size_t position, const GroupSection& group,
                                         const std::shared_ptr<const StackPlan>& honest) const;
 
@@ -25,6 +26,7 @@ class AgentBehaviours {
 
   std::vector<std::vector<const BehaviourCatalog::Chosen*>> by_agent_;
   std::vector<std::vector<LeaderChoice*>> choices_;  ///< by position of the group
+  std::vector<MakeLayer> disks_;                     ///< likewise; empty without a disk
   std::deque<BehaviourCatalog::Chosen> gated_;
 };
 

@@ -4,6 +4,7 @@
 #include <cassert>
 #include <cmath>
 
+#include "core/disk_section.hpp"
 #include "engine/processors.hpp"
 
 namespace conclave {
@@ -32,6 +33,14 @@ Bandwidth share_of(SerialisationRate rate, std::uint32_t users) {
 template <class Amount>
 Amount least_known(Amount a, Amount b) {
   return a == Amount{} || (b != Amount{} && b < a) ? b : a;
+}
+
+/// A replica stores the payloads of other groups.
+std::uint64_t largest_payload(const Scenario& scenario) {
+  std::uint64_t bytes = 0;
+  for (const GroupSection& group : scenario.groups)
+    if (group.workload) bytes = std::max(bytes, group.workload->payload.bytes);
+  return bytes;
 }
 
 }  // namespace
@@ -102,6 +111,7 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
       made.costs.every = made.costs.requests == 0 ? every : std::min(made.costs.every, every);
       made.costs.requests += group.workload->requests * group.count;
     }
+    if (group.disk) made.costs.sync = std::max(made.costs.sync, group.disk->slow_sync_time(largest_payload(scenario_)));
     for (const AgentId id : scenario_.roster.groups()[position].agents) {
       const std::uint32_t host = placed_[index(id)];
       add_costs(group, host, made.costs);

@@ -7,6 +7,7 @@
 
 #include "core/group_rules.hpp"
 #include "scenario/delivery_stacks.hpp"
+#include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/job_file.hpp"
 #include "scenario/program_group.hpp"
@@ -174,6 +175,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
       with_tasks_of_file(in_full(written, draft.files.folder(written.at), draft.diagnostics), draft), draft.document);
   GroupSection group = read_keys(entry, draft.diagnostics);
   read_stack(entry, group, draft);
+  check_disk(group, entry, draft.diagnostics);
   for (const std::string& host : group.hosts)
     if (host.empty()) draft.diagnostics.error(place_of(entry, "hosts"), "the name of a host is empty");
   if (!enrol(entry, group, draft)) return false;

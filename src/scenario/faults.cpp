@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "core/clock_options.hpp"
+#include "core/disk_layer.hpp"
 #include "core/leader_order.hpp"
+#include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/honest_faults.hpp"
 #include "scenario/leaders.hpp"
@@ -106,7 +108,8 @@ bool check_window(const TimeWindow& window, const Value& entry, Draft& draft) {
 /// Layers and behaviours of an agent share the numbers that keep their timers apart.
 bool check_height(const std::vector<AgentRange>& chosen, const Claims& claims, Location at, Draft& draft) {
   std::size_t layers = 0;
-  for (const GroupSection& group : draft.scenario.groups) layers = std::max(layers, group.layers.size());
+  for (const GroupSection& group : draft.scenario.groups)
+    layers = std::max(layers, group.layers.size() + (group.disk ? 1 : 0));
   std::size_t behaviours = 0;
   for (const Claim& claim : claims) behaviours += in_both(claim.agents, chosen).has_value();
   if (layers + behaviours <= kLayersMax) return true;
@@ -129,6 +132,14 @@ std::vector<AgentId> first_of_each_group(const std::vector<AgentRange>& chosen, 
     }
   }
   return firsts;
+}
+
+void require_disks(const Value& behaviour, const std::vector<AgentRange>& chosen, Draft& draft) {
+  const Roster& roster = draft.scenario.roster;
+  for (const AgentId id : first_of_each_group(chosen, roster))
+    for (const GroupSection& group : draft.scenario.groups)
+      if (group.name == roster.group_of(id).name)
+        check_disk_fault(behaviour.text, group, behaviour.at, draft.diagnostics);
 }
 
 /// True for a fault about proposals where nobody knows before the run who will make them: it is for whoever is elected.
@@ -175,6 +186,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
   };
   BehaviourFault fault;
   fault.behaviour = configure<BehaviourCatalog>(draft, section.behaviour, &options, entry.at, check);
+  if (is_disk_fault(section.behaviour)) require_disks(*named, chosen, draft);
   if (draft.diagnostics.count() > errors_before || !check_window(fault.behaviour.window, entry, draft)) return;
   const Location at = place_of(entry, "agents");
   const std::optional<Moment> moment = moment_of(fault.behaviour);
@@ -184,7 +196,8 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
     return draft.diagnostics.error(at, "no agent is known to lead before the run begins",
                                    "give a later time, or name the agent by its number");
   // The leader is not known yet, so its fault conflicts with no other one. It only counts as a layer.
-  const bool combines = leaders || is_clock_fault(section.behaviour);  // rates multiply and steps add up
+  // Clock faults combine, because rates multiply and steps add up. The disk layer counts overlapping faults.
+  const bool combines = leaders || is_clock_fault(section.behaviour) || is_disk_fault(section.behaviour);
   if (combines) claims.push_back({{}, {}, {}, false, chosen, at});
   if (!combines && !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at}, claims, draft))
     return;
@@ -220,7 +233,8 @@ bool stays_honest(const BehaviourCatalog::Chosen& behaviour, const Group& group)
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
   const Value* state = behaviour.options.find("state");
   const bool restarts = behaviour.name == "crash_recover" || behaviour.name == "churn";
-  return restarts && state && state->text == "kept" && protocol && protocol->family == "consensus";
+  const bool keeps_state = (restarts && state && state->text == "kept") || is_disk_fault(behaviour.name);
+  return keeps_state && protocol && protocol->family == "consensus";
 }
 
 void read_faults(Draft& draft) {

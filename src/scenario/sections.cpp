@@ -5,6 +5,7 @@
 
 #include "core/clock_options.hpp"
 #include "scenario/choices.hpp"
+#include "scenario/disk_settings.hpp"
 #include "scenario/overlay_section.hpp"
 
 namespace conclave {
@@ -158,6 +159,7 @@ const ParamTable& GroupSection::params() {
               "layers, outermost first, followed by one protocol; set the options of each under a key with its name")
           .add("overlay", &GroupSection::overlay, "graph of connections among the agents; give exactly one kind")
           .add("clock", &GroupSection::clock, "drift and offset of the agents' clocks; they are perfect if not given")
+          .add("disk", &GroupSection::disk, "a disk for each agent, on which its protocol stores its state")
           .add("handling", &GroupSection::handling, "simulated processing time per input")
           .add("hosts", &GroupSection::hosts,
                "hosts on which the agents are placed round-robin; `*` is a wildcard; all hosts if empty")

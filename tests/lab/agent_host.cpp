@@ -1,8 +1,21 @@
 #include "lab/agent_host.hpp"
 
+#include "core/disk_layer.hpp"
+#include "core/disk_section.hpp"
 #include "core/stack.hpp"
 
 namespace conclave::lab {
+
+namespace {
+
+MakeLayer disk_of(const Component& disk, const std::shared_ptr<bool>& rebooting) {
+  Diagnostics diagnostics;
+  auto section = std::make_shared<const DiskSection>(DiskSection::read(disk.options, diagnostics));
+  if (!diagnostics.empty()) throw LabError(diagnostics.text(disk.name, {}));
+  return disk_layer(std::move(section), [rebooting](AgentId, Time, Time) { return *rebooting; });
+}
+
+}  // namespace
 
 AgentHost::AgentHost(const Roster& roster, const KeyRing& keys, std::uint64_t seed, AgentId id,
                      std::vector<Component> components)
@@ -16,19 +29,31 @@ AgentHost::AgentHost(const Roster& roster, const KeyRing& keys, std::uint64_t se
 void AgentHost::build(std::size_t instances) {
   const Deployment deployment{roster_, roster_.group_of(id_), id_, seed_};
   StackPlan honest{.protocol = choose<ProtocolCatalog>(stack.back(), deployment).make, .layers = {}};
+  MakeLayer disk;
   for (auto layer = std::next(stack.rbegin()); layer != stack.rend(); ++layer) {
+    if (layer->name == "disk") {
+      disk = disk_of(*layer, rebooting_);
+      if (&*layer != &stack.front()) honest.layers.push_back(disk);
+      continue;
+    }
+    if (is_disk_fault(layer->name) && !disk) throw LabError("`" + layer->name + "` needs a `disk` inside it");
     const bool is_behaviour = !LayerCatalog::has(layer->name) && BehaviourCatalog::has(layer->name);
     honest.layers.push_back(is_behaviour ? choose<BehaviourCatalog>(*layer, deployment).make
                                          : choose<LayerCatalog>(*layer, deployment).make);
   }
   std::vector<std::string> names;
   for (const Component& element : stack) names.push_back(element.name);
+  const bool disk_outermost = stack.front().name == "disk";  // then `behaviours` are placed as in a scenario
+  if (disk_outermost) names.erase(names.begin());
+  for (const Component& behaviour : behaviours)
+    if (is_disk_fault(behaviour.name) && !disk_outermost)
+      throw LabError("`" + behaviour.name + "` needs a stack that begins with `disk`");
   std::vector<BehaviourCatalog::Chosen> chosen;
   for (const Component& behaviour : behaviours) chosen.push_back(choose<BehaviourCatalog>(behaviour, deployment));
   std::vector<const BehaviourCatalog::Chosen*> innermost_first;
   for (auto each = chosen.rbegin(); each != chosen.rend(); ++each) innermost_first.push_back(&*each);
-  const auto plan =
-      std::make_shared<const StackPlan>(chosen.empty() ? honest : with_behaviours(honest, names, innermost_first));
+  const auto plan = std::make_shared<const StackPlan>(
+      with_behaviours(honest, names, innermost_first, disk_outermost ? disk : MakeLayer()));
   for (std::size_t i = 0; i < instances; i++) instances_.push_back(make_stack(plan, deployment));
 }
 
@@ -76,7 +101,9 @@ void AgentHost::fire(Instance instance, Time now, TimerKey key, Driver& driver) 
 
 void AgentHost::restart(Time now, Driver& driver) {
   timers_.clear();
+  *rebooting_ = true;
   for (Instance instance = 0; instance < instances_.size(); instance++) step(instance, now, Restarted{}, driver);
+  *rebooting_ = false;
 }
 
 }  // namespace conclave::lab

@@ -44,7 +44,7 @@ class AgentHost {
   AgentHost(const Roster& roster, const KeyRing& keys, std::uint64_t seed, AgentId id,
             std::vector<Component> components);
 
-  std::vector<Component> stack;       ///< outermost first, the protocol last; may contain behaviours
+  std::vector<Component> stack;       ///< outermost first, the protocol last; may contain behaviours and a `disk`
   std::vector<Component> behaviours;  ///< outermost first; placed as the engine places a scenario's
 
   /// Builds the instances from `stack` and `behaviours`. Throws LabError.
@@ -54,7 +54,7 @@ class AgentHost {
   void step(Instance instance, Time now, const Input& input, Driver& driver);
   /// Removes the timer and runs its step.
   void fire(Instance instance, Time now, TimerKey key, Driver& driver);
-  /// Cancels all timers and tells every instance that it has restarted.
+  /// Cancels all timers and tells every instance that it has restarted. With a disk, this is a power failure.
   void restart(Time now, Driver& driver);
   Request next_request(std::uint32_t payload_bytes) { return {++requests_, payload_bytes}; }
 
@@ -68,6 +68,7 @@ class AgentHost {
   Crypto crypto_;
   std::vector<std::unique_ptr<Protocol>> instances_;
   std::map<std::pair<Instance, TimerKey>, Timer> timers_;
+  const std::shared_ptr<bool> rebooting_ = std::make_shared<bool>(false);  ///< read by the disk layer
   std::uint64_t timers_set_ = 0;
   std::uint64_t requests_ = 0;
   std::uint64_t events_ = 0;

@@ -83,7 +83,7 @@ class TwoFaced final : public Behaviour {
       return give(of_second ? 1 : 0, view, TimerFired{key}, out);
     }
     give(0, view, input, out);
-    give(1, view, input, out);
+    if (!view.disk || !std::holds_alternative<WorkFinished>(input)) give(1, view, input, out);
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
@@ -145,7 +145,9 @@ class TwoFaced final : public Behaviour {
 
   void give(std::size_t face, const View& view, const Input& input, Outbox& out) {
     acting_ = face;
-    face == 0 ? forward(view, input, out) : forward(*second_, view, input, out);
+    View without_disk = view;  // a disk outside this layer belongs to the first face
+    without_disk.disk = nullptr;
+    face == 0 ? forward(view, input, out) : forward(*second_, without_disk, input, out);
   }
 
   TimerKey own_key(TimerKey key) const {

@@ -1,0 +1,97 @@
+#include "behaviours/disk/disk_fault.hpp"
+
+#include <fmt/core.h>
+
+#include <utility>
+
+#include "core/disk_events.hpp"
+
+namespace conclave {
+
+TimeWindow DiskFaultOptions::window() const {
+  if (!at) return {when || after_write ? kStartOfRun : kNever, kNever};
+  return {Time(*at), until ? Time(*until) : lasts ? Time(*at + *lasts) : kNever};
+}
+
+void DiskFaultOptions::check(std::string_view name, bool must_end, const Value& written,
+                             Diagnostics& diagnostics) const {
+  const int triggers = (at ? 1 : 0) + (when ? 1 : 0) + (after_write ? 1 : 0);
+  if (triggers != 1)
+    diagnostics.error(written.at, fmt::format("`{}` has {} beginning", name, triggers == 0 ? "no" : "more than one"),
+                      "expected one of `at: 2s`, `when: { view: 2 }` and `after_write: 10`");
+  if (until && (lasts || (triggers == 1 && !at)))
+    diagnostics.error(written.find("until")->at, "`until` goes only with `at`, and not with `lasts`",
+                      "expected how long the fault lasts, such as `lasts: 1s`");
+  if (must_end && !until && !lasts)
+    diagnostics.error(written.at, fmt::format("`{}` has no end", name),
+                      "expected `until: 3s` or `lasts: 1s`; for an agent that never restarts, use `crash`");
+}
+
+DiskFault::DiskFault(std::string_view name, const Deployment& deployment, const DiskFaultOptions& options,
+                     DiskCommand begin)
+    : Behaviour(name, deployment, {{}, {}, Probability::of(1), options.when}),
+      options_(options),
+      begin_(std::move(begin)),
+      period_(options.at ? options.window() : TimeWindow{kNever, kNever}) {}
+
+void DiskFault::on_input(const View& view, const Input& input, Outbox& out) {
+  const bool starts = std::holds_alternative<Start>(input);
+  const bool restarts = std::holds_alternative<Restarted>(input);
+  if (starts && view.now >= period_.until) phase_ = Phase::over;  // this disk did not exist at that time
+  if (starts || restarts) set_alarms(view, out);
+  // The disk must learn that its timers are gone before a recovery sets new ones.
+  if (!restarts) advance(view, out);
+  forward(view, input, out);
+  advance(view, out);
+}
+
+void DiskFault::on_timer(const View& view, TimerKey, Outbox& out) {
+  advance(view, out);
+}
+
+void DiskFault::on_effect(const View& view, const Effect& wanted, Outbox& out) {
+  if (phase_ == Phase::before && triggers(view, wanted)) {
+    phase_ = Phase::triggered;
+    period_ = {view.now, options_.lasts ? view.now + *options_.lasts : kNever};
+    set_alarms(view, out);
+  }
+  const bool unsent = phase_ == Phase::triggered && options_.when && stops_process() && outgoing(view, wanted);
+  if (!unsent) out.put(wanted);
+}
+
+bool DiskFault::triggers(const View& view, const Effect& wanted) {
+  if (options_.when) {
+    const std::optional<Outgoing> message = outgoing(view, wanted);
+    return message && strikes(view, *message->body);
+  }
+  const auto* emit = std::get_if<Emit>(&wanted);
+  const auto* written = emit ? emit->event->as<DiskWritten>() : nullptr;
+  return written && written->write == options_.after_write;
+}
+
+void DiskFault::set_alarms(const View& view, Outbox& out) const {
+  if (view.now < period_.from && period_.from != kNever) out.set_timer(timer(kBegin), period_.from - view.now);
+  if (view.now < period_.until && period_.until != kNever) out.set_timer(timer(kEnd), period_.until - view.now);
+}
+
+void DiskFault::advance(const View& view, Outbox& out) {
+  if (phase_ < Phase::active && view.now >= period_.from) {
+    phase_ = Phase::active;
+    inject(out, stops_process() ? "crashed" : "stalled");
+    command(view, begin_, out);
+  }
+  if (phase_ == Phase::active && view.now >= period_.until) {
+    phase_ = Phase::over;
+    inject(out, stops_process() ? kRecoveredFromDisk : "resumed");
+    DiskCommand end;
+    end.action = stops_process() ? DiskCommand::Action::restart : DiskCommand::Action::resume;
+    command(view, end, out);
+  }
+}
+
+void DiskFault::command(const View& view, const DiskCommand& sent, Outbox& out) {
+  const RecordPtr body = share(sent);
+  forward(view, Message{kNobody, body}, out);
+}
+
+}  // namespace conclave

@@ -1,0 +1,35 @@
+// The process is killed, but the operating system keeps running: everything that was written stays readable.
+
+#include "behaviours/disk/disk_fault.hpp"
+
+namespace conclave {
+namespace {
+
+class ProcessKill final : public DiskFault {
+ public:
+  struct Options : DiskFaultOptions {
+    static const ParamTable& params() {
+      static const auto table = disk_fault_params<Options>();
+      return table;
+    }
+  };
+  ProcessKill(const Options& options, const Deployment& deployment)
+      : DiskFault("process_kill", deployment, options, {.action = DiskCommand::Action::kill, .keeps = std::nullopt}) {}
+
+  static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
+    options.check("process_kill", true, written, diagnostics);
+  }
+};
+
+const bool registered = BehaviourCatalog::add<ProcessKill>(
+    {.name = "process_kill",
+     .family = "any",
+     .summary = "kills the process, which restarts from everything that it wrote to its disk",
+     .benign = true,
+     .about = "The agent loses its memory, its timers and the messages that wait for a sync. When the fault ends, a "
+              "new instance recovers from all written records. Those that were not synced are still not durable, so a "
+              "later power failure can lose them. The group needs a `disk`.",
+     .example = "- { behaviour: process_kill, agents: \"replica[0]\", at: 1s, lasts: 500ms }"});
+
+}  // namespace
+}  // namespace conclave
