@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/ids.hpp"
+#include "core/memo.hpp"
 #include "core/record.hpp"
 
 namespace conclave {
@@ -40,7 +41,8 @@ struct GossipPublication : RecordOf<GossipPublication> {
   GossipId id;
   GossipAudience audience;
   RecordPtr body;
-  Signature signature;  ///< by `id.origin`; blank if the layer does not sign
+  Signature signature;               ///< by `id.origin`; blank if the layer does not sign
+  Memo<std::uint64_t> wire_bytes{};  ///< not a field: the encoded size, which all relays share
   static void fields(auto& self, auto& field) {
     field("id", self.id);
     field("audience", self.audience);
