@@ -122,13 +122,14 @@ class EdgeListReader {
     } else if (first > 0 && rows_[first - 1].filled() >= 2 && agent_cells(rows_[first - 1]) == 0) {
       header_ = &rows_[first - 1];
     }
-    for (const SheetRow& row : std::span(rows_).first(first))
-      if (&row != header_ && agent_cells(row) > 0)
-        out_.warnings.push_back(fmt::format("line {}: the row is ignored, as it does not name two agents", row.line));
     const SheetRow& model = header_ ? *header_ : rows_[first];
     std::size_t found = 0;
     for (std::size_t column = 0; found < 2 && column < model.cells.size(); column++)
       if (!model.cells[column].empty()) columns_.at(found++) = column;
+    while (!header_ && first > 0 && agent_cells(rows_[first - 1]) > 0) first--;  // edges with a mistake
+    for (const SheetRow& row : std::span(rows_).first(first))
+      if (&row != header_ && agent_cells(row) > 0)
+        out_.warnings.push_back(fmt::format("line {}: the row is ignored, as it does not name two agents", row.line));
     return first;
   }
 
