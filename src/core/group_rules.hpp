@@ -20,6 +20,9 @@ struct ConfiguredGroup {
   const Value& options;                                ///< of the protocol, with defaults
   std::optional<std::uint64_t> requests;               ///< of its workload, per agent
   std::function<Location(std::string_view)> place_of;  ///< where an option of the protocol is written
+  bool disk = false;
+  /// The largest share by which one agent's clock can be slower than another's, by `clock` and the clock faults.
+  double clock_drift = 0;
 };
 
 /// Reports errors to `diagnostics`, and appends warnings. Options may be invalid if `diagnostics` is not empty.

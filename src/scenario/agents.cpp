@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <span>
 
+#include "core/clock_options.hpp"
 #include "core/group_rules.hpp"
 #include "scenario/delivery_stacks.hpp"
 #include "scenario/disk_settings.hpp"
@@ -195,17 +196,33 @@ Location written_at(const Value& entries, const GroupSection& group, std::string
   return written && written->is_map() ? place_of(*written, key) : entries.at;
 }
 
-void check_groups(const Value& entries, Draft& draft) {
+double clock_drift_of(const GroupSection& group, const Scenario& scenario) {
+  const Group* agents = scenario.roster.find(group.name);
+  double slowest = 1, fastest = 1;
+  for (const BehaviourFault& fault : scenario.faults) {
+    if (!agents || !is_clock_fault(fault.behaviour.name)) continue;
+    if (std::ranges::none_of(fault.agents, [&](AgentId id) { return agents->agents.contains(id); })) continue;
+    const double rate = clock_change(fault.behaviour).rate.value();
+    slowest = std::min(slowest, rate);
+    fastest = std::max(fastest, rate);
+  }
+  const double drift = group.clock ? static_cast<double>(group.clock->drift.ppm) / 1e6 : 0;
+  return 1 - slowest * (1 - drift) / (fastest * (1 + drift));
+}
+
+}  // namespace
+
+void check_groups(Draft& draft) {
+  const Value* entries = draft.document.find("agents");
+  if (!entries || !entries->is_list() || entries->items.empty()) return;
   std::vector<ConfiguredGroup> groups;
   for (const GroupSection& group : draft.scenario.groups)
     groups.push_back({group.name, group.protocol.name, group.protocol.options,
                       group.workload ? std::optional<std::uint64_t>(group.workload->requests) : std::nullopt,
-                      [&](std::string_view key) { return written_at(entries, group, key); }});
+                      [&](std::string_view key) { return written_at(*entries, group, key); }, group.disk != nullptr,
+                      draft.diagnostics.empty() ? clock_drift_of(group, draft.scenario) : 0});
   apply_group_rules(groups, draft.diagnostics, draft.scenario.warnings);
-  if (draft.diagnostics.empty()) check_traffic_receivers(draft.scenario.groups, draft.diagnostics);
 }
-
-}  // namespace
 
 void read_agents(Draft& draft) {
   const Value* written = draft.document.find("agents");
@@ -215,7 +232,7 @@ void read_agents(Draft& draft) {
   bool complete = true;
   for (const Value& entry : written->items) complete = read_group(entry, draft, all_resolved) && complete;
   draft.roster_complete = complete;
-  check_groups(*written, draft);
+  if (draft.diagnostics.empty()) check_traffic_receivers(draft.scenario.groups, draft.diagnostics);
   draft.section.agents.written = std::move(all_resolved);
 }
 

@@ -34,6 +34,8 @@ void check_network(Draft& draft);
 void read_agents(Draft& draft);
 /// Requires the roster. Marks the faulty.
 void read_faults(Draft& draft);
+/// Applies the rules of core/group_rules.hpp. Requires the faults.
+void check_groups(Draft& draft);
 void check_times(Draft& draft);
 /// Requires the faulty to be marked.
 void read_checks(Draft& draft);

@@ -61,6 +61,7 @@ Scenario read_scenario(const Value& document, const std::filesystem::path& file,
   read_overlays(draft);
   read_swarm(draft, swarm);
   read_faults(draft);
+  check_groups(draft);
   check_times(draft);
   read_checks(draft);
   add_exception_check(draft);

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -16,6 +17,7 @@
 #include "core/component.hpp"
 #include "core/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/read_events.hpp"
 #include "words/consensus/recovery.hpp"
 
 namespace conclave {
@@ -31,11 +33,14 @@ class Belief final : public Checker {
     if (const auto* executed = event.record->as<Executed>()) {
       note_state(event, *executed);
     } else if (const auto* issued = event.record->as<RequestIssued>()) {
-      asked_[{event.agent, issued->request}] = {issued->read_only, event.time};
+      asked_[{event.agent, issued->request}] = {issued->read_only, event};
+    } else if (const auto* served = event.record->as<ReadServed>()) {
+      served_.try_emplace({served->client, served->request}, event);
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
       const RequestName name{event.agent, completed->request};
       const Asked asked = asked_[name];
-      if (beliefs_.try_emplace(name, Believed{completed->result, event, asked}).second) reads_ += asked.read_only;
+      if (beliefs_.try_emplace(name, Believed{completed->result, event, asked}).second)
+        reads_ += asked.read_only && !results_.contains(name);
     }
   }
 
@@ -43,12 +48,8 @@ class Belief final : public Checker {
     for (auto& [group, service] : services_) service.count_positions();
     note_answers();
     for (const auto& [request, belief] : beliefs_)
-      if (std::string problem = judge(request, belief); !problem.empty())
-        return {false,
-                fmt::format("{} believed at {:.6f} s that request {} gave {}, {}", roster_.name(request.first),
-                            seconds(belief.at.time), request.second, belief.result.text(), problem),
-                beliefs_.size(),
-                {{request.first}, {{"request", request.second}}, {belief.at}}};
+      if (const Problem problem = judge(request, belief); !problem.text.empty())
+        return violation(request, belief, problem);
     if (beliefs_.empty()) return {true, "nothing was judged: no honest client has got an answer", beliefs_.size()};
     return {true, fmt::format("{} results believed, {} of them of unordered reads", beliefs_.size(), reads_),
             beliefs_.size()};
@@ -58,28 +59,37 @@ class Belief final : public Checker {
   using RequestName = std::pair<AgentId, std::uint64_t>;
   struct Asked {
     bool read_only = false;
-    Time at;
+    EventPlace at;
   };
   struct Believed {
     Digest result;
     EventPlace at;
     Asked asked;
   };
+  /// A state that a client has been told, by its position.
+  struct Answer {
+    std::size_t position = 0;
+    RequestName request{};
+  };
+  struct Problem {
+    std::string text;
+    std::optional<RequestName> missed{};  ///< by a stale read
+  };
   using Positions = std::map<Digest, std::size_t>;  ///< of states, from 1, in the order of the slots
   /// One group of replicas: each has a state of its own.
   struct Service {
     std::map<std::pair<std::uint64_t, std::uint32_t>, std::set<Digest>> states;  ///< by slot, and request in it
     Positions positions;
-    std::map<Time, std::size_t> answered;  ///< the latest state that a client had seen up to then
+    std::map<Time, Answer> answered;  ///< the latest state that a client had seen up to then
 
     void count_positions() {
       for (const auto& [place, digests] : states)
         for (const Digest& digest : digests) positions.try_emplace(digest, positions.size() + 1);
     }
     /// Position of the last state that a client may know of from others before this time.
-    std::size_t floor(Time at) const {
+    Answer floor(Time at) const {
       const auto later = answered.lower_bound(at);
-      return later == answered.begin() ? 0 : std::prev(later)->second;
+      return later == answered.begin() ? Answer{} : std::prev(later)->second;
     }
   };
 
@@ -104,36 +114,55 @@ class Belief final : public Checker {
       for (const auto& [request, belief] : beliefs_) {
         const auto position = service.positions.find(belief.result);
         if (position == service.positions.end() || !serves(group, request.first)) continue;
-        std::size_t& latest = service.answered[belief.at.time];
-        latest = std::max(latest, position->second);
+        Answer& latest = service.answered[belief.at.time];
+        if (position->second > latest.position) latest = {position->second, request};
       }
-      std::size_t latest = 0;
-      for (auto& [at, position] : service.answered) latest = position = std::max(latest, position);
+      Answer latest;
+      for (auto& [at, answer] : service.answered) latest = answer = answer.position > latest.position ? answer : latest;
     }
   }
 
   /// What is wrong with a belief; empty if it is true.
-  std::string judge(const RequestName& request, const Believed& belief) const {
+  Problem judge(const RequestName& request, const Believed& belief) const {
     if (!belief.asked.read_only) {
       const auto results = results_.find(request);
-      if (results == results_.end()) return "but no honest replica has executed it";
+      if (results == results_.end()) return {"but no honest replica has executed it"};
       if (results->second.contains(belief.result)) return {};
-      return fmt::format("but {} executed it with {}", roster_.name(results->second.begin()->second),
-                         results->second.begin()->first.text());
+      return {fmt::format("but {} executed it with {}", roster_.name(results->second.begin()->second),
+                          results->second.begin()->first.text())};
     }
     const bool first_state = belief.result == Digest{};
-    std::string problem = first_state ? "" : "which was never the state of an honest replica";
+    Problem problem{first_state ? "" : "which was never the state of an honest replica"};
     for (const auto& [group, service] : services_) {
       const auto position = service.positions.find(belief.result);
       if (!serves(group, request.first) || (!first_state && position == service.positions.end())) continue;
-      const std::size_t floor = service.floor(belief.asked.at);
+      const Answer floor = service.floor(belief.asked.at.time);
       const std::size_t seen = first_state ? 0 : position->second;
-      if (seen >= floor) return {};
-      problem = first_state
-                    ? "the state before all writes"
-                    : fmt::format("the state after {} writes, though {} had been answered when it asked", seen, floor);
+      if (seen >= floor.position) return {};
+      problem.missed = floor.request;
+      problem.text = first_state ? "the state before all writes"
+                                 : fmt::format("the state after {} writes, though {} had been answered when it asked",
+                                               seen, floor.position);
     }
     return problem;
+  }
+
+  /// For a stale read, the evidence includes the answer that it has missed, its own beginning, and who served it.
+  Verdict violation(const RequestName& request, const Believed& belief, const Problem& problem) const {
+    std::string text = fmt::format("{} believed at {:.6f} s that request {} gave {}, {}", roster_.name(request.first),
+                                   seconds(belief.at.time), request.second, belief.result.text(), problem.text);
+    Subject subject{{request.first}, {{"request", request.second}}, {}};
+    if (problem.missed) {
+      const EventPlace& missed = beliefs_.at(*problem.missed).at;
+      text += fmt::format(": a stale read, issued at {:.6f} s after request {} of {} had completed at {:.6f} s",
+                          seconds(belief.asked.at.time), problem.missed->second, roster_.name(missed.agent),
+                          seconds(missed.time));
+      subject.events = {missed, belief.asked.at};
+      const auto served = served_.find(request);
+      if (served != served_.end()) subject.events.push_back(served->second);
+    }
+    subject.events.push_back(belief.at);
+    return {false, std::move(text), beliefs_.size(), std::move(subject)};
   }
 
   const Roster& roster_;
@@ -142,6 +171,7 @@ class Belief final : public Checker {
   std::map<AgentId, AgentId> served_by_;                      ///< clients, and the group that has executed for them
   std::vector<std::pair<std::uint64_t, std::uint32_t>> last_executed_;  ///< by agent: the slot, and which request of it
   std::map<RequestName, Asked> asked_;
+  std::map<RequestName, EventPlace> served_;  ///< reads that a leader has answered
   std::map<RequestName, Believed> beliefs_;
   std::uint64_t reads_ = 0;
 };

@@ -34,6 +34,18 @@ void RequestSummary::observe(const Event& event) {
   if (!request) return;
   latencies_.push_back(event.time - request->offered);
   waits_.push_back(request->issued.value_or(request->offered) - request->offered);
+  reads_.push_back(request->read);
+}
+
+std::vector<Duration> RequestSummary::latencies_of(bool reads) const {
+  std::vector<Duration> chosen;
+  for (std::size_t i = 0; i < latencies_.size(); i++)
+    if (reads_[i] == reads) chosen.push_back(latencies_[i]);
+  return chosen;
+}
+
+std::uint64_t RequestSummary::reads_completed() const {
+  return static_cast<std::uint64_t>(std::count(reads_.begin(), reads_.end(), true));
 }
 
 WorkCount RequestSummary::work(Time end) const {
@@ -57,6 +69,10 @@ OrderedJson RequestSummary::latency_json() const {
   return distribution_json(latencies_);
 }
 
+OrderedJson RequestSummary::latency_json(bool reads) const {
+  return distribution_json(latencies_of(reads));
+}
+
 OrderedJson RequestSummary::wait_json() const {
   return distribution_json(waits_);
 }
@@ -67,8 +83,14 @@ std::string RequestSummary::latency_text() const {
   std::string text = fmt::format("request latency {} median, {} worst", rounded(median(latencies_)),
                                  rounded(*std::max_element(latencies_.begin(), latencies_.end())));
   if (longest_wait >= std::chrono::milliseconds(1))
-    return text + fmt::format(", including up to {} in the client", rounded(longest_wait));
-  return ledger_.has_closed_loop() ? text + ", in a closed loop" : text;
+    text += fmt::format(", including up to {} in the client", rounded(longest_wait));
+  else if (ledger_.has_closed_loop())
+    text += ", in a closed loop";
+  const std::uint64_t reads = reads_completed();
+  if (reads > 0) text += fmt::format(" · {} reads, {} median", reads, rounded(median(latencies_of(true))));
+  if (reads > 0 && reads < latencies_.size())
+    text += fmt::format(" · {} writes, {} median", latencies_.size() - reads, rounded(median(latencies_of(false))));
+  return text;
 }
 
 std::vector<std::string> RequestSummary::causes(Time end) const {

@@ -24,15 +24,21 @@ class RequestSummary {
   nlohmann::ordered_json latency_json() const;
   /// From the offer until the client issued it, for the same requests.
   nlohmann::ordered_json wait_json() const;
+  /// The same as latency_json(), for the reads or for the writes alone.
+  nlohmann::ordered_json latency_json(bool reads) const;
+  std::uint64_t reads_completed() const;
   /// For the console; empty if no request has completed.
   std::string latency_text() const;
   /// The causes that lie with the clients.
   std::vector<std::string> causes(Time end) const;
 
  private:
+  std::vector<Duration> latencies_of(bool reads) const;
+
   RequestLedger ledger_;
   std::vector<Duration> latencies_;
   std::vector<Duration> waits_;
+  std::vector<bool> reads_;  ///< which of them are reads
 };
 
 }  // namespace conclave

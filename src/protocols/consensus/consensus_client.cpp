@@ -11,7 +11,8 @@
 // once from the state that they have, and a quorum of equal answers is believed. If they differ, because writes are
 // under way, the request is ordered like any other. That a read sees every write that was answered before takes a
 // quorum for writes too: f + 1 replicas that have executed a write need not meet the quorum of a read. For
-// protocols that answer no unordered reads, the client has every read ordered at once.
+// protocols that answer no unordered reads, the client has every read ordered at once. Raft's leader can answer a read
+// alone, so there it goes to the leader and is retried like a write.
 
 #include <fmt/core.h>
 
@@ -30,6 +31,7 @@
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/read_events.hpp"
 
 namespace conclave {
 
@@ -38,6 +40,13 @@ enum class Asked { leader, all };
 template <>
 struct Choices<Asked> {
   static constexpr std::pair<Asked, std::string_view> kNames[] = {{Asked::leader, "leader"}, {Asked::all, "all"}};
+};
+
+enum class ClientReads : std::uint8_t { ordered, unordered };
+template <>
+struct Choices<ClientReads> {
+  static constexpr std::pair<ClientReads, std::string_view> kNames[] = {{ClientReads::ordered, "ordered"},
+                                                                        {ClientReads::unordered, "unordered"}};
 };
 
 namespace {
@@ -49,11 +58,28 @@ Asked usually_asked(const Group& replicas) {
   return std::ranges::find(kLeadersChange, replicas.protocol) == std::end(kLeadersChange) ? Asked::leader : Asked::all;
 }
 
-/// Protocols that order every request, reads included.
+/// Protocols that by default order every request, reads included.
 constexpr std::string_view kOrderReads[] = {"hotstuff", "tendermint", "raft"};
 
-Probability unordered_share(Probability read_only, const Group& replicas) {
-  return std::ranges::find(kOrderReads, replicas.protocol) == std::end(kOrderReads) ? read_only : Probability();
+/// How a client sends its reads; nothing if it sends them as writes.
+std::optional<ClientReads> reads_with(std::optional<ClientReads> given, const NetworkEstimate& estimate,
+                                      const Group& replicas) {
+  if (given) return given;
+  if (std::ranges::find(kOrderReads, replicas.protocol) == std::end(kOrderReads)) return ClientReads::unordered;
+  const auto served = configured_option<std::string>(estimate, replicas, "reads");
+  if (!served) return std::nullopt;
+  return *served == "log" ? ClientReads::ordered : ClientReads::unordered;
+}
+
+/// True if reads are answered by a quorum of replicas, each from its own state.
+bool reads_by_quorum(Probability read_only, std::optional<ClientReads> reads, const Group& replicas) {
+  return read_only != Probability() && reads == ClientReads::unordered && replicas.protocol != "raft";
+}
+
+/// The time that a request waits for disks. Each sync on its way can wait for one that is in progress.
+Duration disk_latency(const Deployment& deployment, const Group& replicas) {
+  const std::uint64_t syncs = replicas.protocol == "raft" ? 1 : replicas.protocol == "hotstuff" ? 8 : 4;
+  return repeated(deployment.estimate.of(replicas.agents).sync, 2 * syncs);
 }
 
 /// The fault-free time from a request to its result, if every session has a request ahead of it. A protocol of another
@@ -82,6 +108,7 @@ class ConsensusClient final : public Protocol {
     Duration retry = std::chrono::seconds(1);
     std::uint32_t outstanding = 1;
     Probability read_only;
+    std::optional<ClientReads> reads;
     bool quorum_replies = false;
     RetransmitMode retransmit = RetransmitMode::paced;
     std::optional<bool> closed_loop;  ///< read by words/consensus/request_ledger.hpp
@@ -112,7 +139,11 @@ class ConsensusClient final : public Protocol {
                    "at most 1us")
               .add("read_only", &Options::read_only,
                    "share of requests that are reads. `pbft` answers them without ordering, which implies "
-                   "`quorum_replies`; `hotstuff`, `tendermint` and `raft` order them like writes")
+                   "`quorum_replies`; `raft` follows its option `reads`; `hotstuff` and `tendermint` order them like "
+                   "writes")
+              .add("reads", &Options::reads,
+                   "`ordered`: reads go through the log, and results count them apart from writes. `unordered`: "
+                   "replicas answer them from their state. By default as the replicas' protocol serves them")
               .add("quorum_replies", &Options::quorum_replies,
                    "accept a result after a quorum of equal replies instead of f + 1; if any client reads, all clients "
                    "need this");
@@ -123,9 +154,11 @@ class ConsensusClient final : public Protocol {
   ConsensusClient(const Options& options, const Deployment& deployment)
       : replicas_(deployment.roster.find(options.replicas)->agents),
         f_(options.f.value_or(most_liars(*deployment.roster.find(options.replicas)))),
-        read_only_(unordered_share(options.read_only, *deployment.roster.find(options.replicas))),
-        witnesses_(options.quorum_replies || read_only_ != Probability() ? byzantine_quorum(replicas_.count, f_)
-                                                                         : honest_witness(f_)),
+        reads_(reads_with(options.reads, deployment.estimate, *deployment.roster.find(options.replicas))),
+        read_only_(reads_ ? options.read_only : Probability()),
+        quorum_reads_(reads_by_quorum(read_only_, reads_, *deployment.roster.find(options.replicas))),
+        witnesses_(options.quorum_replies || quorum_reads_ ? byzantine_quorum(replicas_.count, f_)
+                                                           : honest_witness(f_)),
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
         retry_(options.retry),
         pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
@@ -153,6 +186,12 @@ class ConsensusClient final : public Protocol {
       diagnostics.error(given ? given->at : written.at,
                         fmt::format("`{}` waits for several replies, but with `raft` only the leader replies", option),
                         fmt::format("remove `{}`", option));
+    } else if (options.reads == ClientReads::unordered && usually_asked(*group) == Asked::all) {
+      const Value* given = written.find("reads");
+      diagnostics.error(
+          given ? given->at : written.at,
+          fmt::format("`{}` answers no unordered reads, because it orders every request", group->protocol),
+          "use `reads: ordered`, or replicas with `pbft` or `raft`");
     } else if (options.f && *options.f > most_faulty(group->agents.count)) {
       const Value* f = written.find("f");
       diagnostics.error(f ? f->at : written.at,
@@ -163,8 +202,9 @@ class ConsensusClient final : public Protocol {
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     // A shorter `retry` costs traffic but still works, so there is no warning.
+    const Group& replicas = *deployment.roster.find(options.replicas);
     const Duration latency =
-        request_latency(deployment, *deployment.roster.find(options.replicas), options.outstanding);
+        request_latency(deployment, replicas, options.outstanding) + disk_latency(deployment, replicas);
     derivation.at_least("retry", options.retry, latency + latency / 2);
     warn_about_peers(options, deployment, derivation);
   }
@@ -175,11 +215,14 @@ class ConsensusClient final : public Protocol {
     const NetworkEstimate& estimate = deployment.estimate;
     if (options.ask == Asked::leader && configured_option<std::string>(estimate, replicas, "proposals") == "digests")
       derivation.warn("ask", "is `leader`, but `proposals: digests` needs `all`: replicas must fetch every block");
-    if (options.quorum_replies || options.read_only != Probability()) return;
+    if (options.quorum_replies ||
+        reads_by_quorum(options.read_only, reads_with(options.reads, estimate, replicas), replicas))
+      return;
     for (const Group& other : deployment.roster.groups()) {
       const auto reads = configured_option<Probability>(estimate, other, "read_only").value_or(Probability());
+      const auto mode = reads_with(configured_option<ClientReads>(estimate, other, "reads"), estimate, replicas);
       if (configured_option<std::string>(estimate, other, "replicas") == options.replicas &&
-          unordered_share(reads, replicas) != Probability())
+          reads_by_quorum(reads, mode, replicas))
         return derivation.warn("quorum_replies",
                                fmt::format("is not set, so the reads of `{}` can miss completed writes", other.name));
     }
@@ -201,8 +244,8 @@ class ConsensusClient final : public Protocol {
         },
         [&](const TimerFired& timer) {
           const auto rank = static_cast<std::uint32_t>(timer.key.id);
-          if (sessions_[rank].query) return order(view, rank, out);
-          if (sessions_[rank].request) retransmit(rank, out);
+          if (sessions_[rank].query && quorum_reads_) return order(view, rank, out);
+          if (sessions_[rank].awaited() != 0) retransmit(rank, out);
         });
   }
 
@@ -227,7 +270,7 @@ class ConsensusClient final : public Protocol {
   };
 
   /// A question has another number than the request that may follow it, so that late answers to it mean nothing then.
-  static constexpr std::uint64_t kQuestion = std::uint64_t{1} << 47;
+  static constexpr std::uint64_t kQuestion = kUnorderedReadBit;
 
   /// The wait between retries of a request above one packet grows to this many times `retry`, whatever they cost.
   static constexpr std::uint64_t kPeriodsMax = 8;
@@ -241,7 +284,7 @@ class ConsensusClient final : public Protocol {
       sessions_[rank].wanted = waiting_.front();
       waiting_.pop_front();
       const bool reads = read_only_ != Probability() && !sessions_[rank].wanted.subject && view.random.hits(read_only_);
-      reads ? ask(view, rank, out) : order(view, rank, out);
+      reads&& reads_ == ClientReads::unordered ? ask(view, rank, out) : order(view, rank, out, reads);
     }
   }
 
@@ -257,25 +300,29 @@ class ConsensusClient final : public Protocol {
         .client = view.self, .number = number(view, rank) | kQuestion, .operation = {wanted.payload_bytes}});
     sessions_[rank] = {.wanted = wanted, .query = query};
     out.emit(RequestIssued{.request = wanted.number, .digest = Digest::of(query->encode().bytes), .read_only = true});
-    out.broadcast(replicas_, query);
+    quorum_reads_ ? out.broadcast(replicas_, query) : send_first(query, out);
     pacing_.set_timer(retry_of(rank), retry_, out);
   }
 
   /// Issues what a session wants as a request that is ordered.
-  void order(const View& view, std::uint32_t rank, Outbox& out) {
+  void order(const View& view, std::uint32_t rank, Outbox& out, bool read_only = false) {
     const Request wanted = sessions_[rank].wanted;
     const ClientRequestPtr request = view.crypto.sign(ClientRequest{.client = view.self,
                                                                     .number = number(view, rank),
                                                                     .operation = {wanted.payload_bytes},
                                                                     .subject = wanted.subject});
     sessions_[rank] = {.wanted = wanted, .request = request};
-    out.emit(RequestIssued{.request = wanted.number, .digest = request->digest()});
+    out.emit(RequestIssued{.request = wanted.number, .digest = request->digest(), .read_only = read_only});
+    send_first(request, out);
+    pacing_.set_timer(retry_of(rank), retry_, out);
+  }
+
+  void send_first(const RecordPtr& request, Outbox& out) const {
     if (ask_ == Asked::all) {
       out.broadcast(replicas_, request);
     } else {
       out.send(replicas_[view_ % replicas_.count], request);
     }
-    pacing_.set_timer(retry_of(rank), retry_, out);
   }
 
   /// If all sessions retry, each client sends a copy per replica and session, and each replica receives one per
@@ -283,8 +330,8 @@ class ConsensusClient final : public Protocol {
   void retransmit(std::uint32_t rank, Outbox& out) {
     Session& session = sessions_[rank];
     const std::uint64_t copies = std::max(replicas_.count * (sessions_.size() - idle_.size()), pacing_.sessions());
-    out.broadcast(replicas_, session.request);
-    const std::uint64_t bytes = session.request->bytes();
+    out.broadcast(replicas_, session.query ? RecordPtr(session.query) : session.request);
+    const std::uint64_t bytes = session.wanted.payload_bytes + kRequestOverheadBytes;
     Duration wait = pacing_.backoff(++session.retries, copies * bytes);
     // Even on a fast link: a reliable layer below keeps every retry during a long fault, and sends it afterwards.
     if (!pacing_.fits_packet(bytes))
@@ -318,7 +365,9 @@ class ConsensusClient final : public Protocol {
 
   const AgentRange replicas_;
   const std::uint32_t f_;
+  const std::optional<ClientReads> reads_;
   const Probability read_only_;
+  const bool quorum_reads_;
   const std::uint32_t witnesses_;  ///< equal replies that are believed
   const Asked ask_;
   const Duration retry_;

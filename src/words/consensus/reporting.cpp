@@ -40,6 +40,7 @@ bool register_consensus_reporting() {
       {"phase_timed_out", "times out (phase {phase}, view {view})"},
       {"proposal_refused", "rejects what {@proposer} proposes for slot {sequence}: {reason}"},
       {"proposed", "proposes {digest} for slot {sequence} in view {view}"},
+      {"read_served", "answers read {request} of {@client} from its state at slot {sequence} (view {view}, {basis})"},
       {"request_completed", "completes request {request}"},
       {"request_issued", "issues request {request}"},
       {"view_entered", "enters view {view}"},

@@ -38,6 +38,7 @@ RequestLedger::Change RequestLedger::observe(const Event& event) {
     if (!request.issued) {  // a read is issued again if it has to be ordered
       request.issued = event.time;
       request.event = event;
+      request.read = issued->read_only;
     }
     request.lost = false;
     return {fresh ? &request : nullptr, {}};

@@ -33,6 +33,7 @@ class RequestLedger {
     std::optional<Time> issued;
     EventPlace event;   ///< that issued it, or else that offered it
     bool lost = false;  ///< its client was crashed when it was offered, or has restarted without it
+    bool read = false;  ///< it was first issued as a read
   };
   /// What an event meant for a request.
   struct Change {

@@ -5,6 +5,7 @@
 
 #include <utility>
 
+#include "core/disk.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 
 namespace conclave {
@@ -32,19 +33,26 @@ void Raft::campaign(const View& view, Role as, Outbox& out) {
   if (!pre_vote) {
     term_++;
     out.emit(ViewEntered{.view = term_});
-    vote_for(view.self, out);
+    vote_for(view, view.self, out);
   }
   await_leader(view, out);
   out.broadcast(view.peers, share(RaftRequestVote{.term = pre_vote ? term_ + 1 : term_,
                                                   .last_index = log_.last_index(),
                                                   .last_term = log_.last_term(),
                                                   .pre_vote = pre_vote}));
-  count_vote(view, view.self, out);
+  if (pre_vote || !await_sync(view, {.name = kVoteSynced, .id = term_}, out)) count_vote(view, view.self, out);
 }
 
-void Raft::vote_for(AgentId candidate, Outbox& out) {
+void Raft::vote_for(const View& view, AgentId candidate, Outbox& out) {
   voted_for_ = candidate;
-  out.emit(Voted{.phase = "election", .view = term_, .digest = candidacy(candidate)});
+  store_term(view, out);
+  make_durable(view, out);
+  announce_vote(view, out);
+}
+
+/// A vote is cast when it is durable.
+void Raft::announce_vote(const View& view, Outbox& out) const {
+  Disk(view, out).emit_held(share(Voted{.phase = "election", .view = term_, .digest = candidacy(voted_for_)}));
 }
 
 void Raft::on_request_vote(const View& view, AgentId from, const RaftRequestVote& question, Outbox& out) {
@@ -55,17 +63,21 @@ void Raft::on_request_vote(const View& view, AgentId from, const RaftRequestVote
                        .term = granted ? question.term : term_, .granted = granted, .pre_vote = true}));
     return;
   }
+  // Section 4.2.3 of the thesis. The candidate gets no reply and does not raise this replica's term.
+  if (options_.sticky() && question.term >= term_ && hears_leader(view)) return;
   if (question.term > term_) follow(view, question.term, out);
   const bool granted = worthy && question.term == term_ && (voted_for_ == kNobody || voted_for_ == from);
   if (granted) {
-    if (voted_for_ == kNobody) vote_for(from, out);
+    if (voted_for_ == kNobody) vote_for(view, from, out);
     await_leader(view, out);
+  } else if (role_ != Role::leader) {
+    make_durable(view, out);
   }
   out.send(from, share(RaftRequestVoteReply{.term = term_, .granted = granted}));
 }
 
 bool Raft::hears_leader(const View& view) const {
-  return role_ == Role::leader || (heard_leader_ && view.now - *heard_leader_ < options_.election_timeout);
+  return role_ == Role::leader || (heard_leader_ && !timing_.expired(view, *heard_leader_, options_.election_timeout));
 }
 
 void Raft::on_vote(const View& view, AgentId from, const RaftRequestVoteReply& reply, Outbox& out) {
@@ -96,10 +108,12 @@ void Raft::lead(const View& view, Outbox& out) {
   appended_.clear();
   out.cancel_timer(kElection);
   if (options_.check_quorum) out.set_timer(kElection, options_.election_timeout);
-  out.set_timer(kHeartbeat, options_.heartbeat);
+  out.set_timer(kHeartbeat, timing_.after(view, options_.heartbeat));
+  read_queue_.clear();
   append(view, nullptr, out);
   for (const auto& [session, request] : std::exchange(waiting_, {})) append(view, request, out);
   replicate(view, false, out);
+  begin_reads(view, out);
 }
 
 void Raft::check_quorum(const View& view, Outbox& out) {

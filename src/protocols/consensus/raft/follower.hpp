@@ -22,9 +22,10 @@ struct RaftFollower {
   std::uint64_t next = 1;   ///< first entry not sent yet
   std::uint64_t match = 0;  ///< its log is the leader's up to here
   bool probing = true;
-  bool answered = true;  ///< the last probe
-  Time heard{};          ///< when it last answered
-  Time succeeded{};      ///< when it last accepted a message
+  bool answered = true;     ///< the last probe
+  Time heard{};             ///< when it last answered
+  Time succeeded{};         ///< when it last accepted a message
+  std::uint64_t check = 0;  ///< the latest leader check that it has acknowledged
 
   bool full(std::uint32_t window) const { return !probing && next > match + window; }
   bool wants_more(const RaftLog& log, std::uint32_t window) const {

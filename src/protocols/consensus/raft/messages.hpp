@@ -129,4 +129,27 @@ struct RaftInstallSnapshotReply : RecordOf<RaftInstallSnapshotReply> {
   Meaning meaning() const { return {MessageRole::none, "snapshot", term, last_index}; }
 };
 
+/// The heartbeat of ReadIndex and of leases (thesis, section 6.4). Checks are numbered from 1 in each term.
+struct RaftLeaderCheck : RecordOf<RaftLeaderCheck> {
+  static constexpr std::string_view kName = "leader_check";
+  std::uint64_t term = 0;
+  std::uint64_t number = 0;
+  static void fields(auto& self, auto& field) {
+    field("term", self.term);
+    field("number", self.number);
+  }
+  Meaning meaning() const { return {MessageRole::none, "heartbeat", term}; }
+};
+
+struct RaftLeaderCheckReply : RecordOf<RaftLeaderCheckReply> {
+  static constexpr std::string_view kName = "leader_check_reply";
+  std::uint64_t term = 0;
+  std::uint64_t number = 0;  ///< of the check; 0 if it was of an earlier term
+  static void fields(auto& self, auto& field) {
+    field("term", self.term);
+    field("number", self.number);
+  }
+  Meaning meaning() const { return {MessageRole::vote, "read", term}; }
+};
+
 }  // namespace conclave

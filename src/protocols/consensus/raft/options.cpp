@@ -49,8 +49,35 @@ const ParamTable& Raft::Options::params() {
           .add("pre_vote", &Options::pre_vote,
                "PreVote: a replica starts an election only if a majority would grant it")
           .add("check_quorum", &Options::check_quorum,
-               "CheckQuorum: a leader steps down if no majority has answered for an election timeout");
+               "CheckQuorum: a leader steps down if no majority has answered for an election timeout")
+          .add("tick", &Options::tick,
+               "count timeouts and heartbeats in ticks of this length, with a random phase per replica, as etcd does. "
+               "The defaults are then at least 1 tick for `heartbeat`, and 10 for `election_timeout` and "
+               "`election_spread`",
+               {.least = kLeast})
+          .add("sticky_leader", &Options::sticky_leader,
+               "a replica ignores requests for votes for `election_timeout` after it has heard a leader. By default "
+               "true with `reads: lease`, and with `tick` and `check_quorum` together, as in etcd")
+          .add("reads", &Options::reads,
+               "how the leader answers reads. `log`: it orders them. `read_index`: after a majority has acknowledged a "
+               "new heartbeat. `lease`: at once while it holds a lease. If not set, clients send reads as writes")
+          .add("lease", &Options::lease,
+               "duration of a lease on the leader's clock; requires `election_timeout`. By default `election_timeout` "
+               "less one `tick`, shortened by `max_drift`",
+               {.least = kLeast})
+          .add("max_drift", &Options::max_drift,
+               "bound on clock rates for leases: the leader's clock is slower than a follower's by at most this share")
+          .add("fsync", &Options::fsync,
+               "when a replica with a `disk` syncs. `always`: before it acknowledges a write. `periodic` and `never` "
+               "do not wait for the disk, so a power failure can lose acknowledged writes")
+          .add("fsync_interval", &Options::fsync_interval, "time between two syncs with `fsync: periodic`",
+               {.least = kLeast});
   return table;
+}
+
+Duration Raft::Options::safe_lease(double drift) const {
+  const Duration silence = RaftTiming(tick).shortest(election_timeout);
+  return silence - Duration(static_cast<std::int64_t>(static_cast<double>(silence.count()) * drift));
 }
 
 void Raft::check(const Options& options, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
@@ -68,6 +95,14 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
       options.heartbeat >= options.election_timeout)
     diagnostics.error(where("heartbeat"), "followers would miss the leader between two heartbeats",
                       "expected less than election_timeout");
+  if (options.tick && is_given(written, "election_timeout") && options.election_timeout <= 2 * *options.tick)
+    diagnostics.error(where("tick"), "followers would miss the leader between two ticks",
+                      "expected less than half of election_timeout; etcd uses a tenth");
+  if (options.lease && options.reads != RaftReads::lease)
+    diagnostics.error(where("lease"), "`lease` has no effect without leases", "set `reads: lease`, or remove `lease`");
+  else if (options.lease && !is_given(written, "election_timeout"))
+    diagnostics.error(where("lease"), "a lease is safe only relative to the election timeout, which is not set",
+                      "set `election_timeout` too, or set `max_drift` instead of `lease`");
 }
 
 void Raft::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
@@ -78,7 +113,8 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const ClientLoad load = client_load(deployment, deployment.group);
 
   const Duration plain_heartbeat = options.heartbeat;
-  const Duration heartbeat_cost = std::max(local.broadcast(kControl), local.fan_in(kControl));
+  const Duration heartbeat_cost =
+      repeated(std::max(local.broadcast(kControl), local.fan_in(kControl)), options.reads == RaftReads::lease ? 2 : 1);
   derivation.at_least("heartbeat", options.heartbeat, repeated(heartbeat_cost, 10), repeated(heartbeat_cost, 2),
                       "heartbeats would take more than half of the leader's link or processor");
   if (derivation.given("election_timeout") && !derivation.given("heartbeat")) {
@@ -86,27 +122,35 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
     options.heartbeat = std::clamp(options.election_timeout / 3, shortest, options.heartbeat);
   }
 
-  const Duration election = peers.broadcast(kControl) + peers.fan_in(kControl);
+  const Duration tick = options.tick.value_or(Duration::zero());
+  if (options.tick && !derivation.given("heartbeat")) options.heartbeat = std::max(options.heartbeat, tick);
+
+  // The candidate and the voter each sync once. A follower's reply waits for at most two syncs as well.
+  const Duration sync = options.fsync == RaftFsync::always ? peers.receivers.sync : Duration::zero();
+  const Duration election = peers.broadcast(kControl) + peers.fan_in(kControl) + repeated(sync, 2);
   const Duration append = local.broadcast(load.batch(options.entries_per_append, options.batch_bytes)) + load.burst;
   const bool slow_heartbeat = !derivation.given("heartbeat") || options.heartbeat >= options.election_timeout;
-  const Duration wanted = std::max({repeated(election, 2), options.heartbeat + repeated(append, 3),
-                                    slow_heartbeat ? repeated(options.heartbeat, 3) : Duration::zero()});
+  const Duration wanted =
+      std::max({repeated(election, 2), options.heartbeat + repeated(append, 3),
+                slow_heartbeat ? repeated(options.heartbeat, 3) : Duration::zero(), repeated(tick, 9)}) +
+      tick;
 
   // A voter hears from the new leader one round trip after its vote. The random spread does not help: it can be zero.
   const Duration silence = derivation.given("heartbeat") ? options.heartbeat + append : append + append / 2;
   const Duration plain_timeout = options.election_timeout;
-  derivation.at_least("election_timeout", options.election_timeout, wanted, std::max(election, silence),
+  derivation.at_least("election_timeout", options.election_timeout, wanted, std::max(election, silence) + tick,
                       election >= silence ? "replicas would time out before an election can finish"
                                           : "followers would time out while the leader sends an entry");
 
   // The first of n timeouts expires about spread / n before the second, which must leave time to ask for votes.
   const std::uint32_t rivals = group.count - 1;
-  const Duration typical_request = peers.typical + local.broadcast(kControl) / 2;
-  derivation.at_least("election_spread", options.election_spread, repeated(peers.broadcast(kControl), rivals) / 2,
+  const Duration typical_request = peers.typical + local.broadcast(kControl) / 2 + sync;
+  derivation.at_least("election_spread", options.election_spread,
+                      repeated(peers.broadcast(kControl) + sync, rivals) / 2,
                       repeated(typical_request, rivals > 0 ? std::max(rivals, 4U) : 0) / 2,
                       "with less, many replicas become candidates at once and split the vote");
   // A split vote costs a whole timeout, so a timeout that is raised keeps Raft's range of [T, 2T].
-  if (options.election_timeout > plain_timeout)
+  if (options.election_timeout > plain_timeout || options.tick)
     derivation.at_least("election_spread", options.election_spread, options.election_timeout);
   derive_batch_bytes(options.batch_bytes, peers, (options.election_timeout - options.heartbeat) / 4);
 }

@@ -39,6 +39,10 @@
 //   elections.cpp     who leads a term: sections 5.2 and 5.4.1
 //   replication.cpp   its log becomes everyone's, and is executed: sections 5.3 and 5.4.2
 //   snapshots.cpp     log compaction, and followers that need the state instead of entries: section 7
+//   reads.cpp         ReadIndex and leases: section 6.4 of the thesis
+//   storage.cpp       writes to the disk, and recovery from it
+//   timing.hpp        continuous timers, or etcd's ticks
+//   group_rule.cpp    options that are unsafe, or that conflict with the disk, the clocks or the clients
 
 #include "protocols/consensus/raft/replica.hpp"
 
@@ -48,24 +52,40 @@ Raft::Raft(const Options& options, const Deployment& deployment)
     : options_(options),
       n_(deployment.group.agents.count),
       majority_(crash_quorum(n_)),
-      pacing_(options.retransmit, options.heartbeat, deployment, deployment.group) {}
+      pacing_(options.retransmit, options.heartbeat, deployment, deployment.group),
+      lease_(options.lease.value_or(options.safe_lease(options.max_drift.value()))),
+      timing_(options.tick) {}
 
 void Raft::step(const View& view, const Input& input, Outbox& out) {
+  if (view.disk && !std::holds_alternative<Start>(input)) compact_disk(view, out);
   match(
-      input, [&](const Start&) { await_leader(view, out); }, [&](const Restarted&) { on_restart(view, out); },
-      [&](const TimerFired& fired) {
-        fired.key == kHeartbeat ? on_heartbeat(view, out) : on_election_timeout(view, out);
+      input,
+      [&](const Start&) {
+        recover(view, out);
+        start(view, out);
       },
-      [&](const Message& message) { on_message(view, message, out); });
+      [&](const Restarted&) { on_restart(view, out); },
+      [&](const TimerFired& fired) { on_timer(view, fired.key, out); },
+      [&](const Message& message) { on_message(view, message, out); },
+      [&](const WorkFinished& sync) {
+        if (sync.completed) on_synced(view, sync.key, out);
+      });
+}
+
+void Raft::on_timer(const View& view, TimerKey key, Outbox& out) {
+  if (key == kPeriodicSync) return on_periodic_sync(view, out);
+  key == kHeartbeat ? on_heartbeat(view, out) : on_election_timeout(view, out);
 }
 
 void Raft::on_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (message.body->as<ClientRequest>())
     return on_request(view, std::static_pointer_cast<const ClientRequest>(message.body), out);
+  if (message.body->as<ClientQuery>())
+    return on_read(view, std::static_pointer_cast<const ClientQuery>(message.body), out);
   if (!view.peers.contains(from) || from == view.self) return;
   dispatch<RaftAppendEntries, RaftAppendEntriesReply, RaftRequestVote, RaftRequestVoteReply, RaftInstallSnapshot,
-           RaftInstallSnapshotReply>(
+           RaftInstallSnapshotReply, RaftLeaderCheck, RaftLeaderCheckReply>(
       *message.body, Overload{
                          [&](const RaftAppendEntries& append) { on_append(view, from, append, out); },
                          [&](const RaftAppendEntriesReply& reply) { on_append_reply(view, from, reply, out); },
@@ -73,6 +93,8 @@ void Raft::on_message(const View& view, const Message& message, Outbox& out) {
                          [&](const RaftRequestVoteReply& reply) { on_vote(view, from, reply, out); },
                          [&](const RaftInstallSnapshot& snapshot) { on_snapshot(view, from, snapshot, out); },
                          [&](const RaftInstallSnapshotReply& reply) { on_snapshot_reply(view, from, reply, out); },
+                         [&](const RaftLeaderCheck& check) { on_leader_check(view, from, check, out); },
+                         [&](const RaftLeaderCheckReply& reply) { on_leader_check_reply(view, from, reply, out); },
                      });
 }
 
@@ -84,13 +106,19 @@ void Raft::on_restart(const View& view, Outbox& out) {
   heard_leader_.reset();
   transfers_.clear();
   incoming_bytes_ = 0;
+  start(view, out);
+}
+
+void Raft::start(const View& view, Outbox& out) {
+  timing_.start(view);
+  // An earlier incarnation may have acknowledged a lease that is still valid.
+  if (options_.reads == RaftReads::lease) heard_leader_ = view.now;
   await_leader(view, out);
+  on_periodic_sync(view, out);
 }
 
 void Raft::await_leader(const View& view, Outbox& out) {
-  const auto spread = static_cast<std::uint64_t>(options_.election_spread.count());
-  const Duration drawn(static_cast<std::int64_t>(view.random.below(spread + 1)));
-  out.set_timer(kElection, options_.election_timeout + drawn);
+  out.set_timer(kElection, timing_.after(view, options_.election_timeout, options_.election_spread));
 }
 
 /// Somebody is in a later term, or leads this one.
@@ -100,6 +128,7 @@ void Raft::follow(const View& view, std::uint64_t term, Outbox& out) {
   if (term > term_) {
     term_ = term;
     voted_for_ = leader_ = kNobody;
+    store_term(view, out);
     out.emit(ViewEntered{.view = term_});
   }
   if (!led) return;
@@ -114,7 +143,8 @@ namespace {
 const bool registered = ProtocolCatalog::add<Raft>({.name = "raft",
                                                     .family = "consensus",
                                                     .summary = "Raft: tolerates crashes only (USENIX ATC 2014)",
-                                                    .crash_faults_only = true});
+                                                    .crash_faults_only = true,
+                                                    .persists = true});
 
 }  // namespace
 }  // namespace conclave

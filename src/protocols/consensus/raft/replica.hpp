@@ -2,8 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
+#include <memory>
 #include <optional>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/catalog.hpp"
@@ -13,9 +17,24 @@
 #include "protocols/consensus/raft/follower.hpp"
 #include "protocols/consensus/raft/log.hpp"
 #include "protocols/consensus/raft/messages.hpp"
+#include "protocols/consensus/raft/timing.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
+
+enum class RaftReads : std::uint8_t { log, read_index, lease };
+template <>
+struct Choices<RaftReads> {
+  static constexpr std::pair<RaftReads, std::string_view> kNames[] = {
+      {RaftReads::log, "log"}, {RaftReads::read_index, "read_index"}, {RaftReads::lease, "lease"}};
+};
+
+enum class RaftFsync : std::uint8_t { always, periodic, never };
+template <>
+struct Choices<RaftFsync> {
+  static constexpr std::pair<RaftFsync, std::string_view> kNames[] = {
+      {RaftFsync::always, "always"}, {RaftFsync::periodic, "periodic"}, {RaftFsync::never, "never"}};
+};
 
 class Raft final : public Protocol {
  public:
@@ -32,7 +51,19 @@ class Raft final : public Protocol {
     RetransmitMode retransmit = RetransmitMode::paced;
     std::uint32_t history = 10'000;
     ByteCount state;
+    std::optional<Duration> tick;
+    std::optional<bool> sticky_leader;
+    std::optional<RaftReads> reads;
+    std::optional<Duration> lease;
+    Probability max_drift = Probability::of(0.1);
+    RaftFsync fsync = RaftFsync::always;
+    Duration fsync_interval = std::chrono::seconds(1);
     static const ParamTable& params();
+
+    /// Whether a replica that hears a leader ignores requests for votes.
+    bool sticky() const { return sticky_leader.value_or(reads == RaftReads::lease || (tick && check_quorum)); }
+    /// The longest lease that is safe if the leader's clock is slower than a follower's by at most this share.
+    Duration safe_lease(double drift) const;
   };
 
   Raft(const Options& options, const Deployment& deployment);
@@ -60,19 +91,37 @@ class Raft final : public Protocol {
     Time repeat_at{};                ///< until then the latest chunk or its answer may be in flight
   };
 
+  using ClientQueryPtr = std::shared_ptr<const ClientQuery>;
+
+  /// A leader check that no majority has acknowledged yet.
+  struct LeaderCheck {
+    Time sent{};
+    std::uint32_t acknowledgements = 0;
+  };
+  struct QueuedRead {
+    ClientQueryPtr query;
+    std::uint64_t check = 0;  ///< the first one that is sent after the read arrived
+  };
+
   static constexpr TimerKey kElection{.name = 0};
   static constexpr TimerKey kHeartbeat{.name = 1};
+  static constexpr TimerKey kPeriodicSync{.name = 2};
+  static constexpr std::uint32_t kVoteSynced = 0;   ///< name of a WorkKey whose id is the term
+  static constexpr std::uint32_t kEntrySynced = 1;  ///< name of a WorkKey whose id is the index
 
   // raft.cpp
   void on_message(const View& view, const Message& message, Outbox& out);
+  void on_timer(const View& view, TimerKey key, Outbox& out);
   void on_restart(const View& view, Outbox& out);
+  void start(const View& view, Outbox& out);
   void await_leader(const View& view, Outbox& out);
   void follow(const View& view, std::uint64_t term, Outbox& out);
 
   // elections.cpp
   void on_election_timeout(const View& view, Outbox& out);
   void campaign(const View& view, Role as, Outbox& out);
-  void vote_for(AgentId candidate, Outbox& out);
+  void vote_for(const View& view, AgentId candidate, Outbox& out);
+  void announce_vote(const View& view, Outbox& out) const;
   void on_request_vote(const View& view, AgentId from, const RaftRequestVote& question, Outbox& out);
   bool hears_leader(const View& view) const;
   void on_vote(const View& view, AgentId from, const RaftRequestVoteReply& reply, Outbox& out);
@@ -83,24 +132,26 @@ class Raft final : public Protocol {
   // replication.cpp
   void on_request(const View& view, const ClientRequestPtr& request, Outbox& out);
   void append(const View& view, const ClientRequestPtr& request, Outbox& out);
-  void accepted(std::uint64_t index, Outbox& out) const;
+  void accepted(const View& view, std::uint64_t index, Outbox& out) const;
   void on_heartbeat(const View& view, Outbox& out);
   void replicate(const View& view, bool heartbeat, Outbox& out);
   std::uint32_t entries_from(std::uint64_t next) const;
   std::uint32_t entries_for(const RaftFollower& follower, bool congested) const;
   Duration backlog_limit() const;
   RecordPtr append_from(std::uint64_t next, std::uint32_t count) const;
+  bool relays(const View& view, std::uint64_t bytes) const;
   void forward(const View& view, const ClientRequestPtr& request, Outbox& out) const;
   void on_append_reply(const View& view, AgentId from, const RaftAppendEntriesReply& reply, Outbox& out);
   void on_append(const View& view, AgentId from, const RaftAppendEntries& append, Outbox& out);
   void hear_leader(const View& view, AgentId leader, std::uint64_t term, Outbox& out);
   void meet_leader(const View& view, AgentId leader, Outbox& out);
-  std::uint64_t take_over(const RaftAppendEntries& append, Outbox& out);
+  std::uint64_t take_over(const View& view, const RaftAppendEntries& append, Outbox& out);
   void note_holder(const View& view, AgentId holder, std::uint64_t match, Outbox& out);
   void certify(const View& view, std::uint64_t index, Outbox& out) const;
   void execute_committed(const View& view, Outbox& out);
   void execute(const View& view, const RaftLog::Slot& slot, Outbox& out);
   void reply(const View& view, const ClientRequest& request, Outbox& out);
+  std::uint64_t numbered_view(const View& view) const;
 
   // snapshots.cpp
   void compact(const View& view);
@@ -110,14 +161,42 @@ class Raft final : public Protocol {
   void send_chunk(const View& view, AgentId to, Transfer& transfer, Outbox& out);
   void on_snapshot_reply(const View& view, AgentId from, const RaftInstallSnapshotReply& reply, Outbox& out);
   void on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot& snapshot, Outbox& out);
-  void install(const RaftInstallSnapshot& snapshot, Outbox& out);
+  ServiceStatePtr service_state() const;
+  void install(std::uint64_t index, std::uint64_t term, const ServiceState& state, Outbox& out);
+
+  // reads.cpp
+  void on_read(const View& view, const ClientQueryPtr& query, Outbox& out);
+  bool lease_holds(const View& view) const;
+  bool knows_commit_index() const;
+  void resume_reads(const View& view, Outbox& out);
+  void begin_reads(const View& view, Outbox& out);
+  void renew_leadership(const View& view, Outbox& out);
+  void check_leadership(const View& view, Outbox& out);
+  void on_leader_check(const View& view, AgentId from, const RaftLeaderCheck& check, Outbox& out);
+  void on_leader_check_reply(const View& view, AgentId from, const RaftLeaderCheckReply& reply, Outbox& out);
+  void note_check(const View& view, AgentId replica, std::uint64_t number, Outbox& out);
+  void serve_confirmed(const View& view, Outbox& out);
+  void serve(const View& view, const ClientQuery& query, std::string_view basis, Outbox& out) const;
+
+  // storage.cpp
+  void store_term(const View& view, Outbox& out) const;
+  void store_entry(const View& view, std::uint64_t index, Outbox& out) const;
+  void store_snapshot(const View& view, Outbox& out) const;
+  void compact_disk(const View& view, Outbox& out) const;
+  void make_durable(const View& view, Outbox& out) const;
+  bool await_sync(const View& view, WorkKey key, Outbox& out) const;
+  void on_synced(const View& view, WorkKey key, Outbox& out);
+  void on_periodic_sync(const View& view, Outbox& out) const;
+  void recover(const View& view, Outbox& out);
 
   const Options options_;
   const std::uint32_t n_;
   const std::uint32_t majority_;
   const RetransmitPacing pacing_;
+  const Duration lease_;
+  RaftTiming timing_;
 
-  // On disk.
+  // Kept over a restart, or rebuilt from the disk.
   std::uint64_t term_ = 0;
   AgentId voted_for_ = kNobody;  ///< in this term
   RaftLog log_;
@@ -139,6 +218,13 @@ class Raft final : public Protocol {
   std::map<std::uint32_t, Transfer> transfers_;        ///< by rank; a leader's
   std::uint64_t incoming_index_ = 0;                   ///< of the snapshot that this follower is receiving
   std::uint64_t incoming_bytes_ = 0;
+
+  // Reads. All but the first are a leader's.
+  std::map<ClientSession, ClientQueryPtr> open_reads_;  ///< the latest unanswered read of each
+  std::deque<QueuedRead> read_queue_;                   ///< in the order of arrival
+  std::uint64_t confirmed_check_ = 0;                   ///< the latest that a majority has acknowledged
+  std::deque<LeaderCheck> checks_;                      ///< those after it
+  Time lease_until_{};
 };
 
 }  // namespace conclave

@@ -22,8 +22,12 @@ void Raft::on_request(const View& view, const ClientRequestPtr& request, Outbox&
 
 /// A client sends a new request to rank 0 or to the last leader that it knows, and a retry to all replicas. So these
 /// two always forward, and of the others only as many as the leader's link can take.
+bool Raft::relays(const View& view, std::uint64_t bytes) const {
+  return has_led_ || view.self == view.peers.first || pacing_.relays(view, bytes);
+}
+
 void Raft::forward(const View& view, const ClientRequestPtr& request, Outbox& out) const {
-  if (has_led_ || view.self == view.peers.first || pacing_.relays(view, request->bytes())) out.send(leader_, request);
+  if (relays(view, request->bytes())) out.send(leader_, request);
 }
 
 /// Gives a request the next place in the log, unless it has one. No request is a no-op.
@@ -38,16 +42,18 @@ void Raft::append(const View& view, const ClientRequestPtr& request, Outbox& out
   }
   const std::uint64_t index = log_.append({.term = term_, .request = request});
   out.emit(Proposed{.view = term_, .sequence = index, .digest = log_.at(index).digest});
-  accepted(index, out);
-  note_holder(view, view.self, index, out);
+  accepted(view, index, out);
+  if (!await_sync(view, {.name = kEntrySynced, .id = index}, out)) note_holder(view, view.self, index, out);
 }
 
-void Raft::accepted(std::uint64_t index, Outbox& out) const {
+void Raft::accepted(const View& view, std::uint64_t index, Outbox& out) const {
+  store_entry(view, index, out);
   out.emit(Voted{.phase = "append", .view = log_.term_at(index), .sequence = index, .digest = log_.at(index).digest});
 }
 
 void Raft::on_heartbeat(const View& view, Outbox& out) {
-  out.set_timer(kHeartbeat, options_.heartbeat);
+  out.set_timer(kHeartbeat, timing_.after(view, options_.heartbeat));
+  renew_leadership(view, out);
   replicate(view, true, out);
 }
 
@@ -139,7 +145,7 @@ void Raft::on_append(const View& view, AgentId from, const RaftAppendEntries& ap
   hear_leader(view, from, append.term, out);
   reply.success = log_.holds(append.previous_index, append.previous_term);
   if (reply.success) {
-    reply.match = take_over(append, out);
+    reply.match = take_over(view, append, out);
     if (append.commit > commit_) commit_ = std::max(commit_, std::min(append.commit, reply.match));
   } else if (append.previous_index > log_.last_index()) {
     reply.conflict_index = log_.last_index() + 1;
@@ -148,6 +154,7 @@ void Raft::on_append(const View& view, AgentId from, const RaftAppendEntries& ap
     reply.conflict_index = log_.first_of_term_at(append.previous_index);
   }
   execute_committed(view, out);
+  make_durable(view, out);
   out.send(from, share(std::move(reply)));
 }
 
@@ -162,18 +169,19 @@ void Raft::meet_leader(const View& view, AgentId leader, Outbox& out) {
   leader_ = leader;
   out.emit(ViewEntered{.view = term_, .leader = leader});
   for (const auto& [session, request] : std::exchange(waiting_, {})) forward(view, request, out);
+  resume_reads(view, out);
 }
 
 /// Returns up to where the log is the leader's now. Entries that are there already are kept, and what is behind them
 /// too: the message may be old.
-std::uint64_t Raft::take_over(const RaftAppendEntries& append, Outbox& out) {
+std::uint64_t Raft::take_over(const View& view, const RaftAppendEntries& append, Outbox& out) {
   std::uint64_t index = append.previous_index;
   for (const RaftEntry& entry : append.entries) {
     index++;
     if (log_.holds(index, entry.term)) continue;
     log_.truncate(index);
     log_.append(entry);
-    accepted(index, out);
+    accepted(view, index, out);
   }
   return index;
 }
@@ -195,6 +203,7 @@ void Raft::note_holder(const View& view, AgentId holder, std::uint64_t match, Ou
   commit_ = committed;
   holders_.erase(holders_.begin(), holders_.upper_bound(commit_));
   execute_committed(view, out);
+  serve_confirmed(view, out);
 }
 
 void Raft::certify(const View& view, std::uint64_t index, Outbox& out) const {
@@ -233,12 +242,15 @@ void Raft::execute(const View& view, const RaftLog::Slot& slot, Outbox& out) {
   if (role_ == Role::leader) reply(view, request, out);
 }
 
+/// Modulo n this is the leader's rank, and later terms have higher numbers: clients need to know no more.
+std::uint64_t Raft::numbered_view(const View& view) const {
+  return term_ * n_ + view.peers.rank(view.self);
+}
+
 /// Requires that the request is the last of its session that was executed.
 void Raft::reply(const View& view, const ClientRequest& request, Outbox& out) {
-  // Modulo n this is the leader's rank, and later terms have higher numbers: clients need to know no more.
-  const std::uint64_t numbered = term_ * n_ + view.peers.rank(view.self);
   const Answered& answered = answered_[request.session()];
-  out.send(request.client, view.crypto.sign(ClientReply{.view = numbered,
+  out.send(request.client, view.crypto.sign(ClientReply{.view = numbered_view(view),
                                                         .number = request.number,
                                                         .client = request.client,
                                                         .result = answered.result,

@@ -35,6 +35,13 @@ void Raft::compact(const View& view) {
   log_.compact(until);
 }
 
+ServiceStatePtr Raft::service_state() const {
+  ServiceState state{.history = state_};
+  for (const auto& [session, last] : answered_)
+    if (last.executed > 0) state.clients.push_back({session.client, last.executed, last.result, last.subject});
+  return share(std::move(state));
+}
+
 // The leader.
 
 /// A refusal of what the follower has acknowledged may just be late. It is not if no success follows for a timeout.
@@ -62,12 +69,8 @@ bool Raft::needs_snapshot(const RaftFollower& follower, const RaftAppendEntriesR
 void Raft::send_snapshot(const View& view, AgentId to, Outbox& out) {
   Transfer& transfer = transfers_[view.peers.rank(to)];
   if (view.now < transfer.repeat_at) return;
-  if (!transfer.state || transfer.index < log_.base()) {
-    ServiceState state{.history = state_};
-    for (const auto& [session, last] : answered_)
-      if (last.executed > 0) state.clients.push_back({session.client, last.executed, last.result, last.subject});
-    transfer = {.index = executed_, .term = log_.term_at(executed_), .state = share(std::move(state))};
-  }
+  if (!transfer.state || transfer.index < log_.base())
+    transfer = {.index = executed_, .term = log_.term_at(executed_), .state = service_state()};
   RaftFollower& follower = followers_[view.peers.rank(to)];
   follower.probe_from(transfer.index + 1);
   follower.answered = false;
@@ -116,23 +119,25 @@ void Raft::on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot
       return out.send(from,
                       share(RaftInstallSnapshotReply{.term = term_, .last_index = index, .received = incoming_bytes_}));
     }
-    install(snapshot, out);
+    install(index, snapshot.last_term, *snapshot.state, out);
+    store_snapshot(view, out);
   }
   commit_ = std::max(commit_, index);
   execute_committed(view, out);
+  make_durable(view, out);
   out.send(from,
            share(RaftAppendEntriesReply{.term = term_, .success = true, .previous_index = index, .match = index}));
 }
 
 /// The log does not hold the snapshot's last entry, so none of its later entries can be committed.
-void Raft::install(const RaftInstallSnapshot& snapshot, Outbox& out) {
-  log_.reset(snapshot.last_index, snapshot.last_term);
-  executed_ = snapshot.last_index;
-  state_ = snapshot.state->history;
+void Raft::install(std::uint64_t index, std::uint64_t term, const ServiceState& state, Outbox& out) {
+  log_.reset(index, term);
+  executed_ = index;
+  state_ = state.history;
   answered_.clear();
-  for (const ServiceState::Client& last : snapshot.state->clients)
+  for (const ServiceState::Client& last : state.clients)
     answered_[ClientSession::of(last.client, last.executed)] = {last.executed, last.result, last.subject};
-  out.emit(Checkpointed{.sequence = executed_, .state = snapshot.state->digest()});
+  out.emit(Checkpointed{.sequence = executed_, .state = state.digest()});
 }
 
 }  // namespace conclave

@@ -1,0 +1,92 @@
+// Persistence: section 3.8 of the thesis, and section 10.2.1 for the leader's writes.
+//
+// Term, vote and log are written when they change, and are durable before a message that depends on them leaves. A
+// heartbeat changes none of them, so it needs no sync. The leader sends entries while it syncs them, and counts itself
+// as a holder only afterwards. A commit therefore takes one round trip and one sync.
+//
+// The commit index is not stored. A replica recovers the state of its last snapshot, and executes the later entries
+// again when a leader tells it that they are committed.
+
+#include <algorithm>
+#include <utility>
+
+#include "core/disk.hpp"
+#include "protocols/consensus/raft/replica.hpp"
+#include "protocols/consensus/raft/stored.hpp"
+#include "words/consensus/recovery.hpp"
+
+namespace conclave {
+
+void Raft::store_term(const View& view, Outbox& out) const {
+  if (view.disk) Disk(view, out).write(RaftStoredTerm{.term = term_, .voted_for = voted_for_});
+}
+
+void Raft::store_entry(const View& view, std::uint64_t index, Outbox& out) const {
+  if (view.disk) Disk(view, out).write(RaftStoredEntry{.index = index, .entry = log_.at(index).entry});
+}
+
+/// Replaces the content of the disk by the state, the term and the entries that are not executed yet.
+void Raft::store_snapshot(const View& view, Outbox& out) const {
+  if (!view.disk) return;
+  std::vector<RecordPtr> records{
+      share(RaftStoredSnapshot{.last_index = executed_,
+                               .last_term = log_.term_at(executed_),
+                               .state = service_state(),
+                               .application_state = {static_cast<std::uint32_t>(options_.state.bytes)}}),
+      share(RaftStoredTerm{.term = term_, .voted_for = voted_for_})};
+  for (std::uint64_t index = executed_ + 1; index <= log_.last_index(); index++)
+    records.push_back(share(RaftStoredEntry{.index = index, .entry = log_.at(index).entry}));
+  Disk(view, out).compact(std::move(records));
+}
+
+/// Takes a snapshot when that frees `history` records, and at least as many as it writes again.
+void Raft::compact_disk(const View& view, Outbox& out) const {
+  const std::uint64_t kept = 2 + log_.last_index() - executed_;
+  if (Disk(view, out).records() >= kept + std::max<std::uint64_t>(options_.history, kept)) store_snapshot(view, out);
+}
+
+/// Later messages wait until all writes are durable.
+void Raft::make_durable(const View& view, Outbox& out) const {
+  if (view.disk && options_.fsync == RaftFsync::always) Disk(view, out).barrier();
+}
+
+/// True if a sync has started, whose end on_synced() handles. Otherwise the caller continues at once.
+bool Raft::await_sync(const View& view, WorkKey key, Outbox& out) const {
+  return view.disk && options_.fsync == RaftFsync::always && Disk(view, out).sync(key);
+}
+
+/// Syncs finish in order, and a replica leads only after the sync of its own vote. So a sync of entries that ends at a
+/// leader is one of its current term.
+void Raft::on_synced(const View& view, WorkKey key, Outbox& out) {
+  if (key.name == kVoteSynced && role_ == Role::candidate && key.id == term_) count_vote(view, view.self, out);
+  if (key.name == kEntrySynced && role_ == Role::leader) note_holder(view, view.self, key.id, out);
+}
+
+void Raft::on_periodic_sync(const View& view, Outbox& out) const {
+  if (!view.disk || options_.fsync != RaftFsync::periodic) return;
+  Disk(view, out).sync();
+  out.set_timer(kPeriodicSync, options_.fsync_interval);
+}
+
+void Raft::recover(const View& view, Outbox& out) {
+  const Disk disk(view, out);
+  if (disk.restarts() == 0) return;
+  for (const RecordPtr& record : disk.recovered()) {
+    if (const auto* stored = record->as<RaftStoredEntry>()) {
+      log_.truncate(stored->index);
+      log_.append(stored->entry);
+    } else if (const auto* term = record->as<RaftStoredTerm>()) {
+      term_ = term->term;
+      voted_for_ = term->voted_for;
+    } else if (const auto* snapshot = record->as<RaftStoredSnapshot>(); snapshot && snapshot->last_index > 0) {
+      install(snapshot->last_index, snapshot->last_term, *snapshot->state, out);
+      commit_ = executed_;
+    }
+  }
+  out.emit(LogRecovered{.sequence = log_.last_index()});
+  // After a process kill the last records can be in the page cache only, and a vote among them was never announced.
+  make_durable(view, out);
+  if (voted_for_ != kNobody) announce_vote(view, out);
+}
+
+}  // namespace conclave
