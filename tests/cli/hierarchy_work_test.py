@@ -148,7 +148,6 @@ class Verdicts(HierarchyTest):
     def test_conflicting_options_are_rejected(self):
         for options, text in (({"structure": "heft", "scheduler": "least_loaded"}, "cannot use the scheduler"),
                               ({"enforce_deadlines": True, "heartbeat": "0s"}, "checked at heartbeats"),
-                              ({"enforce_deadlines": True, "task_timeout": "0s"}, "disables the deadlines"),
                               ({"scheduler": "hetf"}, "`heft`"), ({"scheduler": {"heft": {"insert": True}}}, "insertion")):
             self.assertIn(text, self.error(scenario(4, options, owner({}))))
 
@@ -157,6 +156,8 @@ class Verdicts(HierarchyTest):
         warnings = " ".join(self.report(scenario(6, options, owner({})))["warnings"])
         for option in ("span", "task_timeout"):
             self.assertIn(f"hierarchy_member.{option}`", warnings)
+        options = {"enforce_deadlines": True, "task_timeout": "0s"}
+        self.assertIn("disables the deadlines", " ".join(self.report(scenario(4, options, owner({})))["warnings"]))
 
 
 class Scheduling(HierarchyTest):

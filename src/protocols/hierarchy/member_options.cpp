@@ -197,10 +197,6 @@ void check_combinations(const MemberOptions& options, const Deployment& deployme
   if (options.enforce_deadlines && options.heartbeat == Duration())
     diagnostics.error(at("enforce_deadlines"), "deadlines are checked at heartbeats, and `heartbeat` is 0s",
                       "expected a `heartbeat` above 0s, or `enforce_deadlines: false`");
-  if (options.enforce_deadlines && deployment.group.agents.count > 1 && is_given(written, "task_timeout") &&
-      options.task_timeout == Duration())
-    diagnostics.error(at("task_timeout"), "`task_timeout: 0s` disables the deadlines that `enforce_deadlines` asks for",
-                      "expected only one of the two");
 }
 
 }  // namespace
@@ -209,6 +205,9 @@ void warn_about_options(const MemberOptions& options, const Deployment& deployme
   const std::uint32_t members = deployment.group.agents.count;
   if (options.heartbeat == Duration() && options.task_timeout > Duration())
     derivation.warn("task_timeout", "has no effect, because it is checked at heartbeats and `heartbeat` is 0s");
+  if (options.enforce_deadlines && members > 1 && derivation.given("task_timeout") &&
+      options.task_timeout == Duration())
+    derivation.warn("task_timeout", "is 0s, which disables the deadlines that `enforce_deadlines` asks for");
   const bool flat = options.structure == StructureKind::flat || options.structure == StructureKind::heft;
   if (flat && options.span > 0 && options.span + 1 < members)
     derivation.warn("span", fmt::format("has no effect with `structure: {}`", name(options.structure)));

@@ -137,7 +137,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   // Distant sites add one level.
   derivation.at_least("join_within", options.join_within, 2 * (repeated(placing, shape.levels + 1) + burst), round_trip,
                       "a charter and its answer take that long");
-  if (options.enforce_deadlines || options.task_timeout > Duration())
+  if (options.task_timeout > Duration() || (options.enforce_deadlines && !derivation.given("task_timeout")))
     derivation.at_least("task_timeout", options.task_timeout, 2 * std::max(options.timeout, 2 * (round_trip + burst)),
                         round_trip, "an order and its result take that long");
 }
