@@ -49,7 +49,8 @@ class MaelstromClient final : public Protocol {
               .add("timeout", &Options::timeout, "time to wait for a reply", {.least = Duration(1)})
               .add("calm", &Options::calm, "recovery time between the last operation and the final reads")
               .add("topology", &Options::topology,
-                   "topology announced in the broadcast workload: grid, line, tree, tree2, tree3, tree4 or total")
+                   "topology announced in the broadcast workload: grid, line, tree, tree2, tree3, tree4, total, or "
+                   "overlay for the `overlay` of the nodes' group")
               .add("keys", &Options::keys, "number of keys in use at once, for transactions and logs",
                    {.least = 1u, .most = 1000u})
               .add("operations_most", &Options::operations_most, "maximum number of operations per transaction",
@@ -73,7 +74,11 @@ class MaelstromClient final : public Protocol {
     const Group* nodes = deployment.roster.find(options.nodes);
     if (!nodes || nodes->agents.count == 0)
       found.error(at("nodes"), fmt::format("there is no group `{}`", options.nodes), "expected a group of programs");
-    const std::vector<std::string> topologies(std::begin(kTopologies), std::end(kTopologies));
+    std::vector<std::string> topologies(std::begin(kTopologies), std::end(kTopologies));
+    topologies.emplace_back("overlay");
+    if (options.topology == "overlay" && nodes && !overlay_of(deployment.roster, nodes->agents.first))
+      found.error(at("topology"), fmt::format("the group `{}` has no overlay", options.nodes),
+                  "give it one in a scenario file, such as `overlay: { random_regular: { degree: 4 } }`");
     if (std::find(topologies.begin(), topologies.end(), options.topology) == topologies.end())
       found.error(at("topology"), fmt::format("unknown topology `{}`", options.topology),
                   suggestion(options.topology, topologies));
@@ -128,6 +133,8 @@ class MaelstromClient final : public Protocol {
               .shared = group_->generator};
     const NodeNames names(roster_, options_.first, nodes_, options_.names);
     for (const AgentId node : nodes_.agents) place_.nodes.push_back(names.of(node));
+    if (options_.topology == "overlay")
+      place_.overlay = overlay_topology(*overlay_of(roster_, nodes_.agents.first), nodes_.agents, place_.nodes);
     process_ = place_.client;
     workload_ = workloads().find(options_.workload)->second(place_);
     wait_for_setup(view, out);

@@ -27,4 +27,14 @@ Json node_topology(const std::string& kind, const std::vector<std::string>& node
   return all;
 }
 
+Json overlay_topology(const Overlay& overlay, AgentRange agents, const std::vector<std::string>& nodes) {
+  Json all = Json::object();
+  for (const AgentId id : agents) {
+    Json& neighbours = all[nodes[agents.rank(id)]] = Json::array();
+    for (const AgentId other : overlay.neighbours(id))
+      if (agents.contains(other)) neighbours.push_back(nodes[agents.rank(other)]);
+  }
+  return all;
+}
+
 }  // namespace conclave

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/overlay.hpp"
 #include "words/maelstrom/json_text.hpp"
 
 namespace conclave {
@@ -12,5 +13,8 @@ namespace conclave {
 inline constexpr std::string_view kTopologies[] = {"grid", "line", "tree", "tree2", "tree3", "tree4", "total"};
 
 Json node_topology(const std::string& kind, const std::vector<std::string>& nodes);
+
+/// The edges of an overlay among `agents`, which have the names `nodes`.
+Json overlay_topology(const Overlay& overlay, AgentRange agents, const std::vector<std::string>& nodes);
 
 }  // namespace conclave

@@ -31,6 +31,7 @@ struct WorkloadPlace {
   std::vector<std::string> nodes;  ///< by name
   double rate = 1;                 ///< operations a second, of all clients
   WorkloadOptions options;
+  Json overlay{};  ///< with `topology: overlay`, the names of each node's neighbours
   /// Generator state that all clients of the group share.
   std::shared_ptr<SharedObjects> shared = std::make_shared<SharedObjects>();
 };

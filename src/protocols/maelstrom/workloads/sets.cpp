@@ -57,7 +57,7 @@ class BroadcastWorkload final : public SetWorkload {
  public:
   explicit BroadcastWorkload(const WorkloadPlace& place)
       : SetWorkload(place, {"broadcast", "message", "messages", true}),
-        topology_(node_topology(place.options.topology, place.nodes)) {}
+        topology_(place.overlay.is_object() ? place.overlay : node_topology(place.options.topology, place.nodes)) {}
   std::optional<Json> preparation() const override { return Json{{"type", "topology"}, {"topology", topology_}}; }
 
  private:
