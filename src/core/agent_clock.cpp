@@ -73,7 +73,7 @@ Time wall_time(const View& view) {
 }
 
 Time true_time_at(const View& view, Time local) {
-  return view.clock ? view.clock->clock.reaches(local, true_time(view)) : std::max(local, view.now);
+  return view.clock ? std::min(view.clock->clock.reaches(local, kStartOfRun), kFarFuture) : local;
 }
 
 std::optional<Duration> until_wall_step(const View& view) {

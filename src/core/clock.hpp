@@ -22,7 +22,8 @@ class ClockView {
   const View& true_view;  ///< the same step in true time
 };
 
-/// A real process cannot read this clock, so no decision of a protocol may depend on it.
+/// A real process cannot read this clock, so no decision of a protocol may depend on it. One exception is the number of
+/// an incarnation, which stands for a stored boot counter: it must grow even if the clock was frozen.
 inline Time true_time(const View& view) {
   return view.clock ? view.clock->true_view.now : view.now;
 }
@@ -30,8 +31,8 @@ inline Time true_time(const View& view) {
 /// Can be before kStartOfRun.
 Time wall_time(const View& view);
 
-/// The earliest true time, not before this step, at which the monotonic clock reads `local` or more; kNever if it never
-/// does. It is for records, as true_time() is. A fault of a leader that is not chosen yet can make the real time later.
+/// The first true time at which the monotonic clock reads `local` or more; kFarFuture if it never does. It is for
+/// records, as true_time() is. A fault of a leader that is not chosen yet can make the real time later.
 Time true_time_at(const View& view, Time local);
 
 /// The duration of a timer that fires just after the next step of the wall clock; nothing if no step is to come. Code

@@ -91,6 +91,12 @@ const ParamTable& ClockStepOptions::params() {
   return table;
 }
 
+void check_may_have_clock(std::string_view protocol, Location at, Diagnostics& diagnostics) {
+  if (protocol == "maelstrom_client")
+    diagnostics.error(at, "`maelstrom_client` is part of the test harness, which runs in true time",
+                      "give clocks and clock faults to the group of the programs");
+}
+
 bool is_clock_fault(std::string_view behaviour) {
   return behaviour == "clock_drift" || behaviour == "clock_freeze" || behaviour == "clock_step";
 }

@@ -1,9 +1,18 @@
 #include "engine/agent_clocks.hpp"
 
+#include <algorithm>
+
 #include "core/clock_options.hpp"
 #include "engine/platform/platform.hpp"
 
 namespace conclave {
+
+bool has_perfect_clocks(const Scenario& scenario) {
+  return std::none_of(scenario.groups.begin(), scenario.groups.end(),
+                      [](const GroupSection& group) { return group.clock != nullptr; }) &&
+         std::none_of(scenario.faults.begin(), scenario.faults.end(),
+                      [](const BehaviourFault& fault) { return is_clock_fault(fault.behaviour.name); });
+}
 
 AgentClocks::AgentClocks(const Simulation& simulation) : seed_(simulation.scenario.seed) {
   std::size_t choice = 0;  // leader choices are in the order of their faults

@@ -10,6 +10,9 @@
 
 namespace conclave {
 
+/// True if the scenario has neither a `clock` nor a clock fault.
+bool has_perfect_clocks(const Scenario& scenario);
+
 class AgentClocks {
  public:
   /// Requires that AgentBehaviours has added the simulation's leader choices.

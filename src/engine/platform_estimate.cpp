@@ -4,7 +4,9 @@
 #include <cassert>
 #include <cmath>
 
+#include "core/clock_options.hpp"
 #include "core/disk_section.hpp"
+#include "engine/agent_clocks.hpp"
 #include "engine/processors.hpp"
 
 namespace conclave {
@@ -48,6 +50,7 @@ std::uint64_t largest_payload(const Scenario& scenario) {
 PlatformEstimate::PlatformEstimate(const Scenario& scenario, const RouteTable& routes, std::vector<Host> hosts,
                                    std::vector<std::uint32_t> placed, RouteSampler sample, OptionsFinder find_options)
     : scenario_(scenario),
+      perfect_clocks_(has_perfect_clocks(scenario)),
       routes_(routes),
       hosts_(std::move(hosts)),
       placed_(std::move(placed)),
@@ -84,6 +87,11 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
 OfferSchedule PlatformEstimate::offers(AgentId id) const {
   const auto& workload = scenario_.groups[span_of({id, 1}).first].workload;
   return workload ? OfferSchedule{Time(workload->start), workload->every, workload->requests} : OfferSchedule{};
+}
+
+ClockBounds PlatformEstimate::clock_bounds(AgentId id) const {
+  const auto& clock = scenario_.groups[span_of({id, 1}).first].clock;
+  return clock ? ClockBounds{clock->offset, clock->drift.ppm} : ClockBounds{};
 }
 
 PlatformEstimate::GroupSpan PlatformEstimate::span_of(AgentRange agents) const {

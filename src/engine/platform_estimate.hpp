@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/clock_tolerance.hpp"
 #include "core/estimate.hpp"
 #include "core/offer_schedule.hpp"
 #include "engine/platform/route_table.hpp"
@@ -16,7 +17,7 @@
 
 namespace conclave {
 
-class PlatformEstimate final : public NetworkEstimate, public OfferSchedules {
+class PlatformEstimate final : public NetworkEstimate, public OfferSchedules, public DeclaredClocks {
  public:
   struct Host {
     double speed;  ///< operations per second of one core
@@ -38,6 +39,8 @@ class PlatformEstimate final : public NetworkEstimate, public OfferSchedules {
     return find_options_(group, component);
   }
   OfferSchedule offers(AgentId id) const override;
+  ClockBounds clock_bounds(AgentId id) const override;
+  bool perfect_clocks() const override { return perfect_clocks_; }
 
  private:
   /// Consecutive groups, by their positions in the scenario: [first, second).
@@ -72,6 +75,7 @@ class PlatformEstimate final : public NetworkEstimate, public OfferSchedules {
   std::optional<RouteTable::Core> route_between(const ZoneShare& from, const ZoneShare& to) const;
 
   const Scenario& scenario_;
+  const bool perfect_clocks_;
   const RouteTable& routes_;
   const std::vector<Host> hosts_;
   const std::vector<std::uint32_t> placed_;

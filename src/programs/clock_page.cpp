@@ -205,6 +205,14 @@ void ClockPage::begin_step(std::int64_t now) {
   shared_->looks = 0;
 }
 
+std::int64_t ClockPage::epoch() const {
+  return shared_->epoch;
+}
+
+void ClockPage::set_epoch(std::int64_t epoch) {
+  shared_->epoch = epoch;
+}
+
 std::int64_t ClockPage::look() {
   return shared_->shown += ++shared_->looks > shared_->quick_looks ? shared_->slow_look : 1;
 }

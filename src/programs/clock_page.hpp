@@ -23,6 +23,9 @@ class ClockPage {
 
   /// A new step begins at `now`, in ns since the run began.
   void begin_step(std::int64_t now);
+  /// What the wall clock shows when the monotonic clock shows `kBooted`.
+  std::int64_t epoch() const;
+  void set_epoch(std::int64_t epoch);
   /// One look at the clock; each shows a little more than the last.
   std::int64_t look();
 

@@ -20,6 +20,7 @@
 #include <utility>
 
 #include "core/catalog.hpp"
+#include "core/clock.hpp"
 #include "core/json.hpp"
 #include "core/user_error.hpp"
 #include "programs/envelope.hpp"
@@ -144,7 +145,7 @@ class MaelstromNode final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override {
     if (std::holds_alternative<Start>(input)) start(view);
     if (!record_) return;
-    harness_->note_step(view.now);
+    harness_->note_step(true_time(view));
     if (over_ || harness_->is_finished_with(view.self)) return;
     const auto* fired = std::get_if<TimerFired>(&input);
     if (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input)) {
@@ -176,7 +177,7 @@ class MaelstromNode final : public Protocol {
   };
 
   void start(const View& view) {
-    harness_ = Harness::join(roster_, view.now);
+    harness_ = Harness::join(roster_, true_time(view));
     record_ = &harness_->objects().get<NodeRecord>(roster_.name(view.self));
     // As in Maelstrom, `init` comes from a client that sends nothing else.
     const Group* clients = roster_.find("c");
@@ -209,14 +210,19 @@ class MaelstromNode final : public Protocol {
     }
     Json everyone = Json::array();
     for (const AgentId peer : view.peers) everyone.push_back(names_.of(peer));
-    program_->run(view.now);
+    run_program(view);
     const Json init{
         {"type", "init"}, {"msg_id", 1}, {"node_id", names_.of(view.self)}, {"node_ids", std::move(everyone)}};
     begin_handshake(view, setup_client_, init, out);
   }
 
+  void run_program(const View& view) {
+    program_->set_wall_offset(wall_time(view) - view.now);
+    program_->run(view.now);
+  }
+
   void hold_clients(const View& view, Outbox& out) {
-    harness_->hold(view.self, view.now + 2 * kHoldRenewal);
+    harness_->hold(view.self, true_time_at(view, view.now + 2 * kHoldRenewal));
     out.set_timer({kHold}, kHoldRenewal);
   }
 
@@ -309,7 +315,7 @@ class MaelstromNode final : public Protocol {
     deliver(view, out);
     for (bool more = true; more;) {
       const std::uint64_t heard = heard_;
-      program_->run(view.now);
+      run_program(view);
       take_log(out);
       const std::vector<std::string> output = program_->take_output();
       over_ = program_->ended().has_value();
@@ -323,8 +329,10 @@ class MaelstromNode final : public Protocol {
       deliver(view, out);
       more = heard_ != heard;
     }
-    if (const Time wakes = program_->wakes(); wakes != kNever)
-      out.set_timer({kWakes}, std::max(wakes - view.now, Duration(1)));
+    const Time wakes = program_->wakes();
+    if (wakes == kNever) return;
+    const Duration wait = std::max(wakes - view.now, Duration(1));
+    out.set_timer({kWakes}, std::min(wait, until_wall_step(view).value_or(wait)));
   }
 
   void take_log(Outbox& out) {

@@ -57,6 +57,8 @@ class Program {
   void hear(std::string_view line);
   /// Lets it do all that it does at this instant.
   void run(Time now);
+  /// How far its wall clock is ahead of its monotonic clock from the next run() on. No effect in real time.
+  virtual void set_wall_offset(Duration) {}
   /// When it wants to go on although it hears nothing.
   virtual Time wakes() const = 0;
 

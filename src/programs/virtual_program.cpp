@@ -168,6 +168,7 @@ struct Thread {
   } simulated{};
   State state = State::ready;
   std::int64_t deadline = kForever;
+  bool follows_wall = false;   ///< the deadline is a time of the wall clock, so it moves when that clock is set
   std::uint64_t address = 0;   ///< of a futex
   std::uint32_t expected = 0;  ///< its value when the thread began to wait
   Registers again{};           ///< to ask once more
@@ -191,6 +192,13 @@ class VirtualProgram final : public Program {
     for (const Thread& thread : threads_)
       if (thread.state != Thread::State::gone) first = std::min(first, thread.deadline);
     return first == kForever || ended() ? kNever : Time(Duration(first));
+  }
+
+  void set_wall_offset(Duration offset) override {
+    const std::int64_t step = kEpoch + nanoseconds(offset) - clock_.epoch();
+    clock_.set_epoch(clock_.epoch() + step);
+    for (Thread& thread : threads_)
+      if (thread.follows_wall && thread.deadline != kForever) thread.deadline -= step;
   }
 
  protected:
@@ -248,13 +256,14 @@ class VirtualProgram final : public Program {
   }
   std::int64_t after(std::int64_t span) const { return span == kForever ? kForever : now_ + span; }
   /// A time that one of its clocks will show.
-  static std::int64_t until(std::int64_t shown, bool of_day) {
-    return shown == kForever ? kForever : std::max<std::int64_t>(0, shown - (of_day ? kEpoch : kBooted));
+  std::int64_t until(std::int64_t shown, bool of_day) const {
+    return shown == kForever ? kForever : std::max<std::int64_t>(0, shown - (of_day ? clock_.epoch() : kBooted));
   }
 
   void wake(Thread& thread) {
     thread.state = State::ready;
     thread.deadline = kForever;
+    thread.follows_wall = false;
     ready_.push_back(&thread);
   }
   void wait(Thread& thread, State state, std::int64_t deadline) {
@@ -606,7 +615,7 @@ void VirtualProgram::report_open(const Thread& thread, int folder, std::filesyst
 
 bool VirtualProgram::call_clock(Thread& thread, const Registers& all) {
   const std::int64_t shown = clock_.look();
-  const std::int64_t of_day = kEpoch + shown;
+  const std::int64_t of_day = clock_.epoch() + shown;
   if (all.orig_rax == SYS_time) {
     const std::int64_t value = of_day / kSecond;
     if (all.rdi != 0) put(thread, all.rdi, &value, sizeof value);
@@ -630,7 +639,8 @@ bool VirtualProgram::call_sleep(Thread& thread, const Registers& all) {
     deadline = after(span(thread, all.rdi));
   } else {
     const std::int64_t given = span(thread, all.rdx);
-    deadline = all.rsi & TIMER_ABSTIME ? until(given, all.rdi == CLOCK_REALTIME) : after(given);
+    thread.follows_wall = (all.rsi & TIMER_ABSTIME) != 0 && all.rdi == CLOCK_REALTIME;
+    deadline = all.rsi & TIMER_ABSTIME ? until(given, thread.follows_wall) : after(given);
   }
   answer(thread, all, 0);
   return wait(thread, State::sleep, deadline), false;
@@ -645,6 +655,7 @@ bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
     const std::int64_t given = span(thread, all.r10);
     thread.address = all.rdi;
     thread.expected = value;
+    thread.follows_wall = operation == FUTEX_WAIT_BITSET && (all.rsi & FUTEX_CLOCK_REALTIME) != 0;
     answer(thread, all, 0);
     wait(thread, State::futex, operation == FUTEX_WAIT ? after(given) : until(given, all.rsi & FUTEX_CLOCK_REALTIME));
     return false;

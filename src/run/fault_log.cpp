@@ -6,6 +6,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "core/clock_options.hpp"
 #include "core/fault_events.hpp"
 #include "core/units.hpp"
 
@@ -28,7 +29,9 @@ std::string_view downtime_text(Downtime::Cause cause) {
 
 void FaultLog::observe(const Event& event) {
   if (!timeline_.observe(event) || event.kind != EventKind::emitted) return;
-  if (event.record->as<FaultInjected>()->what == "slowed") any_slow_ = true;
+  const FaultInjected& fault = *event.record->as<FaultInjected>();
+  if (fault.what == "slowed") any_slow_ = true;
+  if (is_clock_fault(fault.behaviour)) clock_faults_.emplace(event.agent, fault.behaviour);
 }
 
 std::vector<std::string> FaultLog::causes(Time end) const {
@@ -47,6 +50,9 @@ std::vector<std::string> FaultLog::causes(Time end) const {
     for (const PlannedFault& fault : roster_->planned_faults(id))
       if (fault.behaviour == "slow" && fault.window.from < end)
         periods[{fault.window.from, fault.window.until, "slow"}].push_back(id);
+    for (const PlannedFault& fault : roster_->planned_faults(id))
+      if (clock_faults_.contains({id, fault.behaviour}) && fault.window.from < end)
+        periods[{fault.window.from, fault.window.until, "on a faulty clock"}].push_back(id);
   }
   std::vector<std::string> causes;
   for (const auto& [period, agents] : periods) {

@@ -1,7 +1,9 @@
 // Records which truthful agents were down or slow, and when, as a cause of undone or late work in any family.
 #pragma once
 
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/fault_timeline.hpp"
@@ -27,6 +29,7 @@ class FaultLog final : public Observer {
   bool behaviours_;
   FaultTimeline timeline_;
   bool any_slow_ = false;
+  std::set<std::pair<AgentId, std::string>> clock_faults_;  ///< those that were injected, with their names
 };
 
 }  // namespace conclave

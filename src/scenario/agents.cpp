@@ -177,6 +177,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   GroupSection group = read_keys(entry, draft.diagnostics);
   read_stack(entry, group, draft);
   check_disk(group, entry, draft.diagnostics);
+  if (group.clock) check_may_have_clock(group.protocol.name, place_of(entry, "clock"), draft.diagnostics);
   for (const std::string& host : group.hosts)
     if (host.empty()) draft.diagnostics.error(place_of(entry, "hosts"), "the name of a host is empty");
   if (!enrol(entry, group, draft)) return false;

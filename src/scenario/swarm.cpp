@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/clock_options.hpp"
 #include "scenario/selection.hpp"
 #include "scenario/yaml.hpp"
 
@@ -63,6 +64,17 @@ std::optional<std::string> draw_quantity(std::string_view low, std::string_view 
   return between(from, to, pick(0, kSteps, point));
 }
 
+/// The same for durations that have a sign, such as the steps of a clock.
+std::optional<std::string> draw_signed_duration(std::string_view low, std::string_view high, const Point& point) {
+  using Signed = ParamType<SignedDuration>;
+  Diagnostics ignored;
+  const auto from = Signed::read(Value::scalar(std::string(low)), ignored);
+  const auto to = Signed::read(Value::scalar(std::string(high)), ignored);
+  if (!from || !to || to->value < from->value) return std::nullopt;
+  const Duration step = (to->value - from->value) / static_cast<std::int64_t>(kSteps);
+  return Signed::write({from->value + step * static_cast<std::int64_t>(pick(0, kSteps, point))}).text;
+}
+
 std::optional<std::uint64_t> read_integer(std::string_view text) {
   std::uint64_t value = 0;
   const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), value);
@@ -83,7 +95,7 @@ std::string draw_text(const std::string& written, const Point& point) {
   if (auto drawn = draw_quantity<Bandwidth>(low, high, point)) return *drawn;
   if (auto drawn = draw_quantity<ByteCount>(low, high, point)) return *drawn;
   if (auto drawn = draw_quantity<Factor>(low, high, point)) return *drawn;
-  return written;
+  return draw_signed_duration(low, high, point).value_or(written);
 }
 
 Value draw_value(const Value& written, const Point& point) {

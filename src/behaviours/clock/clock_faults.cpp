@@ -18,7 +18,9 @@ class ClockFault : public Behaviour {
              std::string ends)
       : Behaviour(name, deployment, during), begins_(std::move(begins)), ends_(std::move(ends)) {}
 
-  static void check_end(const ClockFreezeOptions& options, const Value& written, Diagnostics& diagnostics) {
+  static void check_window(const ClockFreezeOptions& options, const Deployment& deployment, const Value& written,
+                           Diagnostics& diagnostics) {
+    check_may_have_clock(deployment.group.protocol, written.at, diagnostics);
     if (options.until && options.lasts)
       diagnostics.error(written.at, "this fault has both `until` and `lasts`", "expected at most one of them");
   }
@@ -59,8 +61,9 @@ class ClockDrift final : public ClockFault {
   ClockDrift(const Options& options, const Deployment& deployment)
       : ClockFault("clock_drift", deployment, options.window(),
                    fmt::format("clock runs at {} times its rate", text(options.rate)), "clock rate restored") {}
-  static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
-    check_end(options, written, diagnostics);
+  static void check(const Options& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics) {
+    check_window(options, deployment, written, diagnostics);
   }
 };
 
@@ -69,8 +72,9 @@ class ClockFreeze final : public ClockFault {
   using Options = ClockFreezeOptions;
   ClockFreeze(const Options& options, const Deployment& deployment)
       : ClockFault("clock_freeze", deployment, options.window(), "clock frozen", "clock resumed") {}
-  static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
-    check_end(options, written, diagnostics);
+  static void check(const Options& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics) {
+    check_window(options, deployment, written, diagnostics);
   }
 };
 
@@ -82,6 +86,9 @@ class ClockStep final : public ClockFault {
                    fmt::format("wall clock set {} by {}", options.by.value < Duration::zero() ? "back" : "forward",
                                text(std::chrono::abs(options.by.value))),
                    "wall clock step undone") {}
+  static void check(const Options&, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
+    check_may_have_clock(deployment.group.protocol, written.at, diagnostics);
+  }
 };
 
 const bool registered =

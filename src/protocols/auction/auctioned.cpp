@@ -16,6 +16,7 @@
 #include <map>
 #include <string>
 
+#include "core/clock.hpp"
 #include "core/companion.hpp"
 #include "core/derivation.hpp"
 #include "core/distribution.hpp"
@@ -76,7 +77,7 @@ class Auctioned final : public Companion {
   }
 
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (std::holds_alternative<Start>(input)) tasks_ = numbering_base(restarted_, view.now);
+    if (std::holds_alternative<Start>(input)) tasks_ = numbering_base(restarted_, true_time(view));
     if (std::holds_alternative<Restarted>(input)) delayed_.clear();  // like any computation, they end with the host
     Companion::on_input(view, input, out);
   }

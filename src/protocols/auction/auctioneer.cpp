@@ -54,6 +54,7 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       bidders_(options.asked(deployment.roster)),
       task_draws_(deployment.seed, "tasks"),
       lots_(Stream(deployment.seed, "auction lots").child(index(deployment.self))),
+      deadlines_(deployment.estimate),
       history_(options.learning()) {}
 
 void Auctioneer::check(const Options& options, const Deployment& deployment, const Value& written,
@@ -69,7 +70,7 @@ void Auctioneer::derive(Options& options, const Deployment& deployment, Derivati
 
 void Auctioneer::step(const View& view, const Input& input, Outbox& out) {
   match(
-      input, [&](const Start&) { opened_ = first_sale_ = numbering_base(restarted_, view.now); },
+      input, [&](const Start&) { opened_ = first_sale_ = numbering_base(restarted_, true_time(view)); },
       [&](const Request& request) {
         // Requests that came while it was down keep their task numbers.
         requests_ = std::max(requests_ + 1, request.number) - 1;
@@ -131,7 +132,7 @@ void Auctioneer::set_timers_again(const View& view, Outbox& out) {
       if (!contract->accepted) {
         out.set_timer({.name = kAnswer, .id = task}, left(contract->answer_by));
       } else if (contract->started && !contract->ready) {
-        out.set_timer({.name = kResult, .id = task}, left(contract->until + options_.grace));
+        out.set_timer({.name = kResult, .id = task}, left(contract->vacated + options_.grace));
       } else {
         out.set_timer({.name = kData, .id = task}, options_.data_within);
       }
@@ -212,25 +213,37 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, std::opt
   event.tasks = session.tasks;
   event.asked = asked() - static_cast<std::uint32_t>(session.excluded.size());
   for (const AgentRange group : bidders_) event.bidders.push_back({group.first, group.count});
-  event.deadline = session.deadline;
-  event.ends_within = options_.ends_within();
-  if (due) event.ends_within += std::max(Duration::zero(), *due - session.deadline);
+  event.deadline = true_time_at(view, session.deadline);
+  const Duration until_due = due ? std::max(Duration::zero(), *due - session.deadline) : Duration::zero();
+  event.ends_within = true_time_at(view, latest_end(view, session) + until_due) - event.deadline;
   out.emit(std::move(event));
-  call(session, out);
+  call(view, session, out);
   out.set_timer({.name = kDeadline, .id = session.number}, options_.bidding_most());
   if (!mechanism_->in_rounds()) return;
   session.rounds = PriceRounds(session.tasks, terms_.epsilon, lots_.child(session.number));
   quote(session, out);
 }
 
-void Auctioneer::call(const Session& session, Outbox& out) const {
+Time Auctioneer::latest_end(const View& view, const Session& session) const {
+  if (deadlines_.perfect()) return session.deadline + options_.ends_within();
+  const Duration contract = options_.contract_most();
+  Time end = session.deadline;
+  for (std::uint64_t attempt = 0; attempt <= options_.reawards && end - session.deadline < kLongestDuration;
+       attempt++) {
+    const Time until = end += contract;
+    for (const AgentRange group : bidders_) end = std::max(end, deadlines_.passed_by(view, group.first, until));
+  }
+  return end;
+}
+
+void Auctioneer::call(const View& view, const Session& session, Outbox& out) const {
   CallForBids call;
   call.auction = session.number;
   call.terms = terms_;
   call.tasks = session.tasks;
-  call.deadline = session.deadline;
-  call.answer_by = session.deadline + options_.answer_within;
-  call.valid_until = session.deadline + options_.ends_within();
+  call.deadline = AuctionDeadlines::to_send(view, session.deadline);
+  call.answer_by = AuctionDeadlines::to_send(view, session.deadline + options_.answer_within);
+  call.valid_until = AuctionDeadlines::to_send(view, latest_end(view, session));
   tell_bidders(session, share(std::move(call)), out);
 }
 

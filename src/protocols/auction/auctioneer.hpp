@@ -13,6 +13,7 @@
 #include "core/catalog.hpp"
 #include "core/derivation.hpp"
 #include "protocols/auction/auction_options.hpp"
+#include "protocols/auction/deadlines.hpp"
 #include "protocols/auction/session.hpp"
 #include "protocols/auction/testimony.hpp"
 #include "words/auction/follow_up.hpp"
@@ -51,7 +52,9 @@ class Auctioneer final : public Protocol {
   void on_request(const View& view, std::optional<std::uint64_t> operations, Outbox& out);
   void run_errand(const View& view, std::uint64_t task, Outbox& out);
   void open(const View& view, std::vector<AuctionTask> tasks, std::optional<Time> due, Outbox& out);
-  void call(const Session& session, Outbox& out) const;
+  void call(const View& view, const Session& session, Outbox& out) const;
+  /// When all contracts of the auction are over at the latest.
+  Time latest_end(const View& view, const Session& session) const;
   void quote(const Session& session, Outbox& out) const;
   void close_round(const View& view, Session& session, Outbox& out);
   void on_bid(const View& view, AgentId from, BidPtr bid, Outbox& out);
@@ -121,6 +124,7 @@ class Auctioneer final : public Protocol {
   const std::vector<AgentRange> bidders_;  ///< of all groups that are asked
   const Stream task_draws_;
   const Stream lots_;
+  const AuctionDeadlines deadlines_;
   History history_;
   Testimony testimony_;
   std::uint64_t requests_ = 0;
@@ -130,10 +134,10 @@ class Auctioneer final : public Protocol {
   std::map<std::uint64_t, Errand> errands_;          ///< by task
   /// By the doublings of their delay: when the last scheduled retry has released its bidders.
   std::map<std::uint32_t, Time> retries_free_at_;
-  std::uint64_t first_sale_ = 0;                     ///< see numbering_base()
-  std::set<std::uint64_t> reserving_;                ///< auctions whose bidders have not been released
-  std::deque<std::uint64_t> queue_;                  ///< tasks that wait for bidders
-  std::uint32_t blocked_calls_ = 0;                  ///< in a row, by reservations for other auctioneers
+  std::uint64_t first_sale_ = 0;       ///< see numbering_base()
+  std::set<std::uint64_t> reserving_;  ///< auctions whose bidders have not been released
+  std::deque<std::uint64_t> queue_;    ///< tasks that wait for bidders
+  std::uint32_t blocked_calls_ = 0;    ///< in a row, by reservations for other auctioneers
 };
 
 }  // namespace conclave

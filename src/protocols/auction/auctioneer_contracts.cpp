@@ -21,16 +21,16 @@ Millionths delivered_performance(const View& view, const AuctionTask& task, cons
 }
 
 /// The award of a task that is under contract; if that has started, it says until when.
-RecordPtr award_of(const Session& session, std::size_t at, bool acknowledged) {
+RecordPtr award_of(const View& view, const Session& session, std::size_t at, bool acknowledged) {
   const TaskState& state = session.states[at];
   Award award;
   award.auction = session.number;
   award.task = session.tasks[at].number;
   award.attempt = state.attempts;
   award.payment = state.contract->payment;
-  award.answer_by = state.contract->answer_by;
+  award.answer_by = AuctionDeadlines::to_send(view, state.contract->answer_by);
   award.acknowledged = acknowledged;
-  award.until = state.contract->until;
+  if (state.contract->started) award.until = AuctionDeadlines::to_send(view, state.contract->until);
   return share(std::move(award));
 }
 
@@ -110,7 +110,7 @@ void Auctioneer::offer_contract(const View& view, Session& session, std::size_t 
   contract.answer_by = view.now + options_.answer_within;
   state.contract = std::move(contract);
   const bool data = session.tasks[at].input_bytes > 0;
-  if (options_.acknowledge || data) out.send(state.contract->bidder, award_of(session, at, options_.acknowledge));
+  if (options_.acknowledge || data) out.send(state.contract->bidder, award_of(view, session, at, options_.acknowledge));
   if (!options_.acknowledge) return hand_out(view, session, at, out);
   out.set_timer({.name = kAnswer, .id = session.tasks[at].number}, options_.answer_within);
 }
@@ -180,21 +180,22 @@ void Auctioneer::start(const View& view, Session& session, std::size_t at, Outbo
   contract.until = view.now + contract.offer.duration;
   contract.cut_short = session.due && contract.until > *session.due;
   if (contract.cut_short) contract.until = *session.due;
+  contract.vacated = deadlines_.passed_by(view, contract.bidder, contract.until);
   if (options_.acknowledge || session.tasks[at].input_bytes > 0) {
     ContractStart start;
     start.auction = session.number;
     start.task = session.tasks[at].number;
     start.attempt = session.states[at].attempts;
-    start.until = contract.until;
+    start.until = AuctionDeadlines::to_send(view, contract.until);
     out.send(contract.bidder, share(std::move(start)));
   } else {
-    out.send(contract.bidder, award_of(session, at, false));
+    out.send(contract.bidder, award_of(view, session, at, false));
   }
   await_result(view, session, at, out);
 }
 
 void Auctioneer::await_result(const View& view, const Session& session, std::size_t at, Outbox& out) const {
-  const Duration left = session.states[at].contract->until - view.now + options_.grace;
+  const Duration left = session.states[at].contract->vacated - view.now + options_.grace;
   out.set_timer({.name = kResult, .id = session.tasks[at].number}, left);
 }
 

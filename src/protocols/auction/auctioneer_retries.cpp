@@ -29,7 +29,7 @@ bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, con
   event.auction = session.number;
   event.task = task;
   event.reason = reason;
-  event.again = *again;
+  event.again = std::max(true_time_at(view, *again), true_time(view));
   out.emit(std::move(event));
   return true;
 }

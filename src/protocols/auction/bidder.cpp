@@ -26,6 +26,7 @@
 #include "core/distribution.hpp"
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/auction/commitments.hpp"
+#include "protocols/auction/deadlines.hpp"
 #include "protocols/auction/strategy_driver.hpp"
 #include "protocols/auction/timers.hpp"
 #include "words/auction/events.hpp"
@@ -44,6 +45,7 @@ class Bidder final : public Protocol {
         speed_(options_.speed.value_or(ComputeSpeed{1'000'000'000}).flops),
         draws_(bidder_draws(deployment.seed, deployment.self)),
         link_(deployment.estimate.of(deployment.group.agents)),
+        deadlines_(deployment.estimate),
         strategy_(make_strategy(options.strategy.chosen, deployment)),
         commitments_(options_.at_once()) {
     ability_.cost_least = millionths(options_.cost_least);
@@ -144,6 +146,7 @@ class Bidder final : public Protocol {
 
   void consider(const View& view, AgentId auctioneer, std::shared_ptr<const CallForBids> call, Outbox& out) {
     const AuctionName name{auctioneer, call->auction};
+    if (!deadlines_.perfect()) call = on_own_clock(view, auctioneer, *call);
     if (parts_.contains(name) || call->deadline <= view.now) return;
     if (!mechanism_ || call->terms.mechanism != mechanism_name_) {
       mechanism_name_ = call->terms.mechanism;
@@ -170,6 +173,12 @@ class Bidder final : public Protocol {
       commitments_.promise(part.number, work, *spare);
     }
     take_part(view, parts_.emplace(name, std::move(part)).first, out);
+  }
+
+  std::shared_ptr<const CallForBids> on_own_clock(const View& view, AgentId auctioneer, CallForBids call) const {
+    for (Time* deadline : {&call.deadline, &call.answer_by, &call.valid_until})
+      *deadline = deadlines_.received(view, auctioneer, *deadline);
+    return share(std::move(call));
   }
 
   /// The deadline of an auction in rounds is far beyond its usual end. If the rejection is lost, the bidder learns of
@@ -375,7 +384,8 @@ class Bidder final : public Protocol {
       if (jobs_.at(*known).auction >= award.auction) return;  // the same award once more
       leave(*known, "cancelled", out);                        // the cancellation was lost
     }
-    if (award.acknowledged && view.now > award.answer_by) return release({from, award.auction});
+    if (award.acknowledged && view.now > deadlines_.received(view, from, award.answer_by))
+      return release({from, award.auction});
     std::string refusal;
     if (!task) {
       refusal = "no such bid";
@@ -404,7 +414,7 @@ class Bidder final : public Protocol {
     const std::uint64_t input_bytes = task->input_bytes;
     forget({from, award.auction});
     commitments_.promise(number, work, offered - work - options_.margin);
-    if (award.until > Time()) return begin(view, number, award.until, out);
+    if (award.until > Time()) return begin(view, number, deadlines_.received(view, from, award.until), out);
     out.set_timer({.name = kPatience, .id = number}, patience);
     if (input_bytes == 0) return;
     constexpr std::uint64_t kSharedLink = 4;
@@ -458,7 +468,7 @@ class Bidder final : public Protocol {
     if (jobs_.at(*number).auction != start.auction) return;
     out.cancel_timer({.name = kPatience, .id = *number});
     if (jobs_.at(*number).query_after > Duration::zero()) out.cancel_timer({.name = kOverdue, .id = *number});
-    begin(view, *number, start.until, out);
+    begin(view, *number, deadlines_.received(view, from, start.until), out);
   }
 
   // Work.
@@ -583,6 +593,7 @@ class Bidder final : public Protocol {
   const std::uint64_t speed_;  ///< operations a second of its host
   const Stream draws_;
   const AgentsEstimate link_;
+  const AuctionDeadlines deadlines_;
   StrategyDriver strategy_;
   std::string mechanism_name_;  ///< of the latest call
   std::shared_ptr<const Mechanism> mechanism_;

@@ -21,6 +21,7 @@ struct AuctionContract {
   Time answer_by;
   Time begun;  ///< when the bidder was told to start
   Time until;
+  Time vacated;            ///< when `until` has passed on the bidder's clock for certain
   bool cut_short = false;  ///< for its task is due before the time that the bidder has asked for is over
   bool accepted = false;   ///< or was not asked; its data are on the way if it has not started
   bool started = false;

@@ -17,6 +17,7 @@
 #include <map>
 
 #include "core/behaviour.hpp"
+#include "core/clock.hpp"
 #include "core/companion.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -97,7 +98,8 @@ class Committed final : public Companion {
       return refuse(message->from, *message->body, "no replica has answered for it", out);
     if (message) keep_answer(view, *message);
     // Replicas ignore what is numbered as something before it: a sender that has lost its memory goes on above.
-    if (std::holds_alternative<Start>(input)) requests_ = static_cast<std::uint64_t>(nanoseconds(view.now) / 1000);
+    if (std::holds_alternative<Start>(input))
+      requests_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)) / 1000);
     Companion::on_input(view, input, out);
   }
 

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "core/catalog.hpp"
+#include "core/clock.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/dedup_window.hpp"
 #include "protocols/delivery/reports.hpp"
@@ -30,7 +31,7 @@ class AtMostOnce final : public Layer {
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (std::holds_alternative<Start>(input)) epoch_ = static_cast<std::uint64_t>(nanoseconds(view.now));
+    if (std::holds_alternative<Start>(input)) epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
     const auto* message = std::get_if<Message>(&input);
     if (!message || message->from == view.self) return forward(view, input, out);
     if (const auto* bulk = message->body->as<BulkEnvelope>(); bulk && bulk->body)

@@ -29,6 +29,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/clock.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "words/consensus/events.hpp"
 
@@ -75,8 +76,8 @@ void AtomicBroadcast::on_input(const View& view, const Input& input, Outbox& out
 
 void AtomicBroadcast::start(const View& view, Outbox& out) {
   // An earlier incarnation has used fewer numbers than microseconds.
-  number_ = static_cast<std::uint64_t>(nanoseconds(view.now)) / 1000;
-  if (replaces_instance_ && view.now > kStartOfRun && view.peers.count > 1) {
+  number_ = static_cast<std::uint64_t>(nanoseconds(true_time(view))) / 1000;
+  if (replaces_instance_ && true_time(view) > kStartOfRun && view.peers.count > 1) {
     rejoining_ = Rejoining();
     rejoining_->since = view.now;
     ask_to_rejoin(view, out);

@@ -34,6 +34,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/clock.hpp"
 #include "protocols/delivery/causal_layer.hpp"
 #include "protocols/delivery/label.hpp"
 
@@ -130,7 +131,8 @@ void CausalLayer::on_envelope(const View& view, AgentId from, const RecordPtr& e
   if (held_ >= options_.buffer) return tell("beyond_window");
   Queue& own = waiting_[stream];
   if (own.messages.empty() || place.number < own.messages.begin()->first) own.missing = place.missing;
-  own.messages.emplace(place.number, Waiting{envelope, view.now, ++arrivals_, turns_.wait(view.self, out)});
+  own.messages.emplace(place.number,
+                       Waiting{envelope, view.now, ++arrivals_, turns_.wait(view.self, out), true_time(view)});
   high_water_.reaches(++held_, from, out);
   ask_later(out);
   MessageHeld held;
@@ -179,7 +181,7 @@ void CausalLayer::hand_over_ready(const View& view, Outbox& out) {
     const std::uint64_t number = first->second.messages.begin()->first;
     const Waiting next = take_first(view, first, out);
     drained.count++;
-    drained.waited += view.now - next.since;
+    drained.waited += true_time(view) - next.truly_since;
     drained.from = sender(stream);
     hand_over(view, stream, number, next.envelope, out);
     pass_over(stream, out);

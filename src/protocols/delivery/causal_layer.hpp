@@ -41,6 +41,7 @@ class CausalLayer final : public Layer {
     Time since;
     std::uint64_t arrival = 0;  ///< in the order in which they came
     std::uint64_t ticket = 0;
+    Time truly_since{};  ///< for the trace
   };
   /// What waits of one stream. Only the first can be next.
   struct Queue {

@@ -10,6 +10,7 @@
 #include <set>
 #include <utility>
 
+#include "core/clock.hpp"
 #include "protocols/delivery/causal_layer.hpp"
 
 namespace conclave {
@@ -21,7 +22,7 @@ constexpr std::size_t kAskedPerQueue = 16;
 }  // namespace
 
 void CausalLayer::begin(const View& view, Outbox& out) {
-  epoch_ = static_cast<std::uint64_t>(nanoseconds(view.now));
+  epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
   knowledge_.meet(view.self, epoch_);
   unicasts_.begin(epoch_);
   if (epoch_ == 0) return;

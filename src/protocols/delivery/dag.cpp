@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/clock.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/dedup_window.hpp"
@@ -87,7 +88,7 @@ class Dag final : public Layer {
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (std::holds_alternative<Start>(input))
-      declarations_.begin(epoch_ = static_cast<std::uint64_t>(nanoseconds(view.now)));
+      declarations_.begin(epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view))));
     if (std::holds_alternative<Restarted>(input)) declarations_.restart(timer(0), out);
     const auto* message = std::get_if<Message>(&input);
     if (!message) return forward(view, input, out);
@@ -208,7 +209,7 @@ class Dag final : public Layer {
       return drain(view, from, *stream, sequence, sequence + 1, out);
     }
     if (stream->waiting.size() >= options_.buffer) return tell("beyond_window");
-    stream->waiting.emplace(sequence, Waiting{envelope, view.now, turns_.wait(view.self, out)});
+    stream->waiting.emplace(sequence, Waiting{envelope, true_time(view), turns_.wait(view.self, out)});
     stream->needed[missing].push_back(sequence);
     high_water_.reaches(stream->waiting.size(), from, out);
     MessageHeld held;
@@ -256,7 +257,7 @@ class Dag final : public Layer {
       const Waiting message = std::move(found->second);
       stream.waiting.erase(found);
       drained.count++;
-      drained.waited += view.now - message.since;
+      drained.waited += true_time(view) - message.since;
       turns_.had(view.self, message.ticket, out);
       hand_over(view, from, stream, *message.envelope, out);
       wake(message.envelope->sequence, message.envelope->sequence + 1);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/clock.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "words/delivery/events.hpp"
@@ -49,7 +50,7 @@ ReliableLayer::ReliableLayer(std::string_view name, const ReliableOptions& optio
       high_water_("unacknowledged", options.buffer) {}
 
 void ReliableLayer::on_input(const View& view, const Input& input, Outbox& out) {
-  if (std::holds_alternative<Start>(input)) epoch_ = static_cast<std::uint64_t>(nanoseconds(view.now));
+  if (std::holds_alternative<Start>(input)) epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
   if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
     armed_ = kNever;
     want_next();

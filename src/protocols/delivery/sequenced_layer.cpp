@@ -1,5 +1,7 @@
 #include "protocols/delivery/sequenced_layer.hpp"
 
+#include "core/clock.hpp"
+
 namespace conclave {
 
 namespace {
@@ -11,7 +13,7 @@ constexpr std::uint32_t kLanesMax = 1u << 20;
 
 void SequencedLayer::on_input(const View& view, const Input& input, Outbox& out) {
   if (std::holds_alternative<Start>(input))
-    declarations_.begin(epoch_ = static_cast<std::uint64_t>(nanoseconds(view.now)));
+    declarations_.begin(epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view))));
   if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
     for (auto& [name, gap] : gaps_) {
       gap.armed = kNever;
@@ -155,7 +157,7 @@ void SequencedLayer::hold(const View& view, const Lane& name, Incoming& lane, co
     return tell(same_content(held->second.envelope->body, envelope->body) ? "duplicate" : "equivocation");
   std::uint64_t& all = held_[from];
   if (all >= options_.buffer || sequence - lane.expected > options_.buffer) return tell("beyond_window");
-  gap.held.emplace(sequence, Held{envelope, view.now, turns_.wait(view.self, out)});
+  gap.held.emplace(sequence, Held{envelope, true_time(view), turns_.wait(view.self, out)});
   high_water_.reaches(++all, from, out);
   MessageHeld event;
   event.from = from;
@@ -178,7 +180,7 @@ void SequencedLayer::drain(const View& view, const Lane& name, Incoming& lane, G
     held_[name.first]--;
     lane.expected++;
     drained.count++;
-    drained.waited += view.now - next.since;
+    drained.waited += true_time(view) - next.since;
     turns_.had(view.self, next.ticket, out);
     forward(view, Message{name.first, next.envelope->body}, out);
   }

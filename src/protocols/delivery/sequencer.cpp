@@ -28,6 +28,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/clock.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
@@ -131,7 +132,7 @@ class Sequencer final : public Layer {
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (std::holds_alternative<Start>(input))
-      declarations_.begin(epoch_ = number_ = static_cast<std::uint64_t>(nanoseconds(view.now)));
+      declarations_.begin(epoch_ = number_ = static_cast<std::uint64_t>(nanoseconds(true_time(view))));
     if (polling_ && (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input))) {
       out.broadcast(group_, share(SequencerRestarted{.epoch = epoch_}));
       out.set_timer_after_send(timer(kPoll), options_.again);
@@ -327,7 +328,7 @@ class Sequencer final : public Layer {
       held.position = held_.size() + 1;
       out.emit(std::move(held));
     }
-    held_.emplace(sequence, Held{envelope, view.now, waits ? turns_.wait(view.self, out) : 0});
+    held_.emplace(sequence, Held{envelope, true_time(view), waits ? turns_.wait(view.self, out) : 0});
     if (waits) high_water_.reaches(held_.size(), sequencer_, out);
     return true;
   }
@@ -341,7 +342,7 @@ class Sequencer final : public Layer {
       const Held next = std::move(held_.begin()->second);
       held_.erase(held_.begin());
       expected_++;
-      if (view.now > next.since) drained.count++, drained.waited += view.now - next.since;
+      if (true_time(view) > next.since) drained.count++, drained.waited += true_time(view) - next.since;
       if (next.ticket > 0) turns_.had(view.self, next.ticket, out);
       if (!recent_.deliver({next.envelope->author, next.envelope->number})) continue;
       forward(view, Message{next.envelope->author, next.envelope->body}, out);

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/clock.hpp"
 #include "core/distribution.hpp"
 #include "protocols/delivery/label.hpp"
 #include "words/delivery/events.hpp"
@@ -110,7 +111,7 @@ class Traffic final : public Protocol {
     match(
         input,
         [&](const Start&) {
-          life_ = static_cast<std::uint64_t>(nanoseconds(view.now));
+          life_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
           wait(view, out);
         },
         [&](const Restarted&) {

@@ -3,6 +3,7 @@
 // changes nothing but the size of messages, by 24 bytes.
 
 #include "core/catalog.hpp"
+#include "core/clock.hpp"
 #include "core/hash.hpp"
 #include "protocols/delivery/label.hpp"
 #include "words/delivery/events.hpp"
@@ -23,7 +24,7 @@ class Witness final : public Layer {
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (std::holds_alternative<Start>(input)) life_ = static_cast<std::uint64_t>(nanoseconds(view.now));
+    if (std::holds_alternative<Start>(input)) life_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
     const auto* message = std::get_if<Message>(&input);
     if (!message) return forward(view, input, out);
     if (const auto* seal = message->body->as<WitnessSeal>(); seal && seal->body && message->from != view.self)

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/clock.hpp"
+
 namespace conclave {
 
 bool Labour::take(const View& view, AgentId manager, const OrderPtr& order, Outbox& out) {
@@ -46,6 +48,7 @@ void Labour::fill_cores(const View& view, Outbox& out) {
 void Labour::begin(const View& view, Item& item, Outbox& out) {
   const HierarchyDelegate& order = *item.order;
   item.began = view.now;
+  item.truly_began = true_time(view);
   running_++;
   out.emit(TaskStarted{.epoch = order.epoch,
                        .job = order.name.job,
@@ -87,6 +90,7 @@ ResultPtr Labour::finish(const View& view, const WorkFinished& work, Outbox& out
   if (work.completed && item->left > 0) return compute(*item, out), nullptr;
   const OrderPtr order = item->order;
   const Time began = item->began;
+  const Duration took = true_time(view) - item->truly_began;
   queue_.erase(item);
   running_--;
   HierarchyResult result;
@@ -98,8 +102,8 @@ ResultPtr Labour::finish(const View& view, const WorkFinished& work, Outbox& out
   result.elapsed = view.now - began;
   result.flops = work.completed ? flops_of(*order) : 0;
   result.output = payload(work.completed ? order->task.bytes : 0);
-  out.emit(TaskFinished{
-      .job = order->name.job, .task = order->name.task, .elapsed = result.elapsed, .task_name = order->task.name});
+  out.emit(
+      TaskFinished{.job = order->name.job, .task = order->name.task, .elapsed = took, .task_name = order->task.name});
   const ResultPtr shared = work.completed ? view.crypto.sign(std::move(result)) : share(std::move(result));
   if (work.completed) done_[order->name] = shared;
   fill_cores(view, out);

@@ -62,6 +62,7 @@ class Labour {
     std::uint64_t computation = 0;  ///< that is under way; 0 if the task has not begun
     std::uint64_t left = 0;         ///< work that has not been begun
     Time began{};
+    Time truly_began{};  ///< for the trace
   };
   void fill_cores(const View& view, Outbox& out);
   void begin(const View& view, Item& item, Outbox& out);

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/clock.hpp"
+
 namespace conclave {
 
 namespace {
@@ -319,7 +321,7 @@ void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<Org
     std::vector<Duration> urgencies;
     for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
     TaskLedger& ledger =
-        ledgers_.emplace(id, TaskLedger(offer.owner, offer.job, view.now, std::move(urgencies))).first->second;
+        ledgers_.emplace(id, TaskLedger(offer.owner, offer.job, true_time(view), std::move(urgencies))).first->second;
     if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
     out.emit(schedule(epoch, ledger, now, std::move(plan)));
     out.emit(JobStarted{.epoch = epoch, .job = id});
@@ -448,7 +450,7 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
                        .job = job,
                        .completed = ledger.completed(),
                        .failed = report.failed.size(),
-                       .makespan = view.now - ledger.began()});
+                       .makespan = true_time(view) - ledger.began()});
   finished_.push_back(share(std::move(report)));
   out.send(ledger.owner(), finished_.back());
 }

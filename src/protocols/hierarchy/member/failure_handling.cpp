@@ -112,7 +112,8 @@ void HierarchyMember::on_stray(const View& view, AgentId from, const HierarchyBe
 void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   if (!oversight_.watches(agent)) return;  // it has left its place in this step
   oversight_.suspect(agent);
-  out.emit(Suspected{.suspect = agent, .silence = oversight_.patience(agent)});
+  const Time silent_since = true_time_at(view, view.now - oversight_.patience(agent));
+  out.emit(Suspected{.suspect = agent, .silence = true_time(view) - silent_since});
   if (team_.has(agent)) lose_report(view, agent, LossReason::silent, out);
   if (agent == manager_) out.set_timer({.name = kOrphan}, options_.join_within);
   if (elector(view.self) && agent == root_ && !leads_) {

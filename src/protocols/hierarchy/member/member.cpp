@@ -53,12 +53,18 @@ Profile labour_profile(Profile profile, const Deployment& deployment) {
   return profile;
 }
 
+/// In thousandths: the default, or the declared drift if that is larger.
+std::uint32_t lease_drift(const ClockBounds& bounds) {
+  return std::max(Succession::Rules{}.drift, static_cast<std::uint32_t>((bounds.drift_ppm + 999) / 1000));
+}
+
 }  // namespace
 
 HierarchyMember::HierarchyMember(const Options& options, const Deployment& deployment)
     : options_(options),
       profile_(own_profile(options, deployment)),
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
+      clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
       team_(new_team()),
       exchange_(options.data == DataPath::direct),
@@ -71,6 +77,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       succession_({.kind = options.election,
                    .patience = options.answer_within,
                    .lease = options.lease,
+                   .drift = lease_drift(clocks_.of(deployment.self)),
                    .ring = ring_of(std::min(options.electors, deployment.group.agents.count), options.ring,
                                    Stream(deployment.seed, "ring"))},
                   electors_of(options, deployment.group.agents), kElection),
@@ -115,7 +122,7 @@ void HierarchyMember::start(const View& view, Outbox& out) {
     out.set_timer({.name = kRegister}, options_.register_for);
   }
   declare(out);
-  if (view.now > kStartOfRun) {
+  if (true_time(view) > kStartOfRun) {
     start_without_state(view, out);
   } else if (view.self == root_) {
     leads_ = true;
@@ -130,7 +137,7 @@ void HierarchyMember::start(const View& view, Outbox& out) {
 
 void HierarchyMember::start_without_state(const View& view, Outbox& out) {
   homeless_ = true;  // the root may believe that it has had a place
-  succession_.skip_used_terms(view.now);
+  succession_.skip_used_terms(true_time(view));
   if (view.self != root_) return;
   root_ = kNobody;  // it has used the first term already
   // Without a lease it would depose a successor that knows the organisation, so it listens for one first.

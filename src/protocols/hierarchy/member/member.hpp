@@ -7,12 +7,15 @@
 #include <string>
 #include <vector>
 
+#include "core/clock.hpp"
+#include "core/clock_tolerance.hpp"
 #include "core/derivation.hpp"
 #include "protocols/hierarchy/discipline.hpp"
 #include "protocols/hierarchy/exchange.hpp"
 #include "protocols/hierarchy/labour.hpp"
 #include "protocols/hierarchy/member_options.hpp"
 #include "protocols/hierarchy/organisation.hpp"
+#include "protocols/hierarchy/peer_clock.hpp"
 #include "protocols/hierarchy/pulse.hpp"
 #include "protocols/hierarchy/root_office.hpp"
 #include "protocols/hierarchy/send_queue.hpp"
@@ -148,6 +151,7 @@ class HierarchyMember final : public Protocol {
   const MemberOptions options_;
   const Profile profile_;
   const Duration transit_;  ///< the largest one-way latency between members
+  const ClockTolerance clocks_;
   const std::unique_ptr<Scheduler> scheduler_;
 
   // Its place.
@@ -182,6 +186,7 @@ class HierarchyMember final : public Protocol {
   Discipline discipline_;
   std::map<AgentId, int> strays_;  ///< how often each has said that it reports to this one, and it does not
   std::int64_t beats_ = 0;
+  std::map<AgentId, PeerClock> report_clocks_;  ///< empty if all clocks are perfect
   SendQueue send_queue_;
   Time beat_leaves_;  ///< when its latest heartbeat starts to leave the link
 

@@ -52,14 +52,16 @@ void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
 
 void HierarchyMember::retransmit_to(const View& view, AgentId report, const HierarchyBeat& beat, Outbox& out) {
   const Duration queued = send_queue_.recent_delay();
+  const Time sent =
+      clocks_.perfect() ? beat.sent : report_clocks_[report].earliest_arrival(beat.sent, view.now) - transit_;
   if (!team_.joined(report) && !send_queue_.congested(view)) {
     // On a slow network, many heartbeats cross the charter on its way.
-    const bool crossed = beat.sent + oversight_.beat() / 4 < chartered_[report] + queued + transit_;
+    const bool crossed = sent + oversight_.beat() / 4 < chartered_[report] + queued + transit_;
     for (const std::vector<OrgNode>& branch : branches_)
       if (!crossed && branch[0].holder == report) send_charter(view, branch, out);
   }
   if (beat.under != view.self) return;
-  const Time arrived_if_before = beat.sent - std::max(oversight_.beat(), transit_ * 3 / 2) - queued;
+  const Time arrived_if_before = sent - std::max(oversight_.beat(), transit_ * 3 / 2) - queued;
   team_.replace_lost(view, report, beat.held, arrived_if_before, place_epoch_, out);
 }
 

@@ -65,7 +65,7 @@ void HierarchyMember::on_released(const View& view, AgentId from, const Hierarch
 /// manager it heard from: a member that was moved across a partition still hears from its old one. So the root asks.
 void HierarchyMember::query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const {
   HierarchyAlarmQuery query;
-  query.manager = discipline_.doubtful_alarm(came, heard, view.now);
+  query.manager = discipline_.doubtful_alarm(came, clocks_.earliest_monotonic(came, heard, view.self), view.now);
   if (query.manager != kNobody) out.send(came, share(std::move(query)));
 }
 
@@ -74,8 +74,9 @@ void HierarchyMember::on_alarm_query(AgentId from, const HierarchyAlarmQuery& qu
 }
 
 void HierarchyMember::on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out) {
-  if (!rooted() || discipline_.doubtful_alarm(from, alarm.heard, view.now) != alarm.manager) return;
-  const AgentId manager = discipline_.note_return(from, alarm.heard, view.now);
+  const Time heard = clocks_.earliest_monotonic(from, alarm.heard, view.self);
+  if (!rooted() || discipline_.doubtful_alarm(from, heard, view.now) != alarm.manager) return;
+  const AgentId manager = discipline_.note_return(from, heard, view.now);
   if (manager == kNobody || place_of(nodes_, manager) == nodes_.size()) return;
   accuse(view, manager, "false alarms", {}, out);
 }

@@ -1,0 +1,44 @@
+// What a protocol may assume about the clocks of other agents: the bounds that the groups declare under `clock`. Like
+// the maximum offset that a database is configured with, they do not include clock faults.
+#pragma once
+
+#include <cstdint>
+
+#include "core/estimate.hpp"
+
+namespace conclave {
+
+struct ClockBounds {
+  Duration offset{};
+  std::uint64_t drift_ppm = 0;  ///< below 10^6
+};
+
+/// The engine's NetworkEstimate also implements this interface.
+class DeclaredClocks {
+ public:
+  virtual ~DeclaredClocks() = default;
+  virtual ClockBounds clock_bounds(AgentId id) const = 0;
+  /// True if the run has neither a `clock` nor a clock fault.
+  virtual bool perfect_clocks() const = 0;
+};
+
+class ClockTolerance {
+ public:
+  /// Borrows the estimate.
+  explicit ClockTolerance(const NetworkEstimate& estimate);
+
+  /// If true, all clocks of the run show true time.
+  bool perfect() const { return clocks_ == nullptr; }
+  ClockBounds of(AgentId id) const { return clocks_ ? clocks_->clock_bounds(id) : ClockBounds{}; }
+
+  /// The most that the wall clock of `other` can read when that of `agent` reads `reading`. At most kFarFuture, unless
+  /// the clocks are perfect.
+  Time latest_wall(AgentId agent, Time reading, AgentId other) const;
+  /// The least that the monotonic clock of `other` can read when that of `agent` reads `reading`.
+  Time earliest_monotonic(AgentId agent, Time reading, AgentId other) const;
+
+ private:
+  const DeclaredClocks* clocks_;
+};
+
+}  // namespace conclave
