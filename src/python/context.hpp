@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "core/checker.hpp"
+#include "core/clock.hpp"
 #include "core/fault_timeline.hpp"
 #include "core/protocol.hpp"
 #include "python/object.hpp"
@@ -52,6 +53,9 @@ struct Context {
   // In a checker or an outcome.
   const Event* event = nullptr;
   const FaultTimeline* faults = nullptr;
+
+  /// `now` is on the agent's clock during a step.
+  std::optional<Time> true_now() const { return view ? true_time(*view) : now; }
 };
 
 /// Makes a context the current one. Scopes nest, because a layer's step contains that of its protocol.

@@ -52,7 +52,8 @@ std::string record_failure(const Context& context, const Object& exception) {
   const Object described = runtime("describe")(exception);
   std::string place;
   if (context.roster && context.self != kNobody) place += context.roster->name(context.self);
-  if (context.now) place += fmt::format("{}at {}", place.empty() ? "" : " ", rounded(*context.now - kStartOfRun));
+  if (const auto time = context.true_now())
+    place += fmt::format("{}at {}", place.empty() ? "" : " ", rounded(*time - kStartOfRun));
   if (context.component)
     place +=
         fmt::format("{}in the {} `{}`", place.empty() ? "" : ", ", context.component->kind, context.component->name);
@@ -61,7 +62,7 @@ std::string record_failure(const Context& context, const Object& exception) {
   if (context.out)
     context.out->emit(ExceptionRaised{.exception = described["type"].as<std::string>(),
                                       .function = described["function"].as<std::string>()});
-  const PythonFailure failure{context.now.value_or(kNever), context.self, detail};
+  const PythonFailure failure{context.true_now().value_or(kNever), context.self, detail};
   failures.count++;
   if (!failures.first || std::tie(failure.time, failure.agent) < std::tie(failures.first->time, failures.first->agent))
     failures.first = failure;

@@ -161,6 +161,7 @@ ComponentInfo Component::info() const {
           .uses_host = uses_host,
           .about = about,
           .crash_faults_only = has_flag("crash_faults_only"),
+          .persists = has_flag("persists"),
           .source = source};
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/disk.hpp"
 #include "core/user_error.hpp"
 #include "python/context.hpp"
 #include "python/library.hpp"
@@ -76,6 +77,23 @@ Outbox& outbox_for_work() {
   throw UserError("to compute or transfer, a protocol must be declared with `uses_host=True`");
 }
 
+Disk current_disk() {
+  Context& step = current_step();
+  return {*step.view, *step.out};
+}
+
+/// The loader checks the flag, so that it can reject recovery from disk for a protocol that stores nothing.
+Disk disk_for_writing() {
+  if (current_step().component->has_flag("persists")) return current_disk();
+  throw UserError("to write to its disk, a protocol must be declared with `persists=True`");
+}
+
+void compact_disk(Py snapshot) {
+  std::vector<RecordPtr> records;
+  for (const Object& record : elements_of(snapshot)) records.push_back(outgoing_record(record.get()));
+  disk_for_writing().compact(std::move(records));
+}
+
 LayerPassage& current_passage() {
   LayerPassage* passage = current_step().passage;
   return passage ? *passage : throw UserError("only a layer or a behaviour can pass a message on");
@@ -107,6 +125,18 @@ const bool registered =
                     outbox_for_work().transfer(key_of<WorkKey>(given), receiver_of(given[2]),
                                                as<std::uint64_t>(given[3]), outgoing_record(given[4]));
                   }) &&
+    add_native<0>("has_disk", [](Arguments) { return static_cast<bool>(current_disk()); }) &&
+    add_native<0>("disk_records", [](Arguments) { return std::uint64_t{current_disk().records()}; }) &&
+    add_native<0>("disk_restarts", [](Arguments) { return current_disk().restarts(); }) &&
+    add_native<1>("disk_write", [](Arguments given) { disk_for_writing().write(outgoing_record(given[0])); }) &&
+    add_native<1>("disk_compact", [](Arguments given) { compact_disk(given[0]); }) &&
+    add_native<0>("disk_barrier", [](Arguments) { current_disk().barrier(); }) &&
+    add_native<2>("disk_sync", [](Arguments given) { return current_disk().sync(key_of<WorkKey>(given)); }) &&
+    add_native<2>("send_unheld",
+                  [](Arguments given) {
+                    current_disk().send_unheld(Recipients::one(receiver_of(given[0])), outgoing_record(given[1]));
+                  }) &&
+    add_native<1>("emit_held", [](Arguments given) { current_disk().emit_held(outgoing_record(given[0])); }) &&
     add_native<1>("sign", [](Arguments given) { return sign_message(given[0]); }) &&
     add_native<2>("verify",
                   [](Arguments given) {

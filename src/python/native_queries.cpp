@@ -2,7 +2,10 @@
 
 #include <fmt/core.h>
 
+#include "core/clock.hpp"
 #include "core/diagnostics.hpp"
+#include "core/disk.hpp"
+#include "core/overlay.hpp"
 #include "core/user_error.hpp"
 #include "python/context.hpp"
 #include "python/native.hpp"
@@ -33,6 +36,31 @@ AgentRange group_named(const std::string& name) {
 Time current_time() {
   const Context* context = ContextScope::current();
   return context ? context->now.value_or(kStartOfRun) : kStartOfRun;
+}
+
+/// Null outside the step of a protocol or a layer.
+const View* current_view() {
+  const Context* context = ContextScope::current();
+  return context ? context->view : nullptr;
+}
+
+Time read_clock(Time (*clock)(const View&)) {
+  const View* view = current_view();
+  return view ? clock(*view) : current_time();
+}
+
+std::vector<RecordPtr> recovered_records() {
+  const View* view = current_view();
+  if (!view || !view->disk) return {};
+  const std::span<const RecordPtr> records = view->disk->recovered();
+  return {records.begin(), records.end()};
+}
+
+std::vector<AgentId> neighbours_of(AgentId id) {
+  const Overlay* overlay = overlay_of(current_roster(), id);
+  if (!overlay) throw UserError(fmt::format("the group `{}` has no `overlay`", current_roster().group_of(id).name));
+  const std::span<const AgentId> neighbours = overlay->neighbours(id);
+  return {neighbours.begin(), neighbours.end()};
 }
 
 std::uint64_t draw_word() {
@@ -91,6 +119,11 @@ Object read_field(Py record, const std::string& name) {
 const bool registered =
     add_native<0>("now", [](Arguments) { return current_time(); }) &&
     add_native<0>("now_ns", [](Arguments) { return nanoseconds(current_time()); }) &&
+    add_native<0>("wall", [](Arguments) { return read_clock(&wall_time); }) &&
+    add_native<0>("wall_ns", [](Arguments) { return nanoseconds(read_clock(&wall_time)); }) &&
+    add_native<0>("true_ns", [](Arguments) { return nanoseconds(read_clock(&true_time)); }) &&
+    add_native<0>("recovered", [](Arguments) { return recovered_records(); }) &&
+    add_native<1>("neighbours", [](Arguments given) { return neighbours_of(existing_agent(given[0])); }) &&
     add_native<0>("draw", [](Arguments) { return draw_word(); }) &&
     add_native<1>("detached", [](Arguments given) { return call_detached(given[0]); }) &&
     add_native<0>("in_run", [](Arguments) { return ContextScope::current() && ContextScope::current()->component; }) &&

@@ -8,6 +8,7 @@ import importlib
 from typing import TYPE_CHECKING, Any
 
 from ._agent import Agent, InvalidSignature, protocol
+from ._disk import Disk
 from ._layer import Behaviour, Layer, behaviour, layer
 from ._observers import Checker, Outcome, checker, outcome
 from ._options import option
@@ -21,10 +22,10 @@ if TYPE_CHECKING:
     from ._results import Check, Counterexample, Exploration, Run, Sweep
 
 __all__ = [
-    "Agent", "AgentId", "Behaviour", "Check", "Checker", "ConclaveError", "Counterexample", "Digest", "Duration", "Exploration",
-    "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep", "Unsigned",
-    "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option", "outcome",
-    "protocol", "replace", "run", "signer", "sweep",
+    "Agent", "AgentId", "Behaviour", "Check", "Checker", "ConclaveError", "Counterexample", "Digest", "Disk", "Duration",
+    "Exploration", "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep",
+    "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
+    "outcome", "protocol", "replace", "run", "signer", "sweep",
 ]
 
 # Imported at their first use, so that a simulation does not pay for them.

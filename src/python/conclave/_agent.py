@@ -1,10 +1,12 @@
 """Protocols: agents with callbacks, coroutines or both."""
 
+import functools
 import types
-from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, TypeVar
+from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, Mapping, TypeVar
 
 from . import _registry, _warnings
-from ._component import AWAITED, Entry, Hook, Participant, coroutine_methods, hook, is_async, overrides, place_of
+from ._component import AWAITED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async, overrides, place_of
+from ._disk import Disk
 from ._native import native
 from ._records import message
 from ._registry import ClassT
@@ -40,19 +42,29 @@ class InvalidSignature(Exception):
 
 
 def protocol(name: str, *, family: str = "any", uses_host: bool = False,
-             crash_faults_only: bool = False) -> Callable[[ClassT], ClassT]:
+             crash_faults_only: bool = False, persists: bool = False) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Agent for use in `stack`. Its docstring is what `conclave explain` prints.
 
     family: enables that family's results and checks.
     uses_host: required for compute() and transfer().
     crash_faults_only: a consensus protocol that assumes no Byzantine replica.
+    persists: it stores its state in `self.disk`, and recovers from there.
     """
-    return _registry.component("protocol", Agent, name, family, uses_host=uses_host, crash_faults_only=crash_faults_only)
+    return _registry.component("protocol", Agent, name, family, uses_host=uses_host, crash_faults_only=crash_faults_only,
+                               persists=persists)
 
 
 class Agent(Participant):
     """One agent. Any handler may be `async`; an agent with an `async` method has an event loop on simulated time."""
     _loop: "AgentLoop | None" = None
+    _own_disk: Disk | None = None
+    _recovered_records: tuple[Any, ...] = ()
+
+    @functools.cached_property
+    def disk(self) -> Disk:
+        """The agent's disk. Writing requires `persists=True`."""
+        self._own_disk = Disk(self)
+        return self._own_disk
 
     async def main(self) -> None:
         """If overridden, it runs as a task after on_start()."""
@@ -68,6 +80,9 @@ class Agent(Participant):
 
     def on_work(self, key: Any, completed: bool) -> Any:
         """Called when compute() or transfer() ends. It is not completed if the host or the link has failed."""
+
+    def on_synced(self, key: Any) -> Any:
+        """Called when a sync of disk.start_sync() has ended."""
 
     def compute(self, key: Hashable, flops: float) -> None:
         """Starts a computation on the agent's host."""
@@ -101,6 +116,12 @@ class Agent(Participant):
     def spawn(self, coroutine: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
         """Starts a background task. Unlike with asyncio.create_task(), its exception stops the agent at once."""
         return self._own_loop().create_critical_task(coroutine)
+
+    def _timer_fired(self, name: int, number: int) -> Any:
+        if name == SYNCED:
+            return _sync_ended(self, number)
+        key = self._key_of(name, number)
+        return self.on_timer(*key) if key else None
 
     def _own_loop(self) -> "AgentLoop":
         if self._loop is None:
@@ -139,7 +160,19 @@ def _verifying(handler: Hook | None) -> Hook:
     return verified
 
 
+def _sync_ended(agent: Agent, number: int) -> Any:
+    return None if agent._own_disk is None else agent._own_disk._finish(number)
+
+
+def _restarted(agent: Agent) -> Any:
+    if agent._own_disk is not None:
+        agent._own_disk._resume_after_crash()
+    return agent.on_restart()
+
+
 def _work_ended(agent: Agent, name: int, number: int, completed: bool) -> Any:
+    if name == SYNCED:
+        return _sync_ended(agent, number)
     key = agent._key_of(name, number)
     return agent.on_work(key[0], completed) if key else None
 
@@ -147,7 +180,7 @@ def _work_ended(agent: Agent, name: int, number: int, completed: bool) -> Any:
 class _AgentEntry(Entry):
     def __init__(self, cls: type[Agent], default_handler: Hook | None = None) -> None:
         super().__init__(cls)
-        self.start, self.restart, self.request = hook(cls, "on_start"), hook(cls, "on_restart"), hook(cls, "on_request")
+        self.start, self.restart, self.request = hook(cls, "on_start"), _restarted, hook(cls, "on_request")
         self.timer, self.work = cls._timer_fired, _work_ended
         self.message = self._default = hook(cls, "on_message") or default_handler
         self._own = _registry.handlers_of(cls)
@@ -155,6 +188,12 @@ class _AgentEntry(Entry):
             if isinstance(kind, _registry.Kind) and kind.signed and (kind.name in self._own or self._default):
                 self._own[kind.name] = _verifying(self._own.get(kind.name, self._default))
         self.handlers = self._own | {"python_ask": self._asked, "python_answer": self._answered}
+
+    def _configured(self, options: Mapping[str, object], agent: int | None, peers: range) -> Component:
+        instance = super()._configured(options, agent, peers)
+        if records := native.recovered():  # the simulator has them only during the first step
+            setattr(instance, "_recovered_records", tuple(records))
+        return instance
 
     def _asked(self, agent: Agent, sender: int, ask: Ask) -> Any:
         handler = self._own.get(ask.body._kind, self._default) if ask.body else None
@@ -221,7 +260,7 @@ class _AsyncEntry(_AgentEntry):
 
     def _restart(self, agent: Agent) -> Any:
         agent._own_loop().resume_after_crash()
-        return agent.on_restart()
+        return _restarted(agent)
 
     def _timer(self, agent: Agent, name: int, number: int) -> Any:
         return agent._own_loop().fire_timer(number) if name == AWAITED else agent._timer_fired(name, number)

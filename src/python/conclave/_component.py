@@ -13,7 +13,7 @@ T = TypeVar("T")
 Hook = Callable[..., Any]
 
 # The name in a timer's or a computation's key tells what its number means.
-NUMBERED, NAMED, AWAITED = range(3)
+NUMBERED, NAMED, AWAITED, SYNCED = range(4)
 
 
 class Entry:
@@ -99,8 +99,12 @@ class Component:
 
     @property
     def now(self) -> float:
-        """The simulated time in seconds."""
+        """The simulated time in seconds. For a protocol or a layer it is the agent's monotonic clock."""
         return float(native.now())
+
+    def true_time(self) -> float:
+        """The simulated time in seconds, without the errors of the agent's clock. It is for events, not for decisions."""
+        return int(native.true_ns()) / 1e9
 
     @property
     def random(self) -> "random.Random":
@@ -111,6 +115,10 @@ class Component:
         """The ids of the agents in a group of the scenario."""
         agents: range = native.group(name)
         return agents
+
+    def neighbours_of(self, agent: int) -> tuple[int, ...]:
+        """An agent's neighbours in the `overlay` of its group, in ascending order."""
+        return tuple(native.neighbours(agent))
 
     def name_of(self, agent: int) -> str:
         """An agent's name, such as `replica[3]`."""
@@ -147,6 +155,11 @@ class Participant(Component):
     else:
         send, broadcast, multicast = staticmethod(native.send), staticmethod(native.broadcast), staticmethod(native.multicast)
         emit, sign, verify, spend = map(staticmethod, (native.emit, native.sign, native.verify, native.spend))
+
+    @functools.cached_property
+    def neighbours(self) -> tuple[int, ...]:
+        """This agent's neighbours in the `overlay` of its group, in ascending order."""
+        return tuple(native.neighbours(self.id))
 
     def on_start(self) -> Any:
         """Called once, before any other input."""
@@ -206,4 +219,4 @@ class _Keys:
 
 def next_number(last: int) -> int:
     """Follows the clock, so that an agent that restarts without its state does not use a number again."""
-    return max(last + 1, int(native.now_ns()))
+    return max(last + 1, int(native.true_ns()))

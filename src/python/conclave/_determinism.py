@@ -29,7 +29,7 @@ def begin_execution() -> None:
 
 
 def _wall_clock() -> float:
-    return float(START_OF_RUN + native.now())
+    return float(START_OF_RUN + native.wall())
 
 
 def _patch_time() -> None:
@@ -39,7 +39,7 @@ def _patch_time() -> None:
         setattr(time, name, native.now)
         setattr(time, f"{name}_ns", native.now_ns)
     setattr(time, "time", _wall_clock)
-    setattr(time, "time_ns", lambda: START_OF_RUN * 10**9 + native.now_ns())
+    setattr(time, "time_ns", lambda: START_OF_RUN * 10**9 + native.wall_ns())
     setattr(time, "clock_gettime", lambda clock: time.time() if clock == time.CLOCK_REALTIME else native.now())
     setattr(time, "clock_gettime_ns", lambda clock: time.time_ns() if clock == time.CLOCK_REALTIME else native.now_ns())
     for name in ("gmtime", "localtime", "ctime"):

@@ -211,7 +211,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         del self._tasks[task]
         if task._log_traceback:
             _any_task_failed = True
-            _failed_tasks[task] = Unobserved(self.agent, native.now_ns(), task._exception)
+            _failed_tasks[task] = Unobserved(self.agent, native.true_ns(), task._exception)
             self.call_soon(_forget_if_observed, task)
 
     # The interface of an event loop.
@@ -263,7 +263,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         if error is None or self._closed:
             return
         if "future" in context:
-            _lost.append(Unobserved(self.agent, native.now_ns(), error))
+            _lost.append(Unobserved(self.agent, native.true_ns(), error))
         else:
             self._error = self._error or error
 
