@@ -21,7 +21,7 @@ from collections.abc import Sequence
 
 SCENARIO = pathlib.Path(__file__).resolve().parents[1] / "scenarios/raft/etcd_failover.yaml"
 PAPER = "agents.replica.raft={heartbeat: 100ms, election_timeout: 1s, election_spread: 1s, check_quorum: true}"
-# etcd 3.4.23 with its default timing, 10 ms each way, 150 trials: median, mean and 90th percentile in ms, trials with several terms.
+# etcd 3.4.23 with its default timing, 10 ms each way: median, mean and 90th percentile in ms, and trials with several terms.
 MEASURED = {3: (1263, 1349, 1765, 12), 5: (1130, 1233, 1977, 17)}
 MEASURED_TRIALS = 150
 

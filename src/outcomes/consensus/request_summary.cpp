@@ -87,9 +87,9 @@ std::string RequestSummary::latency_text() const {
   else if (ledger_.has_closed_loop())
     text += ", in a closed loop";
   const std::uint64_t reads = reads_completed();
-  if (reads > 0) text += fmt::format(" · {} reads, {} median", reads, rounded(median(latencies_of(true))));
+  if (reads > 0) text += fmt::format(" · read latency {} median", rounded(median(latencies_of(true))));
   if (reads > 0 && reads < latencies_.size())
-    text += fmt::format(" · {} writes, {} median", latencies_.size() - reads, rounded(median(latencies_of(false))));
+    text += fmt::format(" · write latency {} median", rounded(median(latencies_of(false))));
   return text;
 }
 

@@ -63,6 +63,18 @@ def add_long_absence(draft: Draft, protocol: Protocol, n: int, tolerated: int, w
     draft.longest_fault = max(draft.longest_fault, 0.65 * workload_for)
 
 
+def add_raft_reads_and_ticks(draft: Draft) -> None:
+    """Half of the requests are reads, or timers count ticks, or both."""
+    options = draft.groups[0].setdefault("raft", {})
+    if reads := draft.random.choice([None, "log", "read_index", "read_index", "lease", "lease"]):
+        options["reads"] = reads
+        draft.groups[1]["consensus_client"]["read_only"] = "50%"
+        draft.features.add(f"reads by {reads}")
+    if draft.random.random() < 1 / 3:
+        options.update(tick="100ms", check_quorum=True)
+        draft.features.add("ticks")
+
+
 def generate(draft: Draft) -> Case:
     protocol = draft.random.choice(PROTOCOLS)
     layers = draft.random.choice(LAYERS)
@@ -87,6 +99,8 @@ def generate(draft: Draft) -> Case:
         add_faults(draft, FaultModel("replica", n, tolerated, protocol.byzantine), busy_for)
     if draft.seed % 8 in (4, 6):
         add_lost_state(draft, may_lose_state(protocol, n))
+    if protocol.name == "raft":
+        add_raft_reads_and_ticks(draft)
     # A faulty leader may cost every request a timeout. After a long fault, timers have backed off to about its length.
     stop_at = draft.healed + 2 * draft.longest_fault + (10 if draft.faulty else 4) * busy_for + (180 if draft.faulty else 60)
 
@@ -95,7 +109,7 @@ def generate(draft: Draft) -> Case:
     # While a fault blocks progress, clients retransmit their open requests and replicas exchange status and view changes.
     blocked_for = 10 + draft.longest_fault if draft.faults or draft.outages else 0
     recovery = blocked_for * (votes + clients * outstanding * n * payload / 4)
-    idle = stop_at * protocol.idle_messages * n * VOTE_BYTES
+    idle = stop_at * protocol.idle_messages * n * VOTE_BYTES * (2 if "reads by lease" in draft.features else 1)
     # A replica that falsifies some of the layer's messages and acknowledgements keeps both ends retransmitting to the end.
     falsifiers = sum(fault.get("behaviour") in ("corrupt_bytes", "equivocate") for fault in draft.faults) if layers else 0
     idle += stop_at * falsifiers * (n + clients) * (payload + 4 * VOTE_BYTES)

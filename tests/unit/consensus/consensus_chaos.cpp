@@ -10,6 +10,7 @@
 #include <array>
 #include <cstdlib>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/quorum.hpp"
@@ -145,7 +146,8 @@ void check_all(const Rehearsal& rehearsal, std::initializer_list<const char*> ch
   }
 }
 
-void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Tally& tally) {
+/// `reads` continues the options of the clients. If it is not empty, their requests are spread over the time of faults.
+void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Tally& tally, std::string_view reads) {
   CAPTURE(protocol);
   CAPTURE(seed);
   Random random(Stream(seed, "chaos"));
@@ -153,14 +155,16 @@ void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Ta
   Rehearsal rehearsal(seed);
   rehearsal.set_network(network(seed, true));
   const AgentRange replicas = rehearsal.add("replica", (crashes_only ? 2 : 3) * f + 1, protocol);
-  const AgentRange clients =
-      rehearsal.add("client", 3, fmt::format("consensus_client{{ask=all, retry=400ms, outstanding={}}}", 1 + seed % 3));
+  const AgentRange clients = rehearsal.add(
+      "client", 3, fmt::format("consensus_client{{ask=all, retry=400ms, outstanding={}{}}}", 1 + seed % 3, reads));
   corrupt(rehearsal, replicas, f, crashes_only, random);
   rehearsal.start();
   for (const AgentId client : clients)
     for (int i = 0; i < 4; i++) rehearsal.request(client);
   for (Time at = kStartOfRun; at < kHeal; at += milliseconds(250)) {
     rehearsal.run_until(at);
+    if (!reads.empty())
+      for (const AgentId client : clients) rehearsal.request(client);
     const AgentId victim = replicas[random.below(replicas.count)];
     if (random.below(4) == 0 && rehearsal.roster().honest(victim)) rehearsal.restart(victim);
   }
@@ -175,10 +179,10 @@ void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Ta
   look_at(rehearsal, tally);
 }
 
-Tally play_all(const std::string& protocol, bool crashes_only = false) {
+Tally play_all(const std::string& protocol, bool crashes_only = false, std::string_view reads = {}) {
   const auto [first, count] = seeds(60);
   Tally tally;
-  for (std::uint64_t seed = first; seed < first + count; seed++) play(protocol, crashes_only, seed, tally);
+  for (std::uint64_t seed = first; seed < first + count; seed++) play(protocol, crashes_only, seed, tally, reads);
   MESSAGE(fmt::format("{}: {} runs from seed {} on, in {} of them a view was given up, in {} somebody accused",
                       protocol, tally.runs, first, tally.left_view, tally.accused));
   CHECK(tally.decisions == tally.runs);
@@ -264,6 +268,18 @@ TEST_CASE("chaos: raft") {
 
 TEST_CASE("chaos: raft with its options") {
   play_all("raft{pre_vote=true, check_quorum=true, entries_per_append=2, entries_in_flight=3}", true);
+}
+
+TEST_CASE("chaos: raft with ReadIndex") {
+  play_all("raft{reads=read_index}", true, ", read_only=50%, reads=unordered");
+}
+
+TEST_CASE("chaos: raft with leases and ticks") {
+  play_all("raft{reads=lease, tick=15ms, check_quorum=true}", true, ", read_only=50%, reads=unordered");
+}
+
+TEST_CASE("chaos: raft with disks, snapshots and reads") {
+  play_all("disk{sync=8ms}, raft{reads=read_index, history=1}", true, ", read_only=50%, reads=unordered");
 }
 
 TEST_CASE("chaos: bracha") {
