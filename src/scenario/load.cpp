@@ -5,6 +5,7 @@
 #include "core/utf8.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/expect.hpp"
+#include "scenario/gossip_stacks.hpp"
 #include "scenario/include.hpp"
 #include "scenario/input_files.hpp"
 #include "scenario/overlay_section.hpp"
@@ -59,6 +60,7 @@ Scenario read_scenario(const Value& document, const std::filesystem::path& file,
   check_network(draft);
   read_agents(draft);
   read_overlays(draft);
+  check_gossip_stacks(draft);
   read_swarm(draft, swarm);
   read_faults(draft);
   check_groups(draft);

@@ -3,10 +3,17 @@
 // On a connected overlay with n members and E edges, a message therefore costs exactly 2E - (n - 1) copies, and
 // reaches each member along the fastest path.
 
+#include <fmt/core.h>
+
+#include "core/relay_estimate.hpp"
 #include "protocols/gossip/dissemination.hpp"
+#include "protocols/gossip/sizing.hpp"
 
 namespace conclave {
 namespace {
+
+/// Without an overlay, one message among this many agents takes 4 million copies.
+constexpr std::uint32_t kCompleteFloodMax = 2000;
 
 class Flood final : public Dissemination {
  public:
@@ -18,21 +25,40 @@ class Flood final : public Dissemination {
   };
   Flood(const Options& options, const Deployment& deployment) : Dissemination(options, deployment) {}
 
+  static void check(const Options&, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
+    const GossipPeers peers(deployment);
+    if (peers.overlay() || peers.members() <= kCompleteFloodMax) return;
+    diagnostics.error(
+        written.at,
+        fmt::format("flooding {} agents without an overlay sends each message between all pairs", peers.members()),
+        fmt::format("expected at most {} agents, or a graph such as `overlay: {{ random_regular: {{ degree: 8 }} }}`",
+                    kCompleteFloodMax));
+  }
+
+  static RelayProfile relay_profile(const Value&, const Deployment& deployment) {
+    const GossipSizing sizing(deployment);
+    return {.hops = sizing.diameter, .copies = sizing.degree_mean, .origin_copies = sizing.degree_max};
+  }
+
  protected:
   void spread(const View&, AgentId from, const GossipCopy& copy, Outbox& out) override {
     out.put(Send{peers().all_except(from), copy});
   }
 };
 
-const bool registered = LayerCatalog::add<Flood>(
-    {.name = "flood",
-     .family = "gossip",
-     .summary = "forwards each broadcast once to all neighbours",
-     .about = "On first receipt, a peer sends the message to all its neighbours in the overlay, except the one that it "
-              "came from. Nothing is retransmitted. Without an overlay every peer is a neighbour, so a message costs "
-              "about n² copies.",
-     .example = "- { group: peer, count: 100, stack: [flood, gossip_peer], overlay: { random_regular: { degree: 6 } }, "
-                "gossip_peer: { messages: 3 } }"});
+const bool registered =
+    declare_relay_layer("flood", Flood::relay_profile) &&
+    LayerCatalog::add<Flood>(
+        {.name = "flood",
+         .family = "gossip",
+         .summary = "forwards each broadcast once to all neighbours",
+         .about =
+             "On first receipt, a peer sends the message to all its neighbours in the overlay, except the one that it "
+             "came from. Nothing is retransmitted. Without an overlay every peer is a neighbour, so a message costs "
+             "about n² copies.",
+         .example =
+             "- { group: peer, count: 100, stack: [flood, gossip_peer], overlay: { random_regular: { degree: 6 } }, "
+             "gossip_peer: { messages: 3 } }"});
 
 }  // namespace
 }  // namespace conclave

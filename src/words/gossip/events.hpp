@@ -42,6 +42,13 @@ struct GossipDuplicate : RecordOf<GossipDuplicate> {
   static void fields(auto& self, auto& field) { field("id", self.id); }
 };
 
+/// The agent has stopped spreading a publication early, because its buffer is full.
+struct GossipEvicted : RecordOf<GossipEvicted> {
+  static constexpr std::string_view kName = "gossip_evicted";
+  GossipId id;
+  static void fields(auto& self, auto& field) { field("id", self.id); }
+};
+
 /// The agent has discarded an envelope that is malformed, or that its claimed origin did not sign.
 struct GossipRejected : RecordOf<GossipRejected> {
   static constexpr std::string_view kName = "gossip_rejected";

@@ -11,8 +11,9 @@ std::vector<std::pair<std::uint32_t, GossipControl>>& control_kinds() {
   return kinds;
 }
 
-const bool registered =
-    declare_gossip_control<GossipIHave>(GossipControl::advertisement) && declare_gossip_control<GossipIWant>();
+const bool registered = declare_gossip_control<GossipIHave>(GossipControl::advertisement) &&
+                        declare_gossip_control<GossipIWant>() &&
+                        declare_gossip_control<GossipPoll>(GossipControl::advertisement);
 
 }  // namespace
 

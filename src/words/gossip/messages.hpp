@@ -78,6 +78,13 @@ struct GossipIWant : RecordOf<GossipIWant> {
   static void fields(auto& self, auto& field) { field("ids", self.ids); }
 };
 
+/// Asks a peer to advertise its publications, except the `ids` that the sender advertises with this message.
+struct GossipPoll : RecordOf<GossipPoll> {
+  static constexpr std::string_view kName = "gossip_poll";
+  std::vector<GossipId> ids;
+  static void fields(auto& self, auto& field) { field("ids", self.ids); }
+};
+
 /// The purpose of a control message of a dissemination layer.
 enum class GossipControl : std::uint8_t {
   none,           ///< not a control message

@@ -1,0 +1,61 @@
+// Push: in each round, a peer sends its active messages to one peer that it samples uniformly.
+//
+// In a group without an overlay, all n members have a message after log2 n + ln n + O(1) rounds.
+
+#include "protocols/gossip/round_layer.hpp"
+#include "protocols/gossip/sizing.hpp"
+
+namespace conclave {
+namespace {
+
+class Push final : public RoundLayer {
+ public:
+  struct Options : RoundOptions {
+    static const ParamTable& params() {
+      static const auto table = round_params<Options>(
+          "rounds in which a peer pushes each message; if not given, ln n + 10, times the agent's degree over the "
+          "smallest");
+      return table;
+    }
+  };
+  Push(const Options& options, const Deployment& deployment) : RoundLayer(options, deployment) {
+    set_rounds(options.rounds ? *options.rounds : GossipSizing(deployment).contacts_from(peers().size()));
+  }
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_round(options, exchange(deployment), derivation);
+  }
+
+  static RelayProfile relay_profile(const Value& resolved, const Deployment& deployment) {
+    const auto options = options_from<Options>(resolved);
+    const GossipSizing sizing(deployment);
+    return round_relay_profile(options, deployment, exchange(deployment),
+                               options.rounds.value_or(sizing.contacts_from(sizing.degree_mean)));
+  }
+
+ protected:
+  void on_round(const View& view, Outbox& out) override {
+    const AgentId peer = random_peer();
+    for (const auto& [id, message] : active())
+      if (passes_on(view, message)) out.send(peer, message.copy);
+  }
+
+ private:
+  static Duration exchange(const Deployment& deployment) {
+    return gossip_hop(deployment).message(gossip_envelope_estimate(deployment));
+  }
+};
+
+const bool registered =
+    declare_relay_layer("push", Push::relay_profile) &&
+    LayerCatalog::add<Push>(
+        {.name = "push",
+         .family = "gossip",
+         .summary = "sends each broadcast to one random peer per round",
+         .about = "A peer that has a message sends it to one random peer in each of the next `rounds` rounds. The "
+                  "receiver does not answer. Push tolerates loss without any control traffic, but each peer sends the "
+                  "whole payload in every round.",
+         .example = "- { group: peer, count: 1000, stack: [push, gossip_peer], gossip_peer: { messages: 3 } }"});
+
+}  // namespace
+}  // namespace conclave

@@ -1,0 +1,85 @@
+#include "protocols/gossip/sizing.hpp"
+
+#include <algorithm>
+#include <bit>
+
+#include "core/derivation.hpp"
+#include "core/offer_schedule.hpp"
+#include "core/relay_estimate.hpp"
+#include "protocols/gossip/peers.hpp"
+#include "words/gossip/publishing_plan.hpp"
+
+namespace conclave {
+namespace {
+
+constexpr std::uint32_t kSpareContacts = 10;
+/// The id, audience, signature and tags around a message.
+constexpr std::uint64_t kEnvelopeBytes = 128;
+
+std::uint32_t log2_rounded_up(std::uint32_t value) {
+  return static_cast<std::uint32_t>(std::bit_width(value - 1));
+}
+
+}  // namespace
+
+GossipSizing::GossipSizing(const Deployment& deployment) {
+  const GossipPeers peers(deployment);
+  members = std::max(peers.members(), 1u);
+  degree_min = degree_mean = degree_max = std::max(members - 1, 1u);
+  if (!peers.overlay()) return;
+  const OverlayStatistics& graph = peers.overlay()->estimate();
+  degree_min = std::max(graph.degree_min, 1u);
+  degree_mean = std::max(static_cast<std::uint32_t>((2 * graph.edges + members - 1) / members), 1u);
+  degree_max = std::max(graph.degree_max, 1u);
+  diameter = std::max(graph.diameter, 1u);
+}
+
+std::uint32_t GossipSizing::contacts() const {
+  std::uint32_t logarithm = 0;
+  for (std::uint64_t power = 1000; power < std::uint64_t{members} * 1000; power = power * 2718 / 1000) logarithm++;
+  return logarithm + kSpareContacts;
+}
+
+std::uint32_t GossipSizing::contacts_from(std::uint32_t degree) const {
+  const std::uint64_t scaled = std::uint64_t{contacts()} * std::max(degree, degree_min);
+  return static_cast<std::uint32_t>((scaled + degree_min - 1) / degree_min);
+}
+
+// Doubling takes log2 n rounds. On a sparse graph, each link of the longest path waits for its turn among the links of
+// its ends.
+std::uint32_t GossipSizing::rounds_to_cover() const {
+  const std::uint32_t along_paths = (diameter - 1) * std::min(degree_mean, contacts());
+  return log2_rounded_up(members) + along_paths + contacts();
+}
+
+PathEstimate gossip_hop(const Deployment& deployment) {
+  const GossipPeers peers(deployment);
+  const AgentRange first = peers.groups().front(), last = peers.groups().back();
+  const AgentRange all{first.first, index(last.first) + last.count - index(first.first)};
+  return direct_estimate(deployment.estimate).between(all, all);
+}
+
+MessageEstimate gossip_envelope_estimate(const Deployment& deployment) {
+  const GossipPeers peers(deployment);
+  std::uint64_t payload = deployment.estimate.of(everyone(deployment)).payload_bytes;
+  for (const AgentRange group : peers.groups()) {
+    const auto plan = PublishingPlan::of(deployment.roster.group_of(group.first), deployment.estimate);
+    if (plan && plan->messages > 0) payload = std::max(payload, plan->payload.bytes);
+  }
+  return {.bytes = payload + kEnvelopeBytes, .signatures = 1};
+}
+
+std::optional<Time> last_planned_publication(const Deployment& deployment) {
+  const GossipPeers peers(deployment);
+  Time last = kStartOfRun;
+  for (const AgentRange group : peers.groups()) {
+    const auto plan = PublishingPlan::of(deployment.roster.group_of(group.first), deployment.estimate);
+    if (!plan) return std::nullopt;
+    if (plan->messages > 0) last = std::max(last, plan->due(plan->messages - 1));
+    const OfferSchedule workload = offer_schedule(deployment.estimate, group.first);
+    if (workload.requests > 0) last = std::max(last, workload.at(workload.requests));
+  }
+  return last;
+}
+
+}  // namespace conclave
