@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <sstream>
+#include <string>
 #include <system_error>
 
 #include "cli/style.hpp"
@@ -78,8 +80,11 @@ std::string report_text(const Report& report, bool colour) {
     out += fmt::format("    {:<{}}  {}\n", name, width, text);
   };
   for (const WorkCount& work : report.work) line(&work == &report.work.front() ? "work" : "", work_text(work));
-  for (const OutcomeResult& outcome : report.outcomes)
-    if (!outcome.summary.empty()) line(outcome.family, outcome.summary);
+  for (const OutcomeResult& outcome : report.outcomes) {
+    std::istringstream lines(outcome.summary);
+    std::string name = outcome.family;
+    for (std::string text; std::getline(lines, text); name.clear()) line(name, text);
+  }
   for (const auto& [work, series] : report.over_time.items()) {
     const auto& mean = series["latency_ns"]["mean"];
     line(work, fmt::format("{:.4g} completed per second, {:.4g} open on average, {} mean latency, measured from {}",

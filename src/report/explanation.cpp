@@ -15,8 +15,9 @@ namespace conclave {
 namespace {
 
 /// Records that begin something: when one of them shows a broken promise, it is the end that is missing.
-constexpr std::string_view kBeginnings[] = {"request_issued", "message_submitted", "broadcast_started", "job_submitted",
-                                            "auction_opened", "bundles_begun",     "operation_begun"};
+constexpr std::string_view kBeginnings[] = {"request_issued",  "message_submitted", "broadcast_started",
+                                            "job_submitted",   "auction_opened",    "bundles_begun",
+                                            "operation_begun", "gossip_published"};
 
 /// Messages on the way to a piece of evidence that are told at most.
 constexpr std::size_t kWayMax = 3;

@@ -52,6 +52,9 @@ Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::
 /// none.
 Explanation tell_of_first(const CausalTrace& trace);
 
+/// The path on which the first gossip message reached its last receiver. No steps if there is none.
+Explanation tell_of_gossip(const CausalTrace& trace);
+
 /// The messages that left in that time, and what was decided; no steps.
 Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns);
 

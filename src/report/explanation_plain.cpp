@@ -43,7 +43,8 @@ constexpr int kTriesMax = 20;
 /// Records that are many, or say little to who reads how it went.
 constexpr std::string_view kUntold[] = {"voted",           "buffer_level",      "capability_assessed",
                                         "message_held",    "message_submitted", "message_received",
-                                        "message_settled", "program_log"};
+                                        "message_settled", "program_log",       "gossip_published",
+                                        "gossip_received", "gossip_duplicate"};
 
 /// Decides which records belong to the work that begins at a row.
 class WorkFilter {
@@ -153,7 +154,7 @@ Explanation tell_of_first(const CausalTrace& trace) {
       if (!story.steps.empty()) return story;
     }
   }
-  return {};
+  return tell_of_gossip(trace);
 }
 
 Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns) {

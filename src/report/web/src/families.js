@@ -2,6 +2,7 @@
 import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
 import { gantt } from "./gantt.js";
+import { gossip } from "./gossip.js";
 import { organisation } from "./organisation.js";
 import { routeMap } from "./route_map.js";
 import { table } from "./table.js";
@@ -292,7 +293,7 @@ function facts(outcome) {
   return h("dl", {}, rows.filter(([, text]) => text !== null).map(([name, text]) => [h("dt", {}, name), h("dd", {}, text)]));
 }
 
-const VIEWS = { consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom };
+const VIEWS = { gossip, consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom };
 
 export function families(outcomes, trace, faults) {
   return Object.entries(outcomes).map(([family, outcome]) =>

@@ -1,0 +1,252 @@
+// The results of dissemination layers: coverage, its course over time, hops, duplicates and bytes.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "core/component.hpp"
+#include "core/median.hpp"
+#include "core/offer_schedule.hpp"
+#include "core/outcome.hpp"
+#include "core/units.hpp"
+#include "outcomes/gossip/gossip_traffic.hpp"
+#include "outcomes/gossip/spread.hpp"
+#include "outcomes/values.hpp"
+#include "words/gossip/publishing_plan.hpp"
+
+namespace conclave {
+namespace {
+
+constexpr std::size_t kMessagesListedMax = 1000;
+constexpr std::int64_t kCoverageSteps = 100;
+/// A message has stalled if nobody has received it for this long, and for as long as it had been spreading.
+constexpr Duration kStalledAfter = std::chrono::seconds(10);
+
+OrderedJson nanoseconds_or_null(std::optional<Duration> time) {
+  return time ? OrderedJson(time->count()) : OrderedJson();
+}
+
+OrderedJson ratio_or_null(std::uint64_t part, std::uint64_t whole) {
+  return whole > 0 ? OrderedJson(static_cast<double>(part) / static_cast<double>(whole)) : OrderedJson();
+}
+
+/// The copies sent per receipt, beyond the one that is needed.
+OrderedJson redundancy_or_null(std::uint64_t copies, std::uint64_t receipts) {
+  return ratio_or_null(copies - std::min(copies, receipts), receipts);
+}
+
+/// Requires ascending order. All statistics are null if there are no values.
+OrderedJson duration_statistics(const std::vector<Duration>& sorted) {
+  OrderedJson out{{"count", sorted.size()}};
+  for (const char* name : {"least", "mean", "median", "p95", "p99", "worst"}) out[name] = nullptr;
+  if (sorted.empty()) return out;
+  double sum = 0;
+  for (const Duration value : sorted) sum += static_cast<double>(value.count());
+  out["least"] = sorted.front().count();
+  out["mean"] = static_cast<std::int64_t>(sum / static_cast<double>(sorted.size()));
+  out["median"] = median(sorted).count();
+  out["p95"] = sorted[covering_position(sorted.size(), 95)].count();
+  out["p99"] = sorted[covering_position(sorted.size(), 99)].count();
+  out["worst"] = sorted.back().count();
+  return out;
+}
+
+/// The share of all live receivers that has a message, at equal steps from its publication to the last receipt.
+OrderedJson coverage_over_time(const GossipSpread& spread) {
+  OrderedJson steps = OrderedJson::array();
+  if (spread.latencies.empty()) return steps;
+  const Duration last = spread.latencies.back(), step = last / kCoverageSteps + Duration(1);
+  for (Duration after{}; after < last + step; after += step) {
+    const auto reached = std::ranges::upper_bound(spread.latencies, after) - spread.latencies.begin();
+    steps.push_back({{"after_ns", std::min(after, last).count()},
+                     {"coverage", ratio_or_null(static_cast<std::uint64_t>(reached), spread.live)}});
+  }
+  return steps;
+}
+
+/// Rounds down, so that only complete coverage reads as 100%.
+std::string coverage_text(double coverage) {
+  return fmt::format("{:g}%", static_cast<double>(static_cast<std::int64_t>(coverage * 10'000)) / 100);
+}
+
+class GossipOutcome final : public Outcome {
+ public:
+  GossipOutcome(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), estimate_(facts.estimate), stop_at_(facts.stop_at), ledger_(facts.roster) {}
+
+  EventKinds interests() const override { return CoverageLedger::kInterests | EventKinds{EventKind::sent}; }
+
+  void observe(const Event& event) override {
+    spread_.reset();
+    if (event.kind == EventKind::sent) return traffic_.observe(event);
+    ledger_.observe(event);
+    if (event.kind != EventKind::emitted) return;
+    const Record& record = *event.record;
+    receipts_ += record.as<GossipReceived>() != nullptr;
+    duplicates_ += record.as<GossipDuplicate>() != nullptr;
+    rejected_ += record.as<GossipRejected>() != nullptr;
+    evicted_ += record.as<GossipEvicted>() != nullptr;
+  }
+
+  OrderedJson value(const RunEnd& end) const override {
+    const GossipSpread& all = spread(end);
+    OrderedJson out{{"messages", all.messages.size()},
+                    {"complete", all.complete()},
+                    {"coverage", ratio_or_null(all.latencies.size(), all.live)},
+                    {"coverage_least", nullptr}};
+    if (all.live > 0) out["coverage_least"] = std::ranges::min(all.messages, {}, &MessageSpread::coverage).coverage();
+    out["receivers"] = {
+        {"live", all.live}, {"reached", all.latencies.size()}, {"down", all.down}, {"caught_up", all.caught_up}};
+    for (std::size_t mark = 0; mark < kCoverageMarks.size(); mark++)
+      out[fmt::format("time_to_{}_ns", kCoverageMarks[mark])] = duration_statistics(all.times_to(mark));
+    out["latency_ns"] = duration_statistics(all.latencies);
+    out["hops"] = {{"mean", all.latencies.empty() ? OrderedJson() : OrderedJson(all.hops_mean())},
+                   {"most", all.by_hops.size()},
+                   {"receipts", all.by_hops}};
+    add_traffic(out);
+    out["coverage_over_time"] = coverage_over_time(all);
+    OrderedJson listed = OrderedJson::array();
+    for (std::size_t i = 0; i < std::min(all.messages.size(), kMessagesListedMax); i++)
+      listed.push_back(message_value(all.messages[i]));
+    out["by_message"] = std::move(listed);
+    return out;
+  }
+
+  std::string summary(const RunEnd& end) const override {
+    const GossipSpread& all = spread(end);
+    if (all.messages.empty()) return "no gossip message was published";
+    std::string lines = fmt::format("{} of {} gossip messages reached all live peers · coverage {}", all.complete(),
+                                    all.messages.size(), coverage_text(all.coverage()));
+    if (all.latencies.empty()) return lines;
+    lines += fmt::format(" · hops {:.1f} mean, {} most\nmedian time to", all.hops_mean(), all.by_hops.size());
+    for (std::size_t mark = 0; mark < kCoverageMarks.size(); mark++) {
+      const std::vector<Duration> times = all.times_to(mark);
+      lines += fmt::format("{} {}%: {}", mark > 0 ? " ·" : "", kCoverageMarks[mark],
+                           times.empty() ? "never" : rounded(median(times)));
+      if (!times.empty() && times.size() < all.messages.size())
+        lines += fmt::format(" ({} of {})", times.size(), all.messages.size());
+    }
+    return lines + fmt::format("\n{:.2f} duplicates per receipt · payload {} · control {}",
+                               static_cast<double>(duplicates_) / static_cast<double>(receipts_),
+                               rounded_bytes(traffic_.payload.bytes), rounded_bytes(traffic_.control.bytes));
+  }
+
+  /// A message is completed when all its live receivers have it. It has failed if it stalled before.
+  std::vector<WorkCount> work(const RunEnd& end) const override {
+    const GossipSpread& all = spread(end);
+    const std::uint64_t skipped = unpublished(all);
+    WorkCount count{.kind = "gossip_messages", .offered = all.messages.size() + skipped, .completed = all.complete()};
+    count.failed = skipped;
+    for (const MessageSpread& message : all.messages) {
+      const Duration spreading = message.last_receipt.value_or(Duration::zero());
+      const Time stalled_at = message.entry->second.published->time + spreading + std::max(spreading, kStalledAfter);
+      count.failed += !message.complete() && (message.lost_with_origin || stalled_at <= end.at);
+    }
+    return {count};
+  }
+
+  std::vector<std::string> causes(const RunEnd& end) const override {
+    const GossipSpread& all = spread(end);
+    std::vector<std::string> found;
+    if (const std::uint64_t skipped = unpublished(all); skipped > 0)
+      found.push_back(fmt::format("{} gossip messages were not published, because their origin was down", skipped));
+    if (const std::uint64_t lost = lost_with_origin(all); lost > 0)
+      found.push_back(fmt::format("{} gossip messages reached nobody before their origin went down", lost));
+    if (all.first_missed != kNobody)
+      found.push_back(fmt::format("{} of {} receipts by live peers are missing, the first at {} (`overlay`, `stack`)",
+                                  all.live - all.latencies.size(), all.live, roster_.name(all.first_missed)));
+    if (evicted_ > 0) found.push_back(fmt::format("peers evicted {} messages from full buffers (`buffer`)", evicted_));
+    if (rejected_ > 0) found.push_back(fmt::format("peers rejected {} malformed or forged envelopes", rejected_));
+    return found;
+  }
+
+ private:
+  const GossipSpread& spread(const RunEnd& end) const {
+    if (!spread_) spread_.emplace(ledger_, end.at);
+    return *spread_;
+  }
+
+  static std::uint64_t lost_with_origin(const GossipSpread& all) {
+    return static_cast<std::uint64_t>(std::ranges::count(all.messages, true, &MessageSpread::lost_with_origin));
+  }
+
+  /// The messages that were due at a truthful `gossip_peer` before `stop_at`, and that it did not publish.
+  std::uint64_t unpublished(const GossipSpread& all) const {
+    std::map<AgentId, std::uint64_t> published;
+    for (const MessageSpread& message : all.messages) published[message.entry->first.origin]++;
+    std::uint64_t count = 0;
+    for (const Group& group : roster_.groups()) {
+      const auto plan = PublishingPlan::of(group, estimate_);
+      if (!plan) continue;
+      const std::uint64_t due = plan->due_by(stop_at_ - Duration(1));
+      const std::uint64_t requests = offer_schedule(estimate_, group.agents.first).before(stop_at_);
+      for (const AgentId id : group.agents) {
+        if (!roster_.truthful(id) || ledger_.timeline().downtimes(id).empty()) continue;
+        std::uint64_t offered = requests;
+        if (const auto first = plan->first_message(group.agents.rank(id), group.agents.count); first && *first < due)
+          offered += (due - *first - 1) / plan->publisher_count(group.agents.count) + 1;
+        count += offered - std::min(offered, published[id]);
+      }
+    }
+    return count;
+  }
+
+  void add_traffic(OrderedJson& out) const {
+    out["receipts"] = receipts_;
+    out["duplicates"] = duplicates_;
+    out["duplicates_per_receipt"] = ratio_or_null(duplicates_, receipts_);
+    out["redundancy"] = redundancy_or_null(traffic_.payload.messages, receipts_);
+    out["rejected"] = rejected_;
+    out["evicted"] = evicted_;
+    out["payload_copies"] = traffic_.payload.messages;
+    out["payload_bytes"] = traffic_.payload.bytes;
+    out["control_messages"] = traffic_.control.messages;
+    out["control_bytes"] = traffic_.control.bytes;
+    OrderedJson by_kind = OrderedJson::object();
+    for (const auto& [kind, volume] : traffic_.control_by_kind)
+      by_kind[std::string(kind)] = {{"messages", volume.messages}, {"bytes", volume.bytes}};
+    out["control_by_kind"] = std::move(by_kind);
+  }
+
+  OrderedJson message_value(const MessageSpread& message) const {
+    const auto& [id, publication] = *message.entry;
+    const GossipVolume payload = traffic_.payload_of(id);
+    OrderedJson out{{"origin", roster_.name(id.origin)},
+                    {"kind", publication.kind},
+                    {"published_ns", nanoseconds(publication.published->time)},
+                    {"live", message.live},
+                    {"reached", message.reached},
+                    {"coverage", message.coverage()}};
+    for (std::size_t mark = 0; mark < kCoverageMarks.size(); mark++)
+      out[fmt::format("time_to_{}_ns", kCoverageMarks[mark])] = nanoseconds_or_null(message.time_to[mark]);
+    out["last_receipt_ns"] = nanoseconds_or_null(message.last_receipt);
+    out["hops_most"] = message.hops_most;
+    out["duplicates"] = publication.duplicates;
+    out["redundancy"] = redundancy_or_null(payload.messages, publication.receipts.size());
+    out["payload_copies"] = payload.messages;
+    out["payload_bytes"] = payload.bytes;
+    return out;
+  }
+
+  const Roster& roster_;
+  const NetworkEstimate& estimate_;
+  const Time stop_at_;
+  CoverageLedger ledger_;
+  GossipTraffic traffic_;
+  std::uint64_t receipts_ = 0;  ///< by all agents and of all origins; likewise the next three
+  std::uint64_t duplicates_ = 0;
+  std::uint64_t rejected_ = 0;
+  std::uint64_t evicted_ = 0;
+  mutable std::optional<GossipSpread> spread_;  ///< computed on first use
+};
+
+const bool registered = OutcomeCatalog::add<GossipOutcome>(
+    {.name = "gossip",
+     .family = "gossip",
+     .summary = "gossip: coverage over time, hops, duplicates, and payload and control bytes"});
+
+}  // namespace
+}  // namespace conclave

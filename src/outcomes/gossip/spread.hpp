@@ -1,0 +1,57 @@
+// How far and how fast the messages of truthful origins spread among their live receivers.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "words/gossip/coverage_ledger.hpp"
+
+namespace conclave {
+
+/// The coverages, in percent, whose times are reported.
+inline constexpr std::array<std::uint32_t, 4> kCoverageMarks{50, 90, 99, 100};
+
+struct MessageSpread {
+  const CoverageLedger::Publications::value_type* entry = nullptr;
+  std::uint64_t live = 0;
+  std::uint64_t reached = 0;
+  std::uint32_t hops_most = 0;
+  bool lost_with_origin = false;
+  /// By position in kCoverageMarks; nothing for a coverage that was never reached.
+  std::array<std::optional<Duration>, kCoverageMarks.size()> time_to{};
+  std::optional<Duration> last_receipt{};
+
+  bool complete() const { return reached == live && !lost_with_origin; }
+  double coverage() const { return live == 0 ? 1 : static_cast<double>(reached) / static_cast<double>(live); }
+};
+
+struct GossipSpread {
+  /// Borrows the ledger's entries.
+  GossipSpread(const CoverageLedger& ledger, Time end);
+
+  double coverage() const { return live == 0 ? 1 : static_cast<double>(latencies.size()) / static_cast<double>(live); }
+  std::uint64_t complete() const;
+  double hops_mean() const;
+  /// Of the messages that reached the coverage at this position of kCoverageMarks, in ascending order.
+  std::vector<Duration> times_to(std::size_t mark) const;
+
+  std::vector<MessageSpread> messages;  ///< in the order of publication
+  std::vector<Duration> latencies;      ///< of all receipts by live receivers, in ascending order
+  std::vector<std::uint64_t> by_hops;   ///< those receipts by their number of hops, from 1
+  std::uint64_t live = 0;               ///< receivers, summed over the messages; likewise the next two
+  std::uint64_t down = 0;
+  std::uint64_t caught_up = 0;
+  AgentId first_missed = kNobody;
+
+ private:
+  void add(const CoverageLedger& ledger, const CoverageLedger::Publications::value_type& entry, Time end);
+};
+
+/// The position, among `count` ascending values, of the first that covers this percentage. Requires count > 0.
+inline std::size_t covering_position(std::uint64_t count, std::uint32_t percent) {
+  return (count * percent + 99) / 100 - 1;
+}
+
+}  // namespace conclave
