@@ -42,7 +42,8 @@ class GeneratorTest(unittest.TestCase):
     def test_no_scenario_sets_a_timer(self) -> None:
         for case in CASES:
             for group in case.scenario["agents"]:
-                options = json.dumps([group.get(component) for component in group["stack"]])
+                # The durations of `gossip_peer` are its workload.
+                options = json.dumps([group.get(component) for component in group["stack"] if component != "gossip_peer"])
                 self.assertIsNone(re.search(r'"[0-9.]+ ?(ns|us|ms|s|min|h)"', options), case.name)
 
     def test_a_name_reproduces_its_scenario(self) -> None:

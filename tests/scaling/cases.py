@@ -251,6 +251,20 @@ for each in ("delegate_in_cycles", "favour", "flip_flop", "hoard"):  # these nee
               lambda size, _, name=each: {"behaviour": name, "agents": [f"member[{rank}]" for rank in range(size // 2, size, 3)]})
 
 
+# Gossip
+
+def gossip(layer: str) -> Callable[[int, int], dict]:
+    return lambda size, length: world(
+        [group("peer", size, layer, "gossip_peer", overlay={"random_regular": {"degree": 8}},
+               gossip_peer={"messages": 4 * length, "publishers": 1})],
+        4000 * length + 15000, [{"coverage": {"share": "90%"}}])
+
+
+for each, smaller in {"flood": 2000, "forward_once": 2000, "push": 800, "pull": 400, "push_pull": 300, "rumour": 400}.items():
+    CASES[f"gossip/{each}"] = Case(gossip(each), (smaller, 8 * smaller))
+add_behaviours("gossip", "gossip/push_pull", "peer", {"no_forward": {}, "advertise_only": {}})
+
+
 # The pipeline of all families
 
 def pipeline(size: int, length: int) -> dict:

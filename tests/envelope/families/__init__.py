@@ -3,7 +3,7 @@
 from typing import Callable
 
 from draft import Case, Draft
-from families import auction, broadcast, bundles, consensus, delivery, hierarchy, pipeline
+from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, pipeline
 
 FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "consensus": consensus.generate,
@@ -13,6 +13,7 @@ FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "bundles": bundles.generate,
     "hierarchy": hierarchy.generate,
     "pipeline": pipeline.generate,
+    "gossip": gossip.generate,
 }
 
 # Components of `conclave list` that no family generates, and why.
