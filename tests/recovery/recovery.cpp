@@ -11,6 +11,10 @@
 //
 // A crash of any agent after all work is done must not fail a check either. A comment line `# loses state: GROUP...`
 // names the groups whose agents also restart without their state. `# no restarts: GROUP...` exempts groups.
+//
+// If the first group has a disk, the faults are those of disk_faults.hpp instead, and the first work must complete too.
+// A comment line `# with fault: FAULT` adds that fault to every execution. It can cost any request a timeout, so the
+// new work may then take any time.
 
 #include <fmt/format.h>
 
@@ -24,6 +28,7 @@
 
 #include "core/reporting.hpp"
 #include "core/units.hpp"
+#include "disk_faults.hpp"
 #include "engine/run.hpp"
 #include "run/checker_set.hpp"
 #include "scenario/load.hpp"
@@ -116,6 +121,16 @@ std::set<std::string> annotation(const std::string& file, const std::string& lab
   return words;
 }
 
+/// The rest of each comment line `# with fault:`, followed by a comma.
+std::string permanent_faults(const std::string& file) {
+  const std::string label = "# with fault:";
+  std::ifstream in(file);
+  std::string faults;
+  for (std::string line; std::getline(in, line);)
+    if (line.starts_with(label)) faults += line.substr(label.size()) + ", ";
+  return faults;
+}
+
 Scenario load_or_throw(const std::string& file, const Overrides& overrides) {
   Loaded loaded = load_scenario(file, overrides);
   if (!loaded.scenario) throw std::runtime_error(loaded.errors);
@@ -125,7 +140,11 @@ Scenario load_or_throw(const std::string& file, const Overrides& overrides) {
 class RecoveryTest {
  public:
   explicit RecoveryTest(std::string file)
-      : file_(std::move(file)), scenario_(load_or_throw(file_, {})), run_(scenario_), fault_free_(scenario_.roster) {}
+      : file_(std::move(file)),
+        permanent_(permanent_faults(file_)),
+        scenario_(load_or_throw(file_, {.set = {fmt::format("faults=[{}]", permanent_)}})),
+        run_(scenario_),
+        fault_free_(scenario_.roster) {}
 
   /// Returns whether every execution recovered.
   bool execute() {
@@ -133,16 +152,35 @@ class RecoveryTest {
       throw std::runtime_error("without faults: " + problem);
     if (fault_free_.first_work_completed == 0) throw std::runtime_error("without faults, no work completes");
     const Time until = fault_free_.first_work_done + kAfterFirstWork;
-    drop_each_message(until);
-    restart_at_each_step(until);
-    const std::string late = text(scenario_.stop_at - 100ms);
-    for (const AgentId id : AgentRange{agent(0), scenario_.roster.size()})
-      inject(fmt::format("{{behaviour: crash, agents: \"{}\", at: {}}}", scenario_.roster.name(id), late));
+    if (has_disk()) {
+      interrupt_disks(until);
+    } else {
+      drop_each_message(until);
+      restart_at_each_step(until);
+      crash_each_at_the_end();
+    }
     fmt::print("{}: {} of {} faults were recovered from\n", scenario_.name, executions_ - failures_, executions_);
     return failures_ == 0;
   }
 
  private:
+  bool has_disk() const { return scenario_.groups.front().disk != nullptr; }
+
+  void interrupt_disks(Time until) {
+    const Group& group = scenario_.roster.groups().front();
+    DiskSteps steps;
+    for (const Observation::Step& step : fault_free_.steps)
+      if (step.time <= until && group.agents.contains(step.agent))
+        steps[step.time].push_back(scenario_.roster.name(step.agent));
+    for (const std::string& faults : disk_faults(group.name, steps)) inject(faults);
+  }
+
+  void crash_each_at_the_end() {
+    const std::string late = text(scenario_.stop_at - 100ms);
+    for (const AgentId id : AgentRange{agent(0), scenario_.roster.size()})
+      inject(fmt::format("{{behaviour: crash, agents: \"{}\", at: {}}}", scenario_.roster.name(id), late));
+  }
+
   void drop_each_message(Time until) {
     const Roster& roster = scenario_.roster;
     for (const Observation::Copy& copy : fault_free_.copies) {
@@ -167,12 +205,12 @@ class RecoveryTest {
   }
 
   void inject(const std::string& fault, bool drops_one = false) {
-    const std::string change = fmt::format("faults=[{}]", fault);
+    const std::string change = fmt::format("faults=[{}{}]", permanent_, fault);
     const Scenario variant = load_or_throw(file_, {.set = {change}});
     Observation seen(variant.roster);
     std::string problem = failed_check(variant, seen);
     if (problem.empty()) problem = missing_work(seen);
-    if (problem.empty()) problem = absent_agent(seen);
+    if (problem.empty() && permanent_.empty()) problem = absent_agent(seen);
     // Bulk transfers are among the deliveries, but loss rules neither drop nor count them.
     const bool excused = seen.dropped == 0 && !annotation(file_, "# transfers data:").empty();
     if (drops_one && seen.dropped != 1 && !excused)
@@ -196,7 +234,7 @@ class RecoveryTest {
 
   std::string missing_work(Observation& seen) const {
     // A protocol without a workload has only its first work.
-    if (fault_free_.new_work.empty() && seen.first_work_completed < fault_free_.first_work_completed)
+    if ((fault_free_.new_work.empty() || has_disk()) && seen.first_work_completed < fault_free_.first_work_completed)
       return fmt::format("{} of {} units of work completed", seen.first_work_completed,
                          fault_free_.first_work_completed);
     for (const auto& [kind, wanted] : fault_free_.new_work) {
@@ -205,7 +243,7 @@ class RecoveryTest {
       const bool exact = fault_free_.new_work.size() == 1 || kind == "jobs" || kind == "tasks";
       if (found.completed < (exact ? wanted.completed : 1))
         return fmt::format("{} of {} new `{}` completed", found.completed, wanted.completed, kind);
-      if (exact && found.took > 2 * wanted.took + kSlack)
+      if (exact && permanent_.empty() && found.took > 2 * wanted.took + kSlack)
         return fmt::format("new `{}` took {}, and {} without the fault", kind, rounded(found.took),
                            rounded(wanted.took));
     }
@@ -227,6 +265,7 @@ class RecoveryTest {
   }
 
   const std::string file_;
+  const std::string permanent_;
   const Scenario scenario_;
   Run run_;
   Observation fault_free_;

@@ -3,13 +3,20 @@
 //   overwritten   after its execution, an honest replica decides or executes another value in its slot
 //   forgotten     after its last execution, every honest replica of the group restarts without it
 //
-// A restart shows that a replica lacks a write if the replica has lost its state, or if its recovered log ends before
-// the write's slot. A replica that has been down since before the request lacks it too. Any other replica may still
-// have it, so neither a commit index that is not durable nor a run that ends during an outage is a violation.
+// A restart shows that a replica lacks a write in each of these cases:
+//
+//   - It has lost its state.
+//   - Its disk has kept nothing that was written since the request was issued.
+//   - It reports a log that ends before the write's slot (LogRecovered).
+//
+// A replica that has been down since before the request lacks it too. Any other replica may still have it, so neither
+// a commit index that is not durable nor a run that ends during an outage is a violation.
 
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <limits>
 #include <map>
 #include <optional>
 #include <string>
@@ -37,6 +44,7 @@ class Durability final : public Checker {
     if (event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
     const Observed at{event, ++observed_};
     if (FaultTimeline::loses_state(event)) restarts_[event.agent].push_back({at, 0});
+    observe_disk(at, *event.record);
     dispatch<Decided, Executed, Checkpointed, RequestIssued, RequestCompleted, LogRecovered>(
         *event.record, Overload{
                            [&](const Decided& decided) { note_value(at, decided.sequence, decided.digest); },
@@ -95,7 +103,18 @@ class Durability final : public Checker {
   };
   struct Restart {
     Observed at;
-    std::uint64_t highest_slot;  ///< that the replica may still hold
+    std::uint64_t highest_slot = std::numeric_limits<std::uint64_t>::max();  ///< that the replica may still hold
+    Time written_before = kNever;                                            ///< all that it holds
+  };
+  struct DiskContent {
+    std::vector<std::pair<std::uint64_t, Time>> writes;  ///< numbers and times: the last durable one, and all later
+
+    void sync(std::uint64_t through) {
+      const auto unsynced = std::ranges::find_if(writes, [&](const auto& write) { return write.first > through; });
+      if (unsynced != writes.begin()) writes.erase(writes.begin(), unsynced - 1);
+    }
+    void lose(std::size_t count) { writes.resize(writes.size() - std::min(count, writes.size())); }
+    Time written_before() const { return writes.empty() ? kStartOfRun : writes.back().second + Duration(1); }
   };
   struct GroupLog {
     std::map<std::uint64_t, std::vector<SlotValue>> values;  ///< by slot: each change of its value
@@ -110,6 +129,19 @@ class Durability final : public Checker {
   };
 
   GroupLog& log_of(AgentId replica) { return logs_[roster_.group_of(replica).agents.first]; }
+
+  void observe_disk(const Observed& at, const Record& record) {
+    const AgentId replica = at.place.agent;
+    if (const auto* written = record.as<DiskWritten>()) {
+      disks_[replica].writes.emplace_back(written->write, at.place.time);
+    } else if (const auto* synced = record.as<DiskSynced>()) {
+      disks_[replica].sync(synced->through);
+    } else if (const auto* interrupted = record.as<DiskInterrupted>()) {
+      disks_[replica].lose(interrupted->lost);
+    } else if (record.as<DiskRecovered>()) {
+      restarts_[replica].push_back({.at = at, .written_before = disks_[replica].written_before()});
+    }
+  }
 
   void note_value(const Observed& at, std::uint64_t slot, const Digest& value) {
     std::vector<SlotValue>& values = log_of(at.place.agent).values[slot];
@@ -160,7 +192,7 @@ class Durability final : public Checker {
     std::vector<EventPlace> evidence;
     for (const AgentId replica : roster_.group_of(executor).agents) {
       if (!roster_.truthful(replica)) continue;
-      if (const auto restart = restart_without(replica, execution.slot, last_seen)) {
+      if (const auto restart = restart_without(replica, execution.slot, since_request.from, last_seen)) {
         evidence.push_back(*restart);
       } else if (!down_throughout(replica, since_request)) {
         return;
@@ -175,12 +207,14 @@ class Durability final : public Checker {
          violation);
   }
 
-  /// The replica's first restart after an event that shows that it does not hold the slot.
-  std::optional<EventPlace> restart_without(AgentId replica, std::uint64_t slot, std::uint64_t after) const {
+  /// The replica's first restart after an event that shows that it lacks a request, issued at this time.
+  std::optional<EventPlace> restart_without(AgentId replica, std::uint64_t slot, Time issued,
+                                            std::uint64_t after) const {
     const auto restarts = restarts_.find(replica);
     if (restarts == restarts_.end()) return std::nullopt;
     for (const Restart& restart : restarts->second)
-      if (restart.at.order > after && restart.highest_slot < slot) return restart.at.place;
+      if (restart.at.order > after && (restart.highest_slot < slot || restart.written_before <= issued))
+        return restart.at.place;
     return std::nullopt;
   }
 
@@ -211,6 +245,7 @@ class Durability final : public Checker {
   std::vector<Acknowledgement> acknowledgements_;
   std::map<AgentId, GroupLog> logs_;  ///< by the first replica of the group
   std::map<AgentId, std::vector<Restart>> restarts_;
+  std::map<AgentId, DiskContent> disks_;
 };
 
 const bool registered = CheckerCatalog::add<Durability>(

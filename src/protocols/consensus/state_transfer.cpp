@@ -51,6 +51,16 @@ void StateTransfer::keep(StateSnapshotPtr snapshot) {
   snapshots_.push_back(std::move(snapshot));
 }
 
+RecordPtr StateTransfer::stored_snapshot(bool transferred) const {
+  const auto bytes = static_cast<std::uint32_t>(transferred ? settings_.state.bytes : 0);
+  return share(StateContent{.snapshot = snapshots_.back(), .content = {bytes}});
+}
+
+void StateTransfer::restore(const StateSnapshotPtr& snapshot, Outbox& out) {
+  keep(snapshot);
+  out.emit(Checkpointed{.sequence = snapshot->height, .state = snapshot->state->digest()});
+}
+
 std::uint64_t StateTransfer::decisions_to_keep(Time now, std::uint64_t height) {
   std::erase_if(retained_until_, [now](const auto& entry) { return entry.second < now; });
   const std::uint64_t history = settings_.history;
@@ -176,8 +186,7 @@ StateSnapshotPtr StateTransfer::on_content(AgentId from, const StateSnapshotPtr&
   }
   search_.reset();
   out.cancel_timer(settings_.timer);
-  keep(snapshot);
-  out.emit(Checkpointed{.sequence = snapshot->height, .state = snapshot->state->digest()});
+  restore(snapshot, out);
   return snapshot;
 }
 

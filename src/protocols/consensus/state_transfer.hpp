@@ -151,6 +151,14 @@ class StateTransfer {
   /// The timer is gone.
   void restart() { search_.reset(); }
 
+  /// The height of the latest snapshot; 0 if there is none.
+  std::uint64_t snapshot_height() const { return snapshots_.empty() ? 0 : snapshots_.back()->height; }
+  /// The latest snapshot as a StateContent for the disk. A replica's own snapshots are incremental, so only a
+  /// `transferred` one has the bytes of `state`. Requires a snapshot.
+  RecordPtr stored_snapshot(bool transferred) const;
+  /// Keeps a snapshot that was transferred or read from disk. The caller must install it.
+  void restore(const StateSnapshotPtr& snapshot, Outbox& out);
+
  private:
   /// A transfer to this replica.
   struct Search {

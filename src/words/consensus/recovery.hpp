@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "core/disk_events.hpp"
 #include "core/event.hpp"
 #include "core/fault_events.hpp"
 #include "core/record.hpp"
@@ -24,7 +25,7 @@ struct LogRecovered : RecordOf<LogRecovered> {
 /// True if the event reports a restart from disk.
 inline bool recovers_from_disk(const Event& event) {
   const auto* fault = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
-  return fault && fault->what == "recovered from disk";
+  return fault && fault->what == kRecoveredFromDisk;
 }
 
 }  // namespace conclave

@@ -95,6 +95,20 @@ TEST_CASE("durability: a write that the only replica has forgotten is lost, even
   CHECK(verdict.subject.events.size() == 3);
 }
 
+TEST_CASE("durability: a disk that has kept nothing since the request lacks it, whatever the protocol reports") {
+  for (const std::uint64_t lost : {0, 1, 2}) {
+    RestartScript script("durability", 1);
+    script.emit(0, DiskWritten{.write = 1, .what = "term"});
+    script.emit(0, DiskSynced{.through = 1, .writes = 1});
+    script.write(1);
+    script.emit(0, DiskWritten{.write = 2, .what = "entry"});
+    script.emit(0, DiskWritten{.write = 3, .what = "commit"});
+    script.emit(0, DiskInterrupted{.unsynced = 2, .lost = lost});
+    script.emit(0, DiskRecovered{.records = 3 - lost});
+    CHECK(script.verdict().holds == (lost < 2));
+  }
+}
+
 TEST_CASE("durability: another value in the slot of an acknowledged write is a loss") {
   for (const bool acknowledged : {true, false}) {
     RestartScript script("durability", 3);

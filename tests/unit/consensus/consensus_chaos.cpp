@@ -2,6 +2,8 @@
 // of order, the group is split, honest replicas restart, and f of the 3f + 1 do what an adversary can think of. Nothing
 // may ever be decided twice or invented, nobody honest accused; and once the network has healed, what clients want must
 // be done. `make chaos` plays thousands of seeds; what `make test` plays is a part of them.
+//
+// If the replicas have disks, a restart is a power failure, and now and then all of them lose power at once.
 
 #include <doctest/doctest.h>
 #include <fmt/core.h>
@@ -146,6 +148,14 @@ void check_all(const Rehearsal& rehearsal, std::initializer_list<const char*> ch
   }
 }
 
+/// With a probability of 1/2, restarts all honest replicas at a random time within the next 250 ms.
+void cut_power(Rehearsal& rehearsal, AgentRange replicas, Time now, Random& random) {
+  if (random.below(2) == 0) return;
+  rehearsal.run_until(now + std::chrono::microseconds(random.below(250'000)));
+  for (const AgentId id : replicas)
+    if (rehearsal.roster().honest(id)) rehearsal.restart(id);
+}
+
 /// `reads` continues the options of the clients. If it is not empty, their requests are spread over the time of faults.
 void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Tally& tally, std::string_view reads) {
   CAPTURE(protocol);
@@ -161,14 +171,17 @@ void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Ta
   rehearsal.start();
   for (const AgentId client : clients)
     for (int i = 0; i < 4; i++) rehearsal.request(client);
+  const bool disks = protocol.starts_with("disk");
   for (Time at = kStartOfRun; at < kHeal; at += milliseconds(250)) {
     rehearsal.run_until(at);
-    if (!reads.empty())
+    if (disks || !reads.empty())
       for (const AgentId client : clients) rehearsal.request(client);
     const AgentId victim = replicas[random.below(replicas.count)];
     if (random.below(4) == 0 && rehearsal.roster().honest(victim)) rehearsal.restart(victim);
+    if (disks) cut_power(rehearsal, replicas, at, random);
   }
   rehearsal.run_until(kEnd);
+  if (disks) check_all(rehearsal, {"durability"});
   if (crashes_only) {
     check_all(rehearsal, {"agreement", "validity", "integrity", "total_order", "certificates{quorum=majority}",
                           "belief", "deadlock", "progress{within=25s}"});
@@ -280,6 +293,23 @@ TEST_CASE("chaos: raft with leases and ticks") {
 
 TEST_CASE("chaos: raft with disks, snapshots and reads") {
   play_all("disk{sync=8ms}, raft{reads=read_index, history=1}", true, ", read_only=50%, reads=unordered");
+}
+
+TEST_CASE("chaos: pbft with disks") {
+  play_all(fmt::format("disk{{sync=8ms}}, {}", kPbft), false, ", read_only=50%");
+  play_all(
+      "disk{sync=8ms}, pbft{view_timeout=200ms, resend=50ms, checkpoint=2, window=4, commits=macs, "
+      "certificates=combined, new_view=digests}");
+}
+
+TEST_CASE("chaos: hotstuff with disks") {
+  play_all(fmt::format("disk{{sync=8ms}}, {}", kHotStuff));
+  play_all("disk{sync=8ms}, hotstuff{timeout=50ms, timeout_max=2s, proposals=digests, history=4}");
+}
+
+TEST_CASE("chaos: tendermint with disks") {
+  play_all(fmt::format("disk{{sync=8ms}}, {}", kTendermint));
+  play_all("disk{sync=8ms}, tendermint{timeout=50ms, timeout_step=20ms, gossip=50ms, history=0}");
 }
 
 TEST_CASE("chaos: bracha") {

@@ -29,6 +29,7 @@
 //   views.cpp      who waits for a view and who gives it up: algorithm 5, with pacemaker.hpp
 //   recovery.cpp   requests, blocks and state that a replica lacks
 //   retransmission.cpp   proposals and votes that the network has lost
+//   persistence.cpp   what a replica writes to its disk, and how it restarts from it
 //   evidence.cpp   what proves that somebody lies
 //
 // Here as in DiemBFT, a block's parent is the block that it certifies, so parent links are certificate links, and the
@@ -82,6 +83,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
   match(
       input,
       [&](const Start&) {
+        if (restarts_from_disk(view)) recover(view, out);
         announce_view(view, out);
         if (view.now > kStartOfRun) rejoin(view, out);
       },
@@ -95,6 +97,10 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         timer_running_ = false;
         give_up(view, out);
       },
+      [&](const WorkFinished& sync) {
+        if (const RecordPtr vote = unsynced_.take(sync))
+          on_vote(view, view.self, std::static_pointer_cast<const HotStuffVote>(vote), out);
+      },
       [&](const Restarted&) {  // what was promised is kept: voted_, locked_, high_
         timer_running_ = false;
         fetch_.reset();
@@ -103,9 +109,13 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         rejoin(view, out);
       });
   while (leads_with_work(view)) propose(view, out);
-  for (const Effect& answer : answers_.effects()) out.put(answer);  // clients can wait, the next view cannot
-  answers_.clear();
+  send_answers(view, out);  // clients can wait, the next view cannot
   keep_time(out);
+}
+
+void HotStuff::send_answers(const View& view, Outbox& out) {
+  put_unheld(view, answers_, out);
+  answers_.clear();
 }
 
 void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
@@ -148,19 +158,25 @@ void HotStuff::on_request(const View& view, const ClientRequestPtr& request, Out
 
 bool HotStuff::leads_with_work(const View& view) const {
   return leader(view, pacemaker_.view()) == view.self && proposed_ < pacemaker_.view() && tree_.find(high_->block) &&
-         (service_.waiting() || untold_ > 0);
+         (service_.waiting() || untold_ > 0) && (pacemaker_.view() != empty_view_ || follows_own_vote());
+}
+
+std::set<RequestName> HotStuff::under_way(const BlockName& tip) const {
+  std::set<RequestName> requests;
+  for (const HotStuffBlockPtr& block : tree_.path(tip))
+    for (const ClientRequestPtr& request : block->batch->requests) requests.emplace(request->client, request->number);
+  return requests;
 }
 
 void HotStuff::propose(const View& view, Outbox& out) {
-  std::set<RequestName> under_way;
-  for (const HotStuffBlockPtr& block : tree_.path(high_->block))
-    for (const ClientRequestPtr& request : block->batch->requests) under_way.emplace(request->client, request->number);
   proposed_ = pacemaker_.view();
-  Batch batch{.requests = service_.batch(batch_max_, under_way, batch_budget_)};
+  Batch batch;
+  if (proposed_ != empty_view_) batch.requests = service_.batch(batch_max_, under_way(high_->block), batch_budget_);
   const HotStuffBlockPtr block = view.crypto.sign(HotStuffBlock{
       .view = proposed_, .height = high_->block.height + 1, .justify = high_, .batch = share(std::move(batch))});
   const BlockName name = block->name();
-  out.emit(Proposed{.view = block->view, .sequence = name.height, .digest = name.digest});
+  if (view.disk) store_proposal(view, *block, out);
+  emit_when_durable(view, Proposed{.view = block->view, .sequence = name.height, .digest = name.digest}, out);
   broadcast_proposal(view, block, out);
   accept(view, name, block, out);
 }
@@ -186,17 +202,29 @@ void HotStuff::on_proposal(const View& view, AgentId from, const HotStuffProposa
 void HotStuff::accept(const View& view, const BlockName& name, const HotStuffBlockPtr& block, Outbox& out) {
   if (!sound(view, name, block, out)) return;
   for (const ClientRequestPtr& request : block->batch->requests) service_.keep(request);
-  tree_.insert(name, block, high_->block);
+  add_block(view, name, block, out);
   if (block->justify->view >= untold_) untold_ = 0;
   if (block->view <= voted_) return;
   if (!tree_.extends(name, locked_) && block->justify->view <= locked_view_)
     return refuse(view, *block, name, "conflicts with the lock", out);
   voted_ = block->view;
-  out.put(Emit{block->voted()});
-  const auto vote = view.crypto.sign(HotStuffVote{.view = voted_, .block = name});
-  sent_vote_ = vote;
-  const AgentId collector = leader(view, voted_ + 1);
-  collector == view.self ? on_vote(view, view.self, vote, out) : out.send(collector, vote);
+  sent_vote_ = view.crypto.sign(HotStuffVote{.view = voted_, .block = name});
+  if (view.disk) store_vote(view, out);
+  Disk(view, out).emit_held(block->voted());
+  send_vote(view, out);
+}
+
+void HotStuff::add_block(const View& view, const BlockName& name, const HotStuffBlockPtr& block, Outbox& out) {
+  if (view.disk && !tree_.find(name)) Disk(view, out).write(block);
+  tree_.insert(name, block, high_->block);
+}
+
+/// Sends its latest vote to the leader of the next view.
+void HotStuff::send_vote(const View& view, Outbox& out) {
+  const auto vote = sent_vote_;
+  const AgentId collector = leader(view, vote->view + 1);
+  if (collector != view.self) return out.send(collector, vote);
+  view.disk ? unsynced_.add(view, vote, out) : on_vote(view, view.self, vote, out);
 }
 
 /// True if its requests are what replicas are willing to order, and their clients' own.
@@ -286,7 +314,8 @@ void HotStuff::update(const View& view, const HotStuffCertificate& certificate, 
 // Commit: a block and its ancestors, the lowest first (onCommit).
 
 void HotStuff::commit(const View& view, const BlockName& name, std::uint64_t known_by, Outbox& out) {
-  tree_.set_history(transfer_.decisions_to_keep(view.now, std::max(name.height, tree_.root().height)));
+  const std::uint64_t root = tree_.root().height;
+  tree_.set_history(transfer_.decisions_to_keep(view.now, std::max(name.height, root)));
   for (const HotStuffBlockPtr& block : tree_.commit(name)) {
     out.put(Emit{block->decided()});
     service_.execute(view, block->view, block->height, block->name().digest, block->batch->requests, answers_);
@@ -294,6 +323,7 @@ void HotStuff::commit(const View& view, const BlockName& name, std::uint64_t kno
     if (!block->batch->requests.empty()) untold_ = known_by;
   }
   pacemaker_.progressed();
+  if (view.disk) store_commit(view, root, out);
 }
 
 // Accuse: with two statements, or a false one, that the accused has signed.
@@ -332,8 +362,10 @@ class Order final : public LeaderOrder {
   const AgentRange replicas_;
 };
 
-const bool registered = ProtocolCatalog::add<HotStuff>(
-    {.name = "hotstuff", .family = "consensus", .summary = "chained HotStuff with a pacemaker (PODC 2019)"});
+const bool registered = ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
+                                                        .family = "consensus",
+                                                        .summary = "chained HotStuff with a pacemaker (PODC 2019)",
+                                                        .persists = true});
 const bool leads = declare_leader_order(
     "hotstuff", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const auto options = resolved_options<HotStuffOptions>(written);

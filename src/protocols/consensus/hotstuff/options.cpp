@@ -74,7 +74,8 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   if (options.proposals == ProposalForm::digests) block.bytes = block.signatures * sizeof(Digest);
   block.bytes += 2 * certificate_bytes;  // after a timeout a proposal carries two certificates
   block.signatures += 2 * signatures;
-  const Duration view = peers.broadcast(block) + peers.fan_in({.bytes = 120, .signatures = 1});
+  const Duration syncs = repeated(peers.senders.sync, 2);  // of the first proposal, and of the votes
+  const Duration view = peers.broadcast(block) + peers.fan_in({.bytes = 120, .signatures = 1}) + syncs;
   // A view starts when the request arrives, or while the timeouts of the view before are still being processed.
   const Duration timeouts = without_latency(peers).all_to_all({.bytes = 2 * certificate_bytes, .signatures = 2});
   const Duration start = std::max(load.request_broadcast + load.burst, timeouts);

@@ -92,7 +92,7 @@ void HotStuff::on_blocks(const View& view, AgentId from, const HotStuffBlocks& a
     if (block->height <= tree_.root().height || tree_.find(name)) continue;
     if (!view.crypto.verify(*block, leader(view, block->view)) || !learn(view, block->justify, from, out)) break;
     if (!tree_.find(block->justify->block)) break;
-    tree_.insert(name, block, high_->block);
+    add_block(view, name, block, out);
     helped = true;
   }
   const BlockName wanted = fetch_->wanted;
@@ -141,7 +141,7 @@ HotStuffBlockPtr HotStuff::adopt_orphans(const View& view, AgentId from, Outbox&
       current = block;
     } else {
       update(view, *block->justify, from, out);
-      tree_.insert(block->name(), block, high_->block);
+      add_block(view, block->name(), block, out);
     }
   }
   return current;
@@ -160,6 +160,7 @@ void HotStuff::install(const View& view, const StateSnapshot& snapshot, AgentId 
   awaited_.reset();
   fetch_.reset();
   out.cancel_timer({kFetchTimer});
+  if (view.disk) compact_log(view, true, out);
   update(view, *high_, from, out);
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,12 +19,15 @@
 #include "protocols/consensus/hotstuff/short_proposal.hpp"
 #include "protocols/consensus/hotstuff/tree.hpp"
 #include "protocols/consensus/hotstuff/votes.hpp"
+#include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
+
+struct HotStuffStoredState;
 
 class HotStuff final : public Protocol {
  public:
@@ -57,9 +61,14 @@ class HotStuff final : public Protocol {
   void hear(const View& view, const Message& message, Outbox& out);
   void on_request(const View& view, const ClientRequestPtr& request, Outbox& out);
   bool leads_with_work(const View& view) const;
+  /// The requests in the uncommitted blocks up to this one.
+  std::set<RequestName> under_way(const BlockName& tip) const;
   void propose(const View& view, Outbox& out);
   void on_proposal(const View& view, AgentId from, const HotStuffProposal& proposal, Outbox& out);
   void accept(const View& view, const BlockName& name, const HotStuffBlockPtr& block, Outbox& out);
+  void add_block(const View& view, const BlockName& name, const HotStuffBlockPtr& block, Outbox& out);
+  void send_vote(const View& view, Outbox& out);
+  void send_answers(const View& view, Outbox& out);
   bool sound(const View& view, const BlockName& name, const HotStuffBlockPtr& block, Outbox& out);
   void refuse(const View& view, const HotStuffBlock& block, const BlockName& name, std::string reason, Outbox& out);
   void on_vote(const View& view, AgentId from, const std::shared_ptr<const HotStuffVote>& vote, Outbox& out);
@@ -103,6 +112,17 @@ class HotStuff final : public Protocol {
   void keep_orphan(const HotStuffBlockPtr& block);
   HotStuffBlockPtr adopt_orphans(const View& view, AgentId from, Outbox& out);
   void install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out);
+
+  // persistence.cpp
+  RecordPtr stored_state() const;
+  bool follows_own_vote() const;
+  void store_proposal(const View& view, const HotStuffBlock& block, Outbox& out);
+  void store_vote(const View& view, Outbox& out);
+  void store_commit(const View& view, std::uint64_t root, Outbox& out);
+  void compact_log(const View& view, bool transferred, Outbox& out) const;
+  void recover(const View& view, Outbox& out);
+  void restore(const View& view, const RecordPtr& record, Outbox& out);
+  void restore_state(const View& view, const HotStuffStoredState& state, Outbox& out);
 
   const std::uint32_t n_;
   const std::uint32_t f_;
@@ -149,6 +169,11 @@ class HotStuff final : public Protocol {
   Accusations accusations_;
   StateTransfer transfer_;
   RequestRelay relay_;
+
+  // With a disk.
+  std::uint64_t reserved_ = 0;    ///< up to this view, its disk says that it may have proposed
+  std::uint64_t empty_view_ = 0;  ///< in which it may have proposed an empty block before a restart
+  UnsyncedVotes unsynced_;
 };
 
 }  // namespace conclave

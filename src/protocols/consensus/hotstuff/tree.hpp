@@ -31,6 +31,10 @@ class HotStuffTree {
   const BlockName& root() const { return root_; }
   /// A block of the tree, the root included, or nullptr. Valid until the tree changes.
   const HotStuffBlockPtr& find(const BlockName& name) const;
+  /// The number of blocks in the tree, the root included.
+  std::size_t size() const { return blocks_.size(); }
+  /// The blocks above the root, by height.
+  std::vector<HotStuffBlockPtr> uncommitted() const { return {blocks_.begin() + 1, blocks_.end()}; }
   /// Adds a block. Requires that its parent is in the tree. The branch up to `high` is kept.
   void insert(const BlockName& name, HotStuffBlockPtr block, const BlockName& high);
   /// True if `name` is `ancestor` or descends from it.

@@ -23,6 +23,7 @@ void Pbft::take_checkpoint(const View& view, Outbox& out) {
   states_[executed_] = state;
   const auto checkpoint = view.crypto.sign(PbftCheckpoint{.sequence = executed_, .digest = state->digest()});
   out.emit(Voted{.phase = "checkpoint", .view = 0, .sequence = executed_, .digest = checkpoint->digest});
+  Disk(view, out).barrier();
   out.broadcast(view.peers, checkpoint);
   checkpoints_[executed_].add(view.peers.rank(view.self), n_, checkpoint);
   try_stabilise(view, executed_, checkpoint->digest, out);
@@ -49,12 +50,12 @@ void Pbft::try_stabilise(const View& view, std::uint64_t sequence, const Digest&
   PbftStable stable{.sequence = sequence, .digest = digest};
   stable.proof = view.crypto.prove(view.peers, votes.votes(digest), form_);
   const PbftStablePtr proven = share(std::move(stable));
-  if (sequence <= executed_) return stabilise(view, proven, out);
+  if (sequence <= executed_) return stabilise(view, proven, false, out);
   target_ = proven;  // a little late, perhaps: resend() fetches the state if the slots do not come
 }
 
 /// Forgets what a stable checkpoint makes superfluous. Requires its state, executed or transferred.
-void Pbft::stabilise(const View& view, const PbftStablePtr& stable, Outbox& out) {
+void Pbft::stabilise(const View& view, const PbftStablePtr& stable, bool transferred, Outbox& out) {
   stable_ = stable;
   if (target_ && target_->sequence <= executed_) target_.reset();
   slots_.erase(slots_.begin(), slots_.upper_bound(stable->sequence));
@@ -68,6 +69,7 @@ void Pbft::stabilise(const View& view, const PbftStablePtr& stable, Outbox& out)
                      .group_first = view.peers.first,
                      .voters = stable->proof.voters});
   out.emit(Checkpointed{.sequence = stable->sequence, .state = stable->digest});
+  if (view.disk) compact_log(view, transferred, out);
 }
 
 // State transfer.
@@ -78,7 +80,7 @@ void Pbft::on_stable(const View& view, AgentId from, const PbftStablePtr& stable
   if (!valid(*stable, group_, view.crypto))
     return accuse(Offence::invalid_certificate, from, {"", 0, stable->sequence, {}}, {stable}, false, out);
   if (stable->sequence <= executed_) {
-    if (states_.contains(stable->sequence)) stabilise(view, stable, out);
+    if (states_.contains(stable->sequence)) stabilise(view, stable, false, out);
     return;
   }
   if (!target_ || target_->sequence < stable->sequence) target_ = stable;
@@ -104,7 +106,7 @@ void Pbft::on_state(const View& view, AgentId from, const PbftState& answer, Out
   if (fetching_) quiet_until_ = {};
   executed_ = stable->sequence;
   states_[executed_] = answer.state;
-  stabilise(view, stable, out);
+  stabilise(view, stable, true, out);
   execute_in_order(view, out);
 }
 

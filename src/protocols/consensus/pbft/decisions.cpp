@@ -50,7 +50,11 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
     if (!slot || slot->decided) continue;
     if (slot->attestations.add(view.peers.rank(from), n_, digest) < honest_witness(f_)) continue;
     slot->decided = digest;
-    out.emit(Decided{.view = last_active_view, .sequence = sequence, .digest = digest});
+    const Decided decided{.view = last_active_view, .sequence = sequence, .digest = digest};
+    out.emit(decided);
+    Disk disk(view, out);
+    disk.write(decided);
+    disk.barrier();  // no certificate on its disk shows that it may have answered for this slot
     if (digest == null_batch()->digest()) slot->keep(null_batch());
     if (first_without_batch == 0 && !slot->find_batch(digest)) first_without_batch = sequence;
   }

@@ -72,16 +72,18 @@ std::uint64_t Pbft::propose(const View& view, Outbox& out) {
       view.crypto.sign(PbftProposal{.view = view_, .sequence = ++proposed_, .digest = batch->digest()});
   proposal->prepares.open(proposal->digest, n_);
   proposal->commits.open(proposal->digest, n_);
-  say_proposed(*proposal, out);
+  if (view.disk) store_accepted(view, proposal, batch, out);
+  say_proposed(view, *proposal, out);
   out.broadcast(view.peers, share(PbftPrePrepare{.proposal = proposal, .batch = batch}));
   accept(view, proposal, batch, out);
   return batch->bytes();
 }
 
 /// Proposing is preparing.
-void Pbft::say_proposed(const PbftProposal& proposal, Outbox& out) const {
-  out.emit(Proposed{.view = proposal.view, .sequence = proposal.sequence, .digest = proposal.digest});
-  out.emit(Voted{.phase = "prepare", .view = proposal.view, .sequence = proposal.sequence, .digest = proposal.digest});
+void Pbft::say_proposed(const View& view, const PbftProposal& proposal, Outbox& out) {
+  const auto [number, sequence, digest] = std::tuple(proposal.view, proposal.sequence, proposal.digest);
+  emit_when_durable(view, Proposed{.view = number, .sequence = sequence, .digest = digest}, out);
+  emit_when_durable(view, Voted{.phase = "prepare", .view = number, .sequence = sequence, .digest = digest}, out);
 }
 
 // Pre-prepare: a backup accepts one proposal for (v, n), and says so.
@@ -142,6 +144,7 @@ bool Pbft::is_sound(const View& view, AgentId from, const RecordPtr& body, Outbo
 
 /// Stands behind a proposal of this view. The batch may be null where a new view has named what others have.
 void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const BatchPtr& batch, Outbox& out) {
+  if (view.disk && !leads(view)) store_accepted(view, proposal, batch, out);
   PbftSlot& slot = *slot_at(proposal->sequence);
   slot.proposal = proposal;
   slot.prepares.use(proposal->prepares.get());
@@ -149,12 +152,16 @@ void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const Batch
   if (batch) slot.keep(batch);
   accepted_ = std::max(accepted_, proposal->sequence);
   if (!leads(view)) {
-    out.emit(Voted{.phase = "prepare", .view = view_, .sequence = proposal->sequence, .digest = proposal->digest});
+    emit_when_durable(
+        view, Voted{.phase = "prepare", .view = view_, .sequence = proposal->sequence, .digest = proposal->digest},
+        out);
     const auto prepare =
         view.crypto.sign(PbftPrepare{.view = view_, .sequence = proposal->sequence, .digest = proposal->digest});
     prepare->mark.set(proposal->prepares.get());
     out.broadcast(view.peers, prepare);
-    slot.prepares.add(view.peers.rank(view.self), n_, prepare);
+    view.disk ? unsynced_.add(view, prepare, out) : void(slot.prepares.add(view.peers.rank(view.self), n_, prepare));
+  } else if (view.disk && group_.quorum == 1) {  // no backup's prepare shows that the proposal is durable
+    return unsynced_.add(view, proposal, out);
   }
   try_prepare(view, slot, out);
 }
@@ -190,10 +197,11 @@ void Pbft::try_prepare(const View& view, PbftSlot& slot, Outbox& out) {
                      .voters = voters.words()});
   PbftCommit statement{.view = view_number, .sequence = sequence, .digest = digest};
   const auto commit = macs_ ? share(std::move(statement)) : view.crypto.sign(std::move(statement));
-  out.emit(Voted{.phase = "commit", .view = view_number, .sequence = sequence, .digest = digest});
+  if (view.disk) store_prepared(view, slot, out);
+  emit_when_durable(view, Voted{.phase = "commit", .view = view_number, .sequence = sequence, .digest = digest}, out);
   commit->mark.set(slot.proposal->commits.get());
   out.broadcast(view.peers, on_the_wire(commit, n_ - 1, out));
-  slot.commits.add(view.peers.rank(view.self), n_, commit);
+  view.disk ? unsynced_.add(view, commit, out) : void(slot.commits.add(view.peers.rank(view.self), n_, commit));
   slot.own_commit = commit;
   try_commit(view, slot, out);
 }
@@ -243,7 +251,11 @@ void Pbft::try_commit(const View& view, PbftSlot& slot, Outbox& out) {
                      .digest = digest,
                      .group_first = view.peers.first,
                      .voters = voters.words()});
-  if (slot.decided != digest) out.emit(Decided{.view = view_number, .sequence = sequence, .digest = digest});
+  if (slot.decided != digest) {
+    const Decided decided{.view = view_number, .sequence = sequence, .digest = digest};
+    out.emit(decided);
+    if (view.disk) Disk(view, out).write(decided);
+  }
   slot.decided = digest;
   slot.commits.forget_votes();  // nobody will ask for them: a later view needs the prepares
   execute_in_order(view, out);
@@ -315,7 +327,11 @@ void Pbft::execute_in_order(const View& view, Outbox& out) {
     if (!batch) return;  // resend() asks for it
     executed_++;
     given_up_ = 0;
-    service_.execute(view, view_, executed_, *slot->decided, batch->requests, out);
+    // Once its own commit is durable, a restart cannot make it answer reads from an earlier state.
+    const bool durable = view.disk && slot->commits.voters(*slot->decided).contains(view.peers.rank(view.self));
+    Outbox replies;
+    service_.execute(view, view_, executed_, *slot->decided, batch->requests, durable ? replies : out);
+    if (durable) put_unheld(view, replies, out);
     if (executed_ % checkpoint_every_ == 0) take_checkpoint(view, out);
   }
 }

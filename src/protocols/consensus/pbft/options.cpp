@@ -110,7 +110,7 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
                                ? peers.all_to_all({.bytes = 60 + std::uint64_t{8} * n}) + repeated(options.mac, 2 * n)
                                : prepares;
   const Duration proposal = peers.broadcast(load.batch(options.batch, options.batch_bytes));
-  const Duration slot = load.burst + proposal + prepares + commits;
+  const Duration slot = load.burst + proposal + prepares + commits + repeated(peers.senders.sync, 3);
 
   derivation.at_least("resend", options.resend, slot + slot / 2);
   derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6));

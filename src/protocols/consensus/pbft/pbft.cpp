@@ -11,6 +11,7 @@
 //   short_new_view.cpp   the same with a NEW-VIEW that names view changes by digest
 //   recovery.cpp      lost messages are sent again
 //   decisions.cpp     a replica that has left a view alone learns its decisions
+//   persistence.cpp   what a replica writes to its disk, and how it restarts from it
 //   accusations.cpp   who lies, and what proves it
 //   certificates.cpp  the proofs, as pure functions
 //   options.cpp       the options, and the defaults that follow from the deployment
@@ -91,11 +92,16 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
         }
       },
       [&](const Restarted&) { on_restart(view, out); },
+      [&](const WorkFinished& sync) {
+        if (const RecordPtr vote = unsynced_.take(sync)) on_synced(view, vote, out);
+      },
       [&](const Start&) {
+        if (restarts_from_disk(view)) return recover(view, out);
         recovering_ = recovering_ && view.now > kStartOfRun;  // a twin starts with the others
         if (recovering_) tell_status(view, out);
       });
   propose_waiting(view, out);
+  if (view.disk) bound_log(view, out);
   keep_time(view, out);
 }
 
@@ -105,7 +111,7 @@ void Pbft::hear(const View& view, const Message& message, Outbox& out) {
   } else if (message.body->as<ClientRequest>()) {
     on_request(view, message.from, std::static_pointer_cast<const ClientRequest>(message.body), out);
   } else if (const auto* query = message.body->as<ClientQuery>()) {
-    if (view.crypto.verify(*query, message.from)) service_.answer(view, view_, *query, out);
+    if (executed_ >= reads_from_ && view.crypto.verify(*query, message.from)) service_.answer(view, view_, *query, out);
   }
 }
 
@@ -183,8 +189,10 @@ class Order final : public LeaderOrder {
   const PbftGroup group_;
 };
 
-const bool registered = ProtocolCatalog::add<Pbft>(
-    {.name = "pbft", .family = "consensus", .summary = "Practical Byzantine Fault Tolerance (OSDI 1999)"});
+const bool registered = ProtocolCatalog::add<Pbft>({.name = "pbft",
+                                                    .family = "consensus",
+                                                    .summary = "Practical Byzantine Fault Tolerance (OSDI 1999)",
+                                                    .persists = true});
 const bool leads = declare_leader_order(
     "pbft", [](const Value&, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<Order>(replicas);

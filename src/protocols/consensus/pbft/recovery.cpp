@@ -112,6 +112,7 @@ void Pbft::relearn_proposal(const View& view, AgentId from, const RecordPtr& bod
   const PbftSlot* slot = slot_at(message.proposal->sequence);
   if (!slot || slot->proposal || !is_sound(view, from, body, out)) return;
   proposed_ = std::max(proposed_, message.proposal->sequence);
+  if (view.disk) store_accepted(view, message.proposal, message.batch, out);
   accept(view, message.proposal, message.batch, out);
 }
 
@@ -204,6 +205,7 @@ void Pbft::on_content(const View& view, const PbftContent& content, Outbox& out)
   const bool wanted = slot.decided ? *slot.decided == digest : slot.proposal && slot.proposal->digest == digest;
   if (!wanted || slot.find_batch(digest)) return;
   slot.keep(content.batch);
+  Disk(view, out).write(content);
   execute_in_order(view, out);
 }
 

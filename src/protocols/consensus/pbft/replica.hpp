@@ -20,6 +20,7 @@
 #include "protocols/consensus/pbft/messages.hpp"
 #include "protocols/consensus/pbft/view_change_cost.hpp"
 #include "protocols/consensus/pbft/view_change_table.hpp"
+#include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
@@ -94,7 +95,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out);
   void propose_waiting(const View& view, Outbox& out);
   std::uint64_t propose(const View& view, Outbox& out);
-  void say_proposed(const PbftProposal& proposal, Outbox& out) const;
+  static void say_proposed(const View& view, const PbftProposal& proposal, Outbox& out);
   void on_pre_prepare(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   bool is_sound(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   void accept(const View& view, const PbftProposalPtr& proposal, const BatchPtr& batch, Outbox& out);
@@ -121,7 +122,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void take_checkpoint(const View& view, Outbox& out);
   void on_checkpoint(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   void try_stabilise(const View& view, std::uint64_t sequence, const Digest& digest, Outbox& out);
-  void stabilise(const View& view, const PbftStablePtr& stable, Outbox& out);
+  void stabilise(const View& view, const PbftStablePtr& stable, bool transferred, Outbox& out);
   void on_stable(const View& view, AgentId from, const PbftStablePtr& stable, Outbox& out);
   void on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out) const;
   void on_state(const View& view, AgentId from, const PbftState& answer, Outbox& out);
@@ -131,12 +132,14 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void give_up(const View& view, Outbox& out);
   void change_view(const View& view, std::uint64_t next, Outbox& out);
   void leave_view(const View& view);
+  PbftPreparedPtr certificate_of(const View& view, const PbftSlot& slot) const;
   void on_view_change(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   void count_view_changes(const View& view, Outbox& out);
   void join_others(const View& view, Outbox& out);
   void make_new_view(const View& view, std::vector<PbftViewChangePtr> changes, Outbox& out);
   void on_new_view(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   void enter_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened, Outbox& out);
+  void adopt_checkpoint(const View& view, const PbftNewView& news, const PbftObligation& obliged, Outbox& out);
   bool is_past(std::uint64_t number) const { return number < view_ || (number == view_ && active_); }
   Duration extended(Duration transfer) const;
   void hold(AgentId from, const RecordPtr& body, std::uint64_t view_wanted);
@@ -190,6 +193,21 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   // decisions.cpp
   void send_decisions(const View& view, AgentId to, const PbftStatus& status, Outbox& out) const;
   void on_decisions(const View& view, AgentId from, const PbftDecisions& decisions, Outbox& out);
+
+  // persistence.cpp
+  void store_accepted(const View& view, const PbftProposalPtr& proposal, const BatchPtr& batch, Outbox& out);
+  void store_prepared(const View& view, PbftSlot& slot, Outbox& out) const;
+  static void store_view_change(const View& view, const PbftViewChangePtr& change, Outbox& out);
+  static void store_new_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened,
+                             Outbox& out);
+  void compact_log(const View& view, bool transferred, Outbox& out);
+  void bound_log(const View& view, Outbox& out);
+  void on_synced(const View& view, const RecordPtr& vote, Outbox& out);
+  void recover(const View& view, Outbox& out);
+  void restore(const View& view, const RecordPtr& record, PbftShortNewViewPtr& shortened, Outbox& out);
+  void restore_view(std::uint64_t number, bool active);
+  void restore_accepted(const PbftProposalPtr& proposal, const BatchPtr& batch);
+  void vote_again(const View& view, PbftSlot& slot, Outbox& out);
 
   // accusations.hpp
   template <class Kind>
@@ -279,6 +297,11 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   RecentAnswers answers_;
   bool recovering_ = false;  ///< it has lost its state, and its peers still tell it of further slots
   std::uint64_t recovery_rounds_ = 0;
+
+  // With a disk.
+  UnsyncedVotes unsynced_;
+  std::size_t compacted_records_ = 0;  ///< that the last compaction left
+  std::uint64_t reads_from_ = 0;       ///< no unordered reads until this slot has been executed
 
   std::set<std::pair<AgentId, Offence>> accused_;  ///< each is accused of each offence once
 };

@@ -88,6 +88,7 @@ void Pbft::finish_assembly(const View& view, std::uint64_t number, Outbox& out) 
     return accuse(Offence::invalid_certificate, group_.primary(number), assembly.news->pledge(), {assembly.news}, false,
                   out);
   leave_view(view);
+  if (view.disk) store_new_view(view, news, assembly.news, out);
   enter_view(view, news, assembly.news, out);
 }
 

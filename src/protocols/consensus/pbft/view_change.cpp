@@ -79,6 +79,7 @@ void Pbft::change_view(const View& view, std::uint64_t next, Outbox& out) {
   extended_until_ = quiet_until_ = {};
   expect_transfer(view, PbftViewChangeCost::of(*signed_change).exchange(path_));
   out.emit(ViewEntered{.view = next, .leader = kNobody});
+  if (view.disk) store_view_change(view, signed_change, out);
   out.broadcast(view.peers, signed_change);
   count_view_changes(view, out);
 }
@@ -86,14 +87,18 @@ void Pbft::change_view(const View& view, std::uint64_t next, Outbox& out) {
 /// Turns the votes of the view into certificates, which is all that later views need to know of it.
 void Pbft::leave_view(const View& view) {
   for (auto& [sequence, slot] : slots_) {
-    if (slot.prepared) {
-      PbftPrepared certificate{.proposal = slot.proposal};
-      certificate.prepares = view.crypto.prove(view.peers, slot.prepares.votes(slot.proposal->digest), form_);
-      slot.certificate = share(std::move(certificate));
-    }
+    if (slot.prepared && !view.disk) slot.certificate = certificate_of(view, slot);  // or else it has been stored
     slot.leave_view();
   }
   accepted_ = 0;
+}
+
+/// Requires that the slot is prepared.
+PbftPreparedPtr Pbft::certificate_of(const View& view, const PbftSlot& slot) const {
+  PbftPrepared certificate{.proposal = slot.proposal};
+  const auto prepares = slot.prepares.votes(slot.proposal->digest);  // none in a group of one
+  if (!prepares.empty()) certificate.prepares = view.crypto.prove(view.peers, prepares, form_);
+  return share(std::move(certificate));
 }
 
 void Pbft::on_view_change(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
@@ -151,10 +156,13 @@ void Pbft::make_new_view(const View& view, std::vector<PbftViewChangePtr> change
   }
   if (short_new_views_) {
     const PbftShortNewViewPtr shortened = view.crypto.sign(shorten(news));
+    const PbftNewViewPtr whole = share(std::move(news));
+    if (view.disk) store_new_view(view, whole, shortened, out);
     out.broadcast(view.peers, shortened);
-    return enter_view(view, share(std::move(news)), shortened, out);
+    return enter_view(view, whole, shortened, out);
   }
   const PbftNewViewPtr signed_news = view.crypto.sign(std::move(news));
+  if (view.disk) store_new_view(view, signed_news, nullptr, out);
   out.broadcast(view.peers, signed_news);
   enter_view(view, signed_news, nullptr, out);
 }
@@ -174,6 +182,7 @@ void Pbft::on_new_view(const View& view, AgentId from, const RecordPtr& body, Ou
   if (!valid(*news, group_, view.crypto))
     return accuse(Offence::invalid_certificate, leader, news->pledge(), {body}, true, out);
   leave_view(view);
+  if (view.disk) store_new_view(view, news, nullptr, out);
   enter_view(view, news, nullptr, out);
 }
 
@@ -196,14 +205,12 @@ void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, const PbftSh
   out.cancel_timer({kViewTimer});
   out.emit(ViewEntered{.view = view_, .leader = primary()});
   const PbftObligation obliged = obligation(news->view_changes);
-  for (const PbftViewChangePtr& change : news->view_changes)
-    if (obliged.stable && change->stable == obliged.stable && obliged.stable->sequence > low())
-      on_stable(view, change->signature.signer, obliged.stable, out);
+  adopt_checkpoint(view, *news, obliged, out);
   cursor_ = 0;
   under_way_.clear();
   proposed_ = std::max(low(), obliged.first() - 1 + obliged.digests.size());
   for (const PbftProposalPtr& proposal : news->proposals) {
-    if (leads(view)) say_proposed(*proposal, out);
+    if (leads(view)) say_proposed(view, *proposal, out);
     PbftSlot* slot = slot_at(proposal->sequence);
     if (!slot) continue;  // beyond the window of a replica that has fallen behind, or stable since
     const bool nothing = proposal->digest == null_batch()->digest();
@@ -213,6 +220,13 @@ void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, const PbftSh
     accept(view, proposal, batch, out);
   }
   release(view, out);
+}
+
+/// Moves on to the stable checkpoint that a view starts from, or asks for its state.
+void Pbft::adopt_checkpoint(const View& view, const PbftNewView& news, const PbftObligation& obliged, Outbox& out) {
+  for (const PbftViewChangePtr& change : news.view_changes)
+    if (obliged.stable && change->stable == obliged.stable && obliged.stable->sequence > low())
+      on_stable(view, change->signature.signer, obliged.stable, out);
 }
 
 // Messages of a view that this replica has not entered are held until it has.

@@ -42,7 +42,8 @@ void Tendermint::propose(const View& view, Outbox& out) {
   const Digest digest = value->digest();
   proposal->prevotes.open(digest, n_);
   proposal->precommits.open(digest, n_);
-  out.emit(Proposed{.view = round_, .sequence = height_, .digest = digest});
+  if (view.disk) store_step(view, {.own_proposal = proposal}, out);
+  emit_when_durable(view, Proposed{.view = round_, .sequence = height_, .digest = digest}, out);
   out.broadcast(view.peers, proposal);
   on_proposal(view, proposal, out);
 }
@@ -54,14 +55,14 @@ Duration Tendermint::patience() const {
 /// Without a value it is a vote for nil, announced with a digest of zeros.
 void Tendermint::vote(const View& view, TendermintPhase phase, std::optional<Digest> value, Outbox& out) {
   step_ = phase == TendermintPhase::prevote ? Step::prevote : Step::precommit;
-  out.emit(Voted{
-      .phase = std::string(name(phase)), .view = round_, .sequence = height_, .digest = value.value_or(Digest{})});
   const TendermintVotePtr vote =
       view.crypto.sign(TendermintVote{.phase = phase, .height = height_, .round = round_, .value = std::move(value)});
   if (const auto* proposed = vote->value ? current().find(*vote->value) : nullptr)
     vote->mark.set(proposed->book(phase));
+  if (view.disk) store_step(view, {.own_vote = vote}, out);
+  emit_when_durable(view, vote->event(), out);
   out.broadcast(view.peers, vote);
-  on_vote(view, vote, out);
+  view.disk ? unsynced_.add(view, vote, out) : on_vote(view, vote, out);
 }
 
 // The rules. Each looks whether it applies and then does what the paper says.
@@ -158,12 +159,15 @@ void Tendermint::decide(const View& view, TendermintPast past, const Digest& dig
   out.emit(Decided{.view = past.round, .sequence = height_, .digest = digest});
   const TendermintRound::Proposed* proposed = current().find(digest);
   too_late_ = proposed ? proposed->tally(TendermintPhase::precommit) : 0;
-  service_.execute(view, past.round, height_, digest, past.value->batch->requests, out);
+  Outbox replies;
+  service_.execute(view, past.round, height_, digest, past.value->batch->requests, view.disk ? replies : out);
+  put_unheld(view, replies, out);
   transfer_.executed(height_, 0, digest, service_);  // replicas may decide one value in different rounds
   history_.push_back(std::move(past));
   // The last decision stays: fewer than f + 1 replicas may know it, so no snapshot can replace it.
   const std::uint64_t kept = std::max<std::uint64_t>(transfer_.decisions_to_keep(view.now, height_), 1);
   while (history_.size() > kept) history_.pop_front();
+  if (view.disk) store_decision(view, digest, out);
   start_height(view, height_ + 1, out);
 }
 
@@ -175,6 +179,7 @@ void Tendermint::start_height(const View& view, std::uint64_t height, Outbox& ou
   locked_round_ = valid_round_ = std::nullopt;
   locked_value_ = std::nullopt;
   valid_value_ = nullptr;
+  stored_ = {};
   furthest_.assign(n_, 0);
   furthest_of_all_ = 0;
   out.cancel_timer({kAsk});

@@ -157,6 +157,7 @@ void Tendermint::on_decisions(const View& view, AgentId from, const TendermintDe
 void Tendermint::install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out) {
   service_.restore(*snapshot.state);
   history_.clear();
+  if (view.disk) Disk(view, out).compact({transfer_.stored_snapshot(true)});
   start_height(view, snapshot.height + 1, out);
   behind_ = true;
   out.send(from, status());

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -13,6 +14,7 @@
 #include "core/signature.hpp"
 #include "protocols/consensus/batch.hpp"
 #include "protocols/consensus/vote_book.hpp"
+#include "words/consensus/events.hpp"
 #include "words/consensus/evidence.hpp"
 
 namespace conclave {
@@ -90,6 +92,12 @@ struct TendermintVote : RecordOf<TendermintVote> {
   }
   Meaning meaning() const { return {MessageRole::vote, conclave::name(phase), round, height}; }
   Pledge pledge() const { return {conclave::name(phase), round, height, value.value_or(Digest{})}; }
+  Voted event() const {
+    return {.phase = std::string(conclave::name(phase)),
+            .view = round,
+            .sequence = height,
+            .digest = value.value_or(Digest{})};
+  }
 };
 using TendermintVotePtr = std::shared_ptr<const TendermintVote>;
 

@@ -15,10 +15,12 @@
 #include "core/verifying_absorber.hpp"
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/announcements.hpp"
+#include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
 #include "protocols/consensus/tendermint/options.hpp"
+#include "protocols/consensus/tendermint/persistence.hpp"
 #include "protocols/consensus/tendermint/round.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
@@ -108,6 +110,15 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   void on_decisions(const View& view, AgentId from, const TendermintDecisions& answer, Outbox& out);
   void install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out);
 
+  // persistence.cpp
+  void collect_unstored(TendermintStoredStep& step);
+  void store_step(const View& view, TendermintStoredStep step, Outbox& out);
+  void store_decision(const View& view, const Digest& digest, Outbox& out);
+  void recover(const View& view, Outbox& out);
+  bool restore_step(const View& view, const TendermintStoredStep& step, Outbox& out);
+  bool restore_height(const View& view, const RecordPtr& record, Outbox& out);
+  void restore_valid_value();
+
   const AgentRange replicas_;
   const std::uint32_t n_;
   const std::uint32_t f_;
@@ -146,6 +157,10 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   StateTransfer transfer_;
   RequestRelay relay_;
   SourceChoice source_;  ///< of large proposals and decisions
+
+  // With a disk.
+  TendermintStoredMessages stored_;
+  UnsyncedVotes unsynced_;
 };
 
 }  // namespace conclave

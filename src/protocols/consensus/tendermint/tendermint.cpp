@@ -33,6 +33,7 @@
 //   options.cpp      the options, and the defaults that follow from the deployment
 //   algorithm.cpp    what follows from it: the rules of algorithm 1, in the paper's order
 //   gossip.cpp       what a replica lacks
+//   persistence.cpp  what a replica writes to its disk, and how it restarts from it
 //   evidence.cpp     what proves that somebody lies
 
 #include <algorithm>
@@ -63,11 +64,15 @@ void Tendermint::step(const View& view, const Input& input, Outbox& out) {
   match(
       input,
       [&](const Start&) {
+        if (restarts_from_disk(view)) recover(view, out);
         behind_ = view.now > kStartOfRun;  // the others may have started without it
         announce_round(view, out);
       },
       [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) { on_timer(view, static_cast<Timer>(timer.key.name), out); },
+      [&](const WorkFinished& sync) {
+        on_vote(view, std::static_pointer_cast<const TendermintVote>(unsynced_.take(sync)), out);
+      },
       [&](const Restarted&) { on_restart(); });
   while (apply_a_rule(view, out)) continue;
   keep_asking(out);
@@ -238,8 +243,10 @@ class Order final : public LeaderOrder {
   const AgentRange replicas_;
 };
 
-const bool registered = ProtocolCatalog::add<Tendermint>(
-    {.name = "tendermint", .family = "consensus", .summary = "Tendermint with full-mesh gossip (2018)"});
+const bool registered = ProtocolCatalog::add<Tendermint>({.name = "tendermint",
+                                                          .family = "consensus",
+                                                          .summary = "Tendermint with full-mesh gossip (2018)",
+                                                          .persists = true});
 const bool leads = declare_leader_order(
     "tendermint", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<Order>(resolved_options<TendermintOptions>(written), replicas);

@@ -1,0 +1,213 @@
+// PBFT with a disk. The log holds the protocol's own messages, under the rules of consensus/persistence.hpp:
+//
+//   record                written when the replica          synced before it sends
+//   pre_prepare           proposes or accepts a batch       the pre-prepare or its prepare
+//   prepared              has a prepared certificate        its commit
+//   view_change           gives up on a view                that VIEW-CHANGE
+//   new_view              enters a view                     anything of that view
+//   decided, content      learns a decision or its batch    its next checkpoint
+//   state                 has a stable checkpoint           (it replaces the log below the checkpoint)
+//
+// A decision therefore takes three syncs in sequence. None can be left out: a primary that forgets a proposal would
+// equivocate, a backup that forgets a prepare could vote twice, and a replica that forgets a certificate would conceal
+// its commit in the next view change.
+//
+// A checkpoint promises that its sender can supply the state, so the decisions before it must be durable.
+//
+// After a restart the state can be older than the replies that the replica has sent. Unordered reads must not see
+// that state, so it answers none until it has executed every slot that it had prepared.
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "protocols/consensus/pbft/replica.hpp"
+#include "words/consensus/recovery.hpp"
+
+namespace conclave {
+
+// Writing. Each function requires a disk.
+
+void Pbft::store_accepted(const View& view, const PbftProposalPtr& proposal, const BatchPtr& batch, Outbox& out) {
+  const bool known = batch && slot_at(proposal->sequence)->find_batch(batch->digest());
+  Disk disk(view, out);
+  disk.write(PbftPrePrepare{.proposal = proposal, .batch = known ? nullptr : batch});
+  disk.barrier();
+}
+
+void Pbft::store_prepared(const View& view, PbftSlot& slot, Outbox& out) const {
+  slot.certificate = certificate_of(view, slot);
+  Disk disk(view, out);
+  disk.write(slot.certificate);
+  disk.barrier();
+}
+
+void Pbft::store_view_change(const View& view, const PbftViewChangePtr& change, Outbox& out) {
+  Disk disk(view, out);
+  disk.write(change);
+  disk.barrier();
+}
+
+/// The short form is written first, because it means nothing without the full one.
+void Pbft::store_new_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened,
+                          Outbox& out) {
+  Disk disk(view, out);
+  if (shortened) disk.write(shortened);
+  disk.write(news);
+  disk.barrier();
+}
+
+/// A replica's own checkpoint is incremental. Only a transferred one writes the bytes of `state`.
+void Pbft::compact_log(const View& view, bool transferred, Outbox& out) {
+  std::vector<RecordPtr> records;
+  const auto state_bytes = static_cast<std::uint32_t>(transferred ? state_bytes_.bytes : 0);
+  if (stable_)
+    records.push_back(share(PbftState{.stable = stable_, .state = states_.at(low()), .content = {state_bytes}}));
+  if (short_new_view_) records.push_back(short_new_view_);
+  if (new_view_) records.push_back(new_view_);
+  for (const auto& [sequence, slot] : slots_) {
+    for (const BatchPtr& batch : slot.batches)
+      records.push_back(share(PbftContent{.sequence = sequence, .batch = batch}));
+    if (slot.proposal) records.push_back(share(PbftPrePrepare{.proposal = slot.proposal}));
+    if (slot.certificate) records.push_back(slot.certificate);
+    if (slot.decided) records.push_back(share(Decided{.view = view_, .sequence = sequence, .digest = *slot.decided}));
+  }
+  if (!active_) records.push_back(changes_.of(view.peers.rank(view.self)));
+  compacted_records_ = records.size();
+  Disk disk(view, out);
+  disk.compact(std::move(records));
+  if (transferred) disk.barrier();
+}
+
+/// View changes without a new checkpoint would otherwise let the log grow without limit.
+void Pbft::bound_log(const View& view, Outbox& out) {
+  constexpr std::size_t kRecordsPerSlot = 4;
+  if (view.disk->records() > 2 * compacted_records_ + kRecordsPerSlot * window_) compact_log(view, false, out);
+}
+
+/// One of this replica's votes is durable, so it counts.
+void Pbft::on_synced(const View& view, const RecordPtr& vote, Outbox& out) {
+  const std::uint32_t self = view.peers.rank(view.self);
+  const auto slot_of = [this](const auto& own) {
+    return own.view == view_ && active_ ? slot_at(own.sequence) : nullptr;
+  };
+  if (const auto* commit = vote->as<PbftCommit>()) {
+    PbftSlot* slot = slot_of(*commit);
+    if (slot && slot->commits.add(self, n_, *commit, vote)) try_commit(view, *slot, out);
+  } else if (const auto* prepare = vote->as<PbftPrepare>()) {
+    PbftSlot* slot = slot_of(*prepare);
+    if (slot && slot->prepares.add(self, n_, *prepare, vote)) try_prepare(view, *slot, out);
+  } else if (PbftSlot* slot = slot_of(static_cast<const PbftProposal&>(*vote))) {
+    try_prepare(view, *slot, out);
+  }
+}
+
+// Recovery.
+
+void Pbft::recover(const View& view, Outbox& out) {
+  recovering_ = false;
+  replay_without_output(view, out, [&](const View& diskless, Outbox& effects) {
+    PbftShortNewViewPtr shortened;
+    for (const RecordPtr& record : view.disk->recovered()) restore(diskless, record, shortened, effects);
+    execute_in_order(diskless, effects);
+  });
+  out.emit(LogRecovered{.sequence = slots_.empty() ? low() : slots_.rbegin()->first});
+  Disk(view, out).barrier();
+  proposed_ = std::max(proposed_, low());
+  for (auto& [sequence, slot] : slots_) {
+    if (slot.certificate || slot.decided) reads_from_ = sequence;
+    for (const BatchPtr& batch : slot.batches)
+      for (const ClientRequestPtr& request : batch->requests) service_.keep(request);
+    if (slot.proposal) vote_again(view, slot, out);
+  }
+  out.emit(ViewEntered{.view = view_, .leader = active_ ? primary() : kNobody});
+  if (new_view_) adopt_checkpoint(view, *new_view_, obligation(new_view_->view_changes), out);
+  count_view_changes(view, out);
+  tell_status(view, out);
+}
+
+/// `shortened` is the short form of the NEW-VIEW that follows, if it has one.
+void Pbft::restore(const View& view, const RecordPtr& record, PbftShortNewViewPtr& shortened, Outbox& out) {
+  dispatch<PbftPrePrepare, PbftPrepared, Decided, PbftContent, PbftState, PbftViewChange, PbftShortNewView,
+           PbftNewView>(
+      *record,
+      Overload{
+          [&](const PbftPrePrepare& accepted) { restore_accepted(accepted.proposal, accepted.batch); },
+          [&](const PbftPrepared& prepared) {
+            slots_[prepared.proposal->sequence].certificate = std::static_pointer_cast<const PbftPrepared>(record);
+          },
+          [&](const Decided& decided) {
+            PbftSlot& slot = slots_[decided.sequence];
+            slot.decided = decided.digest;
+            if (decided.digest == null_batch()->digest()) slot.keep(null_batch());
+            out.put(Emit{record});
+          },
+          [&](const PbftContent& content) { slots_[content.sequence].keep(content.batch); },
+          [&](const PbftState& stored) {
+            service_.restore(*stored.state);
+            executed_ = stored.stable->sequence;
+            states_[executed_] = stored.state;
+            stabilise(view, stored.stable, false, out);
+          },
+          [&](const PbftViewChange& change) {
+            restore_view(change.view, false);
+            changes_.put(view.peers.rank(view.self), std::static_pointer_cast<const PbftViewChange>(record));
+          },
+          [&](const PbftShortNewView&) { shortened = std::static_pointer_cast<const PbftShortNewView>(record); },
+          [&](const PbftNewView& news) {
+            restore_view(news.view, true);
+            new_view_ = std::static_pointer_cast<const PbftNewView>(record);
+            short_new_view_ = std::exchange(shortened, nullptr);
+            proposed_ = obligation(news.view_changes).first() - 1 + news.proposals.size();
+            for (const PbftProposalPtr& proposal : news.proposals)
+              if (slot_at(proposal->sequence)) restore_accepted(proposal, nullptr);
+          },
+      });
+}
+
+void Pbft::restore_view(std::uint64_t number, bool active) {
+  for (auto& [sequence, slot] : slots_) slot.leave_view();
+  accepted_ = 0;
+  view_ = number;
+  primary_ = group_.primary(number);
+  active_ = active;
+}
+
+void Pbft::restore_accepted(const PbftProposalPtr& proposal, const BatchPtr& batch) {
+  PbftSlot& slot = slots_[proposal->sequence];
+  slot.proposal = proposal;
+  if (batch) slot.keep(batch);
+  if (proposal->digest == null_batch()->digest()) slot.keep(null_batch());
+  accepted_ = std::max(accepted_, proposal->sequence);
+  proposed_ = std::max(proposed_, proposal->sequence);
+}
+
+/// Signs its votes of this view again. It sends those that may be the missing ones; a STATUS brings the others.
+void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
+  const PbftProposal& proposal = *slot.proposal;
+  const bool open = proposal.sequence > executed_;
+  const auto voted = [&](const char* phase) {
+    emit_when_durable(
+        view, Voted{.phase = phase, .view = view_, .sequence = proposal.sequence, .digest = proposal.digest}, out);
+  };
+  slot.prepared = slot.certificate && slot.certificate->proposal->view == view_;
+  voted("prepare");
+  if (!leads(view)) {
+    const auto prepare =
+        view.crypto.sign(PbftPrepare{.view = view_, .sequence = proposal.sequence, .digest = proposal.digest});
+    if (open) out.broadcast(view.peers, prepare);
+    unsynced_.add(view, prepare, out);
+  } else if (const BatchPtr batch = open ? slot.find_batch(proposal.digest) : nullptr) {
+    for (const ClientRequestPtr& request : batch->requests) under_way_.emplace(request->client, request->number);
+    if (!slot.prepared) out.broadcast(view.peers, share(PbftPrePrepare{.proposal = slot.proposal, .batch = batch}));
+    unsynced_.add(view, slot.proposal, out);
+  }
+  if (!slot.prepared) return;
+  voted("commit");
+  PbftCommit statement{.view = view_, .sequence = proposal.sequence, .digest = proposal.digest};
+  slot.own_commit = macs_ ? share(std::move(statement)) : view.crypto.sign(std::move(statement));
+  if (open) out.broadcast(view.peers, on_the_wire(slot.own_commit, n_ - 1, out));
+  unsynced_.add(view, slot.own_commit, out);
+}
+
+}  // namespace conclave
