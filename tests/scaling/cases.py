@@ -85,7 +85,7 @@ def add_behaviours(family: str, base: str, of: str, behaviours: dict[str, dict],
 
 def consensus(protocol: str, requests: int, **options: object) -> Callable[[int, int], dict]:
     checks = ["agreement", "validity", "integrity", "total_order", "certificates", "accountability", "belief", "progress",
-              "deadlock"] + ([] if protocol == "raft" else ["forensics"])
+              "deadlock", "durability"] + ([] if protocol == "raft" else ["forensics"])
     return lambda size, length: world(
         [group("replica", size, protocol, **{protocol: options}),
          group("client", 2, "consensus_client", workload=workload(requests * length, 100, payload="100B"))],

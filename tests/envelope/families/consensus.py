@@ -3,6 +3,7 @@
 import dataclasses
 from typing import Iterator, Sequence
 
+from disks import add_disks
 from draft import Case, Draft, Json, duration, expect
 from faults import GENERIC_BEHAVIOURS, FaultModel, add_faults
 
@@ -101,6 +102,7 @@ def generate(draft: Draft) -> Case:
         add_lost_state(draft, may_lose_state(protocol, n))
     if protocol.name == "raft":
         add_raft_reads_and_ticks(draft)
+    add_disks(draft, draft.groups[0], busy_for)
     # A faulty leader may cost every request a timeout. After a long fault, timers have backed off to about its length.
     stop_at = draft.healed + 2 * draft.longest_fault + (10 if draft.faulty else 4) * busy_for + (180 if draft.faulty else 60)
 
@@ -117,6 +119,6 @@ def generate(draft: Draft) -> Case:
     def oracle(outcome: Json) -> Iterator[str]:
         yield from expect(outcome["consensus"]["requests_completed"], clients * REQUESTS, "requests completed")
 
-    checks = ["agreement", "validity", "integrity", "total_order", "accountability", "belief", "certificates"]
+    checks = ["agreement", "validity", "integrity", "total_order", "accountability", "belief", "certificates", "durability"]
     title = f"{' '.join([*layers, protocol.name])}, {n} replicas, {clients} x {outstanding} clients, {payload} B"
     return draft.finish(title, stop_at, checks, oracle, 3 * (work + recovery) + idle)
