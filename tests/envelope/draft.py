@@ -13,6 +13,8 @@ Oracle = Callable[[Json], Iterable[str]]
 
 SIGN_SECONDS = 20e-6
 VERIFY_SECONDS = 50e-6
+# The most that ntpd slews a clock, and the offset that CockroachDB allows by default.
+ORDINARY_CLOCKS = [{"drift": "50ppm", "offset": "5ms"}, {"drift": "500ppm", "offset": "500ms"}]
 
 
 def duration(seconds: float) -> str:
@@ -72,7 +74,17 @@ class Draft:
         processing = inputs * self.handling + signatures * VERIFY_SECONDS
         return max(self.network.transmission(size), processing) / self.load
 
+    def add_clocks(self) -> None:
+        """Gives a third of the scenarios imperfect clocks. A stream of its own leaves their other choices unchanged."""
+        stream = random.Random(f"{self.name}:clocks")
+        if stream.random() < 1 / 3:
+            clock = stream.choice(ORDINARY_CLOCKS)
+            for group in self.groups:
+                group["clock"] = clock
+            self.features.add("clock")
+
     def finish(self, title: str, stop_at: float, checks: Sequence[Any], oracle: Oracle, bytes_limit: float) -> Case:
+        self.add_clocks()
         faults = [fault.get("link") or fault["behaviour"] for fault in self.faults] + ["outage"] * len(self.outages)
         scenario = {
             "title": f"{title}; {self.network.name}; {', '.join(faults) or 'no faults'}",

@@ -35,7 +35,7 @@ class GeneratorTest(unittest.TestCase):
 
     def test_every_network_and_kind_of_fault_is_generated(self) -> None:
         wanted = {"loss", "burst_loss", "jitter", "reorder", "duplicate", "partition", "outage", "pause", "crash",
-                  "process_kill", "power_failure", "disk_stall",
+                  "process_kill", "power_failure", "disk_stall", "clock",
                   "crash_recover", "lost state", "byzantine", "long fault", *(network.name for network in NETWORKS)}
         self.assertEqual(wanted - FEATURES, set())
         self.assertTrue(any(len(case.scenario["faults"]) >= 4 for case in CASES))

@@ -120,6 +120,10 @@ add_behaviours("any", "consensus/pbft", "replica", {
     "twins": {}, "withhold": {"when": {"role": "vote"}, "shown": {"role": "new_view"}}})
 add_fault("any/pause", "consensus/pbft", lambda size, length: {
     "behaviour": "pause", "agents": tenth("replica", size), "from": "100ms", "until": f"{600 * length}ms"})
+for fault, settings in {"clock_drift": {"rate": 0.5, "from": "100ms"}, "clock_freeze": {"from": "100ms", "lasts": "300ms"},
+                        "clock_step": {"at": "100ms", "by": "-2s"}}.items():
+    add_fault(f"any/{fault}", "consensus/pbft", lambda size, _, fault=fault, settings=settings: {
+        "behaviour": fault, "agents": tenth("replica", size), **settings})
 for rule, settings in {"bandwidth": {"limit": "100Mbps"}, "burst_loss": {"good": "500ms", "bad": "10ms"},
                        "duplicate": {"probability": "20%"}, "jitter": {"mean": "2ms"}, "slow": {"by": "5ms"}}.items():
     add_fault(f"link/{rule}", "consensus/pbft", lambda *_, rule=rule, settings=settings: {"link": rule, **settings})
