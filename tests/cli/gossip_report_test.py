@@ -24,6 +24,7 @@ class GossipPages(Pages):
         self.assertIn("peer[20] is reachable only through Byzantine peers", self.text("h1"))
         self.assertIn("no forward", self.text(".causes"))
         self.assertIn("0 of 1 reached all live peers", self.text("main"))
+        self.assertIn("longest distance", self.text("main"))
 
 
 if __name__ == "__main__":

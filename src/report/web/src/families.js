@@ -4,6 +4,7 @@ import { h, section } from "./dom.js";
 import { gantt } from "./gantt.js";
 import { gossip } from "./gossip.js";
 import { organisation } from "./organisation.js";
+import { overlay } from "./overlay.js";
 import { routeMap } from "./route_map.js";
 import { table } from "./table.js";
 import { duration, moment, rounded } from "./units.js";
@@ -293,7 +294,7 @@ function facts(outcome) {
   return h("dl", {}, rows.filter(([, text]) => text !== null).map(([name, text]) => [h("dt", {}, name), h("dd", {}, text)]));
 }
 
-const VIEWS = { gossip, consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom };
+const VIEWS = { consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom, gossip, overlay };
 
 export function families(outcomes, trace, faults) {
   return Object.entries(outcomes).map(([family, outcome]) =>
