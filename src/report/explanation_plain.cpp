@@ -32,7 +32,8 @@ constexpr Course kCourses[] = {
     {"request", "request_issued", "request_completed"},
     {"broadcast", "broadcast_started", "broadcast_delivered"},
     {"operation", "operation_begun", "operation_ended"},
-    {"message", "message_submitted", "message_received"}};
+    {"message", "message_submitted", "message_received"},
+    {"failure detection", "probe_failed", "member_dead", "member", {}, " member_suspected suspicion_confirmed "}};
 
 /// More messages than that cannot be told apart.
 constexpr std::size_t kArrowsMax = 80;

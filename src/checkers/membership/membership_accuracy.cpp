@@ -1,0 +1,183 @@
+// Accuracy of a failure detector. Eventual: no live member stays listed as dead by another live member beyond a bound.
+// Strict: in addition, no member is declared dead unless it was down.
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "checkers/membership/membership_checker.hpp"
+
+namespace conclave {
+namespace {
+
+enum class AccuracyMode : std::uint8_t { eventual, strict };
+
+}  // namespace
+
+template <>
+struct Choices<AccuracyMode> {
+  static constexpr std::pair<AccuracyMode, std::string_view> kNames[] = {{AccuracyMode::eventual, "eventual"},
+                                                                         {AccuracyMode::strict, "strict"}};
+};
+
+namespace {
+
+class MembershipAccuracy final : public MembershipChecker {
+ public:
+  struct Options {
+    AccuracyMode mode = AccuracyMode::eventual;
+    std::optional<Duration> within;
+    static const ParamTable& params() {
+      static const auto table =
+          Params<Options>()
+              .add("mode", &Options::mode, "`strict` also fails as soon as a member that was not down is declared dead")
+              .add("within", &Options::within,
+                   "how long a live member may stay listed as dead; derived from SWIM's options and the size of the "
+                   "group if not given");
+      return table;
+    }
+  };
+  MembershipAccuracy(const Options& options, const RunFacts& facts) : MembershipChecker(facts), options_(options) {}
+
+  Verdict conclude(const RunEnd& end) override {
+    advance(end.at);
+    judge_all(end.at);
+    std::uint64_t members = 0, pending = 0;
+    Duration longest{};
+    for (const Cluster& cluster : clusters()) {
+      members += cluster.agents.count;
+      longest = std::max(longest, bound(cluster));
+    }
+    if (violation_) return violation_.verdict(members);
+    for (const auto& [member, declared] : declarations_) pending += wrongly_listed(member);
+    std::string detail =
+        fmt::format("{} members, {}none listed as dead for more than {} while up", members,
+                    options_.mode == AccuracyMode::strict ? "none falsely declared dead, " : "", rounded(longest));
+    if (pending > 0) detail += fmt::format("; the run ended before the deadline of {}", pending);
+    return {.detail = detail, .judged = members};
+  }
+
+ private:
+  struct Declaration {
+    Time time;
+    std::uint64_t event_number = 0;
+  };
+  struct Declarations {
+    std::vector<Declaration> by_observer;  ///< by rank; valid where the observer lists the member as dead
+    std::uint32_t count = 0;
+  };
+  /// The first suspicion of a member's latest accused incarnation.
+  struct FirstSuspicion {
+    EventPlace event;
+    std::uint32_t incarnation = 0;
+    AgentId accuser = kNobody;
+  };
+
+  void on_down(const Event& event) override {
+    judge_member(event.agent, event.time);
+    if (dead_in_list(event.agent) == 0) return;
+    for (const auto& [member, declared] : declarations_) judge(event.agent, member, event.time);
+  }
+
+  void on_up(AgentId member, Time, const Event* event) override {
+    event ? void(restarts_[member] = *event) : void(restarts_.erase(member));
+  }
+
+  void on_suspected(const Event& event, const MemberSuspected& suspected) override {
+    const auto [known, added] = suspicions_.try_emplace(suspected.member);
+    if (added || known->second.incarnation < suspected.incarnation)
+      known->second = {event, suspected.incarnation, suspected.accuser};
+  }
+
+  void on_dead(const Event& event, const MemberDead& dead) override {
+    const AgentRange group = cluster_of(dead.member).agents;
+    Declarations& declared = declarations_[dead.member];
+    declared.by_observer.resize(group.count);
+    declared.by_observer[group.rank(event.agent)] = {event.time, event.number};
+    declared.count++;
+    if (options_.mode == AccuracyMode::strict && !violation_ && falsely_accused(dead.member, dead.incarnation))
+      report_false_death(event, dead);
+  }
+
+  void on_unlisted(AgentId observer, AgentId member, Time now) override {
+    judge(observer, member, now);
+    if (--declarations_.at(member).count == 0) declarations_.erase(member);
+  }
+
+  void report_false_death(const Event& event, const MemberDead& dead) {
+    const auto name = [this](AgentId id) { return index(id) < roster().size() ? roster().name(id) : "nobody"; };
+    Subject subject{.agents = {event.agent, dead.member}, .things = {}, .events = {}};
+    std::string origin = fmt::format("the claim came from {}", name(dead.accuser));
+    if (const auto first = suspicions_.find(dead.member);
+        first != suspicions_.end() && first->second.incarnation == dead.incarnation) {
+      subject.events.push_back(first->second.event);
+      origin = fmt::format("{} raised the suspicion by {}, and no refutation arrived in time",
+                           name(first->second.accuser), at(first->second.event.time));
+    }
+    subject.events.emplace_back(event);
+    violation_.note(fmt::format("{} declared {} dead at {}, although it had been up since {}; {}", name(event.agent),
+                                name(dead.member), at(event.time), at(up_since(dead.member)), origin),
+                    std::move(subject));
+  }
+
+  void judge_all(Time now) override {
+    for (const auto& [member, declared] : declarations_) judge_member(member, now);
+  }
+
+  void judge_member(AgentId member, Time now) {
+    if (!declarations_.contains(member) || !is_live(member)) return;
+    for (const AgentId observer : cluster_of(member).agents) judge(observer, member, now);
+  }
+
+  void judge(AgentId observer, AgentId member, Time now) {
+    const Cluster& cluster = cluster_of(member);
+    if (violation_ || !is_live(member) || !cluster.agents.contains(observer) || !is_live(observer)) return;
+    if (!lists_dead(observer, member)) return;
+    const Declaration& declared = declarations_.at(member).by_observer[cluster.agents.rank(observer)];
+    const Time from = std::max({declared.time, up_since(member), up_since(observer), connected_since()});
+    const Duration allowed = bound(cluster);
+    if (now <= from + allowed) return;
+
+    Subject subject{.agents = {observer, member},
+                    .things = {},
+                    .events = {place_of(declared.time, observer, declared.event_number)}};
+    if (const auto restart = restarts_.find(member); restart != restarts_.end())
+      subject.events.push_back(restart->second);
+    const std::string origin = from == declared.time       ? "the declaration"
+                               : from == connected_since() ? connection_text()
+                               : from == up_since(member)  ? "the member's restart"
+                                                           : "the observer's restart";
+    violation_.note(fmt::format("{} listed {} as dead from {} and still did at {}, although it was up; the deadline "
+                                "was {}, {} after {}",
+                                roster().name(observer), roster().name(member), at(declared.time), at(now),
+                                at(from + allowed), rounded(allowed), origin),
+                    std::move(subject));
+  }
+
+  bool wrongly_listed(AgentId member) const {
+    const AgentRange group = cluster_of(member).agents;
+    return is_live(member) && std::any_of(group.begin(), group.end(), [&](AgentId observer) {
+             return is_live(observer) && lists_dead(observer, member);
+           });
+  }
+
+  Duration bound(const Cluster& cluster) { return options_.within ? *options_.within : derived_bound(cluster, true); }
+
+  const Options options_;
+  std::map<AgentId, Declarations> declarations_;  ///< by the member that is listed as dead
+  std::map<AgentId, FirstSuspicion> suspicions_;
+  std::map<AgentId, EventPlace> restarts_;  ///< the latest of each member
+};
+
+const bool registered = CheckerCatalog::add<MembershipAccuracy>(
+    {.name = "membership_accuracy",
+     .family = "membership",
+     .summary = "no live member stays listed as dead; with `mode: strict`, none is declared dead",
+     .about = "The default mode fits all faults that end: a member that is up must be listed as alive again by the "
+              "deadline. That counts from the latest of the declaration, the restart of either member, `heal_at` and "
+              "the end of the last partition. `strict` fits runs with crashes and light loss. A long partition or a "
+              "Byzantine member can break it.",
+     .example = "checks: [{ membership_accuracy: { mode: strict } }]"});
+
+}  // namespace
+}  // namespace conclave

@@ -1,0 +1,82 @@
+// One member's list of its group. Only the differences from the initial list are stored, in which every member is alive
+// at incarnation 0. So memory, and the CPU time of a full exchange, grow with the members that have ever been accused.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <deque>
+#include <vector>
+
+#include "core/ids.hpp"
+#include "core/time.hpp"
+#include "words/membership/messages.hpp"
+
+namespace conclave {
+
+class MemberList {
+ public:
+  struct Entry {
+    AgentId member = kNobody;
+    std::uint32_t incarnation = 0;
+    MemberState state = MemberState::alive;
+    bool recently_dead = false;
+    std::uint16_t deaths = 0;  ///< tells an expiry from those of earlier deaths; may wrap around
+  };
+
+  explicit MemberList(std::uint32_t size) : size_(size) {}
+
+  Entry operator[](AgentId member) const {
+    const auto found = std::ranges::lower_bound(entries_, member, {}, &Entry::member);
+    return found != entries_.end() && found->member == member ? *found : Entry{.member = member};
+  }
+  /// In ascending order of the members.
+  const std::vector<Entry>& differences() const { return entries_; }
+
+  /// Alive or suspect, including the list's owner.
+  std::uint32_t living() const { return size_ - dead_; }
+  std::uint32_t dead() const { return dead_; }
+  /// The n of SWIM's formulas: the living and the recently dead.
+  std::uint32_t known() const { return living() + recently_dead_; }
+
+  /// A member that becomes dead counts as recently dead until `recent_until`, which must not decrease between calls.
+  void set(const MemberUpdate& update, Time recent_until) {
+    auto entry = std::ranges::lower_bound(entries_, update.member, {}, &Entry::member);
+    if (entry == entries_.end() || entry->member != update.member)
+      entry = entries_.insert(entry, {.member = update.member});
+    const bool was_dead = entry->state == MemberState::dead, is_dead = update.state == MemberState::dead;
+    entry->incarnation = update.incarnation;
+    entry->state = update.state;
+    if (was_dead == is_dead) return;
+    is_dead ? dead_++ : dead_--;
+    mark_recent(*entry, is_dead);
+    if (is_dead) expiries_.push_back({recent_until, update.member, ++entry->deaths});
+  }
+
+  /// Ends the time for which members count as recently dead.
+  void expire(Time now) {
+    for (; !expiries_.empty() && expiries_.front().at <= now; expiries_.pop_front()) {
+      Entry& entry = *std::ranges::lower_bound(entries_, expiries_.front().member, {}, &Entry::member);
+      if (entry.deaths == expiries_.front().death) mark_recent(entry, false);
+    }
+  }
+
+ private:
+  struct Expiry {
+    Time at;
+    AgentId member;
+    std::uint16_t death;
+  };
+
+  void mark_recent(Entry& entry, bool recent) {
+    if (entry.recently_dead != recent) recent ? recently_dead_++ : recently_dead_--;
+    entry.recently_dead = recent;
+  }
+
+  std::uint32_t size_;
+  std::uint32_t dead_ = 0;
+  std::uint32_t recently_dead_ = 0;
+  std::vector<Entry> entries_;
+  std::deque<Expiry> expiries_;
+};
+
+}  // namespace conclave
