@@ -269,6 +269,19 @@ for each, smaller in {"flood": 2000, "forward_once": 2000, "push": 800, "pull": 
 add_behaviours("gossip", "gossip/push_pull", "peer", {"no_forward": {}, "advertise_only": {}})
 
 
+# Membership
+
+def membership(*stack: str) -> Callable[[int, int], dict]:
+    return lambda size, length: world(
+        [group("member", size, *stack)], 40_000 * length, ["failure_detection", "membership_accuracy"],
+        ({"behaviour": "churn", "agents": "member[2..9]", "up": "20s", "down": "20s", "state": "lost"},))
+
+
+CASES["membership/swim"] = Case(membership("swim"), (100, 600))
+CASES["membership/swim_layer"] = Case(membership("swim_layer", "traffic"), (100, 600))
+add_behaviours("membership", "membership/swim", "member", {"false_suspicion": {"every": "20s"}}, first=10)
+
+
 # The pipeline of all families
 
 def pipeline(size: int, length: int) -> dict:

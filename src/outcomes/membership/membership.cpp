@@ -122,9 +122,9 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     add_median("first declaration", durations(&Failure::first_declaration));
     add_median("all informed", informed);
     add_median("rejoin", rejoin_times_);
-    if (!medians.empty()) text += fmt::format(" · median time to {}", fmt::join(medians, ", "));
+    if (!medians.empty()) text += fmt::format("\nmedian time to {}", fmt::join(medians, ", "));
     const Step total = totals();
-    return text + fmt::format(" · {}, {} · {:.2f} messages and {:.0f} B per member and period",
+    return text + fmt::format("\n{}, {} · {:.2f} messages and {:.0f} B per member and period",
                               counted(total.false_suspicions, "false suspicion"),
                               counted(total.false_deaths, "false death"), per_member_period(total.messages, end),
                               per_member_period(total.bytes, end));

@@ -3,7 +3,7 @@
 from typing import Callable
 
 from draft import Case, Draft
-from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, pipeline
+from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, membership, pipeline
 
 FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "consensus": consensus.generate,
@@ -14,6 +14,7 @@ FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "hierarchy": hierarchy.generate,
     "pipeline": pipeline.generate,
     "gossip": gossip.generate,
+    "membership": membership.generate,
 }
 
 # Components of `conclave list` that no family generates, and why.

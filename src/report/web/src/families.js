@@ -3,6 +3,7 @@ import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
 import { gantt } from "./gantt.js";
 import { gossip } from "./gossip.js";
+import { membership } from "./membership.js";
 import { organisation } from "./organisation.js";
 import { overlay } from "./overlay.js";
 import { routeMap } from "./route_map.js";
@@ -294,7 +295,7 @@ function facts(outcome) {
   return h("dl", {}, rows.filter(([, text]) => text !== null).map(([name, text]) => [h("dt", {}, name), h("dd", {}, text)]));
 }
 
-const VIEWS = { consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom, gossip, overlay };
+const VIEWS = { consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom, gossip, membership, overlay };
 
 export function families(outcomes, trace, faults) {
   return Object.entries(outcomes).map(([family, outcome]) =>
