@@ -33,7 +33,7 @@ bool register_membership_reporting() {
       {"member_suspected", "suspects {@member} for up to {~timeout} (incarnation {incarnation}, raised by {@accuser})"},
       {"membership_started", "begins with a list of {members} live members"},
       {"probe_failed", "gets no answer to its probe of {@member}"},
-      {"suspicion_confirmed", "hears that {@accuser} also suspects {@member}, and cuts its timeout to {~timeout}"},
+      {"suspicion_confirmed", "cuts its timeout for {@member} to {~timeout} (confirmed by {@accuser})"},
   });
 }
 
