@@ -106,7 +106,8 @@ class Recovery(unittest.TestCase):
         self.assertEqual((1, 0), (result["rejoin_ns"]["count"], result["live_listed_dead_at_end"]))
 
     def test_a_paused_member_is_detected_and_rejoins(self):
-        report = simulate(scenario(8, 80, [{"behaviour": "pause", "agents": "member[2]", "from": "5s", "until": "70s"}], self.CHECKS))
+        pause = {"behaviour": "pause", "agents": "member[2]", "from": "5s", "until": "70s"}
+        report = simulate(scenario(8, 80, [pause], self.CHECKS))
         self.assertEqual("pass", report["verdict"])
         self.assertEqual([1, 1], [work["completed"] for work in report["work"].values()])
 
@@ -215,7 +216,8 @@ class Results(CliTest):
         document = scenario(10, 30, [crash(3, 5), accuser(until="1s")])
         report = simulate(document)
         result = report["outcome"]["membership"]
-        self.assertEqual((report["metrics"]["messages_sent"], report["metrics"]["bytes_sent"]), (result["messages"], result["bytes"]))
+        self.assertEqual(report["metrics"]["messages_sent"], result["messages"])
+        self.assertEqual(report["metrics"]["bytes_sent"], result["bytes"])
         self.assertAlmostEqual(result["messages"] / (9 * 30 + 5), result["messages_per_member_period"], delta=0.02)
         deaths = [time for time, agent, _ in records(document, "member_dead") if agent != 1]
         self.assertAlmostEqual(min(deaths) - 5, result["first_declaration_ns"]["mean"] / 1e9)
@@ -256,6 +258,31 @@ class Listener(conclave.Agent):
         assert sender == self.id
         self.emit(Noticed(notice.member, notice.state))
 '''
+
+
+GUESSER = '''
+import conclave
+
+
+@conclave.protocol("guesser", family="membership")
+class Guesser(conclave.Agent):
+    """lists member 2 as dead after 10 s"""
+    def on_start(self):
+        self.set_timer("guess", 10)
+
+    def on_timer(self, key):
+        self.emit(conclave.built_in("member_dead")(member=2, incarnation=0, accuser=self.id))
+'''
+
+
+class OwnProtocol(CliTest):
+    def test_is_checked_by_its_events(self):
+        for crashed, verdicts in ((2, ["pass", "pass"]), (3, ["fail", "fail"])):
+            document = scenario(4, 30, [crash(crashed, 5)], [{"failure_detection": {"within": "6s"}}, STRICT])
+            document["python"] = [str(self.write("guesser.py", GUESSER))]
+            document["agents"] = [{"group": "member", "count": 4, "stack": ["guesser"]}]
+            checks = {check["name"]: check["verdict"] for check in simulate(document)["checks"]}
+            self.assertEqual(verdicts, [checks["failure_detection"], checks["membership_accuracy"]])
 
 
 class Layer(CliTest):

@@ -9,7 +9,7 @@ from ._native import IN_SIMULATOR
 from ._options import Option, options_of
 from ._types import FieldType, Form, Record, field_type
 
-FAMILIES = ("any", "auction", "consensus", "delivery", "hierarchy")
+FAMILIES = ("any", "auction", "consensus", "delivery", "hierarchy", "membership")
 ClassT = TypeVar("ClassT", bound=type)
 FunctionT = TypeVar("FunctionT", bound=Callable[..., Any])
 

@@ -47,5 +47,6 @@ def generate(draft: Draft) -> Case:
     probes = stop_at * n * 2 * 100
     exchanges = stop_at / 30 * n * 2 * 64 * n
     updates = 6 * n * n * 8 * 130
-    return draft.finish(f"{draft.groups[0]['stack'][0]}, {n} members", stop_at, ["failure_detection", "membership_accuracy"], oracle,
+    checks = ["failure_detection", "membership_accuracy"]
+    return draft.finish(f"{draft.groups[0]['stack'][0]}, {n} members", stop_at, checks, oracle,
                         2 * (probes + exchanges + updates) + 40 * n * 8 * 130 * ("byzantine" in draft.features))
