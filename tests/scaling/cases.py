@@ -264,7 +264,8 @@ def gossip(layer: str) -> Callable[[int, int], dict]:
         4000 * length + 15000, [{"coverage": {"share": "90%"}}])
 
 
-for each, smaller in {"flood": 2000, "forward_once": 2000, "push": 800, "pull": 400, "push_pull": 300, "rumour": 400}.items():
+for each, smaller in {"flood": 2000, "forward_once": 2000, "push": 800, "pull": 400, "push_pull": 300, "rumour": 400,
+                      "gossipsub": 500}.items():
     CASES[f"gossip/{each}"] = Case(gossip(each), (smaller, 8 * smaller))
 add_behaviours("gossip", "gossip/push_pull", "peer", {"no_forward": {}, "advertise_only": {}})
 

@@ -1,0 +1,9 @@
+# loses state: peer
+title: gossipsub
+seed: 1
+platform: { star: { hosts: 16, latency: 500us } }
+crypto: { signatures: modelled }
+agents:
+  - { group: peer, count: 4, stack: [gossipsub, gossip_peer], gossip_peer: { messages: 2, every: 10s } }
+stop_at: 20s
+checks: [{ coverage: { within: 5s } }]
