@@ -94,5 +94,6 @@ std::vector<Row> delivery_rows();
 std::vector<Row> sweep_rows();
 std::vector<Row> thousands_rows();
 std::vector<Row> realistic_rows();
+std::vector<Row> gossip_rows();
 
 }  // namespace conclave::bench
