@@ -110,6 +110,14 @@ std::string crash(Random& random) {
   }
 }
 
+/// What happens to a replica with a disk.
+std::string disk_fault(Random& random) {
+  constexpr std::array kFaults{"power_failure", "process_kill", "disk_stall"};
+  const char* fault = kFaults[random.below(kFaults.size())];
+  const std::uint64_t at_ms = 1 + random.below(2000);
+  return fmt::format("{}{{at={}ms, lasts={}ms}}", fault, at_ms, 1 + random.below(1000));
+}
+
 /// Corrupts `count` replicas, drawn from the seed. Now and then they have two minds that change sides, see make_twins.
 void corrupt(Rehearsal& rehearsal, AgentRange replicas, std::uint32_t count, bool crashes_only, Random& random) {
   const std::uint64_t first = random.below(replicas.count);
@@ -167,7 +175,12 @@ void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Ta
   const AgentRange replicas = rehearsal.add("replica", (crashes_only ? 2 : 3) * f + 1, protocol);
   const AgentRange clients = rehearsal.add(
       "client", 3, fmt::format("consensus_client{{ask=all, retry=400ms, outstanding={}{}}}", 1 + seed % 3, reads));
-  corrupt(rehearsal, replicas, f, crashes_only, random);
+  if (protocol.starts_with("disk")) {
+    // The restarts below are power failures of the first replica.
+    for (std::uint32_t rank = 1; rank < replicas.count; rank++) rehearsal.misbehave(replicas[rank], disk_fault(random));
+  } else {
+    corrupt(rehearsal, replicas, f, crashes_only, random);
+  }
   rehearsal.start();
   for (const AgentId client : clients)
     for (int i = 0; i < 4; i++) rehearsal.request(client);
@@ -184,7 +197,7 @@ void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Ta
   if (disks) check_all(rehearsal, {"durability"});
   if (crashes_only) {
     check_all(rehearsal, {"agreement", "validity", "integrity", "total_order", "certificates{quorum=majority}",
-                          "belief", "deadlock", "progress{within=25s}"});
+                          "belief", "durability", "deadlock", "progress{within=25s}"});
   } else {
     check_all(rehearsal, {"agreement", "validity", "integrity", "total_order", "certificates", "accountability",
                           "belief", "deadlock", "progress{within=25s}"});
