@@ -45,6 +45,7 @@ class GeneratorTest(unittest.TestCase):
             for group in case.scenario["agents"]:
                 # The durations of `gossip_peer` are its workload.
                 options = json.dumps([group.get(component) for component in group["stack"] if component != "gossip_peer"])
+                options = re.sub(r'"tick": "\w+"', "", options)  # it selects etcd's timers, whose lengths are still derived
                 self.assertIsNone(re.search(r'"[0-9.]+ ?(ns|us|ms|s|min|h)"', options), case.name)
 
     def test_a_name_reproduces_its_scenario(self) -> None:
