@@ -6,8 +6,10 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cmath>
 #include <fstream>
 #include <limits>
+#include <numeric>
 #include <sstream>
 #include <string>
 
@@ -27,6 +29,8 @@ constexpr double kPairBytesMost = 4096;
 /// The largest trial has at most kTrialGroupMost agents in a group, and is at least kSmallerLeast times smaller than
 /// the run, so that trials take a small part of its time. No group shrinks below kTrialGroupLeast.
 constexpr std::uint32_t kTrialGroupMost = 1024, kTrialGroupLeast = 16, kSmallerLeast = 8;
+/// A generated platform with more hosts shrinks with the groups.
+constexpr std::uint32_t kTrialHostsMax = 4096;
 /// The first one runs for so many messages, the others until the same simulated time: all machines estimate alike.
 constexpr std::uint64_t kTrialMessages = 5'000'000;
 /// Who needs longer on the clock on the wall is not tried at all.
@@ -72,15 +76,25 @@ std::string try_run(const Scenario& scenario, std::int64_t until_ns) {
   return fmt::format("{} {}", most, nanoseconds(result.end.at));
 }
 
-/// Runs the scenario with groups that are `smaller` times smaller, if they have more than `large` agents. Nothing if
-/// that fails.
-std::optional<Sample> sample(const GivenScenario& given, Overrides overrides, const Scenario& scenario,
-                             std::uint32_t large, double smaller, std::int64_t until_ns) {
-  for (const GroupSection& group : scenario.groups)
-    if (group.count > large)
-      overrides.set.push_back(
-          fmt::format("agents.{}.count={}", group.name,
-                      std::max(kTrialGroupLeast, static_cast<std::uint32_t>(group.count / smaller))));
+/// The setting that leaves a generated platform this fraction of its hosts, rounded up. Building all hosts for each
+/// trial could take longer than the run. Nothing if the platform is small, or a file.
+std::optional<std::string> fewer_hosts(const Platform& platform, double fraction) {
+  const auto part = [fraction](std::uint32_t hosts) { return static_cast<std::uint32_t>(std::ceil(hosts * fraction)); };
+  if (const auto* star = std::get_if<StarPlatform>(&platform); star && star->hosts > kTrialHostsMax)
+    return fmt::format("platform.star.hosts={}", part(star->hosts));
+  if (const auto* cluster = std::get_if<ClusterPlatform>(&platform);
+      cluster && cluster->racks * cluster->hosts > kTrialHostsMax)
+    return fmt::format("platform.cluster.hosts={}", part(cluster->hosts));
+  const auto* regions = std::get_if<RegionsPlatform>(&platform);
+  if (!regions) return std::nullopt;
+  std::vector<std::uint32_t> sizes = regions->sizes;
+  sizes.resize(regions->names.size(), regions->hosts);
+  if (std::accumulate(sizes.begin(), sizes.end(), 0u) <= kTrialHostsMax) return std::nullopt;
+  for (std::uint32_t& size : sizes) size = part(size);
+  return fmt::format("platform.regions.sizes=[{}]", fmt::join(sizes, ", "));
+}
+
+std::optional<Sample> run_trial(const GivenScenario& given, Overrides overrides, std::int64_t until_ns) {
   Loaded loaded = given.load(overrides);
   if (!loaded.scenario) {  // a fault may name agents that the smaller groups do not have
     overrides.set.emplace_back("faults=[]");
@@ -91,6 +105,34 @@ std::optional<Sample> sample(const GivenScenario& given, Overrides overrides, co
   if (const auto run = run_job([&] { return try_run(*loaded.scenario, until_ns); }, {.time_limit = kTrialMax}))
     std::istringstream(run->output) >> found.bytes >> found.until_ns;
   return found.bytes > 0 ? std::optional(found) : std::nullopt;
+}
+
+/// A smaller platform may lack a host or a link that the scenario names.
+bool names_hosts(const Scenario& scenario) {
+  const auto side_names = [](const LinkSide& side) { return !side.hosts.empty(); };
+  for (const LinkFault& fault : scenario.link_faults)
+    for (const LinkDirection& direction : fault.directions)
+      if (side_names(direction.senders) || std::ranges::any_of(direction.receivers, side_names)) return true;
+  return !scenario.outages.empty() ||
+         std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return !group.hosts.empty(); });
+}
+
+/// Runs the scenario with groups that are `smaller` times smaller, if they have more than `large` agents. Nothing if
+/// that fails.
+std::optional<Sample> sample(const GivenScenario& given, Overrides overrides, const Scenario& scenario,
+                             std::uint32_t large, double smaller, std::int64_t until_ns) {
+  double agents = 0;
+  for (const GroupSection& group : scenario.groups) {
+    std::uint32_t count = group.count;
+    if (count > large) {
+      count = std::max(kTrialGroupLeast, static_cast<std::uint32_t>(count / smaller));
+      overrides.set.push_back(fmt::format("agents.{}.count={}", group.name, count));
+    }
+    agents += count;
+  }
+  const auto hosts = fewer_hosts(scenario.platform, agents / scenario.roster.size());
+  if (hosts && !names_hosts(scenario)) overrides.set.push_back(*hosts);
+  return run_trial(given, std::move(overrides), until_ns);
 }
 
 std::uint64_t number_in(const char* file) {
