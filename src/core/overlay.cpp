@@ -17,8 +17,8 @@ constexpr std::uint32_t kExactDistancesMax = 1024;
 constexpr std::uint32_t kSourcesPerSearch = 64;
 
 /// Breadth-first search from up to 64 sources at once, with one bit per source. Adds the distances to `statistics`.
-/// Returns the ranks of the members that were reached last.
-std::vector<std::uint32_t> search_distances(const Overlay& overlay, std::vector<std::uint32_t> frontier,
+/// Returns the rank of a member that was reached last.
+std::uint32_t search_distances(const Overlay& overlay, std::vector<std::uint32_t> frontier,
                                             OverlayStatistics& statistics) {
   struct Sources {
     std::uint64_t seen = 0;
@@ -39,7 +39,7 @@ std::vector<std::uint32_t> search_distances(const Overlay& overlay, std::vector<
         sources[rank].arriving |= fresh;
       }
     }
-    if (next.empty()) return frontier;
+    if (next.empty()) return frontier.front();
     statistics.diameter = std::max(statistics.diameter, distance);
     spreading.clear();
     for (const std::uint32_t rank : next) {
@@ -62,7 +62,7 @@ void measure_all_distances(const Overlay& overlay, OverlayStatistics& statistics
   }
 }
 
-/// Samples one source from each of 64 equal ranges of ranks. A second search, from the members that the first reached
+/// Samples one source from each of 64 equal ranges of ranks. A second search, from a member that the first reached
 /// last, improves only the diameter.
 void measure_sampled_distances(const Overlay& overlay, OverlayStatistics& statistics) {
   Random random(Stream(0, "overlay distances"));
@@ -71,10 +71,9 @@ void measure_sampled_distances(const Overlay& overlay, OverlayStatistics& statis
   sources.reserve(kSourcesPerSearch);
   for (std::uint32_t part = 0; part < kSourcesPerSearch; part++)
     sources.push_back(static_cast<std::uint32_t>(bound(part) + random.below(bound(part + 1) - bound(part))));
-  std::vector<std::uint32_t> farthest = search_distances(overlay, std::move(sources), statistics);
-  farthest.resize(std::min<std::size_t>(farthest.size(), kSourcesPerSearch));
+  const std::uint32_t farthest = search_distances(overlay, std::move(sources), statistics);
   OverlayStatistics second;
-  search_distances(overlay, std::move(farthest), second);
+  search_distances(overlay, {farthest}, second);
   statistics.diameter = std::max(statistics.diameter, second.diameter);
   statistics.sampled = true;
 }

@@ -376,7 +376,9 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   for (const auto* changes : {&profiles.rates, &profiles.latencies})
     for (const auto& [link, values] : *changes) uses.try_emplace(link);
   simulation->changing_links = ChangingLinks(profiles);
-  simulation->routes = read_routes(hosts, used, simulation->changing_links, uses);
+  const bool generated = !std::holds_alternative<PlatformFile>(scenario.platform);
+  simulation->routes = read_routes(hosts, used, simulation->changing_links, uses,
+                                   generated ? ZoneRegularity::known : ZoneRegularity::unknown);
   refuse_wireless(*simulation);
   if (simulation->routes.on_demand()) look_up_routes_later(*simulation, hosts, uses);
   take_in_changes(uses, *simulation);

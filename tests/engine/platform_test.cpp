@@ -32,7 +32,9 @@ void compare_with_simgrid(const Platform& platform, std::size_t zones_expected) 
   build_platform(engine, platform);
   const auto hosts = sorted_hosts(engine);
   std::map<std::string, LinkUse> uses;
-  const RouteTable table = read_routes(hosts, std::vector<char>(hosts.size(), true), {}, uses);
+  const auto regularity =
+      std::holds_alternative<PlatformFile>(platform) ? ZoneRegularity::unknown : ZoneRegularity::known;
+  const RouteTable table = read_routes(hosts, std::vector<char>(hosts.size(), true), {}, uses, regularity);
   CHECK(table.zones == zones_expected);
   Duration smallest = Duration::max();
   for (std::uint32_t from = 0; from < hosts.size(); from++) {
@@ -109,6 +111,14 @@ TEST_CASE("routes of generated regions") {
   compare_with_simgrid(RegionsPlatform{.names = {"a", "b", "c"},
                                        .round_trips = {{1ms, 20ms, 31ms}, {20ms, 2ms, 47ms}, {31ms, 47ms, 3ms}},
                                        .hosts = 7},
+                       3);
+}
+TEST_CASE("routes of generated regions with unequal sizes and asymmetric access links") {
+  compare_with_simgrid(RegionsPlatform{.names = {"a", "b", "c"},
+                                       .round_trips = {{1ms, 20ms, 31ms}, {20ms, 2ms, 47ms}, {31ms, 47ms, 3ms}},
+                                       .sizes = {5, 1, 9},
+                                       .upload = Bandwidth{20'000'000},
+                                       .download = Bandwidth{50'000'000}},
                        3);
 }
 TEST_CASE("routes that no split can express are kept whole") {

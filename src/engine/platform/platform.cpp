@@ -213,8 +213,11 @@ std::vector<std::string> build_platform(sg::Engine& engine, const Platform& plat
 
 std::vector<sg::Host*> sorted_hosts(const sg::Engine& engine) {
   std::vector<sg::Host*> hosts = engine.get_all_hosts();
-  std::sort(hosts.begin(), hosts.end(),
-            [](const sg::Host* a, const sg::Host* b) { return natural_before(a->get_name(), b->get_name()); });
+  std::vector<std::pair<std::string, sg::Host*>> named;  // copies, because each get_name() misses the cache
+  named.reserve(hosts.size());
+  for (sg::Host* host : hosts) named.emplace_back(host->get_name(), host);
+  std::sort(named.begin(), named.end(), [](const auto& a, const auto& b) { return natural_before(a.first, b.first); });
+  for (std::size_t i = 0; i < hosts.size(); i++) hosts[i] = named[i].second;
   if (hosts.empty()) throw PlatformError("the platform has no hosts");
   return hosts;
 }

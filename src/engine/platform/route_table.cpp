@@ -95,8 +95,9 @@ void note_wireless(const std::vector<sg::Link*>& links, RouteTable& table) {
 
 class Builder {
  public:
-  Builder(const std::vector<sg::Host*>& hosts, const std::vector<char>& used, const ChangingLinks& changing)
-      : hosts_(hosts), reader_(changing) {
+  Builder(const std::vector<sg::Host*>& hosts, const std::vector<char>& used, const ChangingLinks& changing,
+          ZoneRegularity regularity)
+      : hosts_(hosts), reader_(changing), checks_hosts_(regularity == ZoneRegularity::unknown) {
     for (std::uint32_t host = 0; host < hosts.size(); host++)
       if (used[host]) used_.push_back(host);
     table_.access.resize(hosts.size());
@@ -119,7 +120,7 @@ class Builder {
     split_irregular_zones();
     do {
       read_core();
-    } while (split_where_wrong());
+    } while (checks_hosts_ && split_where_wrong());
     note_link_uses(uses);
     note_trunks();
     note_wireless(up_, table_);
@@ -259,6 +260,7 @@ class Builder {
     if (!core_of(first, second, inside)) return false;
     const std::uint32_t other = zones_.size() > 1 ? far_from(first) : second;
     if (!core_of(first, other, outside)) return false;
+    if (!checks_hosts_) return true;
     return std::all_of(zone.hosts.begin(), zone.hosts.end(), [&](std::uint32_t host) {
       const std::uint32_t mate = host == first ? second : first;
       return same_core(host, mate, inside) && same_core(mate, host, inside) &&
@@ -356,6 +358,7 @@ class Builder {
 
   const std::vector<sg::Host*>& hosts_;
   const RouteReader reader_;
+  const bool checks_hosts_;
   std::vector<std::uint32_t> used_;
   std::vector<Zone> zones_;
   std::vector<sg::Link*> up_;
@@ -370,9 +373,9 @@ SerialisationRate::SerialisationRate(double bits_per_second)
     : ns_per_byte_(static_cast<std::uint64_t>(std::llround(8e9 / bits_per_second * 4294967296.0))) {}
 
 RouteTable read_routes(const std::vector<sg::Host*>& hosts, const std::vector<char>& used,
-                       const ChangingLinks& changing, std::map<std::string, LinkUse>& uses) {
+                       const ChangingLinks& changing, std::map<std::string, LinkUse>& uses, ZoneRegularity regularity) {
   try {
-    return Builder(hosts, used, changing).build(uses);
+    return Builder(hosts, used, changing, regularity).build(uses);
   } catch (const NoTable&) {
     RouteTable table;
     table.zones = static_cast<std::uint32_t>(hosts.size());

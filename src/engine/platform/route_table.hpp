@@ -21,10 +21,15 @@ struct LinkUse {
   std::vector<std::pair<std::uint32_t, std::uint32_t>> zone_pairs;  ///< it lies between these zones of the route table
 };
 
+/// Whether the hosts of a zone are known to differ only in their access links, as on a generated platform. If not, the
+/// table is checked against several routes of each host, which takes most of the time.
+enum class ZoneRegularity : std::uint8_t { unknown, known };
+
 /// The table for the hosts that are used (by index), with links that change at their best. Fills in what the links
 /// named in `uses` carry. Throws PlatformError when a link has no bandwidth.
 RouteTable read_routes(const std::vector<simgrid::s4u::Host*>& hosts, const std::vector<char>& used,
-                       const ChangingLinks& changing, std::map<std::string, LinkUse>& uses);
+                       const ChangingLinks& changing, std::map<std::string, LinkUse>& uses,
+                       ZoneRegularity regularity = ZoneRegularity::unknown);
 
 /// Adds a route to a table on demand, and the pair of zones to those links in `uses` that it takes. Throws
 /// PlatformError when there is none.
