@@ -15,6 +15,7 @@ namespace conclave {
 namespace {
 
 constexpr int kMebi = 1 << 20;
+constexpr std::uintptr_t kLargePage = 2 * kMebi;
 
 std::uintptr_t end_of_heap() {
   return reinterpret_cast<std::uintptr_t>(sbrk(0));
@@ -23,7 +24,6 @@ std::uintptr_t end_of_heap() {
 /// Some kernels give large pages only to who asks for them. One that has none refuses, and nothing is lost. Short runs,
 /// of which a sweep has many, end before the first of them, which would take longer to clear than what they need.
 void grow_heap_in_large_pages() {
-  constexpr std::uintptr_t kLargePage = 2 * kMebi;
   const std::uintptr_t begin = (end_of_heap() / kLargePage + 2) * kLargePage;
   void* volatile grown = std::malloc(16 * kMebi);  // more than there is: the heap grows by that and its padding
   std::free(grown);
@@ -43,6 +43,20 @@ void prepare_memory() {
   grow_heap_in_large_pages();
   mallopt(M_TOP_PAD, 64 * kMebi);
   mallopt(M_ARENA_MAX, 1);  // threads share it: heaps of their own would have small pages
+#endif
+}
+
+HugePageAdvisor::HugePageAdvisor() {
+#ifdef __GLIBC__
+  covered_ = end_of_heap() / kLargePage * kLargePage;
+#endif
+}
+
+void HugePageAdvisor::cover_growth() {
+#ifdef __GLIBC__
+  const std::uintptr_t end = end_of_heap() / kLargePage * kLargePage;
+  if (end > covered_) madvise(reinterpret_cast<void*>(covered_), end - covered_, MADV_HUGEPAGE);
+  covered_ = end;
 #endif
 }
 

@@ -35,6 +35,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
       : Mechanics(state.simulation, stream, metrics),
         state_(state),
         calm_(state.simulation.calm()),
+        layered_(std::any_of(state.simulation.scenario.groups.begin(), state.simulation.scenario.groups.end(),
+                             [](const GroupSection& group) { return !group.layers.empty(); })),
         counts_ahead_(!state.simulation.link_faults.any() && !state.simulation.outages.any() &&
                       !stream.wants(EventKind::delivered)),
         agents_(agents),
@@ -169,7 +171,18 @@ class WindowWorker : public Mechanics<WindowWorker> {
     for (std::size_t line = 0; line < sizeof(Agent); line += kCacheLine) __builtin_prefetch(whole + line);
     const Agent& soon = simulation_.agents[index(entry.agent)];
     __builtin_prefetch(soon.protocol.get());
+    if (layered_) fetch_layer(soon);
     if (entry.what == Occurrence::timer) soon.timers.fetch_ahead(timer_of(entry));
+  }
+
+  /// A layer's own state begins behind that of its base class, some cache lines into the object.
+  [[gnu::always_inline]] void fetch_layer(const Agent& soon) const {
+    constexpr std::ptrdiff_t kCacheLine = 64, kLayerBytes = 512;
+    const auto* state = reinterpret_cast<const char*>(soon.protocol.get());
+#pragma GCC unroll 8
+    for (std::ptrdiff_t line = kCacheLine; line < kLayerBytes; line += kCacheLine) __builtin_prefetch(state + line);
+    __builtin_prefetch(&simulation_.routes.access[soon.host].down);
+    __builtin_prefetch(&left_[agents_.rank(soon.id)]);
   }
 
   /// Who hears one broadcast in a window has mostly left the cache since the last one.
@@ -614,6 +627,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   [[gnu::noinline]] void launch_any(Agent& from, const Departure& departure) {
+    // Overlay neighbours are scattered over the table, so their cache misses should overlap.
+    if (departure.to.as_list() && simulation_.destinations.size() > kCachedAgents)
+      for (const AgentId id : *departure.to.as_list()) __builtin_prefetch(&simulation_.destinations[index(id)]);
     if (calm_ && departure.to.as_list()) return launch_singles<CalmWire>(from, departure);
     share_with_incoming(from, departure.id.departed);
     if (departure.to.is_one() || departure.to.as_list() || simulation_.routes.narrow(from.host) ||
@@ -724,6 +740,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   WindowState& state_;
   const bool calm_;
+  const bool layered_;       ///< some group has layers in its stack
   const bool counts_ahead_;  ///< see counting_horizon()
   const AgentRange agents_;
   Agenda agenda_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "engine/memory.hpp"
 #include "engine/windowed/window_crew.hpp"
 
 namespace conclave {
@@ -73,10 +74,12 @@ TrunkLoads WindowedExecutor::trunk_loads() const {
 
 void WindowedExecutor::run_until(Time horizon) {
   horizon = std::min(horizon, state_.simulation.stop_at);
+  HugePageAdvisor heap;
   while (!interrupted_) {
     const std::optional<std::int64_t> window = next_window();
     if (!window || Time(state_.lookahead * *window) > horizon) break;
     run_window(*window);
+    heap.cover_growth();
     interrupted_ = interrupted_ || (poll_ && poll_(now_));
   }
   for (const auto& worker : workers_) state_.simulation.metrics.merge(std::exchange(worker->metrics, {}));
