@@ -34,12 +34,7 @@ std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vecto
   const Value* wraps = behaviour.options.is_map() ? behaviour.options.find("wraps") : nullptr;
   if (wraps && wraps->text == "protocol") return 0;
   const std::string_view family = family_of(behaviour.name, true);
-  // A protocol of the family `any` would draw a generic behaviour inside the layers. These layers send messages of
-  // their own, which a crash must stop. Under other layers it stays there, because released results depend on that.
-  const auto is_autonomous = [](const std::string& element) {
-    return family_of(element, false) == "membership" || family_of(element, false) == "gossip";
-  };
-  if (family == "any" && std::any_of(stack.begin(), stack.end(), is_autonomous)) return stack.size() - 1;
+  if (family == "any") return stack.size() - 1;  // also if the protocol is of that family
   const auto speaks = [&](const std::string& element) { return family_of(element, false) == family; };
   const auto outermost = std::find_if(stack.begin(), stack.end(), speaks);
   return static_cast<std::size_t>(stack.end() - (outermost == stack.end() ? stack.begin() : outermost)) - 1;

@@ -145,6 +145,21 @@ class Options(PythonTest):
 
 
 class Agents(PythonTest):
+    def test_a_crash_stops_the_layers_around_a_protocol_of_no_family(self):
+        self.define("""
+            class Mine(Base):
+                def on_start(self):
+                    if self.id == 0:
+                        self.set_timer("send", 2)
+
+                def on_timer(self, name):
+                    self.send(1, Noted("late"))
+                    self.send(2, Noted("late"))
+        """, 'faults: [{ behaviour: crash, agents: "peer[1]", at: 1s }]', SCENARIO.replace("[mine]", "[exactly_once, mine]"))
+        self.simulate()
+        lines = map(json.loads, (self.folder / "run/trace.jsonl").read_text().splitlines()[1:])
+        self.assertEqual({0, 2}, {line["agent"] for line in lines if line["event"] == "sent"})
+
     def test_timers_and_requests(self):
         self.define("""
             class Mine(Base):
