@@ -1,6 +1,7 @@
 #include "protocols/gossip/dissemination.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string_view>
 #include <utility>
 
@@ -15,6 +16,18 @@ GossipCopy envelope_around(RecordPtr publication, std::uint32_t hops) {
   envelope->hops = hops;
   envelope->body = std::move(publication);
   return envelope;
+}
+
+/// Most copies are duplicates, and their events are equal. A shared record is allocated and hashed only once.
+RecordPtr duplicate_event(const GossipId& id) {
+  thread_local std::array<std::shared_ptr<const GossipDuplicate>, 64> recent;
+  auto& cached = recent[mix(id.sequence + index(id.origin)) % recent.size()];
+  if (!cached || cached->id != id) {
+    GossipDuplicate duplicate;
+    duplicate.id = id;
+    cached = share(std::move(duplicate));
+  }
+  return cached;
 }
 
 void reject_envelope(AgentId from, std::string_view reason, Outbox& out) {
@@ -60,9 +73,7 @@ void Dissemination::on_envelope(const View& view, AgentId from, const GossipEnve
   const GossipId& id = publication->id;
   if (!peers_.is_member(from) || !peers_.is_member(id.origin)) return reject_envelope(from, "not a member", out);
   if (seen_.contains(id)) {
-    GossipDuplicate duplicate;
-    duplicate.id = id;
-    out.emit(std::move(duplicate));
+    out.put(Emit{duplicate_event(id)});
     return on_duplicate(view, from, id, out);
   }
   // A forgery must not be marked as seen, or it would suppress the genuine publication.
