@@ -54,7 +54,9 @@ def generate(draft: Draft) -> Case:
     busy_for = start + messages * every
     add_faults(draft, FaultModel("peer", n, 2, BYZANTINE, trusted=1, lost_state=True), busy_for)
     if draft.random.random() < 0.25:
-        draft.faults.append({"behaviour": "churn", "agents": f"peer[{n // 2}..{n // 2 + n // 8}]", "until": duration(busy_for),
+        names = [f"peer[{rank}]" for rank in range(n)]
+        unaffected = [name for name in names if not any(fault.get("agents") == name for fault in draft.faults)]
+        draft.faults.append({"behaviour": "churn", "agents": draft.random.sample(unaffected, n // 5), "until": duration(busy_for),
                              "up": duration(busy_for + 5), "down": "2s", "state": draft.random.choice(["kept", "lost"])})
 
     hop = 2 * draft.network.delay + draft.network.transmission(payload + 300) + 4 * draft.handling
