@@ -33,12 +33,13 @@ class Belief final : public Checker {
     if (const auto* executed = event.record->as<Executed>()) {
       note_state(event, *executed);
     } else if (const auto* issued = event.record->as<RequestIssued>()) {
-      asked_[{event.agent, issued->request}] = {issued->read_only, event};
+      asked_[{event.agent, issued->request}] = {issued->read_only, event, last_completed_[event.agent]};
     } else if (const auto* served = event.record->as<ReadServed>()) {
       served_.try_emplace({served->client, served->request}, event);
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
       const RequestName name{event.agent, completed->request};
       const Asked asked = asked_[name];
+      last_completed_[event.agent] = name;
       if (beliefs_.try_emplace(name, Believed{completed->result, event, asked}).second)
         reads_ += asked.read_only && !results_.contains(name);
     }
@@ -60,6 +61,7 @@ class Belief final : public Checker {
   struct Asked {
     bool read_only = false;
     EventPlace at;
+    std::optional<RequestName> previous{};  ///< the client's own latest completed request
   };
   struct Believed {
     Digest result;
@@ -122,6 +124,15 @@ class Belief final : public Checker {
     }
   }
 
+  /// A client can issue a read in the step in which its previous request completes, so times alone miss that order.
+  Answer floor_of(const Service& service, const Asked& asked) const {
+    const Answer earlier = service.floor(asked.at.time);
+    if (!asked.previous) return earlier;
+    const auto own = service.positions.find(beliefs_.at(*asked.previous).result);
+    if (own == service.positions.end() || own->second <= earlier.position) return earlier;
+    return {own->second, *asked.previous};
+  }
+
   /// What is wrong with a belief; empty if it is true.
   Problem judge(const RequestName& request, const Believed& belief) const {
     if (!belief.asked.read_only) {
@@ -136,7 +147,7 @@ class Belief final : public Checker {
     for (const auto& [group, service] : services_) {
       const auto position = service.positions.find(belief.result);
       if (!serves(group, request.first) || (!first_state && position == service.positions.end())) continue;
-      const Answer floor = service.floor(belief.asked.at.time);
+      const Answer floor = floor_of(service, belief.asked);
       const std::size_t seen = first_state ? 0 : position->second;
       if (seen >= floor.position) return {};
       problem.missed = floor.request;
@@ -166,6 +177,7 @@ class Belief final : public Checker {
   }
 
   const Roster& roster_;
+  std::map<AgentId, std::optional<RequestName>> last_completed_;
   std::map<RequestName, std::map<Digest, AgentId>> results_;  ///< of honest executions
   std::map<AgentId, Service> services_;                       ///< by the first replica of the group
   std::map<AgentId, AgentId> served_by_;                      ///< clients, and the group that has executed for them
