@@ -51,6 +51,7 @@ std::string model_text(const Json& report) {
     text += fmt::format(" (f = {}{})", model["f"].get<std::uint64_t>(),
                         faulty == 0 ? "" : fmt::format(", {} faulty in the scenario", faulty));
   }
+  if (model["disks"] != 0) text += fmt::format("; power failures of up to {}", model["disks"].get<std::uint64_t>());
   return model["links"] == "lossy" ? text : fmt::format("{}; {} links", text, model["links"].get<std::string>());
 }
 

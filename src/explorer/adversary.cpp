@@ -35,7 +35,9 @@ bool is_transient(const BehaviourCatalog::Chosen& behaviour, Time heal_at) {
   if (behaviour.name == "slow") return true;
   const Value* when = behaviour.options.find("when");
   const Value* lasts = behaviour.options.find("lasts");
-  return behaviour.window.until <= heal_at || (when && when->is_map() && lasts && lasts->is_scalar());
+  const Value* write = behaviour.options.find("after_write");
+  const bool triggered = (when && when->is_map()) || (write && write->is_scalar());
+  return behaviour.window.until <= heal_at || (triggered && lasts && lasts->is_scalar());
 }
 
 /// Sets `faulty` and `candidates`.
@@ -85,6 +87,13 @@ AgentSet without_behaviours(const Scenario& scenario) {
 
 }  // namespace
 
+AgentSet agents_with_disks(const Scenario& scenario) {
+  AgentSet agents = 0;
+  for (const GroupSection& group : scenario.groups)
+    if (group.disk) agents |= set_of(scenario.roster.find(group.name)->agents);
+  return agents;
+}
+
 bool needs_reliable_links(const Scenario& scenario) {
   return std::ranges::any_of(scenario.groups, [&scenario](const GroupSection& group) {
     const auto has = [&group](std::string_view name) {
@@ -112,8 +121,9 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
       const AgentSet with = liars | only(deviation.agent);
       if (!is_candidate(deviation.agent) || static_cast<std::uint32_t>(std::popcount(with)) > byzantine) continue;
       liars = with;
-    } else if (deviation.act == Deviation::Act::restart) {
-      if ((restartable & only(deviation.agent)) == 0 || deviation.at >= heal_at) continue;
+    } else if (deviation.timed()) {
+      const AgentSet allowed = deviation.of_disk() ? with_disk & deviation.others : restartable & only(deviation.agent);
+      if (allowed == 0 || deviation.at >= heal_at) continue;
       deviation.by = std::min(deviation.by, heal_at - deviation.at);
     } else if (links == LinkAssumption::timely) {
       deviation.by = std::max(hop / 2, Duration(1));
@@ -151,7 +161,10 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
   adversary.heal_at = Time(scenario.heal_at);
   adversary.layered = !group.layers.empty();
   adversary.links = options.links.value_or(assumed_links(scenario));
-  if (adversary.links == LinkAssumption::lossy) adversary.restartable = without_behaviours(scenario);
+  if (adversary.links == LinkAssumption::lossy) {  // an agent that is down loses messages
+    adversary.restartable = without_behaviours(scenario);
+    adversary.with_disk = agents_with_disks(scenario);
+  }
   count_faulty(scenario, hosts_down, adversary);
   const std::uint32_t tolerated = protocol_info(group).crash_faults_only ? 0 : adversary.f.value_or(0);
   adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),

@@ -32,6 +32,7 @@ struct Adversary {
   std::uint32_t byzantine = 0;      ///< agents that one schedule may make Byzantine; at most all candidates
   std::vector<AgentId> candidates;  ///< the agents that may become Byzantine
   AgentSet restartable = 0;
+  AgentSet with_disk = 0;  ///< the agents that may lose power, in any number
   LinkAssumption links = LinkAssumption::lossy;
   Time heal_at;
   bool layered = false;  ///< the group's protocol runs inside layers
@@ -40,6 +41,8 @@ struct Adversary {
   /// Shortens or removes the deviations that are outside the fault model. `hop` is the longest latency.
   void confine(Schedule& schedule, Duration hop) const;
 };
+
+AgentSet agents_with_disks(const Scenario& scenario);
 
 /// Whether `conservation` checks a group that repairs losses by negative acknowledgements alone. Such a group cannot
 /// notice the loss of its last message, so the check holds only over reliable links.

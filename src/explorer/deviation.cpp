@@ -75,13 +75,24 @@ Value link_fault(const Deviation& deviation, const Roster& roster) {
   return entry;
 }
 
-Value restart(const Deviation& deviation, const Roster& roster) {
+const char* timed_behaviour(Deviation::Act act) {
+  switch (act) {
+    case Deviation::Act::power_failure: return "power_failure";
+    case Deviation::Act::process_kill: return "process_kill";
+    case Deviation::Act::disk_stall: return "disk_stall";
+    default: return "crash_recover";
+  }
+}
+
+Value timed_fault(const Deviation& deviation, const Roster& roster) {
   Value entry = Value::map();
-  entry.set("behaviour", Value::scalar("crash_recover"));
-  entry.set("agents", selection(only(deviation.agent), roster));
+  entry.set("behaviour", Value::scalar(timed_behaviour(deviation.act)));
+  entry.set("agents", selection(deviation.of_disk() ? deviation.others : only(deviation.agent), roster));
   entry.set("at", Value::scalar(text(deviation.at - kStartOfRun)));
   entry.set("until", Value::scalar(text(deviation.at + deviation.by - kStartOfRun)));
-  entry.set("state", Value::scalar("kept"));
+  if (!deviation.of_disk()) entry.set("state", Value::scalar("kept"));
+  if (deviation.act == Deviation::Act::power_failure)
+    entry.set("keeps", Value::scalar(deviation.nth.any() ? "all" : std::to_string(deviation.nth.number)));
   return entry;
 }
 
@@ -130,8 +141,7 @@ Value as_faults(const Schedule& schedule, const Roster& roster, bool layered) {
   std::map<AgentId, Value> liars;
   for (const Deviation& deviation : schedule) {
     if (!deviation.lies()) {
-      const bool off = deviation.act == Deviation::Act::restart;
-      faults.items.push_back(off ? restart(deviation, roster) : link_fault(deviation, roster));
+      faults.items.push_back(deviation.timed() ? timed_fault(deviation, roster) : link_fault(deviation, roster));
       continue;
     }
     const auto [liar, fresh] = liars.try_emplace(deviation.agent, Value::map());

@@ -43,6 +43,10 @@ struct Deviation {
     tell,      ///< it sends `others` the messages of its twin
     alter,     ///< it changes one field in its messages to `others`
     withhold,  ///< it sends `others` nothing
+    // Saved states hold the numbers of these enumerators, so new ones go last.
+    power_failure,  ///< `others` restart from their disks, which keep `nth` of the unsynced writes
+    process_kill,   ///< `others` restart from all that they wrote
+    disk_stall,     ///< the disks of `others` finish no sync
   };
   Act act{};
   AgentId agent = kNobody;           ///< the sender; kNobody for all senders and for `part`
@@ -53,14 +57,17 @@ struct Deviation {
   static constexpr std::uint64_t kAllFurther = ~std::uint64_t{0} >> 1;
   NumberFilter slot;
   NumberFilter nth;  ///< of such messages of a sender; not of `tell`
-  Time at{};         ///< of `restart`
-  Duration by{};     ///< of `restart` how long it is off; of `delay`; of `lose` and `part` after what time it arrives
+  Time at{};         ///< of `restart` and of the faults of a disk
+  Duration by{};     ///< of those how long it is off; of `delay`; of `lose` and `part` after what time it arrives
                      ///< after all, if not zero
   std::string_view field{};  ///< of `alter`; the name outlives the program's catalogs
   std::string_view says{};   ///< likewise: `nothing`, `one`, `earlier`
 
   bool loses() const { return act == Act::lose || act == Act::part; }
-  bool lies() const { return act >= Act::miss; }
+  bool lies() const { return act >= Act::miss && act <= Act::withhold; }
+  bool of_disk() const { return act >= Act::power_failure; }
+  /// It begins at a time, and does not select messages.
+  bool timed() const { return act == Act::restart || of_disk(); }
   bool operator==(const Deviation&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <bit>
 #include <filesystem>
 #include <stdexcept>
 
@@ -134,8 +135,8 @@ Json describe(const Exploration& exploration, ScheduleRunner& runner, Counterexa
     out["continuations"] = no_return->continuations;
     if (no_return->last_good) {
       const Time end = *no_return->last_good + Duration(1);
-      Value good = with_faults(exploration, runner.faults_until(schedule, end));
-      good.set("seed", Value::scalar(fmt::format("{}", scenario.seed + no_return->good_number)));
+      Value good = with_faults(exploration, runner.faults_until(schedule, end, no_return->good_number));
+      good.set("seed", Value::scalar(fmt::format("{}", runner.seed_until(schedule, no_return->good_number))));
       out["last_good_s"] = seconds(*no_return->last_good);
       out["good_scenario"] = page(request, good);
       expect.set("good", Value::scalar(std::filesystem::path(good_file(request.out)).filename(), true));
@@ -151,6 +152,7 @@ Json fault_model_json(const Adversary& adversary) {
           {"f", adversary.f ? Json(*adversary.f) : Json()},
           {"faulty", adversary.faulty},
           {"links", kLinks[static_cast<int>(adversary.links)]},
+          {"disks", std::popcount(adversary.with_disk)},
           {"heal_at_s", seconds(adversary.heal_at)}};
 }
 

@@ -82,6 +82,7 @@ std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& inje
 ScheduleGenerator::ScheduleGenerator(const Execution& execution, const Roster& roster, const Adversary& adversary,
                                      Duration hop, Random random)
     : injection_points_(execution.injection_points),
+      crash_points_(execution.crash_points),
       moments_(execution.moments.begin(), std::ranges::lower_bound(execution.moments, adversary.heal_at)),
       roster_(roster),
       adversary_(adversary),
@@ -108,6 +109,8 @@ Schedule ScheduleGenerator::draw(Vocabulary vocabulary) {
 void ScheduleGenerator::add(Schedule& schedule) {
   const AgentSet known = liars_of(schedule);
   if (injection_points_.empty()) return;
+  if (adversary_.with_disk != 0 && chance(50))
+    return add_disk_fault(schedule, crash_points_, roster_, adversary_, hop_, random_);
   if (chance(8)) return add_restart(schedule);
   if (adversary_.byzantine == 0 || !chance(50)) return schedule.push_back(draw_fate());
   if (chance(30)) {

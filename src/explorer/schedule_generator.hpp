@@ -53,6 +53,7 @@ class ScheduleGenerator {
   bool chance(std::uint32_t percent) { return random_.below(100) < percent; }
 
   const std::vector<InjectionPoint>& injection_points_;
+  const std::span<const CrashPoint> crash_points_;
   const std::span<const Time> moments_;  ///< before `heal_at`
   const Roster& roster_;
   const Adversary& adversary_;

@@ -34,14 +34,15 @@ LinkCatalog::Chosen rule(std::string_view name, const Value& options) {
 /// Sees what is said and decided.
 class CoverageObserver final : public Observer {
  public:
-  CoverageObserver(const Roster& roster, AgentSet layered)
-      : roster_(roster), layered_(layered), said_(roster.size()), firsts_(roster.size()) {}
+  CoverageObserver(const Roster& roster, AgentSet layered, AgentSet with_disk)
+      : roster_(roster), layered_(layered), crash_points_(with_disk), said_(roster.size()), firsts_(roster.size()) {}
 
   EventKinds interests() const override { return {EventKind::sent, EventKind::emitted}; }
 
   void observe(const Event& event) override {
     if (moments_.empty() || moments_.back() != event.time) moments_.push_back(event.time);
     if (event.kind == EventKind::sent) return hear(event);
+    crash_points_.note_emitted(event);
     if (roster_.truthful(event.agent)) {
       if (const auto* voted = event.record->as<Voted>()) compare(voted->sequence, voted->digest, false);
       if (const auto* certified = event.record->as<Certified>()) compare(certified->sequence, certified->digest, true);
@@ -59,6 +60,7 @@ class CoverageObserver final : public Observer {
 
   void conclude(Execution& execution) {
     execution.injection_points = std::move(injection_points_);
+    execution.crash_points = crash_points_.take();
     execution.situations = situations_;
     execution.moments = std::move(moments_);
     for (std::uint32_t i = 0; i < said_.size(); i++) {
@@ -84,6 +86,7 @@ class CoverageObserver final : public Observer {
     if (known == injection_points_.rend()) {
       injection_points_.push_back(injection_point);
       injection_points_.back().count = 1;
+      crash_points_.note_sent(event, *message.type, injection_point.view);
       const bool plain = meaning.role == MessageRole::none || meaning.role == MessageRole::acknowledgement;
       injection_points_.back().of_layer = (layered_ & only(event.agent)) != 0 && plain && !event.record->enclosed();
       if (const Record* statement = own_statement(message, event.agent); statement && statement != &message)
@@ -142,6 +145,7 @@ class CoverageObserver final : public Observer {
 
   const Roster& roster_;
   const AgentSet layered_;  ///< agents whose stacks have layers
+  CrashPoints crash_points_;
   std::vector<InjectionPoint> injection_points_;
   std::vector<std::uint64_t> said_;  ///< by agent: a sum over what is different in it
   std::vector<std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t>> firsts_;  ///< proposals, by agent
@@ -164,6 +168,12 @@ LinkSide side(AgentSet agents, std::uint32_t count) {
   for (std::uint32_t i = 0; i < count; i++)
     if (agents & only(agent(i))) all.agents.push_back({agent(i), 1});
   return all;
+}
+
+/// A power failure is tied to the time of one step. Another seed would move that step, so the continuations of such a
+/// schedule differ in the size of their jitter instead.
+bool needs_its_seed(const Schedule& schedule) {
+  return std::ranges::any_of(schedule, &Deviation::of_disk);
 }
 
 AgentSet agents_with_layers(const Scenario& scenario) {
@@ -221,25 +231,32 @@ Execution ScheduleRunner::run(const Schedule& schedule) {
 
 Execution ScheduleRunner::run_until(const Schedule& schedule, Time faults_end, std::uint64_t number) {
   change(schedule, faults_end);
-  variant_.link_faults.push_back({.rule = rule("jitter", jitter()),
+  variant_.link_faults.push_back({.rule = rule("jitter", jitter(schedule, number)),
                                   .directions = {},
                                   .kinds = {},
                                   .when = {},
                                   .from = faults_end,
                                   .until = kNever,
                                   .probability = Probability::of(1)});
-  variant_.seed = scenario_.seed + number;
+  variant_.seed = seed_until(schedule, number);
   reseed_overlays(variant_.roster, variant_.seed);
   return execute();
 }
 
-Value ScheduleRunner::jitter() const {
+std::uint64_t ScheduleRunner::seed_until(const Schedule& schedule, std::uint64_t number) const {
+  return scenario_.seed + (needs_its_seed(schedule) ? 0 : number);
+}
+
+Value ScheduleRunner::jitter(const Schedule& schedule, std::uint64_t number) const {
+  constexpr std::int64_t kMeans = 100;
+  Duration mean = hop_ / 4;  // delays are up to twice the mean
+  if (needs_its_seed(schedule)) mean -= mean / kMeans * static_cast<std::int64_t>(number % kMeans);
   Value options = Value::map();
-  options.set("mean", Value::scalar(text(std::max(hop_ / 4, Duration(1)))));  // up to twice the mean
+  options.set("mean", Value::scalar(text(std::max(mean, Duration(1)))));
   return options;
 }
 
-Value ScheduleRunner::faults_until(const Schedule& schedule, Time faults_end) const {
+Value ScheduleRunner::faults_until(const Schedule& schedule, Time faults_end, std::uint64_t number) const {
   const Value end = Value::scalar(text(faults_end - kStartOfRun));
   Schedule before = schedule;
   std::erase_if(before, [&](const Deviation& deviation) { return deviation.at >= faults_end; });
@@ -248,7 +265,8 @@ Value ScheduleRunner::faults_until(const Schedule& schedule, Time faults_end) co
     if (!fault.find("at")) fault.set("until", end);
   Value calm = Value::map();
   calm.set("link", Value::scalar("jitter"));
-  for (const Value::Entry& option : jitter().entries) calm.set(option.key, option.value);
+  const Value delays = jitter(schedule, number);
+  for (const Value::Entry& option : delays.entries) calm.set(option.key, option.value);
   calm.set("from", end);
   faults.items.push_back(std::move(calm));
   return faults;
@@ -260,7 +278,7 @@ void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
   variant_.faults = scenario_.faults;
   variant_.roster = scenario_.roster;
   for (const Deviation& deviation : schedule) {
-    if (deviation.act == Deviation::Act::restart) {
+    if (deviation.timed()) {
       if (deviation.at < faults_end) restart(deviation);
     } else if (!deviation.lies()) {
       variant_.link_faults.push_back(link_fault(deviation, faults_end));
@@ -285,14 +303,20 @@ void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
 
 void ScheduleRunner::restart(const Deviation& deviation) {
   const Value written = as_faults({deviation}, scenario_.roster, layered_);
+  const Value& entry = written.items.front();
   Value options = Value::map();
-  for (const char* key : {"at", "until", "state"}) options.set(key, *written.items.front().find(key));
+  for (const char* key : {"at", "until", "state", "keeps"})
+    if (const Value* option = entry.find(key)) options.set(key, *option);
   Diagnostics none;
-  BehaviourCatalog::Chosen behaviour = BehaviourCatalog::configure("crash_recover", options, none);
-  variant_.roster.plan_fault(deviation.agent, {behaviour.name, behaviour.window});
-  if (!stays_honest(behaviour, scenario_.roster.group_of(deviation.agent)))
-    variant_.roster.mark(deviation.agent, FaultClass::benign);
-  variant_.faults.push_back({std::move(behaviour), {deviation.agent}, {}});
+  BehaviourFault fault{BehaviourCatalog::configure(entry.find("behaviour")->text, options, none), {}, {}};
+  const AgentSet agents = deviation.of_disk() ? deviation.others : only(deviation.agent);
+  for (const AgentId id : AgentRange{agent(0), scenario_.roster.size()}) {
+    if ((agents & only(id)) == 0) continue;
+    fault.agents.push_back(id);
+    variant_.roster.plan_fault(id, {fault.behaviour.name, fault.behaviour.window});
+    if (!stays_honest(fault.behaviour, scenario_.roster.group_of(id))) variant_.roster.mark(id, FaultClass::benign);
+  }
+  variant_.faults.push_back(std::move(fault));
 }
 
 LinkFault ScheduleRunner::link_fault(const Deviation& deviation, Time faults_end) {
@@ -357,7 +381,7 @@ Execution ScheduleRunner::execute(const Scenario& timed, Observer* observer) {
   const RunFacts facts{
       roster,         variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
       run_.estimate()};
-  CoverageObserver coverage(roster, agents_with_layers(scenario_));
+  CoverageObserver coverage(roster, agents_with_layers(scenario_), agents_with_disks(scenario_));
   options.observers.push_back(&coverage);
   if (observer) options.observers.push_back(observer);
   CheckerSet checkers(timed, facts);

@@ -13,6 +13,7 @@
 #include "core/checker.hpp"
 #include "engine/run.hpp"
 #include "explorer/deviation.hpp"
+#include "explorer/power_failures.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -65,6 +66,7 @@ struct Execution {
   std::optional<Failure> failure;
   std::vector<std::uint32_t> vacuous;            ///< checks that examined nothing, by index
   std::vector<InjectionPoint> injection_points;  ///< in the order in which they came
+  std::vector<CrashPoint> crash_points;          ///< likewise; empty without disks
   std::uint8_t situations = 0;                   ///< a bit for each
   bool came_to(CoverageGoal situation) const { return situations >> static_cast<unsigned>(situation) & 1u; }
   /// How many steps it went towards disagreement, up to kFitnessMax.
@@ -99,8 +101,9 @@ class ScheduleRunner {
   /// The schedule up to a time; from there on no faults, and every message takes up to half a hop longer, as drawn from
   /// this number.
   Execution run_until(const Schedule& schedule, Time faults_end, std::uint64_t number);
-  /// What run_until() plays, for a scenario whose seed is higher by the number.
-  Value faults_until(const Schedule& schedule, Time faults_end) const;
+  /// The faults and the seed of a scenario that does the same as run_until().
+  Value faults_until(const Schedule& schedule, Time faults_end, std::uint64_t number) const;
+  std::uint64_t seed_until(const Schedule& schedule, std::uint64_t number) const;
 
   const Scenario& scenario() const { return scenario_; }
   std::uint64_t executed() const { return executed_; }
@@ -110,7 +113,7 @@ class ScheduleRunner {
   void change(const Schedule& schedule, Time faults_end);
   void restart(const Deviation& deviation);
   LinkFault link_fault(const Deviation& deviation, Time faults_end);
-  Value jitter() const;
+  Value jitter(const Schedule& schedule, std::uint64_t number) const;
   Execution execute();
   Execution execute(const Scenario& timed, Observer* observer = nullptr);
 

@@ -167,8 +167,11 @@ class Search {
   }
 
   void all_single(const Execution& undisturbed) {
-    const std::vector<Deviation> all =
-        single_deviations(undisturbed.injection_points, runner_.scenario().roster, adversary_, runner_.hop());
+    const Roster& roster = runner_.scenario().roster;
+    std::vector<Deviation> all = single_power_failures(undisturbed.crash_points, roster, adversary_, runner_.hop());
+    const std::vector<Deviation> of_messages =
+        single_deviations(undisturbed.injection_points, roster, adversary_, runner_.hop());
+    all.insert(all.end(), of_messages.begin(), of_messages.end());
     std::size_t next = state_.single;
     while (next < all.size() && !over()) {
       const std::size_t first = next;

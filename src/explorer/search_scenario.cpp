@@ -18,6 +18,9 @@ namespace {
 /// How many times longer an extended execution is.
 constexpr std::int64_t kExtension = 10;
 
+/// How many times more requests a client with reads has. Each is a read at random, and one must follow a write.
+constexpr std::uint64_t kReaderRequestsFactor = 4;
+
 /// Options of checks that bound a time. The search only asks whether the work completes.
 constexpr std::string_view kTimeBounds[] = {"within", "orphaned"};
 
@@ -96,13 +99,30 @@ bool leave_out_losses(const Scenario& scenario, std::vector<std::string>& set) {
   return true;
 }
 
+/// Whether a group can answer from a state that it has lost or not yet learnt: it has disks, or it reads without its
+/// log.
+bool may_read_stale(const GroupSection& group) {
+  const Value* reads = group.protocol.options.find("reads");
+  return group.disk || (reads && (reads->text == "read_index" || reads->text == "lease"));
+}
+
+bool issues_reads(const GroupSection& group) {
+  const Value* share = group.protocol.options.find("read_only");
+  Diagnostics none;  // a protocol may use the name for something else
+  return share && ParamType<Probability>::read(*share, none).value_or(Probability()) != Probability();
+}
+
 void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector<std::string>& set) {
+  const bool stale_reads = std::ranges::any_of(scenario.groups, may_read_stale);
   for (const GroupSection& group : scenario.groups) {
     if (!group.workload || group.workload->requests == 0) continue;
-    const auto requests = std::min<std::uint64_t>(group.workload->requests, most);
+    // A read is stale only if it begins after a write has completed, so such a client keeps its own concurrency.
+    const bool in_turn = stale_reads && issues_reads(group);
+    auto requests = std::min<std::uint64_t>(group.workload->requests, most);
+    if (in_turn) requests = std::min<std::uint64_t>(group.workload->requests, requests * kReaderRequestsFactor);
     set.push_back(fmt::format("agents.{}.workload.requests={}", group.name, requests));
     set.push_back(fmt::format("agents.{}.workload.every=1us", group.name));  // so that they compete
-    if (group.protocol.options.find("outstanding"))
+    if (!in_turn && group.protocol.options.find("outstanding"))
       set.push_back(fmt::format("agents.{}.{}.outstanding={}", group.name, group.protocol.name, requests));
   }
 }
