@@ -42,7 +42,7 @@ class Rehearsal : private AgentHost::Driver {
 
   /// `stack` is a protocol and the layers and behaviours around it, outermost first, with commas: `silent,
   /// exactly_once, hotstuff{f=1}`.
-  /// A disk is written like a layer, with its faults directly outside: `power_failure{at=1s lasts=1s}, disk, raft`.
+  /// A disk is written like a layer, with its faults directly outside: `power_failure{at=1s, lasts=1s}, disk, raft`.
   /// Agents with a behaviour are faulty.
   AgentRange add(const std::string& group, std::uint32_t count, std::string_view stack);
   /// Puts behaviours around one agent, the outermost first, as in `impatient, forge_view_change{forgery=proof}`, and so

@@ -28,7 +28,9 @@ std::unique_ptr<Protocol> AtomicBroadcast::make_replica(const Options& options, 
 /// Gives the replica an input and carries out its effects. Its decisions are delivered by settle().
 void AtomicBroadcast::consult(const View& view, const Input& input, Outbox& out) {
   Outbox wanted;
-  replica_->step(view, input, wanted);
+  View without_disk = view;  // the disk belongs to the protocol inside
+  without_disk.disk = nullptr;
+  replica_->step(without_disk, input, wanted);
   out.spend(wanted.spent());
   const auto* message = std::get_if<Message>(&input);
   const bool request = message && message->body->as<ClientRequest>();
