@@ -78,9 +78,15 @@ std::vector<SectionInfo> known_sections() {
   return all;
 }
 
+std::vector<MetricInfo> explained_metrics() {
+  std::vector<MetricInfo> all = all_metrics();
+  all.insert(all.end(), disk_metrics().begin(), disk_metrics().end());
+  return all;
+}
+
 /// What is said of a metric, by its path or the last part of that.
 void explain_metrics(const std::string& name, const std::function<void(const std::string&)>& title) {
-  for (const MetricInfo& metric : all_metrics()) {
+  for (const MetricInfo& metric : explained_metrics()) {
     const bool meant = metric.path == name || metric.path.ends_with("." + name);
     if (!meant && name != kMetrics) continue;
     if (name != kMetrics) title("metric of a run");
@@ -130,7 +136,7 @@ bool explain_name(const std::string& name) {
 
 std::vector<std::string> all_names() {
   std::set<std::string> names{kContracts, kMetrics};
-  for (const MetricInfo& metric : all_metrics()) names.insert(metric.path);
+  for (const MetricInfo& metric : explained_metrics()) names.insert(metric.path);
   for (const BlockKind& kind : block_kinds()) names.emplace(kind.name);
   for (const ComponentInfo& component : all_components()) names.emplace(component.name);
   for (const SectionInfo& section : known_sections()) {

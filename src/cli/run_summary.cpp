@@ -32,7 +32,7 @@ std::string per_second(std::uint64_t count, double wall_s) {
 constexpr double kBusy = 0.1;
 
 /// Queueing delays and the busiest resource. Empty if no host reaches kBusy.
-std::string use_text(const Metrics& metrics) {
+std::string use_text(const Metrics& metrics, bool disk_is_bottleneck) {
   std::string waited;
   const auto add = [&](Duration mean, std::string_view what) {
     if (mean > Duration::zero()) waited += fmt::format("{}{} {}", waited.empty() ? "" : ", ", rounded(mean), what);
@@ -41,6 +41,7 @@ std::string use_text(const Metrics& metrics) {
   add(metrics.waited_to_come_in, "ingress");
   add(metrics.waited_to_be_handled, "at the agent");
   if (waited.empty() || metrics.hosts.empty() || metrics.hosts.front().most() < kBusy) return {};
+  if (disk_is_bottleneck) return "mean queueing delay " + waited;
   const HostUse& busiest = metrics.hosts.front();
   const auto share = [&](double use) { return use == busiest.most(); };
   const std::string_view doing = share(busiest.sending)     ? "uplink"
@@ -100,7 +101,12 @@ std::string report_text(const Report& report, bool colour) {
                          rounded(metrics.latency.percentile(99)), DurationHistogram::kWithin,
                          rounded(metrics.latency.most())));
   }
-  if (const std::string use = use_text(metrics); !use.empty()) line("", use);
+  const bool disk_is_bottleneck = report.disk && report.disk->bottleneck;
+  if (const std::string use = use_text(metrics, disk_is_bottleneck); !use.empty()) line("", use);
+  if (report.disk) line("disk", report.disk->summary());
+  if (disk_is_bottleneck)
+    line("",
+         fmt::format("bottleneck: {} disk, {:.0f} % utilised", report.disk->busiest, report.disk->utilisation * 100));
   line("time",
        fmt::format("{} simulated in {:.3f} s · {} deliveries/s", rounded(report.result.last_event.time_since_epoch()),
                    report.wall_time_s, per_second(metrics.messages_delivered, report.wall_time_s)));

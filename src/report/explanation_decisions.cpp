@@ -141,6 +141,9 @@ ExplanationStep step_of_both(const CausalTrace& trace, const Agents& both, const
   for (std::size_t i = earlier; i < later; i++) {
     const CausalTraceRow& row = trace.rows()[i];
     if (!both.contains(row.agent) || row.kind != EventKind::emitted || trace.subject(row) != "fault_injected") continue;
+    if (trace.text(row).find("recovered from disk") != std::string_view::npos)
+      return {i, fmt::format("{}: restarted from a disk without the record of its vote", who),
+              std::string(LineFields::find_text(trace.text(row), "behaviour"))};
     if (trace.text(row).find("state lost") == std::string_view::npos) continue;
     return {i, fmt::format("{}: restarted without the record of its vote", who), "crash_recover"};
   }

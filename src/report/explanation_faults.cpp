@@ -53,6 +53,8 @@ std::optional<AnomalyKind> anomaly_of(const CausalTrace& trace, const CausalTrac
   const auto field = [&](std::string_view key) { return std::string(LineFields::find_text(trace.text(row), key)); };
   if (subject == "fault_injected")
     return AnomalyKind{Anomaly::injected, field("what"), field("message"), field("behaviour")};
+  if (subject == "disk_interrupted" && LineFields::find(trace.text(row), "lost") != "0")
+    return AnomalyKind{Anomaly::injected, "lost unsynced writes", "", "power_failure"};
   if (subject == "phase_timed_out") return AnomalyKind{Anomaly::timed_out, field("phase")};
   if (subject == "dead_lettered") return AnomalyKind{Anomaly::dead_lettered, field("reason"), field("message")};
   if (subject == "proposal_refused") return AnomalyKind{Anomaly::refused, field("reason")};

@@ -17,6 +17,11 @@ namespace {
 // The events of core/.
 const bool registered = add_phrases({
     {"fault_injected", "has a fault ({behaviour}): {what}"},
+    {"disk_written", "writes {what} to its disk (write {write})"},
+    {"disk_synced", "has synced its disk up to write {through}, after a wait of {~waited}"},
+    {"disk_blocked", "waits for its stalled disk"},
+    {"disk_interrupted", "stops, and loses {lost} of {unsynced} unsynced writes"},
+    {"disk_recovered", "restarts from {records} stored records"},
 });
 
 /// The value at a path such as `epoch.term`.

@@ -64,8 +64,13 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   std::optional<TimeSeries> series;
   if (scenario.over_time) options.observers.push_back(&series.emplace(*scenario.over_time, facts));
 
+  std::optional<DiskObserver> disks;
+  if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
+    options.observers.push_back(&disks.emplace());
+
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
+  if (disks) report.disk = disks->conclude(roster, report.result.last_event, end.at, report.result.metrics.hosts);
   if (series) report.over_time = series->value(end);
   report.warnings = strikes.missed(report.result);
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());

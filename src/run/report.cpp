@@ -38,6 +38,12 @@ Json value_of(const CheckResult& check, const Roster& roster) {
   return out;
 }
 
+Json metrics_value(const Report& report) {
+  Json metrics = report.result.metrics.value();
+  if (report.disk) metrics["disk"] = report.disk->value();
+  return metrics;
+}
+
 Json outcome_value(const Report& report) {
   Json out = Json::object();
   for (const OutcomeResult& outcome : report.outcomes)
@@ -81,7 +87,7 @@ Json report_value(const Report& report) {
   out["drawn"] = report.scenario.drawn;
   out["wall_time_s"] = report.wall_time_s;
   out["results"] = report.folder;
-  out["metrics"] = report.result.metrics.value();
+  out["metrics"] = metrics_value(report);
   out["outcome"] = outcome_value(report);
   if (!report.over_time.is_null()) out["over_time"] = report.over_time;
   return out;
@@ -106,7 +112,7 @@ void write_results(Report& report, const Value& resolved, const RunFolder& folde
   const std::string scenario = write_yaml(resolved);
   write_file(folder.path() / "scenario.yaml", scenario);
   report.scenario_hash = scenario_hash(scenario + "\n");
-  write_file(folder.path() / "metrics.json", json_line(report.result.metrics.value()));
+  write_file(folder.path() / "metrics.json", json_line(metrics_value(report)));
   write_file(folder.path() / "outcome.json", json_line(outcome_value(report)));
   if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
   write_file(folder.path() / kVerdictFile, json_line(verdict_value(report)));

@@ -3,12 +3,14 @@
 
 #include <filesystem>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "core/outcome.hpp"
 #include "engine/run.hpp"
 #include "run/checker_set.hpp"
+#include "run/disk_use.hpp"
 #include "scenario/scenario.hpp"
 #include "trace/run_folder.hpp"
 
@@ -30,6 +32,7 @@ struct Report {
   std::vector<std::string> warnings{};  ///< what makes the verdict say less than it seems to
   std::vector<WorkCount> work{};
   std::vector<std::string> causes{};  ///< evidence of why work is undone or late
+  std::optional<DiskUse> disk{};      ///< if a group has disks
   double wall_time_s = 0;
   std::string folder;         ///< where the results are
   std::string command;        ///< that repeats the run

@@ -102,6 +102,8 @@ void summarise_work(std::span<const Outcome* const> outcomes, const FaultLog& fa
   for (const Outcome* outcome : outcomes)
     for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
   for (std::string& cause : faults.causes(end.at)) report.causes.push_back(std::move(cause));
+  if (report.disk)
+    for (std::string& cause : report.disk->causes()) report.causes.push_back(std::move(cause));
   add_saturation(report, faults, open || violation, report.causes);
   if (incomplete) add_drops(report.result.metrics, report.causes);
   if (open && report.causes.empty() && end.at >= Time(report.scenario.stop_at))

@@ -33,4 +33,27 @@ const std::vector<MetricInfo>& all_metrics() {
   return all;
 }
 
+const std::vector<MetricInfo>& disk_metrics() {
+  static const std::vector<MetricInfo> all{
+      {"metrics.disk.writes", "records and snapshots written to disks"},
+      {"metrics.disk.bytes_written", "bytes written to disks"},
+      {"metrics.disk.writes_synced", "writes that a sync made durable"},
+      {"metrics.disk.writes_lost", "unsynced writes that power failures lost"},
+      {"metrics.disk.syncs", "syncs that finished; requests that share a group commit count once"},
+      {"metrics.disk.sync_ns.mean", "mean time that a disk took for a sync, including stalls"},
+      {"metrics.disk.sync_ns.p50", "median time of a sync"},
+      {"metrics.disk.sync_ns.p99", "99th percentile of the time of a sync"},
+      {"metrics.disk.sync_ns.max", "maximum time of a sync"},
+      {"metrics.disk.wait_ns.mean", "mean time from the first request of a sync to its end"},
+      {"metrics.disk.wait_ns.p50", "median wait for a sync"},
+      {"metrics.disk.wait_ns.p99", "99th percentile of the wait for a sync"},
+      {"metrics.disk.wait_ns.max", "maximum wait for a sync"},
+      {"metrics.disk.blocked_ns", "total time that stalls blocked the syncs of the most affected disk"},
+      {"metrics.disk.messages_held", "messages that waited behind a barrier; a broadcast counts once"},
+      {"metrics.disk.recoveries", "restarts from a disk"},
+      {"metrics.disk.utilisation", "share of the run in which the busiest disk was syncing"},
+  };
+  return all;
+}
+
 }  // namespace conclave

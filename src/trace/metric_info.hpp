@@ -12,5 +12,7 @@ struct MetricInfo {
   std::string meaning;
 };
 const std::vector<MetricInfo>& all_metrics();
+/// The further numbers of a run in which a group has a `disk`.
+const std::vector<MetricInfo>& disk_metrics();
 
 }  // namespace conclave

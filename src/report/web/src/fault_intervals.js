@@ -21,6 +21,11 @@ export function faultIntervals(trace) {
       spans.push([off.get(trace.agent[row]), time]);
       off.delete(trace.agent[row]);
     }
+    if (what === "stalled" && trace.record(row).behaviour === "disk_stall") off.set(`disk ${trace.agent[row]}`, time);
+    if (what === "resumed" && off.has(`disk ${trace.agent[row]}`)) {
+      spans.push([off.get(`disk ${trace.agent[row]}`), time]);
+      off.delete(`disk ${trace.agent[row]}`);
+    }
     if (kind === "dropped" || injected) add(time, time + near / 4);
   }
   for (const time of off.values()) spans.push([time, trace.end]);

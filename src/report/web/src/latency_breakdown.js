@@ -1,5 +1,5 @@
 // The latency breakdown. The causal chain of each result is followed back to its request, and the time along it is
-// attributed to the network, to processing or to timers.
+// attributed to the network, to processing, to disks or to timers.
 import { h, section, svg } from "./dom.js";
 import { KINDS } from "./trace.js";
 import { duration } from "./units.js";
@@ -10,6 +10,7 @@ const PARTS = [
   ["faults", "delays injected by link faults", "#b3261e"],
   ["processor", "message handling and signatures", "#c25400"],
   ["work", "computations and transfers", "#a87400"],
+  ["disk", "waiting for a sync", "#007a5a"],
   ["timers", "waiting for a timer to fire", "#777"],
 ];
 const RESULTS_MAX = 5000;
@@ -35,18 +36,26 @@ export function waits(trace) {
   const former = formerInputs(trace);
   const invoking = new Set(); // inputs at which a Maelstrom client began an operation
   trace.eachSaid(["operation_begun"], (row) => invoking.add(trace.cause[row]));
+  const synced = new Map(); // the input at which a sync ended, and its event
+  trace.eachSaid(["disk_synced"], (row) => synced.set(trace.cause[row], row));
+  const requestOfSync = (input) => {
+    const requested = trace.time[input] - Number(trace.record(synced.get(input)).waited);
+    let row = former[input];
+    while (trace.time[row] > requested && former[row] !== row) row = former[row];
+    return row;
+  };
   const spent = Object.fromEntries(PARTS.map(([name]) => [name, 0]));
   for (const end of ends) {
     for (let at = end, steps = 0; steps < 10000; steps++) {
       const kind = KINDS[trace.kind[at]];
       if (kind === "started" || kind === "requested" || kind === "restarted" || kind === "stopped") break;
       if (invoking.has(at) && steps > 1) break;
-      const before = kind === "timer" || kind === "worked" ? former[at] : trace.cause[at];
+      const before = synced.has(at) ? requestOfSync(at) : kind === "timer" || kind === "worked" ? former[at] : trace.cause[at];
       if (before === at) break;
       const time = trace.time[at] - trace.time[before];
       const held = kind === "delivered" ? Math.min(trace.amount[at], time) : 0;
       spent.faults += held;
-      spent[{ delivered: "network", timer: "timers", worked: "work" }[kind] || "processor"] += time - held;
+      spent[synced.has(at) ? "disk" : { delivered: "network", timer: "timers", worked: "work" }[kind] || "processor"] += time - held;
       at = before;
     }
   }

@@ -38,6 +38,7 @@ function checksOf(checks) {
 
 function numbers(metrics, verdict) {
   const latency = metrics.latency_ns || {};
+  const { disk } = metrics;
   const dropped = Object.entries(metrics.messages_dropped_by_reason || {}).filter(([, value]) => value);
   const facts = [
     ["simulated time", duration(verdict.sim_time_s * 1e9)],
@@ -45,6 +46,9 @@ function numbers(metrics, verdict) {
     dropped.length && ["dropped, by reason", dropped.map(([reason, value]) => `${reason.replaceAll("_", " ")}: ${count(value)}`).join(", ")],
     latency.count && ["message latency", `median ${duration(latency.p50)}, 99th percentile ${duration(latency.p99)}, maximum ${duration(latency.max)}`],
     ["bytes sent", count(metrics.bytes_sent)],
+    disk && ["disks", `${count(disk.writes)} writes, ${count(disk.syncs)} syncs, ${count(disk.writes_lost)} writes lost`],
+    disk?.syncs && ["wait for a sync", `median ${duration(disk.wait_ns.p50)}, 99th percentile ${duration(disk.wait_ns.p99)}, maximum ${duration(disk.wait_ns.max)}`],
+    disk?.bottleneck && ["bottleneck", `the disk of ${disk.busiest}, ${Math.round(disk.utilisation * 100)}% utilised`],
     ["timers fired", count(metrics.timers_fired)],
     ["fingerprint", verdict.fingerprint],
     ["scenario", `${verdict.scenario}, seed ${verdict.seed}, conclave ${verdict.version}`],
