@@ -143,6 +143,19 @@ class Consensus(ClockTest):
             self.assertEqual(1, len({run["fingerprint"] for run in runs}))
 
 
+class Gossip(ClockTest):
+    def test_messages_spread_after_their_publishers_clock_was_frozen(self):
+        self.write("push.yaml", """
+seed: 1
+platform: { star: { hosts: 30, latency: 5ms } }
+agents: [{ group: peer, count: 30, stack: [push, gossip_peer], gossip_peer: { messages: 3, start: 2s } }]
+faults: [{ behaviour: clock_freeze, agents: "peer[0]", from: 1s, lasts: 10min }]
+stop_at: 12min
+checks: [{ coverage: { within: 5s } }]
+""")
+        self.assertEqual([602], [time for time, agent, _ in self.events("gossip_published", "push.yaml") if agent == 0])
+
+
 class Swarm(ClockTest):
     def test_a_range_of_steps_can_be_negative(self):
         self.define(ALARM, "swarm: { of: peer, victims: 1, faults: 1, draw: [{ behaviour: clock_step, at: 1s, by: -3s..2s }] }")
@@ -182,7 +195,9 @@ class Leases(ClockTest):
         def makespan(*more):
             entries = ", ".join(["{ link: loss, kinds: [hierarchy_delegate], probability: 20% }", *more])
             (time, _, _), = self.events("job_finished", CLOCKS / "lease.yaml", f"faults=[{entries}]", "stop_at=60s",
-                                        "agents.owner.workload.start=25s", "agents.owner.job_owner.job.tasks=40")
+                                        "agents.owner.workload.start=25s", "agents.owner.job_owner.job.tasks=40",
+                                        "agents.member.hierarchy_member.speculate=false", "heal_at=50s")
+            self.assertGreater(self.report["metrics"]["messages_dropped"], 0)
             return time - 25
         freeze = '{ behaviour: clock_freeze, agents: "member[1..8]", from: 1s, lasts: 20s }'
         self.assertLess(makespan(freeze), makespan() + 2)

@@ -66,8 +66,9 @@ class Disks(PythonTest):
 
     def test_a_sync_ends_after_a_crash_that_keeps_the_state(self):
         crash = fault("crash_recover, at: 5ms, until: 100ms, state: kept")
-        for code, ends in ((CALLBACKS, 2), (WRITES, 1)):
-            self.define(code, crash, ONE_DISK)
+        busy_without_disk = ONE_DISK.replace("disk: { sync: 10ms }", "handling: 10ms")
+        for code, scenario, ends in ((CALLBACKS, ONE_DISK, 2), (WRITES, ONE_DISK, 1), (CALLBACKS, busy_without_disk, 2)):
+            self.define(code, crash, scenario)
             self.assertEqual(ends, sum(int(note.split()[0]) >= 100 for note in self.notes()))
 
     def test_a_sync_takes_true_time(self):

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/clock.hpp"
 #include "words/delivery/messages.hpp"
 #include "words/gossip/events.hpp"
 
@@ -125,7 +126,7 @@ void Dissemination::send_to_non_members(AgentRange audience, const RecordPtr& bo
 }
 
 void Dissemination::publish(const View& view, AgentRange audience, const RecordPtr& body, Outbox& out) {
-  const auto now = static_cast<std::uint64_t>(std::max<std::int64_t>(0, nanoseconds(view.now)));
+  const auto now = static_cast<std::uint64_t>(std::max<std::int64_t>(0, nanoseconds(true_time(view))));
   GossipPublication publication;
   publication.id = {view.self, std::max(next_sequence_, now)};
   publication.audience = {audience.first, audience.count};

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "core/clock.hpp"
 #include "protocols/gossip/sizing.hpp"
 #include "words/gossip/events.hpp"
 
@@ -43,7 +44,9 @@ void RoundLayer::on_start(const View& view, Outbox& out) {
 }
 
 void RoundLayer::spread(const View& view, AgentId, const GossipCopy& copy, Outbox& out) {
-  const auto published_after = static_cast<std::uint64_t>(std::max<std::int64_t>(0, nanoseconds(view.now - age_max_)));
+  // True time stands for an age that each hop adds to, which no clock fault would distort for long.
+  const auto published_after =
+      static_cast<std::uint64_t>(std::max<std::int64_t>(0, nanoseconds(true_time(view) - age_max_)));
   if (peers().size() == 0 || id_of(copy).sequence < published_after) return;
   if (active_.size() == buffer_) {
     GossipEvicted evicted;

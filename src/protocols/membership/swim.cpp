@@ -25,6 +25,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/clock.hpp"
 #include "words/membership/events.hpp"
 
 namespace conclave {
@@ -62,7 +63,7 @@ void Swim::step(const View& view, const Input& input, Outbox& out) {
         out.emit(MembershipStarted{.members = group_.count});
         // Acks for an earlier instance must not match.
         sequence_ = static_cast<std::uint32_t>(view.random.next());
-        begin(view, replaces_crashed_instance_ || view.now > kStartOfRun, out);
+        begin(view, replaces_crashed_instance_ || true_time(view) > kStartOfRun, out);
       },
       [&](const Restarted&) { begin(view, true, out); },
       [&](const Message& message) { on_message(view, message.from, *message.body, out); },

@@ -81,6 +81,7 @@ class Disk:
         return done() if done else None
 
     def _resume_after_crash(self) -> None:
-        """A crash that kept the agent's state has dropped the ends of its syncs."""
-        for number in self._pending:
-            self._request(number)
+        """A disk finishes its syncs after a crash that kept the agent's state. Without one they are timers, which are gone."""
+        if not self:
+            for number in self._pending:
+                self._request(number)
