@@ -1,8 +1,8 @@
 # Blocks of three views in a row commit the first, whether or not it is the others' ancestor.
 set(source src/protocols/consensus/hotstuff/hotstuff.cpp)
-replace([[tree_.insert(name, block, high_->block);
+replace([[add_block(view, name, block, out);
   if (block->justify->view >= untold_) untold_ = 0;]]
-        [[tree_.insert(name, block, high_->block);
+        [[add_block(view, name, block, out);
   is_only_proposal(view.self, name, block, out);
   if (block->justify->view >= untold_) untold_ = 0;]])
 replace([[const HotStuffBlockPtr& b0 = tree_.find(b1->justify->block);

@@ -175,7 +175,8 @@ void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Ta
   const AgentRange replicas = rehearsal.add("replica", (crashes_only ? 2 : 3) * f + 1, protocol);
   const AgentRange clients = rehearsal.add(
       "client", 3, fmt::format("consensus_client{{ask=all, retry=400ms, outstanding={}{}}}", 1 + seed % 3, reads));
-  if (protocol.starts_with("disk")) {
+  const bool disks = protocol.starts_with("disk");
+  if (disks && crashes_only) {
     // The restarts below are power failures of the first replica.
     for (std::uint32_t rank = 1; rank < replicas.count; rank++) rehearsal.misbehave(replicas[rank], disk_fault(random));
   } else {
@@ -184,7 +185,6 @@ void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Ta
   rehearsal.start();
   for (const AgentId client : clients)
     for (int i = 0; i < 4; i++) rehearsal.request(client);
-  const bool disks = protocol.starts_with("disk");
   for (Time at = kStartOfRun; at < kHeal; at += milliseconds(250)) {
     rehearsal.run_until(at);
     if (disks || !reads.empty())
