@@ -1,0 +1,11 @@
+# SWIM with memberlist's LAN defaults. The run is long enough for every member to do one full exchange.
+title: SWIM with 5,000 members
+seed: 1
+platform: { star: { hosts: 5000, latency: 500us } }
+agents:
+  - { group: member, count: 5000, stack: [swim] }
+faults:
+  - { behaviour: crash, agents: "member[0..9]", at: 10s }
+  - { behaviour: crash_recover, agents: "member[10..19]", at: 30s, until: 90s, state: lost }
+stop_at: 300s
+checks: [failure_detection, membership_accuracy]
