@@ -153,6 +153,27 @@ bool finds_elected(const std::optional<Moment>& moment, AgentId id, const Draft&
   return false;
 }
 
+/// Adds the chosen agents to the fault, and marks them as faulty or as suspects.
+void assign_fault(const std::vector<AgentRange>& chosen, const std::optional<Moment>& moment, BehaviourFault& fault,
+                  Draft& draft) {
+  const FaultClass fault_class = fault_class_of(fault.behaviour.name);
+  for (const AgentRange range : chosen) {
+    const bool may_be_found = range.count > 0 && (fault.leader_only || (fault.behaviour.silences && moment) ||
+                                                  finds_elected(moment, range.first, draft));
+    for (const AgentId id : range) {
+      fault.agents.push_back(id);
+      Roster& roster = draft.scenario.roster;
+      roster.plan_fault(id, {fault.behaviour.name, fault.behaviour.window});
+      if (stays_honest(fault.behaviour, roster.group_of(id))) continue;
+      if (may_be_found) {
+        draft.scenario.suspects.insert(id);
+      } else {
+        roster.mark(id, fault_class);
+      }
+    }
+  }
+}
+
 void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_resolved) {
   if (!entry.is_map())
     return params_detail::wrong_type(
@@ -202,22 +223,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
   if (!combines && !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at}, claims, draft))
     return;
   if (!check_height(chosen, claims, at, draft)) return;
-  const FaultClass fault_class = fault_class_of(section.behaviour);
-  for (const AgentRange range : chosen) {
-    const bool may_be_found = range.count > 0 && (leaders || (fault.behaviour.silences && moment) ||
-                                                  finds_elected(moment, range.first, draft));
-    for (const AgentId id : range) {
-      fault.agents.push_back(id);
-      Roster& roster = draft.scenario.roster;
-      roster.plan_fault(id, {section.behaviour, fault.behaviour.window});
-      if (stays_honest(fault.behaviour, roster.group_of(id))) continue;
-      if (may_be_found) {
-        draft.scenario.suspects.insert(id);
-      } else {
-        roster.mark(id, fault_class);
-      }
-    }
-  }
+  assign_fault(chosen, moment, fault, draft);
   fault.written = params_detail::inline_text(section.agents.written);
 
   Value resolved = FaultSection::params().write(&section);
