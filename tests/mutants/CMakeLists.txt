@@ -4,6 +4,7 @@
 #   replace([[A]] [[B]])      A, which must be there exactly once, becomes B; any number of these
 #   set(scenario FILE)        the scenario to run, from the project's folder
 #   set(checker NAME)         the check that must fail; others may as well
+#   set(explored FILE NAME)   optional: a scenario without faults, from which `explore` must find a violation of that check
 #
 # The mutated file is compiled and linked with all the other files of the program. The adversaries of this folder are
 # in the mutants, and in `conclave_unmutated`, which must pass every scenario that kills a mutant: otherwise the kill
@@ -75,6 +76,7 @@ target_link_libraries(conclave_unmutated PRIVATE ${LIBRARIES})
 set(CHECKERS "")
 foreach(card ${CARDS})
   get_filename_component(name ${card} NAME_WE)
+  unset(explored)
   include(${card})
   set(mutated ${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp)
   add_custom_command(
@@ -94,6 +96,12 @@ foreach(card ${CARDS})
            COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/src/cmake/mutant_test.py $<TARGET_FILE:conclave_mutant_${name}>
                    $<TARGET_FILE:conclave_unmutated> ${scenario} ${checker}
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  if(explored)
+    add_test(NAME "mutant: ${name}, found by explore"
+             COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/explore_test.py $<TARGET_FILE:conclave_mutant_${name}>
+                     $<TARGET_FILE:conclave_unmutated> ${explored}
+             WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  endif()
   list(APPEND CHECKERS ${checker})
 endforeach()
 

@@ -4,3 +4,4 @@ replace([[return log_.term_at(commit_) == term_;]]
         [[return log_.term_at(commit_) <= term_;]])
 set(scenario tests/mutants/consensus/raft_read_at_new_leader.yaml)
 set(checker belief)
+set(explored scenarios/raft/three_replicas.yaml belief)

@@ -5,3 +5,4 @@ replace([[  store_term(view, out);
         [[  store_term(view, out);]])
 set(scenario tests/mutants/consensus/raft_voter_loses_power.yaml)
 set(checker agreement)
+set(explored scenarios/raft/three_replicas.yaml certificates)
