@@ -21,6 +21,7 @@ from collections.abc import Sequence
 
 SCENARIO = pathlib.Path(__file__).resolve().parents[1] / "scenarios/raft/etcd_failover.yaml"
 PAPER = "agents.replica.raft={heartbeat: 100ms, election_timeout: 1s, election_spread: 1s, check_quorum: true}"
+RULES: dict[str, list[str]] = {"Conclave, etcd's rules": [], "Conclave, the paper's rules": [PAPER]}
 # etcd 3.4.23 with its default timing, 10 ms each way: median, mean and 90th percentile in ms, and trials with several terms.
 MEASURED = {3: (1263, 1349, 1765, 12), 5: (1130, 1233, 1977, 17)}
 MEASURED_TRIALS = 150
@@ -66,7 +67,7 @@ def main() -> None:
     print("|--:|---|--:|--:|--:|--:|")
     for replicas, (median, mean, p90, several) in MEASURED.items():
         print(row(replicas, "etcd, measured", median, mean, p90, several / MEASURED_TRIALS))
-        for name, rules in (("Conclave, etcd's rules", []), ("Conclave, the paper's rules", [PAPER])):
+        for name, rules in RULES.items():
             runs = failovers(options.program, options.seeds, [f"agents.replica.count={replicas}", *rules])
             times = [run.milliseconds for run in runs]
             print(row(replicas, name, statistics.median(times), statistics.mean(times), statistics.quantiles(times, n=10)[-1],
