@@ -111,7 +111,7 @@ class Stopping(ExploreTest):
     def test_seconds_with_external_programs_and_progress_is_saved(self):
         began = time.monotonic()
         report = self.explore(PROGRAMS, "--reliable", "--seconds", 4, "--state", "state",
-                              "--set", "agents.c.maelstrom_client.time_limit=500ms")
+                              "--set", "agents.c.maelstrom_client.time_limit=500ms", "--set", "checks=[programs]")
         self.assertLess(time.monotonic() - began, 4 + STOPS_WITHIN_S)
         self.assertEqual(report["schedules"], json.loads((self.folder / "state").read_text())["schedules"])
 

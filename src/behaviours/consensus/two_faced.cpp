@@ -5,7 +5,7 @@
 //                    ┌── face 1 ──► honest replicas of the first part
 //   clients ──► name ┤      ▲ wrapped: "this is from my face 1"
 //                    │      ▼
-//                    │   faces of the accomplices: all faulty members of the group
+//                    │   faces of the accomplices: all Byzantine members of the group
 //                    │      ▲
 //                    │      ▼
 //                    └── face 2 ──► the others
@@ -61,7 +61,7 @@ class TwoFaced final : public Behaviour {
     std::vector<std::pair<std::uint64_t, AgentId>> honest;  // the same at all accomplices
     const Stream plan(deployment.seed, "two_faced parts");
     for (const AgentId id : group_)
-      if (roster_.honest(id)) honest.emplace_back(options.drawn ? plan.at(index(id)) : 0, id);
+      if (roster_.truthful(id)) honest.emplace_back(options.drawn ? plan.at(index(id)) : 0, id);
     std::sort(honest.begin(), honest.end());
     const std::size_t half = (honest.size() + 1) / 2;
     const std::size_t first =
@@ -114,7 +114,7 @@ class TwoFaced final : public Behaviour {
 
  private:
   bool is_accomplice(const View& view, AgentId other) const {
-    return other != view.self && group_.contains(other) && !roster_.honest(other);
+    return other != view.self && group_.contains(other) && !roster_.truthful(other);
   }
   /// Which face an honest replica sees.
   std::size_t face_for(AgentId replica) const { return first_part_.contains(replica) ? 0 : 1; }
