@@ -42,6 +42,7 @@ void OrderedEvents::sort() {
   sort_places();
   order_equals();
   events_.arrange(places_.size(), [this](std::size_t rank) { return position(places_[rank]); });
+  prefetches_ = events_.has_many_records();
 }
 
 /// By their upper halves, one digit after the other from the lowest on. Where many things happen in few moments, as is

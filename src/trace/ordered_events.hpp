@@ -18,7 +18,10 @@ class OrderedEvents {
 
   std::size_t size() const { return places_.size(); }
   /// The event of that rank, in `shortened` if it is short. Requires sort(), and that each is asked for once.
-  const Event& at(std::size_t rank, Event& shortened) { return events_.unpack(rank, shortened); }
+  const Event& at(std::size_t rank, Event& shortened) {
+    if (prefetches_) events_.prefetch_after(rank);
+    return events_.unpack(rank, shortened);
+  }
   /// Forgets them; their room is used again.
   void clear();
 
@@ -32,6 +35,7 @@ class OrderedEvents {
   Room<std::uint64_t> places_;
   int bits_ = 0;  ///< of the longest offset
   bool sorted_ = false;
+  bool prefetches_ = false;
 };
 
 }  // namespace conclave

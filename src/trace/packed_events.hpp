@@ -119,6 +119,26 @@ class PackedEvents {
     }
     return shortened;
   }
+  /// Prefetches the records of the events that will be unpacked soon after this one: first the pointer to a record, and
+  /// later the record.
+  [[gnu::always_inline]] void prefetch_after(std::size_t place) const {  // GCC 12 drops a call that only prefetches
+    constexpr std::size_t kAhead = 12;
+    if (place + 2 * kAhead >= shorts_.size()) return;
+    const Short &later = shorts_[place + 2 * kAhead], &soon = shorts_[place + kAhead];
+    if (later.form == Form::says_something) __builtin_prefetch(&records_[later.message]);
+    if (later.form == Form::whole) {
+      __builtin_prefetch(&wholes_[later.number]);
+      __builtin_prefetch(&wholes_[later.number].record);
+    }
+    if (soon.form == Form::bare) return;
+    const Record* record = (soon.form == Form::whole ? wholes_[soon.number].record : records_[soon.message]).get();
+    __builtin_prefetch(record);
+  }
+  /// True if the records are too many to be still in the cache.
+  bool has_many_records() const {
+    constexpr std::size_t kCachedRecordsMax = 16'384;
+    return records_.size() + wholes_.size() > kCachedRecordsMax;
+  }
   /// Keeps `count` of them, and puts them where they are wanted: `nth` gives the place from which each comes.
   template <class Nth>
   void arrange(std::size_t count, const Nth& nth) {
