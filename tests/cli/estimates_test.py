@@ -16,6 +16,13 @@ faults:
   - { behaviour: silent, agents: "peer[2399]" }
 stop_at: 1s
 """
+FLOODING = """\
+seed: 1
+platform: {{ {} }}
+agents:
+  - {{ group: peer, count: 200000, stack: [flood, gossip_peer], overlay: {{ k_out: {{ k: 2 }} }} }}
+stop_at: 1s
+"""
 FLOWS = SMALL.replace("hosts: 5", "hosts: 301").replace("requests: 3", "requests: 1") + "crypto: { signatures: modelled }\n"
 
 
@@ -37,6 +44,12 @@ class Estimates(CliTest):
         def test_memory_of_a_few_thousand_agents_with_faults(self):
             self.write("pairs.yaml", ALL_TO_ALL)
             self.assertRegex(self.first_warning("pairs.yaml", memory=1 << 30), r"warning: this run may need up to .* GB of memory")
+
+        def test_memory_of_a_platform_that_is_too_large_for_a_trial(self):
+            for platform in ("star: { hosts: 200000 }", "cluster: { racks: 20, hosts: 10000 }",
+                             "regions: { names: [a, b], round_trips: [[2ms, 9ms], [9ms, 2ms]], hosts: 100000 }"):
+                self.write("peers.yaml", FLOODING.format(platform))
+                self.assertRegex(self.first_warning("peers.yaml", memory=400 << 20), "warning: this run may need up to")
 
     def test_flow_model_with_all_to_all_voting(self):
         self.write("flows.yaml", FLOWS + "network: { model: flow }\n")
