@@ -46,6 +46,8 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
     } else if (const auto series = find_series(results, spec.path); !series.empty()) {
       for (std::size_t i = 0; i < series.size(); i++)
         if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i]});
+    } else if (const auto found = find_result(results, spec.path); found && found->is_null()) {
+      report.missing[spec.name] = fmt::format("`{}` exists, but is null: there was nothing to measure", spec.path);
     } else {
       report.missing[spec.name] = suggestion(spec.path, all);
     }
