@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/checker_warnings.hpp"
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/reporting.hpp"
@@ -34,6 +35,18 @@ CheckResult strict_check(const Report& report) {
   if (all.empty()) return {"strict", {.detail = "no warnings"}};
   const std::string count = all.size() == 1 ? "1 warning" : fmt::format("{} warnings, the first", all.size());
   return {"strict", {.holds = false, .detail = fmt::format("{}: {}", count, all.front())}};
+}
+
+/// Requires the report's checks.
+void add_checker_warnings(const CheckerSet& checkers, Report& report) {
+  std::vector<Observer*> in_order;
+  checkers.subscribe(in_order);
+  for (std::size_t i = 0; i < in_order.size(); i++) {
+    const auto* source = dynamic_cast<const CheckerWarnings*>(in_order[i]);
+    if (!source || !report.checks[i].verdict.holds) continue;
+    for (const std::string& warning : source->warnings())
+      report.warnings.push_back(fmt::format("`{}`: {}", report.checks[i].name, warning));
+  }
 }
 
 }  // namespace
@@ -82,6 +95,7 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
     if (check.vacuity == Vacuity::family_absent)
       report.warnings.push_back(fmt::format("`{}` judged nothing: no agent runs a protocol of the {} family",
                                             check.name, find_component(CheckerKind::kName, check.name)->family));
+  add_checker_warnings(checkers, report);
   std::vector<const Outcome*> observed;
   for (const auto& [name, outcome] : outcomes) {
     report.outcomes.push_back({name, outcome->value(end), outcome->summary(end)});

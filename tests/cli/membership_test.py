@@ -7,7 +7,7 @@ import re
 import unittest
 
 from membership_support import crash, outcome, restart, scenario, simulate
-from support import OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
 
 STRICT = {"membership_accuracy": {"mode": "strict"}}
 PARTITION = {"link": "partition", "between": ["member[0..3]", "member[4..9]"], "from": "5s", "until": "200s"}
@@ -163,6 +163,8 @@ class Profiles(CliTest):
                 (scenario(4, 1, probe_timeout="1s", probe_interval="1s"), "expected less than `probe_interval`"),
                 (scenario(4, 1, transmissions=0), "expected 1 to 10000"),
                 (scenario(4, 1, entry_size="12B"), "13B"),
+                (scenario(4, 1, entry_size="1KiB", packet_size="100B"), "expected at least 1044B"),
+                (scenario(4, 1, packet_size="83B"), "expected at least 84B"),
                 (scenario(4, 1, profile="wann"), "`wan`"),
                 (scenario(4, 1, [accuser(victims=["member[4]"])]), "there is no agent `member[4]`")):
             error = self.expect(USAGE, self.conclave("run", self.write("bad.yaml", json.dumps(document)))).stderr
@@ -190,15 +192,68 @@ class Checks(unittest.TestCase):
         self.assertIn("the deadline was 80.000 s, 79 s after that", simulate(deaf)["checks"][0]["detail"])
 
     def test_a_crash_near_the_end_is_open_work(self):
-        report = simulate(scenario(10, 30, [crash(3, 28)], ["failure_detection", STRICT]))
+        report = simulate(scenario(10, 30, [crash(2, 1), crash(3, 28)], ["failure_detection", STRICT]))
         self.assertEqual(("pass", 1), (report["verdict"], report["work"]["detections"]["open"]))
         self.assertIn("member[3] went down 2 s before the end", report["causes"][0])
+        self.assertRegex(report["checks"][0]["detail"], "^1 of 2 failures detected by all")
+        self.assertIn("`failure_detection`: 1 failure could not be judged, because the run ended before the deadline",
+                      report["warnings"])
 
-    def test_a_partition_postpones_the_deadline_and_breaks_strict_accuracy(self):
+    def test_a_check_that_judges_no_failure_is_vacuous(self):
+        for reason, faults, options in (("no live member was left", [crash("0..4", 5)], {}),
+                                        ("the run ended before the deadline", [crash(3, 5)], {"suspicion_timeout": "1000s"}),
+                                        ("1 failure ended before the deadline", [restart(3, 5, 6)], {})):
+            with self.subTest(reason):
+                detection, accuracy = simulate(scenario(5, 200, faults, ["failure_detection", STRICT], **options))["checks"]
+                self.assertEqual(("fail", 0), (detection["verdict"], detection["judged"]))
+                self.assertIn(reason, detection["detail"])
+                self.assertRegex(accuracy["detail"], "none listed as dead while up$")
+
+    def test_only_heal_at_postpones_a_given_deadline(self):
+        cut = {"link": "partition", "between": ["member[8]", "member[9]"]}
+        checks = [{"failure_detection": {"within": "2s"}}]
+        self.assertIn("the deadline was 7.000 s", simulate(scenario(10, 60, [crash(3, 5), cut], checks))["checks"][0]["detail"])
+        report = simulate({**scenario(10, 60, [crash(3, 5), cut], checks), "heal_at": "30s"})
+        self.assertEqual(("pass", []), (report["verdict"], report["warnings"]))
+        self.assertIn("was extended to count from `heal_at`", report["checks"][0]["detail"])
+        report = simulate(scenario(10, 100, [PARTITION], [{"membership_accuracy": {"within": "40s"}}]))
+        self.assertIn("set `heal_at` to the end of the partition", report["checks"][0]["detail"])
+
+    def test_an_unrelated_cut_does_not_postpone_the_default_deadline(self):
+        for sides in (["member[8]", "member[9]"], ["member[3]", "member[4..99]"]):
+            with self.subTest(sides):
+                faults = [crash(3, 1), {"link": "partition", "between": sides, "from": "1s"}]
+                deaf = scenario(100, 90, faults, ["failure_detection"], gossip_fanout=0, transmissions=1)
+                self.assertIn("the deadline was 80.000 s, 79 s after that", simulate(deaf)["checks"][0]["detail"])
+
+    def test_a_partition_extends_the_default_deadline_with_a_warning(self):
+        report = simulate(scenario(10, 700, [{**PARTITION, "until": "500s"}], ["membership_accuracy"]))
+        self.assertEqual("pass", report["verdict"])
+        for text in (report["checks"][0]["detail"], *report["warnings"][:1]):
+            self.assertIn("was extended to count from a message that a partition", text)
+        self.assertEqual(1, len(report["warnings"]))
+
+    def test_a_partition_breaks_strict_accuracy(self):
         checks = ["failure_detection", STRICT]
         report = simulate(scenario(10, 700, [PARTITION, crash(0, 3)], checks))
         self.assertEqual(["pass", "fail"], [check["verdict"] for check in report["checks"]])
         self.assertIn("no refutation arrived in time", report["checks"][1]["detail"])
+
+    def test_a_pause_counts_from_its_planned_start(self):
+        pause = {"behaviour": "pause", "agents": "member[1]", "from": "5s", "until": "100s"}
+        document = scenario(2, 120, [pause], profile="wan")
+        (declared, _, _), = records(document, "member_dead")
+        failure, = outcome(document)["detections"]
+        self.assertEqual((5e9, 95e9), (failure["down_at_ns"], failure["restart_ns"]))
+        self.assertAlmostEqual(declared - 5, failure["all_informed_ns"] / 1e9)
+        document["checks"] = [{"failure_detection": {"within": f"{failure['all_informed_ns'] - 1}ns"}}]
+        self.assertIn("member[1] went down at 5.000 s", simulate(document)["checks"][0]["detail"])
+
+    def test_a_member_that_all_still_list_as_dead_is_detected_at_once(self):
+        report = simulate(scenario(6, 50, [restart(2, 5, 30), restart(2, 30.0001, 45, "kept")], ["failure_detection"]))
+        result = report["outcome"]["membership"]
+        self.assertEqual((2, 2, 0), (result["failures"], result["detected"], result["detections"][1]["all_informed_ns"]))
+        self.assertRegex(report["checks"][0]["detail"], "^2 of 2 failures detected by all")
 
     def test_false_suspicions_are_refuted_and_false_deaths_are_counted(self):
         report = simulate(scenario(10, 30, [accuser(until="18s", accusers=3)], [STRICT]))
@@ -234,6 +289,13 @@ class Results(CliTest):
         exported = self.expect(OK, self.conclave("sweep", "export", "sweep.yaml")).stdout
         short, long = (float(row["value"]) for row in csv.DictReader(exported.splitlines()) if row["metric"] == "informed")
         self.assertAlmostEqual(10e9, long - short, delta=3e9)
+
+    def test_a_sweep_tells_an_empty_metric_from_a_misspelt_one(self):
+        self.write("base.yaml", json.dumps(scenario(4, 5)))
+        self.write("sweep.yaml", "scenario: base.yaml\nrepetitions: 1\nmetrics: { rejoin: outcome.membership.rejoin_ns.mean }\n")
+        error = self.expect(CHECK_FAILED, self.conclave("sweep", "run", "sweep.yaml")).stderr
+        self.assertIn("`outcome.membership.rejoin_ns.mean` exists, but is null", error)
+        self.assertNotIn("did you mean", error)
 
 
 LISTENER = '''

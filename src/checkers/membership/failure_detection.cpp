@@ -1,5 +1,6 @@
 // Strong completeness with a deadline: while a member stays down, every live member of its group must come to list it
-// as dead. A crash whose deadline lies beyond the end of the run, or beyond the member's restart, is no violation.
+// as dead. A crash whose deadline lies beyond the end of the run, or beyond the member's restart, is no violation,
+// but it does not count as judged.
 
 #include <map>
 #include <optional>
@@ -16,49 +17,93 @@ class FailureDetection final : public MembershipChecker {
     static const ParamTable& params() {
       static const auto table = Params<Options>().add(
           "within", &Options::within,
-          "from a crash, the observer's restart or the end of a partition until the observer lists the member as "
+          "from a crash, the observer's restart or `heal_at` until the observer lists the member as "
           "dead; derived from SWIM's options and the size of the group if not given");
       return table;
     }
   };
-  FailureDetection(const Options& options, const RunFacts& facts) : MembershipChecker(facts), within_(options.within) {}
+  FailureDetection(const Options& options, const RunFacts& facts) : MembershipChecker(facts, options.within) {}
 
   Verdict conclude(const RunEnd& end) override {
     advance(end.at);
-    judge_all(end.at);
+    for (const auto& [member, crash] : crashes_) judge_member(member, end.at);
     if (violation_) return violation_.verdict(crashes_seen_);
     if (crashes_seen_ == 0) return {.detail = "no member went down", .judged = 0};
-    std::uint64_t pending = 0;
-    Duration longest{};
-    for (const auto& [member, crash] : crashes_) pending += uninformed(member) > 0;
-    for (const Cluster& cluster : clusters()) longest = std::max(longest, bound(cluster, false));
-    std::string detail = fmt::format("{} {}, none undetected after {}", crashes_seen_,
-                                     crashes_seen_ == 1 ? "failure" : "failures", rounded(longest));
-    if (pending > 0) detail += fmt::format("; the run ended before the deadline of {}", pending);
-    return {.detail = detail, .judged = crashes_seen_};
+    std::uint64_t pending = 0, unobserved = 0;
+    for (const auto& [member, crash] : crashes_)
+      if (!crash.detected) (has_live_member(cluster_of(member)) ? pending : unobserved)++;
+
+    std::string detail = fmt::format("{} of {} detected by all", detected_, failures(crashes_seen_));
+    if (detected_ > 0) detail += fmt::format(", the slowest in {}", rounded(slowest_));
+    detail += fmt::format(" (bound {})", rounded(longest_bound(false)));
+    report_extension(detail);
+    if (const std::uint64_t brief = crashes_seen_ - detected_ - pending - unobserved; brief > 0)
+      detail += fmt::format("; {} ended before the deadline", failures(brief));
+    report_unjudged(pending, "the run ended before the deadline", detail);
+    report_unjudged(unobserved, "no live member was left", detail);
+    return {.detail = detail, .judged = detected_};
   }
 
  private:
   struct Crash {
     EventPlace event;
-    /// The crash, or when the first member heard of a refutation from before it. That restarts the detection.
     Time since;
+    /// When the first member heard of a refutation from before the crash. That restarts the detection.
+    Time refuted_at = kStartOfRun;
     std::uint32_t refuted_incarnation = 0;
     std::optional<EventPlace> first_suspicion{};
     std::optional<EventPlace> first_declaration{};
+    bool detected = false;              ///< at some time, all live members listed it as dead
+    std::uint32_t uninformed_rank = 0;  ///< where the search for a member that does not continues
   };
 
-  void on_down(const Event& event) override {
-    for (const auto& [member, crash] : crashes_) judge(event.agent, member, event.time);
+  static std::string failures(std::uint64_t count) { return fmt::format("{} failure{}", count, count == 1 ? "" : "s"); }
+
+  void report_unjudged(std::uint64_t count, std::string_view reason, std::string& detail) {
+    if (count == 0) return;
+    const std::string text = fmt::format("{} could not be judged, because {}", failures(count), reason);
+    detail += "; " + text;
+    warn(text);
+  }
+
+  bool has_live_member(const Cluster& cluster) const {
+    return std::any_of(cluster.agents.begin(), cluster.agents.end(), [this](AgentId id) { return is_live(id); });
+  }
+
+  /// A message to a member that is down would have been lost anyway.
+  bool drop_matters(const Event& drop) const override { return !is_down(drop.agent) && !is_down(drop.peer); }
+
+  void on_down(const Event& event, Time since) override {
+    judge_pairs_of(event.agent, since);
+    for (const auto& [member, crash] : crashes_) note_if_detected(member, event.agent, false, event.time);
     if (!roster().truthful(event.agent)) return;
-    crashes_.emplace(event.agent, Crash{event, event.time});
+    crashes_.emplace(event.agent, Crash{event, since});
     crashes_seen_++;
+    note_if_detected(event.agent, event.agent, false, since);
   }
 
   void on_up(AgentId member, Time now, const Event*) override {
     if (!crashes_.contains(member)) return;
     judge_member(member, now);
     crashes_.erase(member);
+  }
+
+  /// The model does not show yet that `changing` either declares the member dead or goes down.
+  void note_if_detected(AgentId member, AgentId changing, bool declares, Time now) {
+    Crash& crash = crashes_.at(member);
+    if (crash.detected) return;
+    const AgentRange group = cluster_of(member).agents;
+    bool any_informed = declares;
+    for (std::uint32_t i = 0; i < group.count; i++, crash.uninformed_rank = (crash.uninformed_rank + 1) % group.count) {
+      const AgentId observer = agent(index(group.first) + crash.uninformed_rank);
+      if (observer == changing || !is_live(observer)) continue;
+      if (!lists_dead(observer, member)) return;
+      any_informed = true;
+    }
+    if (!any_informed) return;
+    crash.detected = true;
+    detected_++;
+    slowest_ = std::max(slowest_, now - crash.since);
   }
 
   void on_suspected(const Event& event, const MemberSuspected& suspected) override {
@@ -71,6 +116,7 @@ class FailureDetection final : public MembershipChecker {
     if (crash == crashes_.end()) return;
     judge(event.agent, dead.member, event.time, &event);
     if (!crash->second.first_declaration) crash->second.first_declaration = event;
+    note_if_detected(dead.member, event.agent, true, event.time);
   }
 
   void on_alive(const Event& event, const MemberAlive& alive) override {
@@ -78,11 +124,11 @@ class FailureDetection final : public MembershipChecker {
     if (crash == crashes_.end() || alive.incarnation <= crash->second.refuted_incarnation) return;
     judge_member(alive.member, event.time);
     crash->second.refuted_incarnation = alive.incarnation;
-    crash->second.since = event.time;
+    crash->second.refuted_at = event.time;
   }
 
-  void judge_all(Time now) override {
-    for (const auto& [member, crash] : crashes_) judge_member(member, now);
+  void judge_pairs_of(AgentId observer, Time now) override {
+    for (const auto& [member, crash] : crashes_) judge(observer, member, now);
   }
 
   void judge_member(AgentId member, Time now) {
@@ -94,23 +140,23 @@ class FailureDetection final : public MembershipChecker {
     const Cluster& cluster = cluster_of(member);
     if (violation_ || !cluster.agents.contains(observer) || !is_live(observer) || lists_dead(observer, member)) return;
     const Crash& crash = crashes_.at(member);
-    const Time from = std::max({crash.since, up_since(observer), connected_since()});
-    const Duration allowed = bound(cluster, from > crash.event.time);
-    if (now <= from + allowed) return;
+    if (now <= crash.since + bound(cluster, false)) return;
+    Origin origin{crash.since, "that"};
+    origin.postpone({up_since(observer), "the observer's restart"});
+    wait_for_network(origin, last_cut(observer));
+    if (has_default_bound()) origin.postpone({crash.refuted_at, "a late refutation", true});
+    const Duration allowed = bound(cluster, origin.time > crash.since);
+    if (now <= origin.time + allowed) return note_extension(observer, member, origin);
 
     Subject subject{.agents = {observer, member}, .things = {}, .events = {crash.event}};
     for (const auto& event : {crash.first_suspicion, crash.first_declaration})
       if (event) subject.events.push_back(*event);
     if (declaration) subject.events.emplace_back(*declaration);
-    const std::string origin = from == crash.event.time    ? "that"
-                               : from == connected_since() ? connection_text()
-                               : from == crash.since       ? "a late refutation"
-                                                           : "the observer's restart";
     violation_.note(
-        fmt::format("{} went down at {}, and the deadline was {}, {} after {}; {} {} {}; {}", roster().name(member),
-                    at(crash.event.time), at(from + allowed), rounded(allowed), origin, roster().name(observer),
+        fmt::format("{} went down at {}, and the deadline was {}, {} after {}; {} {} {}; {}{}", roster().name(member),
+                    at(crash.since), at(origin.time + allowed), rounded(allowed), origin.cause, roster().name(observer),
                     declaration ? "listed it as dead only at" : "still did not list it as dead at", at(now),
-                    progress(crash)),
+                    progress(crash), cut_hint(origin, last_cut(observer))),
         std::move(subject));
   }
 
@@ -123,19 +169,10 @@ class FailureDetection final : public MembershipChecker {
     return "no member had suspected it";
   }
 
-  Duration bound(const Cluster& cluster, bool missed_gossip) {
-    return within_ ? *within_ : derived_bound(cluster, missed_gossip);
-  }
-
-  std::ptrdiff_t uninformed(AgentId member) const {
-    const AgentRange group = cluster_of(member).agents;
-    return std::count_if(group.begin(), group.end(),
-                         [&](AgentId observer) { return is_live(observer) && !lists_dead(observer, member); });
-  }
-
-  const std::optional<Duration> within_;
   std::map<AgentId, Crash> crashes_;  ///< of the members that are down
   std::uint64_t crashes_seen_ = 0;
+  std::uint64_t detected_ = 0;
+  Duration slowest_{};
 };
 
 const bool registered = CheckerCatalog::add<FailureDetection>(
@@ -144,7 +181,9 @@ const bool registered = CheckerCatalog::add<FailureDetection>(
      .summary = "every live member lists a crashed member as dead within a bound",
      .about = "A member is down while it is crashed or paused, or while its host is off. Each live member of its group "
               "must list it as dead by the deadline, unless it restarts or the run ends first. The deadline counts "
-              "from the latest of the crash, the observer's own restart, `heal_at` and the end of the last partition.",
+              "from the latest of the crash, the observer's own restart and `heal_at`. Without `within`, a partition "
+              "that cuts the observer's messages also extends it, with a warning. The check is vacuous if no failure "
+              "is either detected or overdue.",
      .example = "checks: [{ failure_detection: { within: 30s } }]"});
 
 }  // namespace

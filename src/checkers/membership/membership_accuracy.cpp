@@ -37,23 +37,23 @@ class MembershipAccuracy final : public MembershipChecker {
       return table;
     }
   };
-  MembershipAccuracy(const Options& options, const RunFacts& facts) : MembershipChecker(facts), options_(options) {}
+  MembershipAccuracy(const Options& options, const RunFacts& facts)
+      : MembershipChecker(facts, options.within), options_(options) {}
 
   Verdict conclude(const RunEnd& end) override {
     advance(end.at);
-    judge_all(end.at);
+    for (const auto& [member, declared] : declarations_) judge_member(member, end.at);
     std::uint64_t members = 0, pending = 0;
-    Duration longest{};
-    for (const Cluster& cluster : clusters()) {
-      members += cluster.agents.count;
-      longest = std::max(longest, bound(cluster));
-    }
+    for (const Cluster& cluster : clusters()) members += cluster.agents.count;
     if (violation_) return violation_.verdict(members);
     for (const auto& [member, declared] : declarations_) pending += wrongly_listed(member);
-    std::string detail =
-        fmt::format("{} members, {}none listed as dead for more than {} while up", members,
-                    options_.mode == AccuracyMode::strict ? "none falsely declared dead, " : "", rounded(longest));
-    if (pending > 0) detail += fmt::format("; the run ended before the deadline of {}", pending);
+    std::string detail = fmt::format("{} members, {}none listed as dead while up", members,
+                                     options_.mode == AccuracyMode::strict ? "none falsely declared dead, " : "");
+    if (longest_ > Duration::zero())
+      detail += fmt::format(" for more than {} (bound {})", rounded(longest_), rounded(longest_bound(true)));
+    report_extension(detail);
+    // The outcome warns of these, as open rejoins.
+    if (pending > 0) detail += fmt::format("; {} still listed as dead when the run ended before the deadline", pending);
     return {.detail = detail, .judged = members};
   }
 
@@ -73,11 +73,7 @@ class MembershipAccuracy final : public MembershipChecker {
     AgentId accuser = kNobody;
   };
 
-  void on_down(const Event& event) override {
-    judge_member(event.agent, event.time);
-    if (dead_in_list(event.agent) == 0) return;
-    for (const auto& [member, declared] : declarations_) judge(event.agent, member, event.time);
-  }
+  void on_down(const Event& event, Time since) override { judge_pairs_of(event.agent, since); }
 
   void on_up(AgentId member, Time, const Event* event) override {
     event ? void(restarts_[member] = *event) : void(restarts_.erase(member));
@@ -120,8 +116,10 @@ class MembershipAccuracy final : public MembershipChecker {
                     std::move(subject));
   }
 
-  void judge_all(Time now) override {
-    for (const auto& [member, declared] : declarations_) judge_member(member, now);
+  void judge_pairs_of(AgentId id, Time now) override {
+    judge_member(id, now);
+    if (dead_in_list(id) == 0) return;
+    for (const auto& [member, declared] : declarations_) judge(id, member, now);
   }
 
   void judge_member(AgentId member, Time now) {
@@ -134,23 +132,25 @@ class MembershipAccuracy final : public MembershipChecker {
     if (violation_ || !is_live(member) || !cluster.agents.contains(observer) || !is_live(observer)) return;
     if (!lists_dead(observer, member)) return;
     const Declaration& declared = declarations_.at(member).by_observer[cluster.agents.rank(observer)];
-    const Time from = std::max({declared.time, up_since(member), up_since(observer), connected_since()});
-    const Duration allowed = bound(cluster);
-    if (now <= from + allowed) return;
+    Origin origin{declared.time, "the declaration"};
+    origin.postpone({up_since(member), "the member's restart"});
+    origin.postpone({up_since(observer), "the observer's restart"});
+    const Duration allowed = bound(cluster, true);
+    longest_ = std::max(longest_, now - origin.time);
+    if (now <= origin.time + allowed) return;
+    const Time cut = std::max(last_cut(observer), last_cut(member));
+    wait_for_network(origin, cut);
+    if (now <= origin.time + allowed) return note_extension(observer, member, origin);
 
     Subject subject{.agents = {observer, member},
                     .things = {},
                     .events = {place_of(declared.time, observer, declared.event_number)}};
     if (const auto restart = restarts_.find(member); restart != restarts_.end())
       subject.events.push_back(restart->second);
-    const std::string origin = from == declared.time       ? "the declaration"
-                               : from == connected_since() ? connection_text()
-                               : from == up_since(member)  ? "the member's restart"
-                                                           : "the observer's restart";
     violation_.note(fmt::format("{} listed {} as dead from {} and still did at {}, although it was up; the deadline "
-                                "was {}, {} after {}",
+                                "was {}, {} after {}{}",
                                 roster().name(observer), roster().name(member), at(declared.time), at(now),
-                                at(from + allowed), rounded(allowed), origin),
+                                at(origin.time + allowed), rounded(allowed), origin.cause, cut_hint(origin, cut)),
                     std::move(subject));
   }
 
@@ -161,9 +161,8 @@ class MembershipAccuracy final : public MembershipChecker {
            });
   }
 
-  Duration bound(const Cluster& cluster) { return options_.within ? *options_.within : derived_bound(cluster, true); }
-
   const Options options_;
+  Duration longest_{};                            ///< for which a live member listed a live one as dead
   std::map<AgentId, Declarations> declarations_;  ///< by the member that is listed as dead
   std::map<AgentId, FirstSuspicion> suspicions_;
   std::map<AgentId, EventPlace> restarts_;  ///< the latest of each member
@@ -174,8 +173,9 @@ const bool registered = CheckerCatalog::add<MembershipAccuracy>(
      .family = "membership",
      .summary = "no live member stays listed as dead; with `mode: strict`, none is declared dead",
      .about = "The default mode fits all faults that end: a member that is up must be listed as alive again by the "
-              "deadline. That counts from the latest of the declaration, the restart of either member, `heal_at` and "
-              "the end of the last partition. `strict` fits runs with crashes and light loss. A long partition or a "
+              "deadline. That counts from the latest of the declaration, the restart of either member and `heal_at`. "
+              "Without `within`, a partition that cuts the messages of either also extends it, with a warning. "
+              "`strict` fits runs with crashes and light loss. A long partition or a "
               "Byzantine member can break it.",
      .example = "checks: [{ membership_accuracy: { mode: strict } }]"});
 

@@ -1,28 +1,34 @@
 // What the two membership checkers share. Each has deadlines for pairs of an observer and a member. A pair is judged
 // when its obligation ends: the observer's list changes, one of the two goes down or comes up, or the run ends.
 //
-// No deadline counts from before `heal_at`, or from before the last message of a member that a partition or a link
-// outage dropped. That message can be well before the end of the partition, which no event reports.
+// No deadline counts from before `heal_at`. A default deadline also waits for the last message of the agents concerned
+// that a partition or a link outage dropped, because no event reports the end of a partition. A given `within` does
+// not.
 #pragma once
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <tuple>
+#include <utility>
+#include <vector>
 
 #include "checkers/violation.hpp"
+#include "core/checker_warnings.hpp"
 #include "core/component.hpp"
 #include "words/membership/bounds.hpp"
 #include "words/membership/model.hpp"
 
 namespace conclave {
 
-class MembershipChecker : public Checker, protected MembershipModel {
+class MembershipChecker : public Checker, public CheckerWarnings, protected MembershipModel {
  public:
-  explicit MembershipChecker(const RunFacts& facts)
-      : MembershipModel(facts), heal_at_(facts.heal_at), connected_since_(facts.heal_at) {}
+  MembershipChecker(const RunFacts& facts, std::optional<Duration> within)
+      : MembershipModel(facts), heal_at_(facts.heal_at), within_(within), last_cut_(facts.roster.size(), kStartOfRun) {}
 
   EventKinds interests() const override { return kInterests | EventKinds{EventKind::dropped}; }
 
@@ -32,36 +38,90 @@ class MembershipChecker : public Checker, protected MembershipModel {
     if (reason != DropReason::partition && reason != DropReason::link_off) return;
     if (!is_member(event.agent) || !cluster_of(event.agent).agents.contains(event.peer)) return;
     advance(event.time);
-    // Sides that list each other as dead rarely send. So only a long gap shows that this is a new partition, which
-    // does not excuse a deadline that has passed.
-    if (event.time - connected_since_ > derived_bound(cluster_of(event.agent), true)) judge_all(event.time);
-    connected_since_ = std::max(connected_since_, event.time);
+    if (!drop_matters(event)) return;
+    for (const AgentId end : {event.agent, event.peer}) {
+      // A cut does not excuse a deadline that has passed. None can have passed since a recent cut.
+      if (event.time - last_cut(end) > bound(cluster_of(end), false)) judge_pairs_of(end, event.time);
+      last_cut_[index(end)] = event.time;
+    }
   }
+
+  std::vector<std::string> warnings() const override { return warnings_; }
 
  protected:
-  virtual void judge_all(Time now) = 0;
+  /// The time from which a deadline counts.
+  struct Origin {
+    Time time;
+    std::string_view cause;
+    bool inferred = false;  ///< by the checker; the scenario does not state it
 
-  Time connected_since() const { return connected_since_; }
-  std::string connection_text() const {
-    return connected_since_ == heal_at_
-               ? "`heal_at`"
-               : "the last message that a partition dropped (set `heal_at` if it lasted longer)";
+    void postpone(const Origin& other) {
+      if (other.time > time) *this = other;
+    }
+  };
+
+  virtual bool drop_matters(const Event&) const { return true; }
+  /// Judges at least the pairs whose deadlines a cut of this agent postpones.
+  virtual void judge_pairs_of(AgentId id, Time now) = 0;
+
+  bool has_default_bound() const { return !within_; }
+  Time last_cut(AgentId id) const { return last_cut_[index(id)]; }
+
+  void wait_for_network(Origin& origin, Time cut) const {
+    origin.postpone({heal_at_, "`heal_at`"});
+    if (has_default_bound()) origin.postpone({cut, "a message that a partition or link outage dropped", true});
   }
+
+  /// For the text of a violation.
+  static std::string cut_hint(const Origin& origin, Time cut) {
+    if (cut < origin.time || cut == kStartOfRun) return {};
+    return fmt::format("; messages were cut off as late as {} (set `heal_at` to the end of the partition)", at(cut));
+  }
+
   static std::string at(Time time) { return fmt::format("{:.3f} s", seconds(time)); }
+
   /// An observer that was down or cut off may have missed the gossip, and needs a full exchange.
-  Duration derived_bound(const Cluster& cluster, bool missed_gossip) {
+  Duration bound(const Cluster& cluster, bool missed_gossip) {
+    if (within_) return *within_;
     const auto derive = missed_gossip ? repair_bound : detection_bound;
     const auto [known, added] = bounds_.try_emplace({cluster.agents.first, cluster.most_down, missed_gossip});
     if (added) known->second = derive(cluster.options, cluster.agents.count, cluster.most_down);
     return known->second;
   }
 
+  Duration longest_bound(bool missed_gossip) {
+    Duration longest{};
+    for (const Cluster& cluster : clusters()) longest = std::max(longest, bound(cluster, missed_gossip));
+    return longest;
+  }
+
+  /// Records a pair that would have missed its deadline without this origin. The first inferred one is reported, or
+  /// else the first.
+  void note_extension(AgentId observer, AgentId member, const Origin& origin) {
+    if (!extension_.empty() && (extension_inferred_ || !origin.inferred)) return;
+    extension_ = fmt::format("the deadline of {} for {} was extended to count from {}, at {}", roster().name(observer),
+                             roster().name(member), origin.cause, at(origin.time));
+    extension_inferred_ = origin.inferred;
+  }
+
+  void report_extension(std::string& detail) {
+    if (extension_.empty()) return;
+    detail += "; " + extension_;
+    if (extension_inferred_) warn(extension_ + "; set `within` for a fixed deadline");
+  }
+
+  void warn(std::string text) { warnings_.push_back(std::move(text)); }
+
   Violation violation_;
 
  private:
   const Time heal_at_;
-  Time connected_since_;
+  const std::optional<Duration> within_;
+  std::vector<Time> last_cut_;  ///< by agent: its latest message, sent or due, that a partition or link outage dropped
   std::map<std::tuple<AgentId, std::uint32_t, bool>, Duration> bounds_;
+  std::string extension_;
+  bool extension_inferred_ = false;
+  std::vector<std::string> warnings_;
 };
 
 }  // namespace conclave

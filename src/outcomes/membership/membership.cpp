@@ -197,19 +197,27 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     if (const auto* ping = message.as<SwimPing>()) probes_ += ping->begins_probe;
   }
 
-  void on_down(const Event& event) override {
+  void on_down(const Event& event, Time since) override {
     const AgentId member = event.agent;
-    periods_up_ += periods(member, event.time);
+    periods_up_ += periods(member, since);
     rejoins_.erase(member);
     stop_awaiting(member, event.time);
     if (!roster().truthful(member)) return;
     Detection detection{failures_.size(), AwaitedMembers(cluster_of(member).agents)};
     for (const AgentId observer : cluster_of(member).agents)
       if (observer != member && is_live(observer) && !lists_dead(observer, member)) detection.uninformed.add(observer);
-    failures_.push_back({member, event.time});
+    failures_.push_back({member, since});
     latest_failure_[member] = detection.failure;
-    // There is nothing to detect if no member is left, or if all list it as dead already.
-    if (!detection.uninformed.empty()) detections_.emplace(member, std::move(detection));
+    if (!detection.uninformed.empty())
+      detections_.emplace(member, std::move(detection));
+    else if (listed_by_live_member(member))  // all still list it as dead
+      failures_.back().all_informed = Duration::zero();
+  }
+
+  bool listed_by_live_member(AgentId member) const {
+    const AgentRange group = cluster_of(member).agents;
+    return std::any_of(group.begin(), group.end(),
+                       [&](AgentId observer) { return is_live(observer) && lists_dead(observer, member); });
   }
 
   void stop_awaiting(AgentId observer, Time now) {
@@ -223,7 +231,7 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     detection->second.uninformed.remove(observer);
     if (!detection->second.uninformed.empty()) return;
     Failure& failure = failures_[detection->second.failure];
-    if (failure.first_declaration) failure.all_informed = now - failure.at;
+    if (failure.first_declaration || listed_by_live_member(member)) failure.all_informed = now - failure.at;
     detections_.erase(detection);
   }
 
@@ -283,12 +291,8 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
   }
 
   std::uint64_t live_listed_dead() const {
-    return static_cast<std::uint64_t>(std::ranges::count_if(listed_dead(), [&](AgentId member) {
-      const AgentRange group = cluster_of(member).agents;
-      return is_live(member) && std::any_of(group.begin(), group.end(), [&](AgentId observer) {
-               return is_live(observer) && lists_dead(observer, member);
-             });
-    }));
+    return static_cast<std::uint64_t>(std::ranges::count_if(
+        listed_dead(), [&](AgentId member) { return is_live(member) && listed_by_live_member(member); }));
   }
 
   /// Since the member's start or latest restart.

@@ -126,6 +126,13 @@ void Swim::check(const Options& options, const Deployment&, const Value& written
   if (options.transmissions && (*options.transmissions == 0 || *options.transmissions > kTransmissionsMax))
     diagnostics.error(written.find("transmissions")->at, fmt::format("`transmissions` is {}", *options.transmissions),
                       fmt::format("expected 1 to {}", kTransmissionsMax));
+  // The default packet holds the largest entry, so `packet_size` is given.
+  if (const Value* size = written.find("packet_size");
+      size && options.packet_size.bytes < options.smallest_packet_bytes())
+    diagnostics.error(size->at,
+                      fmt::format("`packet_size` is {}B, which has no room for an update", options.packet_size.bytes),
+                      fmt::format("expected at least {}B, for a header and an `entry_size` of {}B",
+                                  options.smallest_packet_bytes(), options.entry_size.bytes));
 }
 
 void Swim::derive(Options& options, const Deployment& deployment, Derivation& derivation) {

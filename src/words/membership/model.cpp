@@ -71,11 +71,21 @@ void MembershipModel::update_liveness(AgentId id, Time now, const Event* event) 
     member.up_since = now;
     cluster.down--;
   } else {
-    if (event) on_down(*event);
+    if (event) on_down(*event, down_since(*event));
     cluster.most_down = std::max(cluster.most_down, ++cluster.down);
     for (auto& [incarnation, is_false] : false_accusations_[id]) is_false = false;
   }
   member.down = down;
+}
+
+// The plan alone does not show who pauses: a fault for the leader is planned for its whole group.
+Time MembershipModel::down_since(const Event& event) const {
+  if (timeline_.downtimes(event.agent).back().cause != Downtime::Cause::pause) return event.time;
+  Time since = event.time;
+  for (const PlannedFault& planned : roster_.planned_faults(event.agent))
+    if (planned.behaviour == "pause" && planned.window.contains(event.time))
+      since = std::min(since, planned.window.from);
+  return std::max(since, up_since(event.agent));
 }
 
 void MembershipModel::note_accusation(AgentId member, std::uint32_t incarnation, Time now) {

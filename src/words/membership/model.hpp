@@ -38,7 +38,8 @@ class MembershipModel {
   void advance(Time now);
 
   // Each of these is called just before the model changes.
-  virtual void on_down(const Event&) {}
+  /// `since` precedes the event for a pause, which is reported only at the member's next input.
+  virtual void on_down(const Event&, Time /*since*/) {}
   virtual void on_up(AgentId /*member*/, Time, const Event* /*null at the end of a pause*/) {}
   virtual void on_suspected(const Event&, const MemberSuspected&) {}
   virtual void on_dead(const Event&, const MemberDead&) {}
@@ -80,6 +81,7 @@ class MembershipModel {
 
   void apply_report(const Event& event);
   void update_liveness(AgentId id, Time now, const Event* event);
+  Time down_since(const Event& event) const;
   void note_accusation(AgentId member, std::uint32_t incarnation, Time now);
   void list(AgentId observer, AgentId member);
   void unlist(AgentId observer, AgentId member, Time now);

@@ -78,6 +78,10 @@ Duration SwimOptions::scaled_exchange_interval(std::uint32_t n) const {
   return repeated(exchange_interval, multiplier);
 }
 
+std::uint64_t SwimOptions::smallest_packet_bytes() const {
+  return kSwimHeaderBytes + entry_size.bytes;
+}
+
 std::uint32_t SwimOptions::updates_per_packet() const {
   return static_cast<std::uint32_t>(
       std::max<std::uint64_t>(1, (packet_size.bytes - kSwimHeaderBytes) / entry_size.bytes));

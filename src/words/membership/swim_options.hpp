@@ -56,6 +56,8 @@ struct SwimOptions {
   std::uint32_t transmission_limit(std::uint32_t n) const;
   /// `exchange_interval`, which grows by its own length with each doubling of n beyond 32.
   Duration scaled_exchange_interval(std::uint32_t n) const;
+  /// The size of a packet with one update.
+  std::uint64_t smallest_packet_bytes() const;
   /// At least 1.
   std::uint32_t updates_per_packet() const;
 };
