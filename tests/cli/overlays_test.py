@@ -4,7 +4,7 @@ import csv
 import json
 import unittest
 
-from support import OK, PROJECT, USAGE, CliTest
+from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 PEERS = """\
 seed: 1
@@ -76,6 +76,15 @@ class Overlays(CliTest):
         self.assertEqual({1}, {float(row["distance [1]"]) for row in self.sweep()})
         self.write("edges.csv", "0,1\n1,2\n")
         self.assertEqual({4 / 3}, {float(row["distance [1]"]) for row in self.sweep()})
+
+    def test_a_counterexample_of_the_explorer_reproduces_its_graph(self):
+        """Flooding does not repeat what a fault has dropped, so some peer never catches up."""
+        self.write("edges.csv", "0,1\n1,2\n2,3\n3,4\n4,5\n")
+        for overlay in ("{ scale_free: { links: 1 } }", "{ file: edges.csv }"):
+            name = self.scenario(overlay, count=6, more="checks: [{ coverage: { catch_up: true } }]\n")
+            self.expect(CHECK_FAILED, self.conclave("explore", name, "--schedules", 300, "--jobs", 1))
+            self.run_json("found.yaml", "--no-trace", code=CHECK_FAILED)
+            (self.folder / "found.yaml").unlink()
 
     def test_a_group_joins_the_overlay_of_another(self):
         result = self.run_json(self.scenario("{ random_regular: { degree: 4 } }", more=RELAYS.format("peer")))
