@@ -27,6 +27,7 @@ class DiskLayer final : public Layer, private DiskView {
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
+    if (std::holds_alternative<Start>(input)) last_boot_ = view.now;
     const auto* message = std::get_if<Message>(&input);
     if (const auto* command = message && message->from == kNobody ? message->body->as<DiskCommand>() : nullptr) {
       obey(view, *command, out);
@@ -146,7 +147,6 @@ class DiskLayer final : public Layer, private DiskView {
 
   /// A flush starts at the end of a step, so that it covers all writes of that step.
   void end_step(const View& view, Outbox& out) {
-    last_step_ = view.now;
     if (!process_.syncs.empty() && process_.syncs.front().through <= log_.synced())
       out.set_timer(timer(kNotify), Duration::zero());
     if (process_.flush || !process_.requested) return;
@@ -217,7 +217,7 @@ class DiskLayer final : public Layer, private DiskView {
     process_.timers.clear();
     process_.work.clear();
     orphaned_work_.clear();
-    if (rebooted_(view.self, last_step_, view.now)) {
+    if (rebooted_(view.self, std::exchange(last_boot_, view.now), view.now)) {
       stop(random_prefix(), out);
       if (down_ > 0) return;
       out.emit(FaultInjected{.behaviour = "power_failure", .what = std::string(kRecoveredFromDisk), .message = {}});
@@ -257,9 +257,9 @@ class DiskLayer final : public Layer, private DiskView {
   Process process_;
   std::vector<RecordPtr> recovered_;  ///< during the Start of a recovery
   std::set<WorkKey> orphaned_work_;   ///< that an earlier instance began
-  Time last_step_;
-  std::uint32_t down_ = 0;    ///< faults that keep the process down
-  std::uint32_t stalls_ = 0;  ///< faults that stall the disk
+  Time last_boot_;                    ///< the latest Start or Restarted
+  std::uint32_t down_ = 0;            ///< faults that keep the process down
+  std::uint32_t stalls_ = 0;          ///< faults that stall the disk
   std::uint64_t restarts_ = 0;
   std::uint64_t flushes_ = 0;
   std::uint64_t failures_ = 0;

@@ -66,6 +66,12 @@ def tenth(name: str, count: int, first: int = 1) -> list[str]:
     return [f"{name}[{rank}]" for rank in range(first, count, 10)]
 
 
+def with_disks(scenario: dict) -> dict:
+    """Gives the first group a disk."""
+    first, *others = scenario["agents"]
+    return {**scenario, "agents": [{**first, "disk": {"sync": "1ms"}}, *others]}
+
+
 def add_fault(name: str, base: str, fault: Callable[[int, int], dict]) -> None:
     """Adds the case `base` with one more fault, which may depend on the size and the length."""
     def scenario(size: int, length: int) -> dict:
@@ -120,6 +126,10 @@ add_behaviours("any", "consensus/pbft", "replica", {
     "twins": {}, "withhold": {"when": {"role": "vote"}, "shown": {"role": "new_view"}}})
 add_fault("any/pause", "consensus/pbft", lambda size, length: {
     "behaviour": "pause", "agents": tenth("replica", size), "from": "100ms", "until": f"{600 * length}ms"})
+CASES["disk/raft"] = dataclasses.replace(CASES["consensus/raft"], scenario=lambda size, length: with_disks(
+    CASES["consensus/raft"].scenario(size, length)))
+add_behaviours("disk", "disk/raft", "replica", {
+    fault: {"at": "300ms", "lasts": "300ms"} for fault in ("process_kill", "power_failure", "disk_stall")})
 for fault, settings in {"clock_drift": {"rate": 0.5, "from": "100ms"}, "clock_freeze": {"from": "100ms", "lasts": "300ms"},
                         "clock_step": {"at": "100ms", "by": "-2s"}}.items():
     add_fault(f"any/{fault}", "consensus/pbft", lambda size, _, fault=fault, settings=settings: {

@@ -8,6 +8,16 @@
 
 namespace conclave {
 
+namespace {
+
+bool begins_other_fault(const Input& input) {
+  const auto* message = std::get_if<Message>(&input);
+  const auto* sent = message && message->from == kNobody ? message->body->as<DiskCommand>() : nullptr;
+  return sent && sent->action != DiskCommand::Action::restart && sent->action != DiskCommand::Action::resume;
+}
+
+}  // namespace
+
 TimeWindow DiskFaultOptions::window() const {
   if (!at) return {when || after_write ? kStartOfRun : kNever, kNever};
   return {Time(*at), until ? Time(*until) : lasts ? Time(*at + *lasts) : kNever};
@@ -39,8 +49,10 @@ void DiskFault::on_input(const View& view, const Input& input, Outbox& out) {
   const bool restarts = std::holds_alternative<Restarted>(input);
   if (starts && view.now >= period_.until) phase_ = Phase::over;  // this disk did not exist at that time
   if (starts || restarts) set_alarms(view, out);
-  // The disk must learn that its timers are gone before a recovery sets new ones.
-  if (!restarts) advance(view, out);
+  // The disk must learn that its timers are gone before a recovery sets new ones. So a fault that is overdue at a
+  // restart begins before the disk gets that input, and ends after it.
+  if (begins_other_fault(input)) return forward(view, input, out);
+  restarts ? begin_if_due(view, out) : advance(view, out);
   forward(view, input, out);
   advance(view, out);
 }
@@ -74,12 +86,15 @@ void DiskFault::set_alarms(const View& view, Outbox& out) const {
   if (view.now < period_.until && period_.until != kNever) out.set_timer(timer(kEnd), period_.until - view.now);
 }
 
+void DiskFault::begin_if_due(const View& view, Outbox& out) {
+  if (phase_ >= Phase::active || view.now < period_.from) return;
+  phase_ = Phase::active;
+  inject(out, stops_process() ? "crashed" : "stalled");
+  command(view, begin_, out);
+}
+
 void DiskFault::advance(const View& view, Outbox& out) {
-  if (phase_ < Phase::active && view.now >= period_.from) {
-    phase_ = Phase::active;
-    inject(out, stops_process() ? "crashed" : "stalled");
-    command(view, begin_, out);
-  }
+  begin_if_due(view, out);
   if (phase_ == Phase::active && view.now >= period_.until) {
     phase_ = Phase::over;
     inject(out, stops_process() ? kRecoveredFromDisk : "resumed");

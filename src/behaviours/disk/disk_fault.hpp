@@ -51,6 +51,7 @@ class DiskFault : public Behaviour {
   bool stops_process() const { return begin_.action != DiskCommand::Action::stall; }
   bool triggers(const View& view, const Effect& wanted);
   void set_alarms(const View& view, Outbox& out) const;
+  void begin_if_due(const View& view, Outbox& out);
   void advance(const View& view, Outbox& out);
   void command(const View& view, const DiskCommand& sent, Outbox& out);
 

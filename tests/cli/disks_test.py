@@ -1,0 +1,174 @@
+"""Disks on the engine: invalid settings, metrics, faults, executors and the search. Raft is the protocol that stores."""
+
+import json
+import unittest
+
+from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
+
+MS = 1_000_000
+RAFT = """\
+seed: 3
+platform: { star: { hosts: 4, latency: 500us } }
+agents:
+  - { group: replica, count: 3, stack: [raft], disk: { sync: 5ms } }
+  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 20, every: 50ms, start: 1s } }
+stop_at: 4s
+checks: [agreement, durability]
+"""
+
+
+class DiskTest(CliTest):
+    def setUp(self):
+        super().setUp()
+        self.write("s.yaml", RAFT)
+
+    def result(self, *changes):
+        return self.run_json("s.yaml", *(word for change in changes for word in ("--set", change)))
+
+    def emitted(self, result, name):
+        """Time, agent and fields of each record of that kind."""
+        events = map(json.loads, (self.folder / result["results"] / "trace.jsonl").read_text().splitlines())
+        return [{"t": event["t"], "agent": event["agent"], **event["record"]}
+                for event in events if event.get("event") == "emitted" and event["record"]["name"] == name]
+
+
+class InvalidSettings(DiskTest):
+    def assert_rejected(self, text, reason):
+        self.write("bad.yaml", text)
+        errors = self.expect(USAGE, self.conclave("validate", "bad.yaml")).stderr
+        self.assertRegex(errors, r"bad\.yaml:\d+:\d+: error")
+        self.assertIn(reason, errors)
+
+    def test_disk_options(self):
+        for disk, reason in {
+            "5ms": "such as `{ sync: 1ms }`", "{ synk: 5ms }": "`sync`", "{ sync: 5 }": "unit", "{ jitter: {} }": "`mean`",
+            "{ jitter: { mean: 1ms, alpha: 2 } }": "`distribution: pareto`", "{ bandwidth: 0bps }": "1bps",
+            "{ jitter: { distribution: pareto, mean: 1ms, alpha: 1 } }": "has no mean",
+        }.items():
+            with self.subTest(disk):
+                self.assert_rejected(RAFT.replace("{ sync: 5ms }", disk), reason)
+
+    def test_a_protocol_that_stores_nothing_has_no_disk(self):
+        self.assert_rejected(RAFT.replace("[consensus_client]", "[consensus_client], disk: {}"),
+                             "`consensus_client` stores nothing")
+
+    def test_faults(self):
+        for fault, reason in {
+            "process_kill, agents: client, at: 1s, lasts: 1s": "`consensus_client` of the group `client` stores nothing",
+            "power_failure, agents: replica, at: 1s": "has no end",
+            "power_failure, agents: replica, lasts: 1s": "has no beginning",
+            "disk_stall, agents: replica, at: 1s, after_write: 3": "more than one beginning",
+            "disk_stall, agents: replica, after_write: 3, until: 2s": "`until` goes only with `at`",
+            "disk_stall, agents: replica, at: 2s, until: 1s": "before it begins",
+            "power_failure, agents: replica, at: 1s, lasts: 1s, keeps: most": "`all` or `random`",
+        }.items():
+            with self.subTest(fault):
+                self.assert_rejected(RAFT + f"faults: [{{ behaviour: {fault} }}]\n", reason)
+        self.assert_rejected(RAFT.replace(", disk: { sync: 5ms }", "")
+                             + "faults: [{ behaviour: disk_stall, agents: replica, at: 1s }]\n", "the group `replica` has none")
+
+
+class Metrics(DiskTest):
+    def test_counts_agree_with_the_trace(self):
+        result = self.result()
+        disk, written = result["metrics"]["disk"], self.emitted(result, "disk_written")
+        self.assertGreaterEqual(len(written), 3 * 20)
+        self.assertEqual((len(written), sum(each["bytes"] for each in written)), (disk["writes"], disk["bytes_written"]))
+        self.assertEqual(disk["writes"], disk["writes_synced"])
+        self.assertEqual((5 * MS, 5 * MS), (disk["sync_ns"]["mean"], disk["sync_ns"]["max"]))
+        self.assertFalse(disk["bottleneck"])
+
+    def test_every_number_is_explained(self):
+        explained = self.expect(OK, self.conclave("explain", "metrics")).stdout
+        for key, value in self.result()["metrics"]["disk"].items():
+            for path in [f"{key}.{inner}" for inner in value] if isinstance(value, dict) else [key]:
+                self.assertEqual(not isinstance(value, (bool, str)), f"metrics.disk.{path} " in explained, path)
+
+    def test_a_run_without_disks_has_no_disk_metrics(self):
+        self.write("s.yaml", RAFT.replace(", disk: { sync: 5ms }", ""))
+        self.assertNotIn("disk", self.result()["metrics"])
+
+    def test_the_disk_is_named_only_if_it_is_the_bottleneck(self):
+        loaded = ("run", "s.yaml", "--no-trace", "--set", "agents.client.workload={requests: 2000, every: 1ms}")
+        console = self.expect(OK, self.conclave(*loaded, "--set", "agents.client.consensus_client={outstanding: 4}")).stdout
+        self.assertRegex(console, r"bottleneck: replica\[\d\] disk, 9\d % utilised")
+        self.assertRegex(console, r"cause: replica\[\d\]'s disk was saturated")
+        console = self.expect(OK, self.conclave(*loaded, "--set", "agents.replica.handling=4ms",
+                                                "--set", "agents.replica.disk.sync=3ms")).stdout
+        self.assertRegex(console, r"bottleneck: \S+ message handling")
+        self.assertNotIn(" disk, ", console)
+
+    def test_an_endless_stall_is_named_as_the_cause_of_open_work(self):
+        result = self.result("faults=[{behaviour: disk_stall, agents: replica, at: 1500ms}]")
+        self.assertGreater(result["work"]["requests"]["open"], 0)
+        self.assertRegex(" ".join(result["causes"]), r"disk blocked its syncs for 2\.4\d* s")
+
+    def test_timers_allow_for_a_slow_disk(self):
+        result = self.result("agents.replica.disk.sync=700ms", "stop_at=60s")
+        self.assertEqual(20, result["work"]["requests"]["completed"])
+
+
+class Faults(DiskTest):
+    def test_a_host_outage_is_a_power_failure(self):
+        hosts = ", ".join(f"{{host: host-{i}, at: 1503ms, until: 1600ms}}" for i in range(3))
+        result = self.result(f"outages=[{hosts}]")
+        self.assertEqual([1600 * MS] * 3, [each["t"] for each in self.emitted(result, "disk_recovered")])
+        self.assertEqual([1] * 3, [each["unsynced"] for each in self.emitted(result, "disk_interrupted")])
+        self.assertEqual(20, result["work"]["requests"]["completed"])
+
+    def test_a_restart_with_state_is_no_power_failure(self):
+        result = self.result("faults=[{behaviour: crash_recover, agents: replica, at: 1503ms, until: 1600ms}]")
+        self.assertEqual(0, result["metrics"]["disk"]["recoveries"])
+        self.assertEqual(20, result["work"]["requests"]["completed"])
+
+    def test_a_fault_of_the_leader_applies_to_it_alone(self):
+        result = self.result('faults=[{behaviour: power_failure, agents: "replica[leader]", at: 1502ms, lasts: 1s, keeps: 0}]')
+        [stopped] = self.emitted(result, "disk_interrupted")
+        self.assertEqual(1, stopped["lost"])
+
+    def test_syncs_take_true_time(self):
+        result = self.result("faults=[{behaviour: clock_drift, agents: replica, rate: 0.5}]")
+        self.assertEqual(5 * MS, min(each["waited"] for each in self.emitted(result, "disk_synced")))
+
+    def test_executors_threads_and_the_recorded_scenario_agree(self):
+        faults = ('faults=[{behaviour: power_failure, agents: replica, at: 1203ms, lasts: 50ms},'
+                  ' {behaviour: process_kill, agents: "replica[leader]", at: 1900ms, lasts: 50ms},'
+                  ' {behaviour: disk_stall, agents: replica, after_write: 4, lasts: 30ms}]')
+        common = (faults, "agents.replica.disk.jitter={distribution: exponential, mean: 2ms}", "agents.replica.handling=5us",
+                  "outages=[{host: host-1, at: 1100ms, until: 1220ms}]")
+        exact = self.result(*common, "executor=exact")
+        self.assertEqual(4, exact["metrics"]["disk"]["recoveries"])
+        again = self.run_json(self.folder / exact["results"] / "scenario.yaml", "--out", "again")
+        self.assertEqual(exact["fingerprint"], again["fingerprint"])
+        for threads in (1, 2):
+            windowed = self.result(*common, "executor=windowed", f"threads={threads}")
+            self.assertEqual((exact["fingerprint"], exact["metrics"]["disk"]),
+                             (windowed["fingerprint"], windowed["metrics"]["disk"]))
+
+
+class Search(DiskTest):
+    def explore(self, code, *arguments):
+        scenario = PROJECT / "scenarios/raft/three_replicas.yaml"
+        return json.loads(self.expect(code, self.conclave("explore", scenario, "--json", "--set", "heal_at=1s", *arguments)).stdout)
+
+    def test_an_acknowledgement_before_the_sync_is_found_and_reproduced(self):
+        report = self.explore(CHECK_FAILED, "--set", "agents.replica.raft.fsync=periodic", "--set", "checks=[durability]")
+        [fault] = report["found"]["faults"]
+        self.assertIn("behaviour: power_failure", fault)
+        self.assertIn("acknowledged at", self.run_json("found.yaml", code=CHECK_FAILED)["checks"][0]["detail"])
+        self.run_json("found_good.yaml")
+
+    def test_the_safe_setting_passes_and_a_saved_search_resumes(self):
+        first = self.explore(OK, "--schedules", 300, "--state", "state.json")
+        self.assertEqual(3, first["fault_model"]["disks"])
+        resumed = self.explore(OK, "--schedules", 1600, "--state", "state.json")
+        self.assertTrue(resumed["all_single"])
+        self.assertEqual(resumed["kinds"], self.explore(OK, "--schedules", 1600)["kinds"])
+
+    def test_reliable_links_rule_out_power_failures(self):
+        report = self.explore(OK, "--reliable", "--schedules", 100, "--set", "agents.replica.raft.fsync=never")
+        self.assertEqual(0, report["fault_model"]["disks"])
+
+
+if __name__ == "__main__":
+    unittest.main()
