@@ -36,7 +36,7 @@ class DiskLayer final : public Layer, private DiskView {
     } else if (accepts(input)) {
       run(view, input, out);
     }
-    end_step(view, out);
+    end_step(out);
   }
 
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
@@ -47,7 +47,7 @@ class DiskLayer final : public Layer, private DiskView {
     } else {
       finish_flush(view, out);
     }
-    end_step(view, out);
+    end_step(out);
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
@@ -146,7 +146,7 @@ class DiskLayer final : public Layer, private DiskView {
   }
 
   /// A flush starts at the end of a step, so that it covers all writes of that step.
-  void end_step(const View& view, Outbox& out) {
+  void end_step(Outbox& out) {
     if (!process_.syncs.empty() && process_.syncs.front().through <= log_.synced())
       out.set_timer(timer(kNotify), Duration::zero());
     if (process_.flush || !process_.requested) return;

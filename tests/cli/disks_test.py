@@ -22,8 +22,8 @@ class DiskTest(CliTest):
         super().setUp()
         self.write("s.yaml", RAFT)
 
-    def result(self, *changes):
-        return self.run_json("s.yaml", *(word for change in changes for word in ("--set", change)))
+    def result(self, *changes, threads=1):
+        return self.run_json("s.yaml", "--threads", threads, *(word for change in changes for word in ("--set", change)))
 
     def emitted(self, result, name):
         """Time, agent and fields of each record of that kind."""
@@ -141,7 +141,7 @@ class Faults(DiskTest):
         again = self.run_json(self.folder / exact["results"] / "scenario.yaml", "--out", "again")
         self.assertEqual(exact["fingerprint"], again["fingerprint"])
         for threads in (1, 2):
-            windowed = self.result(*common, "executor=windowed", f"threads={threads}")
+            windowed = self.result(*common, "executor=windowed", threads=threads)
             self.assertEqual((exact["fingerprint"], exact["metrics"]["disk"]),
                              (windowed["fingerprint"], windowed["metrics"]["disk"]))
 

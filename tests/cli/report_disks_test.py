@@ -1,0 +1,35 @@
+"""Reports show the time spent waiting for disks, name a disk as the bottleneck, and explain lost writes."""
+
+import re
+import unittest
+
+from report_test import Pages
+from support import PROJECT
+
+SLOW_DISKS = """\
+seed: 3
+platform: { star: { hosts: 4, latency: 500us } }
+agents:
+  - { group: replica, count: 3, stack: [raft], disk: { sync: 20ms } }
+  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 40, every: 30ms, start: 1s } }
+stop_at: 3s
+checks: [agreement]
+"""
+
+
+class Disks(Pages):
+    def test_a_slow_disk_is_the_bottleneck_and_most_of_the_latency(self):
+        self.open(self.report(self.write("s.yaml", SLOW_DISKS)))
+        page = self.text("main")
+        self.assertRegex(page, r"bottleneck\s+the disk of replica\[\d\], \d+% utilised")
+        self.assertRegex(page, r"wait for a sync\s+median 20(\.\d+)? ms")
+        # A request takes one sync and 4 ms in the network.
+        self.assertAlmostEqual(20, float(re.search(r"([\d.]+) ms per result: waiting for a sync", page)[1]), delta=0.5)
+
+    def test_a_failure_names_the_replica_that_lost_its_write(self):
+        self.open(self.report(PROJECT / "scenarios/raft/periodic_fsync.yaml"))
+        self.assertIn("replica[1]: restarted from a disk without the record of its vote", self.text(".causes"))
+
+
+if __name__ == "__main__":
+    unittest.main()
