@@ -297,6 +297,7 @@ void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
     const AgentId liar = *scenario_.roster.agent_called(entry.find("agents")->text);
     Diagnostics none;
     variant_.faults.push_back({BehaviourCatalog::configure("second_self", options, none), {liar}, {}});
+    variant_.roster.plan_fault(liar, {"second_self", variant_.faults.back().behaviour.window});
     variant_.roster.mark_faulty(liar);
   }
 }

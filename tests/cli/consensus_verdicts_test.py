@@ -20,6 +20,22 @@ def crash(agents, at, **more):
     return {"behaviour": "crash_recover" if more else "crash", "agents": agents, "at": at, **more}
 
 
+class Omissions(ConsensusTest):
+    def test_safety_checks_cover_a_leader_of_raft_that_omits(self):
+        # Followers get no news of commits, so only the leader executes the request.
+        omit = {"behaviour": "omit", "agents": "replica[leader]", "from": "1001500us", "sends": "100%", "kinds": ["append_entries"]}
+        content = scenario("raft", 3, {"requests": 1, "start": "1s"}, client={"ask": "all"}, faults=[omit], stop_at="1100ms")
+        self.complete(content)
+
+    def test_replicas_of_raft_that_omit_can_violate_agreement(self):
+        wipe = crash("replica", "2s", until="2100ms", state="lost")
+        for fault in ({"behaviour": "omit", "sends": "1%"}, {"behaviour": "delay", "by": "1ms"}):
+            with self.subTest(fault["behaviour"]):
+                content = scenario("raft", 3, {"requests": 6, "every": "500ms"}, stop_at="5s", checks=["agreement"],
+                                   faults=[{**fault, "agents": "replica", "until": "1s"}, wipe])
+                self.simulate(content, code=CHECK_FAILED)
+
+
 class Backlog(ConsensusTest):
     def test_the_wait_in_the_client_counts(self):
         result = self.simulate(overloaded(), code=CHECK_FAILED)

@@ -55,6 +55,38 @@ class Syncs(RaftDiskTest):
         self.assertLessEqual(result["sent"]["request"], 5 + 1)  # no retry, but the first can be forwarded
 
 
+class LargeState(RaftDiskTest):
+    """Writing the state takes 2 s, which is 13 election timeouts."""
+
+    ABSENCE = {"behaviour": "process_kill", "agents": "replica[2]", "at": "10ms", "lasts": "3s"}
+
+    def large_state(self, faults):
+        content = with_disk("1ms", 3, {"requests": 400, "every": "20ms", "start": "1s"}, faults=faults, stop_at="12s",
+                            options={"state": "200MB", "history": 20, "check_quorum": True},
+                            star={"latency": "500us", "bandwidth": "10Gbps"})
+        content["agents"][0]["disk"]["bandwidth"] = "800Mbps"
+        return content
+
+    def test_compaction_causes_no_stall_and_no_election(self):
+        consensus = self.complete(self.large_state([]))["consensus"]
+        self.assertEqual(1, consensus["highest_view"])
+        self.assertLess(consensus["request_latency_ns"]["max"], 0.01e9)
+
+    def test_a_follower_catches_up_with_one_snapshot(self):
+        events = self.emitted(self.large_state([self.ABSENCE]))
+        self.assertEqual(1, sum(event["record"]["bytes"] > 200e6 for event in events["disk_written"]))
+        self.assertEqual(3, sum(event["record"]["request"] == 400 for event in events["executed"]))
+
+    def test_the_leader_waits_for_a_follower_that_it_needs(self):
+        crash = {"behaviour": "crash", "agents": "replica[1]", "at": "3100ms"}
+        kill = {**self.ABSENCE, "at": "4s", "lasts": "10ms"}  # during the write
+        for faults in ([crash], [crash, kill]):
+            with self.subTest(faults=len(faults)):
+                consensus = self.complete(self.large_state([self.ABSENCE, *faults]))["consensus"]
+                self.assertEqual(1, consensus["highest_view"])
+                self.assertGreater(consensus["request_latency_ns"]["max"], 2e9)
+
+
 class Recovery(RaftDiskTest):
     def test_compaction_bounds_the_disk(self):
         kills = [{"behaviour": "process_kill", "agents": "replica", "at": at, "lasts": "50ms"} for at in ("2s", "3s", "4s")]

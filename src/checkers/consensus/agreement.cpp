@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -21,7 +22,7 @@ class Agreement final : public Checker {
   Agreement(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
   void observe(const Event& event) override {
-    if (!violation_ && roster_.truthful(event.agent)) judge(event);
+    if (!violation_ && scope_.covers(event.agent)) judge(event);
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -54,6 +55,7 @@ class Agreement final : public Checker {
   }
 
   const Roster& roster_;
+  const SafetyScope scope_{roster_};
   std::map<std::pair<AgentId, std::uint64_t>, Decision> first_;  ///< by group and slot
   std::set<AgentId> recovered_;                                  ///< from disk: they may repeat their decisions
   std::uint64_t decisions_ = 0;

@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/fault_timeline.hpp"
@@ -28,7 +29,7 @@ class Belief final : public Checker {
   Belief(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), last_executed_(facts.roster.size()) {}
 
   void observe(const Event& event) override {
-    if (!roster_.truthful(event.agent)) return;
+    if (!scope_.covers(event.agent)) return;
     if (FaultTimeline::loses_state(event) || recovers_from_disk(event)) last_executed_[index(event.agent)] = {};
     if (const auto* executed = event.record->as<Executed>()) {
       note_state(event, *executed);
@@ -177,6 +178,7 @@ class Belief final : public Checker {
   }
 
   const Roster& roster_;
+  const SafetyScope scope_{roster_};
   std::map<AgentId, std::optional<RequestName>> last_completed_;
   std::map<RequestName, std::map<Digest, AgentId>> results_;  ///< of honest executions
   std::map<AgentId, Service> services_;                       ///< by the first replica of the group

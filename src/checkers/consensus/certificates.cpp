@@ -12,6 +12,7 @@
 #include <tuple>
 #include <vector>
 
+#include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -58,7 +59,7 @@ class Certificates final : public Checker {
   }
 
   void observe(const Event& event) override {
-    if (!roster_.truthful(event.agent) || violation_) return;
+    if (!scope_.covers(event.agent) || violation_) return;
     if (const auto* voted = event.record->as<Voted>()) {
       on_voted(event, *voted);
     } else if (const auto* certified = event.record->as<Certified>()) {
@@ -146,7 +147,7 @@ class Certificates final : public Checker {
       if (rank >= group.count) {
         violation_.note(fmt::format("{} counted a voter that is not of the group", roster_.name(claim.at.agent)),
                         {{claim.at.agent}, about(place), {claim.at}});
-      } else if (roster_.truthful(group[rank]) && !has(cast, rank) && !in_snapshot(group[rank], place)) {
+      } else if (scope_.covers(group[rank]) && !has(cast, rank) && !in_snapshot(group[rank], place)) {
         violation_.note(
             fmt::format("a certificate for {} in phase {} of view {}, slot {}, first seen at {} at {:.6f} s, "
                         "names {}, which has not cast that vote",
@@ -179,6 +180,7 @@ class Certificates final : public Checker {
   }
 
   const Roster& roster_;
+  const SafetyScope scope_{roster_};
   const Options options_;
   std::map<AgentId, std::uint32_t> configured_f_;        ///< by the first agent of each group whose protocol sets `f`
   std::map<std::pair<Place, AgentId>, Digest> ballots_;  ///< what each honest replica has voted for

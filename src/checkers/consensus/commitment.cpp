@@ -2,6 +2,7 @@
 // message go or in, an honest replica has executed a request about that very message: then all honest replicas have it
 // on record. So a sender that changes a message after the vote, or has none, deceives nobody.
 
+#include "checkers/consensus/safety_scope.hpp"
 #include "words/consensus/commitment.hpp"
 
 #include <fmt/core.h>
@@ -21,7 +22,7 @@ class Commitment final : public Checker {
   Commitment(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
   void observe(const Event& event) override {
-    if (!roster_.truthful(event.agent)) return;
+    if (!scope_.covers(event.agent)) return;
     dispatch<MessageRecorded, MessageCommitted, MessageAdmitted, MessageRefused>(
         *event.record, Overload{
                            [&](const MessageRecorded& recorded) {
@@ -54,6 +55,7 @@ class Commitment final : public Checker {
   }
 
   const Roster& roster_;
+  const SafetyScope scope_{roster_};
   std::set<std::pair<AgentId, Digest>> recorded_;  ///< senders and their messages
   std::uint64_t admitted_ = 0;
   std::uint64_t refused_ = 0;

@@ -23,6 +23,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -41,7 +42,7 @@ class Durability final : public Checker {
 
   void observe(const Event& event) override {
     timeline_.observe(event);
-    if (event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
+    if (event.kind != EventKind::emitted || !scope_.covers(event.agent)) return;
     const Observed at{event, ++observed_};
     if (FaultTimeline::loses_state(event)) restarts_[event.agent].push_back({at, 0});
     observe_disk(at, *event.record);
@@ -191,7 +192,7 @@ class Durability final : public Checker {
     const std::uint64_t last_seen = log_of(executor).states.at(execution.slot);
     std::vector<EventPlace> evidence;
     for (const AgentId replica : roster_.group_of(executor).agents) {
-      if (!roster_.truthful(replica)) continue;
+      if (!scope_.covers(replica)) continue;
       if (const auto restart = restart_without(replica, execution.slot, since_request.from, last_seen)) {
         evidence.push_back(*restart);
       } else if (!down_throughout(replica, since_request)) {
@@ -239,6 +240,7 @@ class Durability final : public Checker {
   }
 
   const Roster& roster_;
+  const SafetyScope scope_{roster_};
   FaultTimeline timeline_;
   std::uint64_t observed_ = 0;
   std::map<ClientAndNumber, Write> writes_;

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -23,7 +24,7 @@ class Integrity final : public Checker {
   Integrity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
 
   void observe(const Event& event) override {
-    if (!violation_ && roster_.truthful(event.agent)) judge(event);
+    if (!violation_ && scope_.covers(event.agent)) judge(event);
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -107,6 +108,7 @@ class Integrity final : public Checker {
   }
 
   const Roster& roster_;
+  const SafetyScope scope_{roster_};
   std::vector<Replica> replicas_;
   std::uint64_t executions_ = 0;
   Violation violation_;

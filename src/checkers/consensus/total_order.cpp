@@ -11,6 +11,7 @@
 #include <set>
 #include <vector>
 
+#include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -26,7 +27,7 @@ class TotalOrder final : public Checker {
   TotalOrder(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
 
   void observe(const Event& event) override {
-    if (!violation_ && roster_.truthful(event.agent)) judge(event);
+    if (!violation_ && scope_.covers(event.agent)) judge(event);
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -149,6 +150,7 @@ class TotalOrder final : public Checker {
   AgentId group_of(const Event& event) const { return roster_.group_of(event.agent).agents.first; }
 
   const Roster& roster_;
+  const SafetyScope scope_{roster_};
   std::vector<Replica> replicas_;
   std::map<AgentId, Log> logs_;  ///< by the first replica of the group
   std::uint64_t executions_ = 0;

@@ -9,6 +9,7 @@
 #include <set>
 #include <vector>
 
+#include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "words/consensus/events.hpp"
@@ -24,9 +25,9 @@ class Validity final : public Checker {
   void observe(const Event& event) override {
     if (const auto* issued = event.record->as<RequestIssued>()) {
       issued_.insert(issued->digest);
-      if (!roster_.truthful(event.agent)) faulty_client_ = true;
+      if (!scope_.covers(event.agent)) faulty_client_ = true;
     }
-    if (roster_.truthful(event.agent)) note(event);
+    if (scope_.covers(event.agent)) note(event);
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -69,6 +70,7 @@ class Validity final : public Checker {
   }
 
   const Roster& roster_;
+  const SafetyScope scope_{roster_};
   std::vector<Replica> replicas_;
   std::set<Digest> issued_;
   std::map<Digest, First> executed_;

@@ -38,6 +38,9 @@ struct Tally {
   std::uint64_t accused = 0;    ///< runs in which somebody was accused
 };
 
+/// The faults of the replicas: f of them lie, f of them crash or omit messages, or all have the faults of a disk.
+enum class Faults { byzantine, crashes, disks };
+
 /// `[CHAOS_FIRST, CHAOS_FIRST + CHAOS_SEEDS)`, or a few from 1 on.
 std::pair<std::uint64_t, std::uint64_t> seeds(std::uint64_t usual) {
   const char* first = std::getenv("CHAOS_FIRST");
@@ -165,9 +168,10 @@ void cut_power(Rehearsal& rehearsal, AgentRange replicas, Time now, Random& rand
 }
 
 /// `reads` continues the options of the clients. If it is not empty, their requests are spread over the time of faults.
-void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Tally& tally, std::string_view reads) {
+void play(const std::string& protocol, Faults faults, std::uint64_t seed, Tally& tally, std::string_view reads) {
   CAPTURE(protocol);
   CAPTURE(seed);
+  const bool crashes_only = faults != Faults::byzantine;
   Random random(Stream(seed, "chaos"));
   const auto f = static_cast<std::uint32_t>(1 + (random.below(4) == 0));  // n = 4 or 7; 3 or 5 where nobody lies
   Rehearsal rehearsal(seed);
@@ -176,7 +180,7 @@ void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Ta
   const AgentRange clients = rehearsal.add(
       "client", 3, fmt::format("consensus_client{{ask=all, retry=400ms, outstanding={}{}}}", 1 + seed % 3, reads));
   const bool disks = protocol.starts_with("disk");
-  if (disks && crashes_only) {
+  if (faults == Faults::disks) {
     // The restarts below are power failures of the first replica.
     for (std::uint32_t rank = 1; rank < replicas.count; rank++) rehearsal.misbehave(replicas[rank], disk_fault(random));
   } else {
@@ -205,17 +209,17 @@ void play(const std::string& protocol, bool crashes_only, std::uint64_t seed, Ta
   look_at(rehearsal, tally);
 }
 
-Tally play_all(const std::string& protocol, bool crashes_only = false, std::string_view reads = {}) {
+Tally play_all(const std::string& protocol, Faults faults = Faults::byzantine, std::string_view reads = {}) {
   const auto [first, count] = seeds(60);
   Tally tally;
-  for (std::uint64_t seed = first; seed < first + count; seed++) play(protocol, crashes_only, seed, tally, reads);
+  for (std::uint64_t seed = first; seed < first + count; seed++) play(protocol, faults, seed, tally, reads);
   MESSAGE(fmt::format("{}: {} runs from seed {} on, in {} of them a view was given up, in {} somebody accused",
                       protocol, tally.runs, first, tally.left_view, tally.accused));
   CHECK(tally.decisions == tally.runs);
   if (tally.runs < 50) return tally;  // too few to tell
   CHECK(tally.left_view > tally.runs / 4);
   // With HotStuff it is one run in fifteen, so two or three in what `make test` plays.
-  if (!crashes_only) CHECK(tally.accused >= std::max<std::uint64_t>(1, tally.runs / 50));
+  if (faults == Faults::byzantine) CHECK(tally.accused >= std::max<std::uint64_t>(1, tally.runs / 50));
   return tally;
 }
 
@@ -249,6 +253,7 @@ void check_resilience_is_tight(const std::string& protocol) {
 constexpr const char* kPbft = "pbft{view_timeout=200ms, resend=50ms, checkpoint=4, window=8}";
 constexpr const char* kHotStuff = "hotstuff{timeout=50ms, timeout_max=2s}";
 constexpr const char* kTendermint = "tendermint{timeout=50ms, timeout_step=20ms, gossip=50ms}";
+constexpr const char* kRaftOnDisks = "disk{sync=8ms}, raft{reads=read_index, history=1}";
 
 }  // namespace
 
@@ -281,7 +286,7 @@ TEST_CASE("chaos: tendermint with snapshots") {
 }
 
 TEST_CASE("chaos: raft with snapshots") {
-  play_all("raft{history=1, state=5kB, batch_bytes=200B}", true);
+  play_all("raft{history=1, state=5kB, batch_bytes=200B}", Faults::crashes);
 }
 
 TEST_CASE("chaos: tendermint") {
@@ -289,27 +294,31 @@ TEST_CASE("chaos: tendermint") {
 }
 
 TEST_CASE("chaos: raft") {
-  play_all("raft", true);
+  play_all("raft", Faults::crashes);
 }
 
 TEST_CASE("chaos: raft with its options") {
-  play_all("raft{pre_vote=true, check_quorum=true, entries_per_append=2, entries_in_flight=3}", true);
+  play_all("raft{pre_vote=true, check_quorum=true, entries_per_append=2, entries_in_flight=3}", Faults::crashes);
 }
 
 TEST_CASE("chaos: raft with ReadIndex") {
-  play_all("raft{reads=read_index}", true, ", read_only=50%, reads=unordered");
+  play_all("raft{reads=read_index}", Faults::crashes, ", read_only=50%, reads=unordered");
 }
 
 TEST_CASE("chaos: raft with leases and ticks") {
-  play_all("raft{reads=lease, tick=15ms, check_quorum=true}", true, ", read_only=50%, reads=unordered");
+  play_all("raft{reads=lease, tick=15ms, check_quorum=true}", Faults::crashes, ", read_only=50%, reads=unordered");
 }
 
 TEST_CASE("chaos: raft with disks, snapshots and reads") {
-  play_all("disk{sync=8ms}, raft{reads=read_index, history=1}", true, ", read_only=50%, reads=unordered");
+  play_all(kRaftOnDisks, Faults::crashes, ", read_only=50%, reads=unordered");
+}
+
+TEST_CASE("chaos: raft with disk faults") {
+  play_all(kRaftOnDisks, Faults::disks, ", read_only=50%, reads=unordered");
 }
 
 TEST_CASE("chaos: pbft with disks") {
-  play_all(fmt::format("disk{{sync=8ms}}, {}", kPbft), false, ", read_only=50%");
+  play_all(fmt::format("disk{{sync=8ms}}, {}", kPbft), Faults::byzantine, ", read_only=50%");
   play_all(
       "disk{sync=8ms}, pbft{view_timeout=200ms, resend=50ms, checkpoint=2, window=4, commits=macs, "
       "certificates=combined, new_view=digests}");

@@ -115,7 +115,7 @@ struct RaftInstallSnapshot : RecordOf<RaftInstallSnapshot> {
   Meaning meaning() const { return {MessageRole::none, "snapshot", term, last_index}; }
 };
 
-/// The answer to any other chunk.
+/// The answer to any other chunk, and to heartbeats while the follower writes the snapshot to its disk.
 struct RaftInstallSnapshotReply : RecordOf<RaftInstallSnapshotReply> {
   static constexpr std::string_view kName = "install_snapshot_reply";
   std::uint64_t term = 0;

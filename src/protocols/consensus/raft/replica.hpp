@@ -106,8 +106,9 @@ class Raft final : public Protocol {
   static constexpr TimerKey kElection{.name = 0};
   static constexpr TimerKey kHeartbeat{.name = 1};
   static constexpr TimerKey kPeriodicSync{.name = 2};
-  static constexpr std::uint32_t kVoteSynced = 0;   ///< name of a WorkKey whose id is the term
-  static constexpr std::uint32_t kEntrySynced = 1;  ///< name of a WorkKey whose id is the index
+  static constexpr std::uint32_t kVoteSynced = 0;      ///< name of a WorkKey whose id is the term
+  static constexpr std::uint32_t kEntrySynced = 1;     ///< name of a WorkKey whose id is the index
+  static constexpr std::uint32_t kSnapshotSynced = 2;  ///< name of a WorkKey whose id is the snapshot's last index
 
   // raft.cpp
   void on_message(const View& view, const Message& message, Outbox& out);
@@ -181,7 +182,9 @@ class Raft final : public Protocol {
   // storage.cpp
   void store_term(const View& view, Outbox& out) const;
   void store_entry(const View& view, std::uint64_t index, Outbox& out) const;
-  void store_snapshot(const View& view, Outbox& out) const;
+  void store_snapshot(const View& view, ByteCount application_state, Outbox& out) const;
+  void await_snapshot_sync(const View& view, Outbox& out);
+  void report_snapshot_write(const View& view, AgentId leader, Outbox& out) const;
   void compact_disk(const View& view, Outbox& out) const;
   void make_durable(const View& view, Outbox& out) const;
   bool await_sync(const View& view, WorkKey key, Outbox& out) const;
@@ -218,6 +221,7 @@ class Raft final : public Protocol {
   std::map<std::uint32_t, Transfer> transfers_;        ///< by rank; a leader's
   std::uint64_t incoming_index_ = 0;                   ///< of the snapshot that this follower is receiving
   std::uint64_t incoming_bytes_ = 0;
+  std::optional<std::uint64_t> unsynced_snapshot_;  ///< last index of an installed snapshot that is being written
 
   // Reads. All but the first are a leader's.
   std::map<ClientSession, ClientQueryPtr> open_reads_;  ///< the latest unanswered read of each

@@ -143,6 +143,7 @@ void Raft::on_append(const View& view, AgentId from, const RaftAppendEntries& ap
   RaftAppendEntriesReply reply{.term = std::max(term_, append.term), .previous_index = append.previous_index};
   if (append.term < term_) return out.send(from, share(std::move(reply)));
   hear_leader(view, from, append.term, out);
+  report_snapshot_write(view, from, out);
   reply.success = log_.holds(append.previous_index, append.previous_term);
   if (reply.success) {
     reply.match = take_over(view, append, out);

@@ -93,9 +93,11 @@ void Raft::send_chunk(const View& view, AgentId to, Transfer& transfer, Outbox& 
 
 void Raft::on_snapshot_reply(const View& view, AgentId from, const RaftInstallSnapshotReply& reply, Outbox& out) {
   if (reply.term > term_) return follow(view, reply.term, out);
+  if (role_ != Role::leader || reply.term < term_) return;
   const auto known = transfers_.find(view.peers.rank(from));
-  if (role_ != Role::leader || reply.term < term_ || known == transfers_.end()) return;
-  followers_[known->first].heard = view.now;
+  // A follower with a disk can still be writing the snapshot of an earlier leader.
+  if (known != transfers_.end() || view.disk) followers_[view.peers.rank(from)].heard = view.now;
+  if (known == transfers_.end()) return;
   Transfer& transfer = known->second;
   if (!transfer.state || reply.last_index != transfer.index || reply.received >= options_.state.bytes) return;
   // Only a follower that has restarted goes back, to the beginning. Other replies that do not advance are duplicates.
@@ -120,7 +122,8 @@ void Raft::on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot
                       share(RaftInstallSnapshotReply{.term = term_, .last_index = index, .received = incoming_bytes_}));
     }
     install(index, snapshot.last_term, *snapshot.state, out);
-    store_snapshot(view, out);
+    store_snapshot(view, options_.state, out);
+    await_snapshot_sync(view, out);
   }
   commit_ = std::max(commit_, index);
   execute_committed(view, out);

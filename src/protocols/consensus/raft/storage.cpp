@@ -6,6 +6,9 @@
 //
 // The commit index is not stored. A replica recovers the state of its last snapshot, and executes the later entries
 // again when a leader tells it that they are committed.
+//
+// A replica's own snapshots are incremental (section 5.3), so they do not delay the log. Only a snapshot from the
+// leader writes the whole application state, which can take much longer than an election timeout.
 
 #include <algorithm>
 #include <utility>
@@ -26,23 +29,39 @@ void Raft::store_entry(const View& view, std::uint64_t index, Outbox& out) const
 }
 
 /// Replaces the content of the disk by the state, the term and the entries that are not executed yet.
-void Raft::store_snapshot(const View& view, Outbox& out) const {
+/// `application_state` is the part of the state that the disk does not have yet.
+void Raft::store_snapshot(const View& view, ByteCount application_state, Outbox& out) const {
   if (!view.disk) return;
   std::vector<RecordPtr> records{
       share(RaftStoredSnapshot{.last_index = executed_,
                                .last_term = log_.term_at(executed_),
                                .state = service_state(),
-                               .application_state = {static_cast<std::uint32_t>(options_.state.bytes)}}),
+                               .application_state = {static_cast<std::uint32_t>(application_state.bytes)}}),
       share(RaftStoredTerm{.term = term_, .voted_for = voted_for_})};
   for (std::uint64_t index = executed_ + 1; index <= log_.last_index(); index++)
     records.push_back(share(RaftStoredEntry{.index = index, .entry = log_.at(index).entry}));
   Disk(view, out).compact(std::move(records));
 }
 
+/// Call it after the write or the recovery of a snapshot that may include the whole application state.
+void Raft::await_snapshot_sync(const View& view, Outbox& out) {
+  if (options_.state.bytes > 0 && await_sync(view, {.name = kSnapshotSynced, .id = executed_}, out))
+    unsynced_snapshot_ = executed_;
+}
+
+/// Replies to heartbeats wait for the snapshot's sync. Without this message, which acknowledges no entry, the leader
+/// would consider the follower down: it would discard the entries after the snapshot, or fail its CheckQuorum.
+void Raft::report_snapshot_write(const View& view, AgentId leader, Outbox& out) const {
+  if (!unsynced_snapshot_) return;
+  RaftInstallSnapshotReply reply{.term = term_, .last_index = *unsynced_snapshot_, .received = options_.state.bytes};
+  Disk(view, out).send_unheld(Recipients::one(leader), share(std::move(reply)));
+}
+
 /// Takes a snapshot when that frees `history` records, and at least as many as it writes again.
 void Raft::compact_disk(const View& view, Outbox& out) const {
   const std::uint64_t kept = 2 + log_.last_index() - executed_;
-  if (Disk(view, out).records() >= kept + std::max<std::uint64_t>(options_.history, kept)) store_snapshot(view, out);
+  if (Disk(view, out).records() >= kept + std::max<std::uint64_t>(options_.history, kept))
+    store_snapshot(view, ByteCount{}, out);
 }
 
 /// Later messages wait until all writes are durable.
@@ -60,6 +79,7 @@ bool Raft::await_sync(const View& view, WorkKey key, Outbox& out) const {
 void Raft::on_synced(const View& view, WorkKey key, Outbox& out) {
   if (key.name == kVoteSynced && role_ == Role::candidate && key.id == term_) count_vote(view, view.self, out);
   if (key.name == kEntrySynced && role_ == Role::leader) note_holder(view, view.self, key.id, out);
+  if (key.name == kSnapshotSynced && unsynced_snapshot_ == key.id) unsynced_snapshot_.reset();
 }
 
 void Raft::on_periodic_sync(const View& view, Outbox& out) const {
@@ -81,6 +101,7 @@ void Raft::recover(const View& view, Outbox& out) {
     } else if (const auto* snapshot = record->as<RaftStoredSnapshot>(); snapshot && snapshot->last_index > 0) {
       install(snapshot->last_index, snapshot->last_term, *snapshot->state, out);
       commit_ = executed_;
+      await_snapshot_sync(view, out);
     }
   }
   out.emit(LogRecovered{.sequence = log_.last_index()});
