@@ -10,3 +10,7 @@ endforeach()
 # The test must notice a stall that no checker reports.
 add_test(NAME "recovery: detects a stall" COMMAND conclave_recovery ${CMAKE_CURRENT_SOURCE_DIR}/unrecoverable.yaml)
 set_tests_properties("recovery: detects a stall" PROPERTIES PASS_REGULAR_EXPRESSION "new `[a-z_]+` completed")
+
+# And its power failures must expose replicas that do not sync.
+add_test(NAME "recovery: detects a missing sync" COMMAND conclave_recovery ${CMAKE_CURRENT_SOURCE_DIR}/unsynced.yaml)
+set_tests_properties("recovery: detects a missing sync" PROPERTIES PASS_REGULAR_EXPRESSION "durability: request")

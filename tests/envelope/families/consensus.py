@@ -110,7 +110,8 @@ def generate(draft: Draft) -> Case:
     work = clients * REQUESTS * (2 * n * payload + votes)
     # While a fault blocks progress, clients retransmit their open requests and replicas exchange status and view changes.
     blocked_for = 10 + draft.longest_fault if draft.faults or draft.outages else 0
-    recovery = blocked_for * (votes + clients * outstanding * n * payload / 4)
+    timeouts = n * n * VOTE_BYTES if protocol.byzantine else 0  # go to all replicas, also where votes do not
+    recovery = blocked_for * (max(votes, timeouts) + clients * outstanding * n * payload / 4)
     idle = stop_at * protocol.idle_messages * n * VOTE_BYTES * (2 if "reads by lease" in draft.features else 1)
     # A replica that falsifies some of the layer's messages and acknowledgements keeps both ends retransmitting to the end.
     falsifiers = sum(fault.get("behaviour") in ("corrupt_bytes", "equivocate") for fault in draft.faults) if layers else 0
