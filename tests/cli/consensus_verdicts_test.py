@@ -23,9 +23,10 @@ def crash(agents, at, **more):
 class Omissions(ConsensusTest):
     def test_safety_checks_cover_a_leader_of_raft_that_omits(self):
         # Followers get no news of commits, so only the leader executes the request.
-        omit = {"behaviour": "omit", "agents": "replica[leader]", "from": "1001500us", "sends": "100%", "kinds": ["append_entries"]}
-        content = scenario("raft", 3, {"requests": 1, "start": "1s"}, client={"ask": "all"}, faults=[omit], stop_at="1100ms")
-        self.complete(content)
+        omit = {"behaviour": "omit", "agents": "replica[0]", "from": "1001500us", "sends": "100%", "kinds": ["append_entries"]}
+        content = scenario("raft", 3, {"requests": 1, "start": "1s"}, faults=[omit], stop_at="1100ms")
+        details = {check["name"]: check["detail"] for check in self.complete(content)["checks"]}
+        self.assertEqual("1 requests in one order, 1 executions", details["total_order"])
 
     def test_replicas_of_raft_that_omit_can_violate_agreement(self):
         wipe = crash("replica", "2s", until="2100ms", state="lost")
@@ -33,7 +34,7 @@ class Omissions(ConsensusTest):
             with self.subTest(fault["behaviour"]):
                 content = scenario("raft", 3, {"requests": 6, "every": "500ms"}, stop_at="5s", checks=["agreement"],
                                    faults=[{**fault, "agents": "replica", "until": "1s"}, wipe])
-                self.simulate(content, code=CHECK_FAILED)
+                self.assertIn("slot 2: ", self.simulate(content, code=CHECK_FAILED)["checks"][0]["detail"])
 
 
 class Backlog(ConsensusTest):
