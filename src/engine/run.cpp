@@ -14,6 +14,7 @@
 #include "engine/derived_options.hpp"
 #include "engine/exact.hpp"
 #include "engine/late_starts.hpp"
+#include "engine/network/scheduled_cuts.hpp"
 #include "engine/memory.hpp"
 #include "engine/network/usage.hpp"
 #include "engine/platform/probe.hpp"
@@ -140,6 +141,7 @@ const std::vector<std::string>& Run::option_warnings() const {
 
 RunResult Run::start(const RunOptions& options) {
   Simulation& simulation = *parts_->simulation;
+  share_link_cuts(simulation, options.observers);
   LateStarts subscribed(simulation, options.observers);
   std::optional<TellerThread> aside;  // ends here at the latest, before the observers do
   if (options.aside && !parts_->one_thread) simulation.stream.tell_on(aside.emplace(simulation.stream.teller()));
@@ -178,6 +180,7 @@ RunResult Run::start(const RunOptions& options) {
 RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {
   const std::unique_ptr<Simulation> simulation =
       rebuild_simulation(*parts_->simulation, variant, parts_->profiles, parts_->hosts);
+  share_link_cuts(*simulation, options.observers);
   LateStarts subscribed(*simulation, options.observers);
   ExactExecutor executor(*simulation, options.poll);
   do {

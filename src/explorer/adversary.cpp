@@ -64,6 +64,7 @@ void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adve
 
 /// What the specifications of the shipped protocols assume. For other protocols the user states it.
 LinkAssumption assumed_links(const Scenario& scenario) {
+  if (needs_timely_gossip(scenario)) return LinkAssumption::timely;
   LinkAssumption links = needs_reliable_links(scenario) ? LinkAssumption::reliable : LinkAssumption::lossy;
   for (const GroupSection& group : scenario.groups) {
     const auto has = [&group](std::string_view option, std::string_view text) {
@@ -106,6 +107,15 @@ bool needs_reliable_links(const Scenario& scenario) {
     return (has("fifo") || has("per_key")) && !has("at_least_once") && !has("exactly_once") &&
            std::ranges::any_of(scenario.checks, conserves);
   });
+}
+
+bool needs_timely_gossip(const Scenario& scenario) {
+  const auto publishes = [](const GroupSection& group) { return group.protocol.name == "gossip_peer"; };
+  const auto without_catch_up = [](const CheckerCatalog::Chosen& check) {
+    const Value* catch_up = check.options.find("catch_up");
+    return check.name == "coverage" && (!catch_up || catch_up->text != "true");
+  };
+  return std::ranges::any_of(scenario.groups, publishes) && std::ranges::any_of(scenario.checks, without_catch_up);
 }
 
 bool Adversary::is_candidate(AgentId id) const {

@@ -48,6 +48,10 @@ AgentSet agents_with_disks(const Scenario& scenario);
 /// notice the loss of its last message, so the check holds only over reliable links.
 bool needs_reliable_links(const Scenario& scenario);
 
+/// Whether `coverage` without `catch_up` checks the messages of `gossip_peer`. A dissemination layer repeats a message
+/// only for a limited time, so the check holds only over timely links.
+bool needs_timely_gossip(const Scenario& scenario);
+
 /// The group with that name. Without a name: servers before clients, consensus before other families, then the largest.
 /// Throws UserError if there is no such group.
 const GroupSection& attacked_group(const Scenario& scenario, const std::string& name);

@@ -183,8 +183,10 @@ std::string run_search(const Exploration& exploration, const SearchOptions& opti
               {"interrupted", interrupt_asked.load()}};
   if (searched.losses_removed)
     report["warnings"].push_back(
-        "the scenario's `loss` and `partition` faults were left out, because `conservation` needs reliable links for "
-        "`fifo` or `per_key` without a reliable layer; --lossy keeps them");
+        fmt::format("the scenario's `loss` and `partition` faults were left out, because {}; --lossy keeps them",
+                    needs_timely_gossip(searched.quick)
+                        ? "`coverage` without `catch_up` excuses them before `heal_at`"
+                        : "`conservation` needs reliable links for `fifo` or `per_key` without a reliable layer"));
   if (result.found) report["found"] = describe(exploration, runner, *result.found);
   return json_line(report);
 }

@@ -142,6 +142,8 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
       options.set(std::string(target.option), Value::scalar(std::string(target.lenient)));
       changed = true;
     }
+    // The search moves `heal_at` behind the publications, which would leave none to check.
+    if (check.name == "coverage" && needs_timely_gossip(scenario)) options.set("ignore_heal_at", Value::scalar("true"));
     for (const std::string_view bound : kTimeBounds) {
       if (!options.find(bound)) continue;
       options.set(std::string(bound), Value::scalar(text((end - heal) / 10 * 9)));
@@ -161,7 +163,10 @@ SearchScenario load_for_search(const std::string& file, const std::vector<std::s
   require_searchable(given, file);
   if (leave_out_unsearched(given, common)) given = loaded_with(file, common);
   // The shortened workload would send its last messages during losses that the scenario's own workload outlasts.
-  const bool losses_removed = !lossy && needs_reliable_links(given) && leave_out_losses(given, common);
+  // Gossip is checked from the start, so it must not meet losses that the scenario's `heal_at` excuses.
+  const bool excused_losses = needs_timely_gossip(given) && given.heal_at > Duration::zero();
+  const bool losses_removed =
+      !lossy && (needs_reliable_links(given) || excused_losses) && leave_out_losses(given, common);
   shorten_workloads(given, requests, common);
   const Duration heal = given.heal_at > Duration::zero() ? given.heal_at : default_heal_at(given);
   common.push_back(fmt::format("heal_at={}", text(heal)));

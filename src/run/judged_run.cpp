@@ -17,6 +17,7 @@
 #include "core/reporting.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
+#include "run/long_timers.hpp"
 #include "run/time_series.hpp"
 #include "run/work_summary.hpp"
 #include "trace/ladder.hpp"
@@ -47,6 +48,16 @@ void add_checker_warnings(const CheckerSet& checkers, Report& report) {
     for (const std::string& warning : source->warnings())
       report.warnings.push_back(fmt::format("`{}`: {}", report.checks[i].name, warning));
   }
+}
+
+/// Requires the report's checks and work.
+void add_long_timers(const Run& run, Report& report) {
+  const auto open = [](const WorkCount& work) { return work.open() > 0; };
+  const auto vacuous = [](const CheckResult& check) { return check.vacuity == Vacuity::failed; };
+  if (report.result.end.interrupted) return;
+  if (std::ranges::none_of(report.work, open) && std::ranges::none_of(report.checks, vacuous)) return;
+  if (auto warning = long_timers_warning(report.scenario, run.resolved()))
+    report.warnings.push_back(std::move(*warning));
 }
 
 }  // namespace
@@ -102,6 +113,7 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
     observed.push_back(outcome.get());
   }
   summarise_work(observed, faults, report);
+  add_long_timers(run, report);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }

@@ -214,6 +214,20 @@ class Byzantine(GossipTest):
             self.assertEqual(9, self.gossip(scenario(peers(10, layer, gossip_peer=ONE), faults=faults))["receipts"])
 
 
+class DerivedTimers(GossipTest):
+    def raft(self, stop_at, code):
+        client = {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 1}}
+        return self.simulate(scenario(carrying("push_pull", "raft", 16, overlay={"k_out": {"k": 3}}), client, latency="50ms",
+                                      stop_at=stop_at, checks=["agreement"]), code)
+
+    def test_a_timer_beyond_the_run_is_named(self):
+        self.assertIn("`agents.peer.raft.election_timeout` is", str(self.raft("10s", CHECK_FAILED)["warnings"]))
+
+    def test_raft_over_rounds_elects_a_leader_within_100_rounds(self):
+        """A round takes 810 ms."""
+        self.assertNotIn("derived timers", str(self.raft("81s", OK)["warnings"]))
+
+
 class Checker(GossipTest):
     def ring(self, *faults, check=None, layer="flood", **more):
         return scenario(peers(11, layer, overlay=RING, gossip_peer=ONE), faults=list(faults), latency="10ms",
@@ -243,6 +257,57 @@ class Checker(GossipTest):
         detail = self.detail(self.ring(partition, {"link": "loss", "receivers": "peer[1]"},
                                        {"behaviour": "no_forward", "agents": "peer[2]"}), CHECK_FAILED)
         self.assertIn("It missed peer[1].", detail)
+
+    def test_a_cut_that_leaves_a_path_excuses_nobody(self):
+        cut = {"link": "partition", "between": ["peer[5]", "peer[6]"]}
+        self.assertIn("reached 4 of 10", self.detail(self.ring(cut, check={"within": "50ms"}), CHECK_FAILED))
+
+    def test_without_an_overlay_a_partition_excuses_only_its_other_side(self):
+        cut = {"link": "partition", "between": ["peer[0..28]", "peer[29]"]}
+        content = scenario(peers(30, "push_pull", gossip_peer=ONE), faults=[cut], checks=[{"coverage": {"within": "250ms"}}])
+        self.assertIn(" of 28 live", self.detail(content, CHECK_FAILED))
+        self.assertEqual("1 messages made 28 of 29 receipts within 10 s; 1 receipts excused because faults cut the peer off",
+                         self.detail(content | {"checks": COVERAGE}, OK))
+
+    def test_a_cut_link_to_a_byzantine_peer_does_not_hide_an_eclipse(self):
+        eclipse = {"behaviour": "no_forward", "agents": ["peer[4]", "peer[6]"]}
+        for layer, period in (("pull", {"until": "2s"}), ("gossipsub", {"from": "2s", "until": "9s"})):
+            cut = {"link": "partition", "between": ["peer[5]", "peer[6]"], **period}
+            self.assertIn("only through Byzantine peers", self.detail(self.ring(eclipse, cut, layer=layer), CHECK_FAILED))
+
+    def test_a_fault_after_the_message_stopped_spreading_excuses_nobody(self):
+        loss = {"link": "loss", "receivers": "peer[5]"}
+        for fault in ({"behaviour": "crash", "agents": "peer[5]", "at": "8s"},
+                      {"link": "partition", "between": ["peer[5]", ["peer[4]", "peer[6]"]], "from": "8s"}):
+            self.assertIn("It missed peer[5].", self.detail(self.ring(loss, fault), CHECK_FAILED))
+
+    def test_a_cut_that_ended_before_the_message_came_excuses_nobody(self):
+        cut = {"link": "partition", "between": ["peer[5]", ["peer[4]", "peer[6]"]], "until": "30ms"}
+        self.assertIn("It missed peer[5].", self.detail(self.ring(cut, {"link": "loss", "receivers": "peer[5]"}), CHECK_FAILED))
+
+    def test_a_partition_of_some_messages_cuts_the_links_on_which_it_dropped_a_copy(self):
+        cut = {"link": "partition", "between": ["peer[0..5]", "peer[6..10]"], "kinds": ["gossip_item"]}
+        self.assertIn("made 5 of 10 receipts", self.detail(self.ring(cut), OK))
+
+    def test_a_link_outage_is_a_cut(self):
+        content = self.ring(layer="pull", outages=[{"link": "host-5.link", "at": "0s"}])
+        self.assertIn("made 9 of 10 receipts", self.detail(content, OK))
+
+    def test_a_bound_beyond_the_run(self):
+        """The second message is lost for good, but a short run cannot show that."""
+        content = scenario(peers(11, "flood", overlay=RING, gossip_peer={"messages": 2}), stop_at="15s",
+                           faults=[{"link": "loss", "from": "500ms"}], checks=[{"coverage": {"within": "20s"}}])
+        self.assertIn("had stopped spreading at 1.00", self.detail(content, CHECK_FAILED))
+        self.assertIn("bound of 20 s ends after the run", str(self.simulate(content | {"stop_at": "2s"})["warnings"]))
+        content["faults"] = [{"link": "delay", "by": "16s", "from": "500ms", "until": "1001ms"}]
+        self.assertIn("1 messages were published too late", self.detail(content, OK))
+
+    def test_the_explorer_checks_messages_before_its_own_heal_at(self):
+        for layer in ("flood", "push_pull"):
+            name = self.write("a.yaml", json.dumps(scenario(peers(6, layer, overlay=RING, gossip_peer=ONE), checks=COVERAGE)))
+            self.expect(OK, self.conclave("explore", name, "--schedules", 50, "--jobs", 1))
+        name = self.write("a.yaml", json.dumps(scenario(peers(6, "forward_once", {"fanout": 1}, gossip_peer=ONE), checks=COVERAGE)))
+        self.expect(CHECK_FAILED, self.conclave("explore", name, "--schedules", 50, "--jobs", 1))
 
     def test_catching_up_after_a_partition(self):
         partition = {"link": "partition", "between": ["peer[0..5]", "peer[6..10]"], "until": "1s"}

@@ -179,6 +179,25 @@ class IDontWant(GossipSubTest):
                          ["outcome"]["gossip"]["receipts"])
 
 
+class Limits(GossipSubTest):
+    def reached(self, scenario):
+        return self.result(scenario)["outcome"]["gossip"]["limits_reached"]
+
+    def test_an_ordinary_run_reaches_none(self):
+        self.assertEqual({}, self.reached(peers(30, DIALS_10)))
+
+    def test_a_burst_of_large_messages_fills_the_send_queue(self):
+        burst = {"messages": 1100, "every": "1us", "payload": "20kB"}
+        self.assertEqual({"send_queue": 1}, self.reached(peers(2, publishing=burst, stop_at="4s")))
+
+    def test_a_burst_of_small_messages_exceeds_an_ihave(self):
+        self.assertIn("ihave_ids", self.reached(peers(2, publishing={"messages": 5001, "every": "1us"}, stop_at="2s")))
+
+    def test_a_peer_that_gets_no_copies_has_too_many_advertisers(self):
+        loss = {"link": "loss", "receivers": "peer[5]", "kinds": ["gossip_envelope"]}
+        self.assertIn("advertisers", self.reached(peers(150, options={"gossip_factor": "100%"}, faults=[loss], stop_at="3s")))
+
+
 class Options(GossipSubTest):
     def resolved(self, scenario, *names):
         self.result({**scenario, "stop_at": "1ms"})

@@ -1,23 +1,26 @@
 // Coverage: each message of a truthful origin reaches a share of its live truthful receivers within a bound.
 //
-// A receiver that was down within the bound is excused. So are receivers that faults have cut off. To find them, the
-// receivers that missed the message are split into the connected components of the overlay. A component is excused if
-//
-//   - a partition or a link outage dropped a message from or to one of its members within the bound, or
-//   - none of its live truthful neighbours has the message, and a truthful neighbour was down.
+// A receiver is excused if it was down, or if faults separated it from all holders of the message (separation.hpp).
+// Faults count only within the bound, and only while the message can still spread.
 //
 // Random loss, Byzantine neighbours and a disconnected overlay excuse nobody: tolerating them is the purpose of gossip.
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "checkers/gossip/activity.hpp"
+#include "checkers/gossip/separation.hpp"
 #include "checkers/violation.hpp"
+#include "core/checker_warnings.hpp"
 #include "core/component.hpp"
+#include "core/estimate.hpp"
 #include "core/units.hpp"
 #include "words/gossip/coverage_ledger.hpp"
 
@@ -25,13 +28,16 @@ namespace conclave {
 namespace {
 
 constexpr std::size_t kMissedNamed = 3;
+/// A message whose bound ends after the run is judged only after at least this time without activity.
+constexpr Duration kShortestSilence = std::chrono::seconds(10);
 
-class CoverageChecker final : public Checker {
+class CoverageChecker final : public Checker, public CheckerWarnings, public LinkCutsReader {
  public:
   struct Options {
     Duration within = std::chrono::seconds(10);
     Probability share = Probability::of(1);
     bool catch_up = false;
+    bool ignore_heal_at = false;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -39,23 +45,29 @@ class CoverageChecker final : public Checker {
                    {.least = Duration(1)})
               .add("share", &Options::share, "share of the live truthful receivers that each message must reach")
               .add("catch_up", &Options::catch_up,
-                   "also check messages published before `heal_at`; their bound starts at `heal_at`");
+                   "also check messages published before `heal_at`; their bound starts at `heal_at`")
+              .add("ignore_heal_at", &Options::ignore_heal_at,
+                   "check every message from its publication, as if the scenario had no `heal_at`");
       return table;
     }
   };
 
   CoverageChecker(const Options& options, const RunFacts& facts)
-      : options_(options), roster_(facts.roster), heal_at_(facts.heal_at), ledger_(facts.roster) {}
+      : options_(options),
+        roster_(facts.roster),
+        estimate_(facts.estimate),
+        heal_at_(options.ignore_heal_at ? kStartOfRun : facts.heal_at),
+        ledger_(facts.roster),
+        activity_(facts.roster.size()) {}
 
-  EventKinds interests() const override { return CoverageLedger::kInterests | EventKinds{EventKind::dropped}; }
+  EventKinds interests() const override { return CoverageLedger::kInterests | GossipActivity::kInterests; }
+  void set_link_cuts(std::shared_ptr<const LinkCuts> cuts) override { cuts_ = std::move(cuts); }
 
   void observe(const Event& event) override {
-    if (event.kind != EventKind::dropped) return ledger_.observe(event);
-    const auto reason = static_cast<DropReason>(event.amount);
-    if (reason == DropReason::loss) lost_at_[event.agent].push_back(event.time);
-    if (reason != DropReason::partition && reason != DropReason::link_off) return;
-    cut_at_[event.agent].push_back(event.time);
-    cut_at_[event.peer].push_back(event.time);
+    if (!GossipActivity::kInterests.contains(event.kind)) return ledger_.observe(event);
+    activity_.observe(event);
+    if (event.kind == EventKind::dropped && static_cast<DropReason>(event.amount) == DropReason::loss)
+      lost_at_[event.agent].push_back(event.time);
   }
 
   Verdict conclude(const RunEnd& end) override {
@@ -65,11 +77,7 @@ class CoverageChecker final : public Checker {
       verdict.detail = fmt::format("{} of {} messages: {}", failed_, judged_, verdict.detail);
       return verdict;
     }
-    std::string detail =
-        judged_ == 0 ? "no message could be judged"
-                     : fmt::format("{} messages reached {} live truthful peers within {}", judged_,
-                                   options_.share == Probability::of(1) ? "all" : text(options_.share) + " of the",
-                                   rounded(options_.within));
+    std::string detail = judged_ == 0 ? "no message could be judged" : passed();
     if (down_ > 0) detail += fmt::format("; {} receipts excused because the peer was down", down_);
     if (cut_off_ > 0) detail += fmt::format("; {} receipts excused because faults cut the peer off", cut_off_);
     if (before_healing_ > 0) detail += fmt::format("; {} messages were published before `heal_at`", before_healing_);
@@ -78,38 +86,90 @@ class CoverageChecker final : public Checker {
     return {judged_ > 0, std::move(detail), judged_};
   }
 
+  std::vector<std::string> warnings() const override {
+    if (too_late_ == 0) return {};
+    return {
+        fmt::format("{} incomplete messages were not judged, because their bound of {} ends after the run; raise "
+                    "`stop_at` or lower `within`",
+                    too_late_, rounded(options_.within))};
+  }
+
  private:
   using Entry = CoverageLedger::Publications::value_type;
   using TimesByAgent = std::map<AgentId, std::vector<Time>>;
 
-  /// A connected set of receivers that missed a message, and its neighbours in the overlay.
+  /// A connected set of truthful agents that missed a message, and its neighbours in the overlay.
   struct Component {
     std::vector<AgentId> members;
-    std::set<AgentId> informed;  ///< truthful and up
-    std::set<AgentId> down;
+    std::set<AgentId> informed;  ///< truthful, and had the message in time
     std::set<AgentId> byzantine;
   };
+
+  /// When a message last showed any activity, and for how long after that it could still have reached a peer.
+  struct Spreading {
+    Time last;
+    Duration margin;
+    bool in_transit;  ///< some copies were neither received nor dropped
+  };
+
+  std::string passed() const {
+    const bool whole = options_.share == Probability::of(1);
+    const std::string messages =
+        fmt::format("{}{} messages", judged_, too_late_ + lost_with_origin_ > 0 ? " judged" : "");
+    if (down_ + cut_off_ == 0)
+      return fmt::format("{} reached {} live truthful peers within {}", messages,
+                         whole ? "all" : text(options_.share) + " of the", rounded(options_.within));
+    return fmt::format("{} made {} of {} receipts within {}", messages, reached_, receivers_, rounded(options_.within));
+  }
+
+  Spreading spreading_of(const Entry& entry, Time start) {
+    const auto& [id, publication] = entry;
+    const GossipActivity::Message& activity = activity_.of(id);
+    const Time received = std::max(start, publication.receipts.empty() ? start : publication.receipts.back().time);
+    const Duration expected =
+        estimate_.between({id.origin, 1}, publication.audience).broadcast({.bytes = activity.bytes, .signatures = 1});
+    return {.last = std::max({received, publication.last_duplicate, activity.last}),
+            .margin = std::max(expected, received - start),
+            .in_transit = activity.sent > activity.dropped + publication.receipts.size() + publication.duplicates};
+  }
 
   void judge(const Entry& entry, const RunEnd& end) {
     const Time published = entry.second.published->time;
     if (published < heal_at_ && !options_.catch_up) return void(before_healing_++);
     const Time start = std::max(published, heal_at_), due = start + options_.within;
-    const TimeWindow bound{start, due + Duration(1)};
-    if (ledger_.lost_with_origin(entry, {published, bound.until})) return void(lost_with_origin_++);
-    const CoverageLedger::Coverage coverage = ledger_.coverage(entry, bound, due);
-    std::vector<Component> missed = components(coverage.missed, bound);
-    std::erase_if(missed, [&](const Component& component) { return is_cut_off(component, bound); });
-    std::size_t live = coverage.reached.size();
-    for (const Component& component : missed) live += component.members.size();
+    const Spreading spreading = spreading_of(entry, start);
+    const TimeWindow period{start, std::min({due, end.at, spreading.last + spreading.margin}) + Duration(1)};
+    if (ledger_.lost_with_origin(entry, {published, period.until})) return void(lost_with_origin_++);
+    const CoverageLedger::Coverage coverage = ledger_.coverage(entry, period, due);
+    // A copy that was dropped before `heal_at` does not excuse a peer from catching up.
+    const auto* blocked = published < heal_at_ ? nullptr : &activity_.of(entry.first).blocked;
+    const std::vector<AgentId> separated =
+        separated_receivers(roster_, entry.second, coverage.missed,
+                            {ledger_.timeline(), cuts_.get(), blocked, activity_.has_control(), period});
+    const std::size_t live = coverage.live() - separated.size();
 
     const bool holds = coverage.reached.size() >= required(live);
-    if (!holds && due > end.at) return void(too_late_++);
+    // A copy to a crashed peer leaves no event, so it looks like one in transit.
+    const bool stopped = spreading.last + std::max(spreading.margin, kShortestSilence) <= end.at &&
+                         (!spreading.in_transit || coverage.down > 0);
+    if (!holds && due > end.at && !stopped) return void(too_late_++);
     down_ += coverage.down;
-    cut_off_ += coverage.live() - live;
-    judged_ += live > 0;
+    cut_off_ += separated.size();
+    if (live == 0) return;
+    judged_++;
+    reached_ += coverage.reached.size();
+    receivers_ += coverage.live() + coverage.down;
     if (holds) return;
     failed_++;
-    if (!violation_) report(entry, bound, coverage.reached.size(), live, missed);
+    if (violation_) return;
+    std::vector<AgentId> missed;
+    std::ranges::set_difference(coverage.missed, separated, std::back_inserter(missed));
+    const std::string note =
+        due > end.at
+            ? fmt::format(". The run ended within the bound, but the message had stopped spreading at {:.6f} s",
+                          seconds(spreading.last))
+            : "";
+    report(entry, {start, due + Duration(1)}, coverage.reached.size(), missed, note);
   }
 
   /// A Probability is rounded to 2^-32, which must not make 90% of 100 receivers 91.
@@ -118,30 +178,25 @@ class CoverageChecker final : public Checker {
     return exact <= 0 ? 0 : static_cast<std::size_t>(exact) + 1;
   }
 
-  /// Without an overlay, all receivers are connected.
-  std::vector<Component> components(const std::vector<AgentId>& missed, TimeWindow bound) const {
-    if (missed.empty()) return {};
-    const Overlay* overlay = overlay_of(roster_, missed.front());
-    if (!overlay) return {Component{missed, {}, {}, {}}};
-    std::vector<Component> found;
-    std::set<AgentId> visited;
-    for (const AgentId first : missed) {
-      if (!visited.insert(first).second) continue;
-      Component& component = found.emplace_back();
-      component.members.push_back(first);
-      for (std::size_t next = 0; next < component.members.size(); next++) {
-        for (const AgentId neighbour : overlay->neighbours(component.members[next])) {
-          if (std::ranges::binary_search(missed, neighbour)) {
-            if (visited.insert(neighbour).second) component.members.push_back(neighbour);
-          } else if (!roster_.truthful(neighbour)) {
-            component.byzantine.insert(neighbour);
-          } else {
-            (ledger_.timeline().was_down(neighbour, bound) ? component.down : component.informed).insert(neighbour);
-          }
+  /// The component of the first of `missed`. Requires an overlay.
+  Component first_component(const Entry& entry, TimeWindow bound, const std::vector<AgentId>& missed) const {
+    const Overlay& overlay = *overlay_of(roster_, missed.front());
+    std::set<AgentId> holders{entry.first.origin}, visited{missed.front()};
+    for (const CoverageLedger::Receipt& receipt : entry.second.receipts)
+      if (receipt.time < bound.until) holders.insert(receipt.agent);
+    Component component{.members = {missed.front()}, .informed = {}, .byzantine = {}};
+    for (std::size_t next = 0; next < component.members.size(); next++) {
+      for (const AgentId neighbour : overlay.neighbours(component.members[next])) {
+        if (!roster_.truthful(neighbour)) {
+          component.byzantine.insert(neighbour);
+        } else if (holders.contains(neighbour)) {
+          component.informed.insert(neighbour);
+        } else if (visited.insert(neighbour).second) {
+          component.members.push_back(neighbour);
         }
       }
     }
-    return found;
+    return component;
   }
 
   static std::size_t count_within(const TimesByAgent& times, AgentId id, TimeWindow window) {
@@ -152,11 +207,6 @@ class CoverageChecker final : public Checker {
                                     std::ranges::lower_bound(all, window.from));
   }
 
-  bool is_cut_off(const Component& component, TimeWindow bound) const {
-    return (component.informed.empty() && !component.down.empty()) ||
-           std::ranges::any_of(component.members, [&](AgentId id) { return count_within(cut_at_, id, bound) > 0; });
-  }
-
   std::string names(const std::vector<AgentId>& agents) const {
     std::vector<std::string> named;
     for (std::size_t i = 0; i < std::min(agents.size(), kMissedNamed); i++) named.push_back(roster_.name(agents[i]));
@@ -164,9 +214,9 @@ class CoverageChecker final : public Checker {
     return fmt::format("{}{}", fmt::join(named, ", "), others > 0 ? fmt::format(" and {} more", others) : "");
   }
 
-  /// Why the first member of the component did not have the message in time.
-  std::string reason(const Entry& entry, TimeWindow bound, const Component& component) const {
-    const AgentId id = component.members.front();
+  /// Why the first of `missed` did not have the message in time.
+  std::string reason(const Entry& entry, TimeWindow bound, const std::vector<AgentId>& missed) const {
+    const AgentId id = missed.front();
     const std::vector<CoverageLedger::Receipt>& receipts = entry.second.receipts;
     if (const auto late = std::ranges::find(receipts, id, &CoverageLedger::Receipt::agent); late != receipts.end())
       return fmt::format("received it only after {}, at hop {}", rounded(late->time - entry.second.published->time),
@@ -174,6 +224,7 @@ class CoverageChecker final : public Checker {
     const std::size_t lost = count_within(lost_at_, id, bound);
     const std::string loss = lost > 0 ? fmt::format("; loss dropped {} messages to it", lost) : "";
     if (!overlay_of(roster_, id)) return "never received it" + loss;
+    const Component component = first_component(entry, bound, missed);
     const auto listed = [&](const std::set<AgentId>& agents) { return names({agents.begin(), agents.end()}); };
     if (!component.informed.empty())
       return fmt::format("never received it, although {} had it and {}{}", listed(component.informed),
@@ -183,33 +234,35 @@ class CoverageChecker final : public Checker {
     return fmt::format("is reachable only through Byzantine peers: {}", listed(component.byzantine));
   }
 
-  void report(const Entry& entry, TimeWindow bound, std::size_t reached, std::size_t live,
-              const std::vector<Component>& missed) {
-    std::vector<AgentId> all;
-    for (const Component& component : missed) all.insert(all.end(), component.members.begin(), component.members.end());
-    std::ranges::sort(all);
+  void report(const Entry& entry, TimeWindow bound, std::size_t reached, const std::vector<AgentId>& missed,
+              const std::string& note) {
+    const std::size_t live = reached + missed.size();
     const EventPlace& published = *entry.second.published;
     violation_.note(
         fmt::format("the message that {} published at {:.6f} s reached {} of {} live truthful peers within "
-                    "{}, and needed {}. It missed {}. {} {}",
+                    "{}, and needed {}. It missed {}. {} {}{}",
                     roster_.name(published.agent), seconds(published.time), reached, live, rounded(options_.within),
-                    required(live), names(all), roster_.name(all.front()), reason(entry, bound, missed.front())),
-        {{all.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}});
+                    required(live), names(missed), roster_.name(missed.front()), reason(entry, bound, missed), note),
+        {{missed.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}});
   }
 
   const Options options_;
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
   const Time heal_at_;
   CoverageLedger ledger_;
-  TimesByAgent cut_at_;   ///< drops by partitions and link outages, at both ends
+  GossipActivity activity_;
+  std::shared_ptr<const LinkCuts> cuts_;
   TimesByAgent lost_at_;  ///< drops by loss, at the receiver
   std::uint64_t judged_ = 0;
   std::uint64_t failed_ = 0;
   std::uint64_t before_healing_ = 0;
   std::uint64_t too_late_ = 0;
   std::uint64_t lost_with_origin_ = 0;
-  std::uint64_t down_ = 0;     ///< receipts
-  std::uint64_t cut_off_ = 0;  ///< receipts
+  std::uint64_t receivers_ = 0;  ///< of the judged messages, including the excused ones
+  std::uint64_t reached_ = 0;    ///< receipts
+  std::uint64_t down_ = 0;       ///< receipts
+  std::uint64_t cut_off_ = 0;    ///< receipts
   Violation violation_;
 };
 
@@ -218,8 +271,8 @@ const bool registered = CheckerCatalog::add<CoverageChecker>(
      .family = "gossip",
      .summary = "each gossip message reaches a share of the live truthful peers within a bound",
      .about =
-         "Checks every message that a truthful agent publishes through a dissemination layer. Peers that were down "
-         "within the bound are excused, and so are peers that a partition or crashed neighbours cut off. Random "
+         "Checks every message that a truthful agent publishes through a dissemination layer. A peer is excused if it "
+         "was down, or if faults separated it from all holders of the message while that could still spread. Random "
          "loss, Byzantine neighbours and a disconnected overlay excuse nobody. A failure names the peers that were "
          "missed, and the reason for the first.",
      .example = "checks: [{ coverage: { within: 2s, share: 99% } }]"});

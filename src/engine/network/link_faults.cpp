@@ -189,6 +189,13 @@ std::optional<DropReason> LinkFaults::interruption(const Record& message, const 
   return fate.lost;
 }
 
+std::vector<LinkScope> LinkFaults::complete_partitions() const {
+  std::vector<LinkScope> scopes;
+  for (const Rule& rule : rules_)
+    if (rule.rule->interrupts() && rule.rule->loses() && rule.scope.is_complete()) scopes.push_back(rule.scope);
+  return scopes;
+}
+
 std::vector<bool> LinkFaults::struck() const {
   std::vector<bool> all(entries_);
   for (std::size_t i = 0; i < entries_; i++) all[i] = struck_[i];

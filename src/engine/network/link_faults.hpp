@@ -53,9 +53,16 @@ class LinkScope {
   bool covers_all(Time first, Time last) const { return everyone_ && first >= from_ && last < until_; }
   bool covers(const Envelope& envelope) const {
     const bool begun = envelope.leaves >= from_ || (interrupts_ && envelope.left > from_);
-    return begun && envelope.leaves < until_ && envelope.from != envelope.to &&
-           (everyone_ || (senders_.of(envelope.from, *placed_) & receivers_.of(envelope.to, *placed_)) != 0);
+    return begun && envelope.leaves < until_ && envelope.from != envelope.to && covers_link(envelope.from, envelope.to);
   }
+  bool covers_link(AgentId sender, AgentId receiver) const {
+    return everyone_ || (directions_from(sender) & directions_to(receiver)) != 0;
+  }
+  /// Masks as in LinkEnds.
+  std::uint32_t directions_from(AgentId id) const { return senders_.of(id, *placed_); }
+  std::uint32_t directions_to(AgentId id) const { return receivers_.of(id, *placed_); }
+  /// True if it selects every message on its links.
+  bool is_complete() const { return kinds_.empty() && !when_ && share_ == Probability::of(1); }
   /// True if the agent is among the first direction's senders: those whose links a fault about bandwidth names.
   bool names(AgentId id) const { return everyone_ || (senders_.of(id, *placed_) & 1) != 0; }
   const Probability& share() const { return share_; }
@@ -128,6 +135,8 @@ class LinkFaults {
   }
   /// By entry of the scenario's link faults: whether any message so far was one that it is about.
   std::vector<bool> struck() const;
+  /// The partitions that block every message on their links.
+  std::vector<LinkScope> complete_partitions() const;
 
   /// True if this agent's link is slower for a time.
   bool cuts(AgentId id) const { return !cuts_.empty() && cuts_[index(id)]; }

@@ -89,6 +89,7 @@ class GossipOutcome final : public Outcome {
     duplicates_ += record.as<GossipDuplicate>() != nullptr;
     rejected_ += record.as<GossipRejected>() != nullptr;
     evicted_ += record.as<GossipEvicted>() != nullptr;
+    if (const auto* reached = record.as<GossipLimitReached>()) limits_[reached->limit]++;
   }
 
   OrderedJson value(const RunEnd& end) const override {
@@ -129,6 +130,7 @@ class GossipOutcome final : public Outcome {
       if (!times.empty() && times.size() < all.messages.size())
         lines += fmt::format(" ({} of {})", times.size(), all.messages.size());
     }
+    if (!limits_.empty()) lines += "\n" + limits_text();
     return lines + fmt::format("\n{:.2f} duplicates per receipt · payload {} · control {}",
                                static_cast<double>(duplicates_) / static_cast<double>(receipts_),
                                rounded_bytes(traffic_.payload.bytes), rounded_bytes(traffic_.control.bytes));
@@ -160,6 +162,7 @@ class GossipOutcome final : public Outcome {
                                   all.live - all.latencies.size(), all.live, roster_.name(all.first_missed)));
     if (evicted_ > 0) found.push_back(fmt::format("peers evicted {} messages from full buffers (`buffer`)", evicted_));
     if (rejected_ > 0) found.push_back(fmt::format("peers rejected {} malformed or forged envelopes", rejected_));
+    if (!limits_.empty()) found.push_back(limits_text());
     return found;
   }
 
@@ -167,6 +170,12 @@ class GossipOutcome final : public Outcome {
   const GossipSpread& spread(const RunEnd& end) const {
     if (!spread_) spread_.emplace(ledger_, end.at);
     return *spread_;
+  }
+
+  std::string limits_text() const {
+    std::vector<std::string> parts;
+    for (const auto& [limit, count] : limits_) parts.push_back(fmt::format("`{}` {} times", limit, count));
+    return fmt::format("peers reached limits of the layer: {}", fmt::join(parts, ", "));
   }
 
   static std::uint64_t lost_with_origin(const GossipSpread& all) {
@@ -201,6 +210,7 @@ class GossipOutcome final : public Outcome {
     out["redundancy"] = redundancy_or_null(traffic_.payload.messages, receipts_);
     out["rejected"] = rejected_;
     out["evicted"] = evicted_;
+    out["limits_reached"] = limits_;
     out["payload_copies"] = traffic_.payload.messages;
     out["payload_bytes"] = traffic_.payload.bytes;
     out["control_messages"] = traffic_.control.messages;
@@ -240,7 +250,8 @@ class GossipOutcome final : public Outcome {
   std::uint64_t duplicates_ = 0;
   std::uint64_t rejected_ = 0;
   std::uint64_t evicted_ = 0;
-  mutable std::optional<GossipSpread> spread_;  ///< computed on first use
+  std::map<std::string, std::uint64_t> limits_;  ///< events, by the name of the limit
+  mutable std::optional<GossipSpread> spread_;   ///< computed on first use
 };
 
 const bool registered = OutcomeCatalog::add<GossipOutcome>(

@@ -56,7 +56,8 @@ class Polling final : public RoundLayer {
   }
 
   static RelayProfile relay_profile(const Value& options, const Deployment& deployment) {
-    return round_relay_profile(options_from<Options>(options), deployment, exchange(deployment), 1);
+    return round_relay_profile(options_from<Options>(options), deployment, exchange(deployment), 1,
+                               kMode == PollMode::push_pull ? 2 : 1);
   }
 
  protected:

@@ -26,10 +26,12 @@ void derive_round(RoundOptions& options, Duration exchange, Derivation& derivati
 
 // The options may not have been derived yet.
 RelayProfile round_relay_profile(const RoundOptions& options, const Deployment& deployment, Duration exchange,
-                                 std::uint32_t copies) {
-  return {.hops = GossipSizing(deployment).rounds_to_cover(),
+                                 std::uint32_t copies, std::uint32_t directions) {
+  // The latency of a hop is part of its round, and the relayed path adds it again.
+  const Duration round = std::max(options.round, repeated(exchange, 2));
+  return {.hops = (GossipSizing(deployment).usual_rounds() + directions - 1) / directions,
           .copies = copies,
-          .hop_delay = std::max(options.round, repeated(exchange, 2))};
+          .hop_delay = round - std::min(round, gossip_hop(deployment).worst)};
 }
 
 RoundLayer::RoundLayer(const RoundOptions& options, const Deployment& deployment)

@@ -36,8 +36,9 @@ Params<Options> round_params(const char* rounds_meaning) {
 void derive_round(RoundOptions& options, Duration exchange, Derivation& derivation);
 
 /// For a layer whose exchange takes this long, and whose members each send `copies` copies of a message.
+/// `directions` is 2 if an exchange passes messages both ways, which halves the rounds.
 RelayProfile round_relay_profile(const RoundOptions& options, const Deployment& deployment, Duration exchange,
-                                 std::uint32_t copies);
+                                 std::uint32_t copies, std::uint32_t directions = 1);
 
 class RoundLayer : public Dissemination {
  protected:

@@ -52,6 +52,13 @@ std::uint32_t GossipSizing::rounds_to_cover() const {
   return log2_rounded_up(members) + along_paths + contacts();
 }
 
+// The slower of doubling and the longest path dominates, and the last members need about ln n further rounds.
+std::uint32_t GossipSizing::usual_rounds() const {
+  const std::uint32_t logarithm = contacts() - kSpareContacts;
+  const std::uint32_t along_paths = (diameter - 1) * std::min(degree_mean, contacts());
+  return std::max({log2_rounded_up(members) + logarithm, along_paths, 1u}) + logarithm;
+}
+
 PathEstimate gossip_hop(const Deployment& deployment) {
   const GossipPeers peers(deployment);
   const AgentRange first = peers.groups().front(), last = peers.groups().back();

@@ -19,6 +19,8 @@ struct GossipSizing {
   std::uint32_t contacts_from(std::uint32_t degree) const;
   /// An upper estimate of the rounds until all members have a message, if each contacts one peer per round.
   std::uint32_t rounds_to_cover() const;
+  /// The same without the spare contacts: few messages take longer.
+  std::uint32_t usual_rounds() const;
 
   std::uint32_t members = 1;
   std::uint32_t degree_min = 1;

@@ -15,6 +15,7 @@
 //   message_cache.hpp   the messages that are advertised and served
 //   requests.hpp        outstanding IWANTs
 //   send_queue.hpp      large copies that can still be withdrawn
+//   limits.hpp          the events for fixed limits
 //   options.hpp         the options and their derived defaults
 //
 // docs/gossipsub.md lists the differences from the specification.
@@ -73,16 +74,16 @@ class GossipSub final : public Dissemination {
     delayed ? hold(view, from, copy, out) : route(view, from, copy, out);
   }
 
-  void on_duplicate(const View&, AgentId from, const GossipId& id, Outbox&) override {
+  void on_duplicate(const View&, AgentId from, const GossipId& id, Outbox& out) override {
     if (from != id.origin) mesh_.heard(from);
-    if (is_delayed(id)) note_holder(id, from);
+    if (is_delayed(id)) note_holder(id, from, out);
     if (options_.idontwant) queue_.withdraw(id, from);
   }
 
   void on_control(const View& view, AgentId from, const Record& message, Outbox& out) override {
     dispatch<GossipIHave, GossipSubIDontWant, GossipIWant, GossipSubGraft, GossipSubGraftAck, GossipSubPrune>(
         message, Overload{[&](const GossipIHave& ihave) { on_ihave(view, from, ihave, out); },
-                          [&](const GossipSubIDontWant& idontwant) { on_idontwant(from, idontwant.id); },
+                          [&](const GossipSubIDontWant& idontwant) { on_idontwant(from, idontwant.id, out); },
                           [&](const GossipIWant& iwant) { on_iwant(view, from, iwant, out); },
                           [&](const GossipSubGraft&) { on_graft(view, from, out); },
                           [&](const GossipSubGraftAck&) { on_graft_ack(view, from, out); },
@@ -174,6 +175,7 @@ class GossipSub final : public Dissemination {
       return out.multicast(std::move(receivers), copy);
     shuffle_front(std::span(receivers), receivers.size(), random());
     if (queue_.empty()) wait_for_link(out);
+    if (queue_.full()) limits_.reached(GossipSubLimit::send_queue, out);
     queue_.push(copy, std::move(receivers), out);
   }
 
@@ -201,14 +203,15 @@ class GossipSub final : public Dissemination {
     out.multicast(std::move(receivers), share(std::move(idontwant)));
   }
 
-  void on_idontwant(AgentId from, const GossipId& id) {
+  void on_idontwant(AgentId from, const GossipId& id, Outbox& out) {
     mesh_.heard(from);
     if (!options_.idontwant) return;
-    !seen(id) || is_delayed(id) ? note_holder(id, from) : queue_.withdraw(id, from);
+    !seen(id) || is_delayed(id) ? note_holder(id, from, out) : queue_.withdraw(id, from);
   }
 
-  void note_holder(const GossipId& id, AgentId peer) {
-    if (holders_.size() < kHoldersMax) holders_.push_back({id, peer, options_.mcache_len});
+  void note_holder(const GossipId& id, AgentId peer, Outbox& out) {
+    if (holders_.size() == kHoldersMax) return limits_.reached(GossipSubLimit::idontwants, out);
+    holders_.push_back({id, peer, options_.mcache_len});
   }
 
   // The mesh.
@@ -216,18 +219,19 @@ class GossipSub final : public Dissemination {
   void on_graft(const View& view, AgentId from, Outbox& out) {
     if (!is_neighbour(from) || !mesh_.admit(context(view, out), from)) return;
     out.send(from, share(GossipSubGraftAck{}));
-    advertise(cache_.recent_ids(options_.mcache_gossip), {from}, out);
+    advertise(cache_.recent_ids(options_.mcache_gossip, limits_, out), {from}, out);
   }
 
   void on_graft_ack(const View& view, AgentId from, Outbox& out) {
     if (is_neighbour(from) && mesh_.admit(context(view, out), from))
-      advertise(cache_.recent_ids(options_.mcache_gossip), {from}, out);
+      advertise(cache_.recent_ids(options_.mcache_gossip, limits_, out), {from}, out);
   }
 
   void heartbeat(const View& view, Outbox& out) {
     joined_ = true;
+    limits_.on_heartbeat();
     mesh_.maintain(context(view, out));
-    if (std::vector<GossipId> ids = cache_.recent_ids(options_.mcache_gossip); !ids.empty())
+    if (std::vector<GossipId> ids = cache_.recent_ids(options_.mcache_gossip, limits_, out); !ids.empty())
       advertise(std::move(ids), sample_outside_mesh(gossip_fanout()), out);
     cache_.shift(options_.mcache_len);
     for (Holder& holder : holders_) holder.heartbeats_left--;
@@ -277,9 +281,16 @@ class GossipSub final : public Dissemination {
   void on_ihave(const View& view, AgentId from, const GossipIHave& ihave, Outbox& out) {
     const bool timer_is_set = !requests_.empty();
     std::vector<GossipId> wanted;
-    for (const GossipId& id : ihave.ids)
-      if (!seen(id) && requests_.advertised(id, from, view.now + view.backlog() + options_.iwant_timeout))
-        wanted.push_back(id);
+    for (const GossipId& id : ihave.ids) {
+      if (seen(id)) continue;
+      using enum GossipSubRequests::Reaction;
+      switch (requests_.advertised(id, from, view.now + view.backlog() + options_.iwant_timeout)) {
+        case ask: wanted.push_back(id); break;
+        case wait: break;
+        case too_many_requests: limits_.reached(GossipSubLimit::requests, out); break;
+        case too_many_advertisers: limits_.reached(GossipSubLimit::advertisers, out); break;
+      }
+    }
     if (wanted.empty()) return;
     request(from, std::move(wanted), out);
     if (!timer_is_set) out.set_timer(timer(kIWantTimeout), view.backlog() + options_.iwant_timeout);
@@ -293,7 +304,7 @@ class GossipSub final : public Dissemination {
   }
 
   void on_iwant(const View& view, AgentId from, const GossipIWant& iwant, Outbox& out) {
-    for (const GossipCopy& copy : cache_.answer(from, iwant.ids))
+    for (const GossipCopy& copy : cache_.answer(from, iwant.ids, limits_, out))
       if (!queue_.holds(id_of(copy), from)) send_copies(view, copy, {from}, out);
   }
 
@@ -303,6 +314,7 @@ class GossipSub final : public Dissemination {
   GossipSubSendQueue queue_;
   GossipSubCache cache_;
   GossipSubRequests requests_;
+  GossipSubLimits limits_;
   std::uint64_t delays_ = 0;  ///< the number of the last entry of `delayed_`
   bool joined_ = false;       ///< the mesh has been filled once
   const Options options_;

@@ -4,23 +4,30 @@
 
 namespace conclave {
 
-std::vector<GossipId> GossipSubCache::recent_ids(std::uint32_t windows) const {
+std::vector<GossipId> GossipSubCache::recent_ids(std::uint32_t windows, GossipSubLimits& limits, Outbox& out) const {
   std::size_t first = entries_.size();
-  while (first > 0 && entries_[first - 1].window + windows > window_ && entries_.size() - first < kAdvertisedMax)
-    first--;
+  for (; first > 0 && entries_[first - 1].window + windows > window_; first--) {
+    if (entries_.size() - first < kAdvertisedMax) continue;
+    limits.reached(GossipSubLimit::ihave_ids, out);
+    break;
+  }
   std::vector<GossipId> ids;
   ids.reserve(entries_.size() - first);
   for (; first < entries_.size(); first++) ids.push_back(entries_[first].id);
   return ids;
 }
 
-std::vector<GossipCopy> GossipSubCache::answer(AgentId peer, std::vector<GossipId> ids) {
+std::vector<GossipCopy> GossipSubCache::answer(AgentId peer, std::vector<GossipId> ids, GossipSubLimits& limits,
+                                               Outbox& out) {
   std::ranges::sort(ids);
   std::vector<GossipCopy> copies;
   for (const Entry& entry : entries_) {
     if (!std::ranges::binary_search(ids, entry.id)) continue;
     std::uint32_t& answers = answers_[{entry.id, peer}];
-    if (answers == kAnswersMax) continue;
+    if (answers == kAnswersMax) {
+      limits.reached(GossipSubLimit::answers, out);
+      continue;
+    }
     answers++;
     copies.push_back(entry.copy);
   }

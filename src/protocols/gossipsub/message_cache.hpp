@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "protocols/gossip/dissemination.hpp"
+#include "protocols/gossipsub/limits.hpp"
 
 namespace conclave {
 
@@ -19,9 +20,9 @@ class GossipSubCache {
 
   void put(const GossipCopy& copy) { entries_.push_back({id_of(copy), copy, window_}); }
   /// The ids of the last `windows` heartbeats, oldest first. Only the newest kAdvertisedMax if there are more.
-  std::vector<GossipId> recent_ids(std::uint32_t windows) const;
+  std::vector<GossipId> recent_ids(std::uint32_t windows, GossipSubLimits& limits, Outbox& out) const;
   /// The cached messages among `ids` that `peer` may still get, oldest first. Counts them as answered.
-  std::vector<GossipCopy> answer(AgentId peer, std::vector<GossipId> ids);
+  std::vector<GossipCopy> answer(AgentId peer, std::vector<GossipId> ids, GossipSubLimits& limits, Outbox& out);
   /// Starts a new window, and keeps the last `windows` including that one.
   void shift(std::uint32_t windows);
 

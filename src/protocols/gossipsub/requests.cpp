@@ -4,18 +4,19 @@
 
 namespace conclave {
 
-bool GossipSubRequests::advertised(const GossipId& id, AgentId peer, Time deadline) {
+GossipSubRequests::Reaction GossipSubRequests::advertised(const GossipId& id, AgentId peer, Time deadline) {
   if (const auto request = requests_.find(id); request != requests_.end()) {
     std::vector<Advertiser>& known = request->second.advertisers;
-    if (known.size() < kAdvertisersMax && std::ranges::find(known, peer, &Advertiser::peer) == known.end())
-      known.push_back({peer, 0});
-    return false;
+    if (std::ranges::find(known, peer, &Advertiser::peer) != known.end()) return Reaction::wait;
+    if (known.size() == kAdvertisersMax) return Reaction::too_many_advertisers;
+    known.push_back({peer, 0});
+    return Reaction::wait;
   }
   std::uint32_t& started = started_[peer];
-  if (started == kPerAdvertiserMax) return false;
+  if (started == kPerAdvertiserMax) return Reaction::too_many_requests;
   started++;
   requests_.emplace(id, Request{.started_by = peer, .fanout = 2, .deadline = deadline, .advertisers = {{peer, 1}}});
-  return true;
+  return Reaction::ask;
 }
 
 std::vector<AgentId> GossipSubRequests::complete(const GossipId& id) {

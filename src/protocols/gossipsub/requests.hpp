@@ -21,8 +21,9 @@ class GossipSubRequests {
   static constexpr std::size_t kAdvertisersMax = 64;
 
   bool empty() const { return requests_.empty(); }
-  /// Notes an advertisement of an unseen message. Returns true if `peer` is to be asked now, with this deadline.
-  bool advertised(const GossipId& id, AgentId peer, Time deadline);
+  enum class Reaction { ask, wait, too_many_requests, too_many_advertisers };
+  /// Notes an advertisement of an unseen message. With `ask`, `peer` is to be asked now, with this deadline.
+  Reaction advertised(const GossipId& id, AgentId peer, Time deadline);
   /// Ends the request for a message that has arrived. Returns the peers that were asked for it.
   std::vector<AgentId> complete(const GossipId& id);
   /// The ids to ask each peer for, of the requests whose deadline has come. They get `deadline` as their next one. A

@@ -32,7 +32,7 @@ bool GossipSubSendQueue::has_room(const View& view, const GossipCopy& copy, std:
 }
 
 void GossipSubSendQueue::push(const GossipCopy& copy, std::vector<AgentId> receivers, Outbox& out) {
-  if (waiting_.size() == kMessagesMax) {
+  if (full()) {
     Waiting& oldest = waiting_.front();
     std::ranges::sort(oldest.receivers);
     out.multicast(std::move(oldest.receivers), oldest.copy);

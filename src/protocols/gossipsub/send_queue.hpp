@@ -23,6 +23,7 @@ class GossipSubSendQueue {
   explicit GossipSubSendQueue(const PathEstimate& path);
 
   bool empty() const { return waiting_.empty(); }
+  bool full() const { return waiting_.size() == kMessagesMax; }
   /// True if the link can take these copies now, so that they need not be queued.
   bool has_room(const View& view, const GossipCopy& copy, std::size_t copies) const;
   /// Queues a copy for each receiver, in their order.

@@ -8,7 +8,9 @@ void CoverageLedger::observe(const Event& event) {
   if (timeline_.observe(event)) return;
   const Record& record = *event.record;
   if (const auto* duplicate = record.as<GossipDuplicate>()) {
-    publications_[duplicate->id].duplicates++;
+    Publication& publication = publications_[duplicate->id];
+    publication.duplicates++;
+    publication.last_duplicate = event.time;
   } else if (const auto* received = record.as<GossipReceived>()) {
     publications_[received->id].receipts.push_back({event.agent, received->hops, event.time});
   } else if (const auto* published = record.as<GossipPublished>()) {

@@ -30,6 +30,7 @@ class CoverageLedger {
     std::string kind;
     std::vector<Receipt> receipts;  ///< in the order of time; an agent that lost its state can occur again
     std::uint64_t duplicates = 0;
+    Time last_duplicate = kStartOfRun;
   };
   struct Coverage {
     std::vector<Receipt> reached;  ///< the first receipts of live receivers, in the order of time

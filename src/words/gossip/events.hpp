@@ -49,6 +49,13 @@ struct GossipEvicted : RecordOf<GossipEvicted> {
   static void fields(auto& self, auto& field) { field("id", self.id); }
 };
 
+/// The agent has reached a fixed limit of its layer. GossipSub reports each limit at most once per heartbeat.
+struct GossipLimitReached : RecordOf<GossipLimitReached> {
+  static constexpr std::string_view kName = "gossip_limit_reached";
+  std::string limit;
+  static void fields(auto& self, auto& field) { field("limit", self.limit); }
+};
+
 /// The agent has discarded an envelope that is malformed, or that its claimed origin did not sign.
 struct GossipRejected : RecordOf<GossipRejected> {
   static constexpr std::string_view kName = "gossip_rejected";

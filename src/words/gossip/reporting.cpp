@@ -29,6 +29,7 @@ const bool registered = add_work_tracker(track_gossip_receipts) &&
                             {"gossip_received", "receives the message of {@id.origin} from {@from}, hop {hops}"},
                             {"gossip_duplicate", "discards a duplicate of a message of {@id.origin}"},
                             {"gossip_evicted", "evicts a message of {@id.origin} from its full buffer"},
+                            {"gossip_limit_reached", "reaches the limit {limit}"},
                             {"gossip_rejected", "rejects an envelope from {@from}: {reason}"},
                         });
 

@@ -1,0 +1,88 @@
+#include "checkers/gossip/separation.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <iterator>
+
+namespace conclave {
+namespace {
+
+/// Searches the truthful agents that lack a message, starting from its holders.
+class PathSearch {
+ public:
+  /// Without `faults`, all paths are intact.
+  PathSearch(const Roster& roster, const CoverageLedger::Publication& publication, TimeWindow period,
+             const GossipFaults* faults)
+      : overlay_(overlay_of(roster, publication.published->agent)), faults_(faults), found_(roster.size()) {
+    std::vector<std::pair<AgentId, Time>> holders{{publication.published->agent, publication.published->time}};
+    for (const CoverageLedger::Receipt& receipt : publication.receipts)
+      if (receipt.time < period.until && roster.truthful(receipt.agent))
+        holders.emplace_back(receipt.agent, receipt.time);
+    for (const auto& [holder, since] : holders) found_[index(holder)] = true;
+    if (!overlay_)
+      for (const AgentId id : roster.group_of(publication.published->agent).agents)
+        if (!found(id) && roster.truthful(id)) remaining_.push_back(id);
+    // The latest holder comes first. Its period is the shortest, so no other holder gets further from the same agent.
+    for (auto holder = holders.rbegin(); holder != holders.rend(); ++holder)
+      search_from(roster, holder->first, {std::max(holder->second, period.from), period.until});
+  }
+
+  bool found(AgentId id) const { return found_[index(id)]; }
+
+ private:
+  void search_from(const Roster& roster, AgentId holder, TimeWindow period) {
+    if (!stays_up(holder, period)) return;
+    for (std::vector<AgentId> pending{holder}; !pending.empty();) {
+      const AgentId from = pending.back();
+      pending.pop_back();
+      bool blocked = false;
+      const auto visit = [&](AgentId to) {
+        if (found(to) || !roster.truthful(to) || !stays_up(to, period) || is_cut(from, to, period)) return false;
+        if (faults_ && faults_->blocked && faults_->blocked->contains({from, to})) {
+          blocked = true;
+          return false;
+        }
+        found_[index(to)] = true;
+        pending.push_back(to);
+        return true;
+      };
+      if (overlay_) {
+        for (const AgentId to : overlay_->neighbours(from)) visit(to);
+      } else if (const std::uint32_t side = side_of(from); !searched_sides_.contains(side)) {
+        std::erase_if(remaining_, visit);
+        if (!blocked) searched_sides_.insert(side);
+      }
+    }
+  }
+
+  bool stays_up(AgentId id, TimeWindow period) const { return !faults_ || !faults_->timeline.was_down(id, period); }
+
+  bool is_cut(AgentId from, AgentId to, TimeWindow period) const {
+    if (!faults_ || !faults_->cuts) return false;
+    return faults_->cuts->cut(from, to, period) || (faults_->both_directions && faults_->cuts->cut(to, from, period));
+  }
+
+  std::uint32_t side_of(AgentId id) const { return faults_ && faults_->cuts ? faults_->cuts->side(id) : 0; }
+
+  const Overlay* overlay_;
+  const GossipFaults* faults_;
+  std::vector<bool> found_;  ///< by agent
+  // Without an overlay, all agents are neighbours. One agent of each side is enough, which avoids quadratic time.
+  std::vector<AgentId> remaining_;
+  std::set<std::uint32_t> searched_sides_;
+};
+
+}  // namespace
+
+std::vector<AgentId> separated_receivers(const Roster& roster, const CoverageLedger::Publication& publication,
+                                         const std::vector<AgentId>& missed, const GossipFaults& faults) {
+  std::vector<AgentId> separated;
+  if (missed.empty()) return separated;
+  const PathSearch any(roster, publication, faults.period, nullptr);
+  const PathSearch intact(roster, publication, faults.period, &faults);
+  std::ranges::copy_if(missed, std::back_inserter(separated),
+                       [&](AgentId id) { return any.found(id) && !intact.found(id); });
+  return separated;
+}
+
+}  // namespace conclave

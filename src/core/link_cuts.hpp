@@ -1,0 +1,30 @@
+// When the scenario's partitions and link outages block all messages from one agent to another. A checker needs this
+// to know who was separated from whom: dropped messages show only the links that a protocol happened to use.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+
+#include "core/ids.hpp"
+#include "core/time_window.hpp"
+
+namespace conclave {
+
+/// A partition with `kinds`, `when` or a probability below 100% is not a cut.
+class LinkCuts {
+ public:
+  virtual ~LinkCuts() = default;
+  /// True if the direction from one agent to the other is cut at some time within the window.
+  virtual bool cut(AgentId from, AgentId to, TimeWindow during) const = 0;
+  /// Agents with the same number have the same cuts to and from every other agent.
+  virtual std::uint32_t side(AgentId id) const = 0;
+};
+
+/// An observer that also derives from LinkCutsReader gets the cuts before the first event, if the run has any.
+class LinkCutsReader {
+ public:
+  virtual ~LinkCutsReader() = default;
+  virtual void set_link_cuts(std::shared_ptr<const LinkCuts> cuts) = 0;
+};
+
+}  // namespace conclave

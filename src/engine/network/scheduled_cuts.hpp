@@ -1,0 +1,15 @@
+// Gives observers the partitions and link outages of a simulation.
+#pragma once
+
+#include <span>
+
+#include "core/event.hpp"
+
+namespace conclave {
+
+struct Simulation;
+
+/// Calls each observer that is a LinkCutsReader. The cuts outlive the simulation.
+void share_link_cuts(const Simulation& simulation, std::span<Observer* const> observers);
+
+}  // namespace conclave
