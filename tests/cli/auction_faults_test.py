@@ -2,7 +2,7 @@
 
 import unittest
 
-from support import CHECK_FAILED, OK, CliTest
+from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 CHECKS = "auction_holders, auction_progress, auction_bids, auction_awards, auction_payments"
 
@@ -207,6 +207,51 @@ class Bundles(AuctionTest):
         report = self.simulate(robots().replace("capacity: 3", "capacity: 1"))
         self.assert_work(report, 12, 6, 6, "bundle_tasks")
         self.assert_cause(report, "6 tasks found no agent with free `capacity`")
+
+
+class Excuses(AuctionTest):
+    """A benign fault excuses only the delay that it causes. bidder[1] wins at 1.1 s, and is replaced at 2.755 s."""
+
+    CLOCK_BEHIND = '{ behaviour: clock_step, agents: "bidder[1]", at: 0s, by: -5s }'
+    LATE_START = "{ link: slow, by: 900ms, kinds: [contract_start], until: 1500ms }"
+    NO_CANCELLATION = "{ link: loss, probability: 100%, kinds: [contract_cancelled] }"
+
+    def holders(self, behaviour, *more, code, costs=""):
+        faults = ", ".join([f'{{ agents: "bidder[1]", behaviour: {behaviour} }}', self.NO_CANCELLATION, *more])
+        text = auction(faults=faults, workload="requests: 1, start: 1s", bidders=2, task="operations: 1Gf",
+                       checks="auction_holders").replace("seed: 1", "seed: 3").replace("modelled", "modelled" + costs)
+        return self.simulate(text, code)["checks"][0]["detail"]
+
+    def test_a_fault_at_another_time_excuses_nothing(self):
+        for behaviour in ("pause, from: 100ms, until: 101ms", "crash, at: 50s", "slow, by: 1ms", "slow, by: 1s, kinds: [bid]"):
+            with self.subTest(behaviour):
+                self.assertIn("still holds", self.holders(behaviour, self.CLOCK_BEHIND, self.LATE_START, code=CHECK_FAILED))
+                self.holders(behaviour, self.LATE_START, code=OK)
+
+    def test_a_holding_after_a_pause_counts(self):
+        detail = self.holders("pause, from: 1102500us, until: 2500ms", self.CLOCK_BEHIND, code=CHECK_FAILED)
+        self.assertIn("at 2.755", detail)
+
+    def test_a_paused_holder_must_leave_when_it_has_caught_up(self):
+        pause = "pause, from: 2100ms, until: 2900ms"
+        for costs in ("", ", sign: 2ms, verify: 2ms"):
+            self.assertIn("2 times", self.holders(pause, self.LATE_START, code=OK, costs=costs))
+        suspended = self.holders("clock_freeze, from: 2100ms, until: 2900ms", f'{{ agents: "bidder[1]", behaviour: {pause} }}',
+                                 self.LATE_START, code=CHECK_FAILED)
+        self.assertIn("at 2.900", suspended)
+
+    def test_a_slow_step_excuses_its_own_duration(self):
+        slow = "slow, by: 900ms, kinds: [contract_start]"
+        self.assertIn("2 times", self.holders(slow, code=OK))
+        self.assertIn("2 times", self.holders("slow, by: 500ms, from: 2500ms", self.LATE_START, code=OK))
+        self.holders(slow, '{ behaviour: pause, agents: "bidder[1]", from: 2900ms, until: 9s }', code=OK)
+        self.holders("slow, by: 100ms, kinds: [contract_start]", self.CLOCK_BEHIND, self.LATE_START, code=CHECK_FAILED)
+
+    def test_a_slow_fault_that_never_triggers_leaves_rounds_checked(self):
+        def checks(faults):
+            return self.run_json(PROJECT / "scenarios/auction/bertsekas.yaml", "--no-trace", "--set", f"faults=[{faults}]",
+                                 "--set", "checks=[auction_epsilon, auction_optimum]")["checks"]
+        self.assertEqual(checks(""), checks('{ behaviour: slow, agents: "bidder[0]", by: 1s, kinds: [contract_cancelled] }'))
 
 
 if __name__ == "__main__":

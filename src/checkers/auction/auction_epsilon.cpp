@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checkers/auction/stall_timeline.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -20,19 +21,19 @@ namespace {
 
 class AuctionEpsilon final : public Checker {
  public:
-  AuctionEpsilon(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+  AuctionEpsilon(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), stalls_(facts) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return stalls_.interests(); }
 
   void observe(const Event& event) override {
-    if (faults_.observe(event)) return;
+    if (stalls_.observe(event)) return;
     if (const auto* placed = event.record->as<BidPlaced>())
       return void(costs_[{placed->auctioneer, placed->auction}][event.agent][placed->task] = placed->cost);
     if (!roster_.truthful(event.agent)) return;
     book_.observe(event);
     if (const auto* cut = event.record->as<PricesCutOff>()) {
       const AuctionBook::Auction* auction = book_.find(event.agent, cut->auction);
-      if (auction && faults_.was_down(event.agent, {auction->opened_in.time, event.time})) return;
+      if (auction && stalls_.faults().was_down(event.agent, {auction->opened_in.time, event.time})) return;
       fail(fmt::format("auction {} of {}: the deadline ended bidding after {} rounds, before prices were agreed",
                        cut->auction, roster_.name(event.agent), cut->rounds),
            {{event.agent}, {{"auction", cut->auction}}, {auction ? auction->opened_in : EventPlace(event), event}});
@@ -41,7 +42,8 @@ class AuctionEpsilon final : public Checker {
       agreed_.push_back({event, std::static_pointer_cast<const PricesAgreed>(event.record)});
   }
 
-  Verdict conclude(const RunEnd&) override {
+  Verdict conclude(const RunEnd& end) override {
+    stalls_.finish(end.at);
     for (const auto& [said, agreed] : agreed_)
       if (const AuctionBook::Auction* auction = book_.find(said.agent, agreed->auction)) judge(said, *auction, *agreed);
     if (violation_) return violation_.verdict(judged_);
@@ -60,11 +62,11 @@ class AuctionEpsilon final : public Checker {
                          roster_.name(auctioneer), tasks[at].number, units(agreed.prices[at])),
              {{auctioneer}, {{"auction", agreed.auction}, {"task", tasks[at].number}}, {said}});
     const TimeWindow bidding{auction.opened_in.time, said.time};
-    if (!bids_in_every_round(roster_, faults_, auctioneer, bidding)) return;
+    if (!stalls_.follows_rounds(auctioneer, bidding)) return;
     const auto known = costs_.find({auctioneer, agreed.auction});
     if (known == costs_.end()) return;
     for (const auto& [bidder, costs] : known->second) {
-      if (!bids_in_every_round(roster_, faults_, bidder, bidding)) continue;
+      if (!stalls_.follows_rounds(bidder, bidding)) continue;
       judged_++;
       Millionths best = 0, own = 0;
       for (std::size_t at = 0; at < tasks.size(); at++) {
@@ -82,7 +84,7 @@ class AuctionEpsilon final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
-  FaultTimeline faults_;
+  StallTimeline stalls_;
   AuctionBook book_;
   std::map<AuctionName, std::map<AgentId, std::map<std::uint64_t, Millionths>>> costs_;
   std::vector<std::pair<EventPlace, std::shared_ptr<const PricesAgreed>>> agreed_;  ///< and where it was said

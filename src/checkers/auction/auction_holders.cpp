@@ -1,36 +1,35 @@
 // One holder at most: no two truthful bidders hold the same task of a truthful auctioneer, or of nobody (CBBA), in one
-// instant, and a task that is reported done has been executed by who is said to have done it. A bidder that is down, or
-// has lost its state, holds nothing any more, whoever is given the task then: it cannot take its leave. A slow bidder
-// reports the end of its contract late, so for it the agreed end counts.
+// instant, and a task that is reported done has been executed by who is said to have done it. A benign fault excuses
+// only the delay that it caused. A stalled bidder cannot release a task, so its holding does not count until it has
+// caught up. A holding that begins in a slowed step also ends late, so that much of its end does not count. A bidder
+// that has lost its state holds nothing.
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
+#include <vector>
 
+#include "checkers/auction/stall_timeline.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
-#include "words/auction/messages.hpp"
 
 namespace conclave {
 namespace {
 
 class AuctionHolders final : public Checker {
  public:
-  AuctionHolders(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+  AuctionHolders(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), stalls_(facts) {}
 
-  EventKinds interests() const override {
-    for (const AgentId agent : AgentRange{AgentId{0}, roster_.size()})
-      if (may_lag(agent)) return FaultTimeline::kInterests | EventKinds{EventKind::sent};
-    return FaultTimeline::kInterests;
-  }
+  EventKinds interests() const override { return stalls_.interests(); }
 
   void observe(const Event& event) override {
-    if (event.kind == EventKind::sent) return on_sent(event);
-    if (faults_.observe(event)) return;
+    if (FaultTimeline::loses_state(event))
+      for (const auto& [task, open] : open_) release(task, event);
+    if (stalls_.observe(event)) return;
     if (!roster_.truthful(event.agent)) return void(byzantine_held_ += event.record->as<TaskHeld>() != nullptr);
     dispatch<TaskHeld, TaskLeft, TaskClosed>(
         *event.record, Overload{
@@ -39,9 +38,7 @@ class AuctionHolders final : public Checker {
                            },
                            [&](const TaskLeft& left) {
                              const TaskName task{left.auctioneer, left.task};
-                             if (const auto holder = holders_.find(task);
-                                 holder != holders_.end() && holder->second.agent == event.agent)
-                               holders_.erase(holder);
+                             release(task, event);
                              if (left.executed) executed_.insert({task, event.agent});
                            },
                            [&](const TaskClosed& closed) {
@@ -50,7 +47,9 @@ class AuctionHolders final : public Checker {
                        });
   }
 
-  Verdict conclude(const RunEnd&) override {
+  Verdict conclude(const RunEnd& end) override {
+    stalls_.finish(end.at);
+    for (const Overlap& overlap : overlaps_) judge(overlap, end.at);
     for (const auto& [task, bidder, said] : claimed_)
       if (roster_.truthful(bidder) && !executed_.contains({task, bidder}))
         fail(fmt::format("{} is reported done by {}, who has not executed it", text(task), roster_.name(bidder)),
@@ -64,39 +63,53 @@ class AuctionHolders final : public Checker {
   }
 
  private:
-  bool may_lag(AgentId agent) const {
-    return roster_.truthful(agent) && roster_.fault_class(agent) == FaultClass::benign;
-  }
-
-  void on_sent(const Event& event) {
-    if (!event.record || !may_lag(event.peer)) return;
-    const auto note_end = [&](const auto& message) {
-      Time& end = contract_ends_[{{event.agent, message.task}, event.peer}];
-      end = std::max(end, message.until);
-    };
-    dispatch<ContractStart, Award>(event.record->innermost(), note_end);
-  }
-
-  bool contract_ended(const TaskName& task, AgentId bidder, Time now) const {
-    const auto end = contract_ends_.find({task, bidder});
-    return end != contract_ends_.end() && end->second > Time() && end->second <= now;
-  }
+  struct Holding {
+    EventPlace held;
+    Duration slowdown;  ///< of the step that began it
+    Time left = kNever;
+  };
+  /// A holding that began while another one lasted. Both are indices into `holdings_`.
+  struct Overlap {
+    TaskName task;
+    std::size_t earlier;
+    std::size_t later;
+  };
 
   void on_held(const Event& event, const TaskName& task) {
     if (task.first != kNobody && !roster_.truthful(task.first)) return;
     held_++;
-    if (contract_ended(task, event.agent, event.time)) return;
-    const auto [holder, first] = holders_.try_emplace(task, event);
-    if (first) return;
-    const EventPlace earlier = holder->second;
-    if (faults_.down(earlier.agent, event.time) || faults_.lost_state(earlier.agent, {earlier.time, kNever}) ||
-        contract_ended(task, earlier.agent, event.time)) {
-      holder->second = event;
-      return;
+    std::vector<std::size_t>& open = open_[task];
+    for (const std::size_t earlier : open) overlaps_.push_back({task, earlier, holdings_.size()});
+    open.push_back(holdings_.size());
+    holdings_.push_back({event, stalls_.slowdown(event)});
+  }
+
+  void release(const TaskName& task, const Event& event) {
+    const auto open = open_.find(task);
+    if (open == open_.end()) return;
+    std::erase_if(open->second, [&](std::size_t number) {
+      Holding& holding = holdings_[number];
+      if (holding.held.agent == event.agent) holding.left = event.time;
+      return holding.held.agent == event.agent;
+    });
+  }
+
+  /// Fails if there is an instant at which both holdings count.
+  void judge(const Overlap& overlap, Time end) {
+    const Holding &earlier = holdings_[overlap.earlier], &later = holdings_[overlap.later];
+    const Time last = std::min({earlier.left, later.left, end});
+    Time at = later.held.time;
+    for (Time before = kNever; at != before && at <= last;) {
+      before = at;
+      at = stalls_.next_on_time(later.held.agent, stalls_.next_on_time(earlier.held.agent, at));
     }
-    fail(fmt::format("at {:.6f} s {} holds {}, which {} still holds", seconds(event.time), roster_.name(event.agent),
-                     text(task), roster_.name(earlier.agent)),
-         {{event.agent, earlier.agent}, {{"task", task.second}}, {earlier, event}});
+    const auto only_late = [&](const Holding& holding) {
+      return stalls_.time_unstalled(holding.held.agent, {at, std::min(holding.left, end)}) < holding.slowdown;
+    };
+    if (at > last || only_late(earlier) || only_late(later)) return;
+    fail(fmt::format("at {:.6f} s {} holds {}, which {} still holds", seconds(at), roster_.name(later.held.agent),
+                     text(overlap.task), roster_.name(earlier.held.agent)),
+         {{later.held.agent, earlier.held.agent}, {{"task", overlap.task.second}}, {earlier.held, later.held}});
   }
 
   std::string text(const TaskName& task) const {
@@ -112,9 +125,10 @@ class AuctionHolders final : public Checker {
   };
 
   const Roster& roster_;
-  FaultTimeline faults_;
-  std::map<TaskName, EventPlace> holders_;
-  std::map<std::pair<TaskName, AgentId>, Time> contract_ends_;  ///< only of bidders with benign faults
+  StallTimeline stalls_;
+  std::vector<Holding> holdings_;
+  std::map<TaskName, std::vector<std::size_t>> open_;  ///< the holdings that have not ended
+  std::vector<Overlap> overlaps_;
   std::set<std::pair<TaskName, AgentId>> executed_;
   std::vector<Claim> claimed_;
   std::uint64_t held_ = 0;

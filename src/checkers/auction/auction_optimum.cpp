@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checkers/auction/stall_timeline.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -26,12 +27,12 @@ constexpr std::size_t kTasksMax = 12;
 
 class AuctionOptimum final : public Checker {
  public:
-  AuctionOptimum(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+  AuctionOptimum(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), stalls_(facts) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return stalls_.interests(); }
 
   void observe(const Event& event) override {
-    if (faults_.observe(event)) return;
+    if (stalls_.observe(event)) return;
     if (event.record->as<BidPlaced>()) {
       const auto placed = std::static_pointer_cast<const BidPlaced>(event.record);
       placed_[{placed->auctioneer, placed->auction}].emplace_back(event.agent, placed);
@@ -40,7 +41,8 @@ class AuctionOptimum final : public Checker {
     }
   }
 
-  Verdict conclude(const RunEnd&) override {
+  Verdict conclude(const RunEnd& end) override {
+    stalls_.finish(end.at);
     for (const auto& [name, auction] : book_.auctions) {
       if (auction.opened->tasks.size() > kTasksMax || auction.awarded.empty()) continue;
       if (plain_name(auction.opened->terms.mechanism) == "vcg") judge_exact(name, auction);
@@ -108,10 +110,10 @@ class AuctionOptimum final : public Checker {
     const auto placed = placed_.find(name);
     if (placed == placed_.end()) return;
     const TimeWindow bidding{auction.opened_in.time, auction.awarded.begin()->second.front().said.time};
-    if (!bids_in_every_round(roster_, faults_, name.first, bidding)) return;
+    if (!stalls_.follows_rounds(name.first, bidding)) return;
     Savings savings;
     for (const auto& [bidder, bid] : placed->second) {
-      if (!bids_in_every_round(roster_, faults_, bidder, bidding)) return;
+      if (!stalls_.follows_rounds(bidder, bidding)) return;
       if (const AuctionTask* task = auction.task(bid->task))
         at(savings, bidder, auction, bid->task) = task->reserve - bid->cost;
     }
@@ -133,7 +135,7 @@ class AuctionOptimum final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
-  FaultTimeline faults_;
+  StallTimeline stalls_;
   AuctionBook book_;
   std::map<AuctionName, std::vector<std::pair<AgentId, std::shared_ptr<const BidPlaced>>>> placed_;
   std::uint64_t judged_ = 0;

@@ -1,0 +1,155 @@
+// When benign faults kept each agent from acting on time. A stall is a downtime or a slowed step, followed by the steps
+// that work off the inputs that waited meanwhile. Only faults that were injected count, not planned ones.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/estimate.hpp"
+#include "core/fault_events.hpp"
+#include "core/fault_timeline.hpp"
+
+namespace conclave {
+
+/// A slowed step is reported at its end, so queries are exact only after finish().
+class StallTimeline {
+ public:
+  explicit StallTimeline(const RunFacts& facts)
+      : roster_(facts.roster), estimate_(facts.estimate), faults_(facts.roster) {}
+
+  /// The events that an observer must pass to observe().
+  EventKinds interests() const {
+    for (const AgentId agent : AgentRange{AgentId{0}, roster_.size()})
+      if (roster_.fault_class(agent) == FaultClass::benign)
+        return FaultTimeline::kInterests | EventKinds{EventKind::started, EventKind::requested, EventKind::delivered,
+                                                      EventKind::timer, EventKind::worked};
+    return FaultTimeline::kInterests;
+  }
+
+  /// Returns false only for the records that a protocol emits.
+  bool observe(const Event& event) {
+    const bool fault = faults_.observe(event);
+    if (event.kind == EventKind::emitted) {
+      on_emitted(event);
+      return fault;
+    }
+    if (event.kind == EventKind::stopped) {
+      cut_step(event.agent, event.time);
+    } else if (event.kind == EventKind::restarted || roster_.fault_class(event.agent) == FaultClass::benign) {
+      begin_step(event.agent, event.time);
+    }
+    return true;
+  }
+
+  void finish(Time end) {
+    for (const auto& [agent, steps] : agents_) cut_step(agent, end);
+  }
+
+  const FaultTimeline& faults() const { return faults_; }
+
+  /// The duration of the step that emitted the event if it was slowed, and otherwise 0. Requires the latest event.
+  Duration slowdown(const Event& event) const {
+    const auto steps = agents_.find(event.agent);
+    return steps != agents_.end() && steps->second.slowed ? event.time - steps->second.begun : Duration::zero();
+  }
+
+  bool stalled(AgentId agent, TimeWindow during) const { return next_stall(agent, during.from).overlaps(during); }
+
+  /// The first time from `from` on at which the agent is not stalled; kNever if there is none.
+  Time next_on_time(AgentId agent, Time from) const {
+    for (TimeWindow stall; (stall = next_stall(agent, from)).contains(from);) from = stall.until;
+    return from;
+  }
+
+  /// For how much of the period the agent was not stalled.
+  Duration time_unstalled(AgentId agent, TimeWindow period) const {
+    Duration total{};
+    for (Time at = next_on_time(agent, period.from); at < period.until;) {
+      const Time until = std::min(next_stall(agent, at).from, period.until);
+      total += until - at;
+      at = next_on_time(agent, until);
+    }
+    return total;
+  }
+
+  /// True if the agent can follow all rounds of bidding in this period, which the guarantees of rounds assume.
+  bool follows_rounds(AgentId agent, TimeWindow period) const {
+    return roster_.truthful(agent) && !stalled(agent, period);
+  }
+
+ private:
+  static constexpr Duration kInstant{1};
+
+  /// The latest step of an agent, and its stalls so far.
+  struct Steps {
+    Duration cost{};  ///< of an ordinary step
+    Time begun{};
+    bool ended = true;
+    bool slowed = false;
+    bool behind = false;             ///< the step followed a stall without a break
+    std::vector<TimeWindow> stalls;  ///< ascending and disjoint; without the downtimes
+
+    void add_stall(Time from, Time last) {
+      if (stalls.empty() || stalls.back().until < from) stalls.push_back({from, from});
+      stalls.back().until = std::max(stalls.back().until, last + kInstant);
+    }
+  };
+
+  /// The earliest stall or downtime that ends after `at`; it begins at kNever if there is none.
+  TimeWindow next_stall(AgentId agent, Time at) const {
+    TimeWindow next{kNever, kNever};
+    if (const auto steps = agents_.find(agent); steps != agents_.end()) {
+      const std::vector<TimeWindow>& stalls = steps->second.stalls;
+      const auto found = std::ranges::partition_point(stalls, [&](TimeWindow one) { return one.until <= at; });
+      if (found != stalls.end()) next = *found;
+    }
+    for (const Downtime& down : faults_.downtimes(agent))
+      if (down.window.until > std::max(at, down.window.from) && down.window.from < next.from) next = down.window;
+    return next;
+  }
+
+  void begin_step(AgentId agent, Time now) {
+    const auto [found, first] = agents_.try_emplace(agent);
+    Steps& steps = found->second;
+    if (first) {
+      const AgentsEstimate costs = estimate_.of(roster_.group_of(agent).agents);
+      steps.cost = costs.handling + costs.verify + costs.sign;
+    }
+    const Time previous = now - steps.cost - kInstant;
+    steps.begun = now;
+    steps.ended = steps.slowed = false;
+    steps.behind = stalled(agent, {previous, now + kInstant});
+    if (steps.behind) steps.add_stall(previous + kInstant, now);
+  }
+
+  void on_emitted(const Event& event) {
+    const auto found = agents_.find(event.agent);
+    if (found == agents_.end()) return;
+    Steps& steps = found->second;
+    const auto* fault = event.record->as<FaultInjected>();
+    const bool slowed = fault && fault->what == "slowed";
+    const bool recovered = fault && fault->what.starts_with("recovered");
+    if (slowed || recovered || (steps.behind && !steps.ended)) steps.add_stall(steps.begun, event.time);
+    steps.slowed = steps.slowed || slowed;
+    steps.ended = true;
+  }
+
+  /// A step whose end is never seen may have been slowed if it began within the window of `slow`.
+  void cut_step(AgentId agent, Time now) {
+    const auto found = agents_.find(agent);
+    if (found == agents_.end() || found->second.ended) return;
+    Steps& steps = found->second;
+    steps.ended = true;
+    for (const PlannedFault& planned : roster_.planned_faults(agent))
+      if (planned.behaviour == "slow" && planned.window.contains(steps.begun)) steps.add_stall(steps.begun, now);
+  }
+
+  const Roster& roster_;
+  const NetworkEstimate& estimate_;
+  FaultTimeline faults_;
+  std::map<AgentId, Steps> agents_;
+};
+
+}  // namespace conclave
