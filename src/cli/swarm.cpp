@@ -4,8 +4,10 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
@@ -36,6 +38,17 @@ struct SwarmCommand : SwarmOptions {
   bool strict = false;
 };
 
+/// The text without its numbers, except those of names in backquotes. Warnings about sampled values differ only there.
+std::string without_numbers(const std::string& warning) {
+  std::string rest;
+  bool quoted = false;
+  for (const char c : warning) {
+    quoted = quoted != (c == '`');
+    if (quoted || !((c >= '0' && c <= '9') || c == '.')) rest += c;
+  }
+  return rest;
+}
+
 class Swarm {
  public:
   explicit Swarm(const SwarmCommand& command) : command_(command) {}
@@ -49,9 +62,11 @@ class Swarm {
       const Json all{{"passed", runs_ - findings_},
                      {"failed", findings_},
                      {"interrupted", interrupt_asked.load()},
-                     {"findings", std::move(shown_)}};
+                     {"findings", std::move(shown_)},
+                     {"warnings", warnings_json()}};
       fmt::print("{}\n", json_line(all));
     } else {
+      print_warnings();
       fmt::print("{} passed, {} failed{}\n", runs_ - findings_, findings_, interrupt_asked ? ", interrupted" : "");
     }
     if (interrupt_asked) return kExitInterrupted;
@@ -59,8 +74,46 @@ class Swarm {
   }
 
  private:
+  /// The runs of one file that have the same warning, apart from its numbers.
+  struct WarningGroup {
+    std::uint64_t runs = 0;
+    SwarmRun first;    ///< the one with the lowest seed
+    std::string text;  ///< in that run
+  };
+
+  void count_warnings(const SwarmRun& run) {
+    std::set<std::string> counted;
+    for (const std::string& warning : run.warnings) {
+      const std::string key = without_numbers(warning);
+      if (!counted.insert(key).second) continue;
+      WarningGroup& group = warnings_[{run.file, key}];
+      if (group.runs++ > 0 && group.first.seed < run.seed) continue;
+      group.first = run;
+      group.text = warning;
+    }
+  }
+
+  Json warnings_json() const {
+    Json all = Json::array();
+    for (const auto& [key, group] : warnings_)
+      all.push_back({{"file", group.first.file},
+                     {"runs", group.runs},
+                     {"seed", group.first.seed},
+                     {"warning", group.text},
+                     {"repeat", repeat_command(group.first)}});
+    return all;
+  }
+
+  void print_warnings() const {
+    const Style style(colour_allowed(stdout));
+    for (const auto& [key, group] : warnings_)
+      fmt::print("{} warning in {} {} of {}, first with seed {}: {}\n", style.red("!"), group.runs,
+                 group.runs == 1 ? "run" : "runs", group.first.file, group.first.seed, group.text);
+  }
+
   void take(const SwarmRun& run) {
     runs_++;
+    count_warnings(run);
     const std::string& finding = run.finding;
     if (!command_.junit.empty())
       cases_.push_back({run.file, fmt::format("seed {}", run.seed), run.wall_time_s,
@@ -93,6 +146,7 @@ class Swarm {
   std::uint64_t findings_ = 0;
   Json shown_ = Json::array();   ///< for `--json`
   std::vector<TestCase> cases_;  ///< for `--junit`, in the order in which they ended
+  std::map<std::pair<std::string, std::string>, WarningGroup> warnings_;  ///< by file and text without numbers
 };
 
 int execute(const SwarmCommand& command) {

@@ -25,6 +25,7 @@ struct SwarmRun {
   std::uint64_t seed = 0;
   std::string finding;  ///< failed checks, a crash or a timeout, in whole lines; empty if the run passed
   double wall_time_s = 0;
+  std::vector<std::string> warnings{};  ///< from loading the scenario with its sampled faults
 };
 
 /// Calls `report` as each run ends. An interrupt ends it early.

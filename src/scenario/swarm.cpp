@@ -21,6 +21,7 @@ struct Point {
   enum class Where { low, high, drawn };
   Where where;
   Stream draws{};
+  bool fractions = false;  ///< a range between two integers also gives the numbers between them
 };
 
 std::uint64_t pick(std::uint64_t low, std::uint64_t high, const Point& point) {
@@ -89,7 +90,7 @@ std::string draw_text(const std::string& written, const Point& point) {
   const std::string_view low = std::string_view(written).substr(0, dots);
   const std::string_view high = std::string_view(written).substr(dots + 2);
   const auto from = read_integer(low), to = read_integer(high);
-  if (from && to && *from <= *to) return std::to_string(pick(*from, *to, point));
+  if (from && to && *from <= *to && !point.fractions) return std::to_string(pick(*from, *to, point));
   if (auto drawn = draw_quantity<Duration>(low, high, point)) return *drawn;
   if (auto drawn = draw_quantity<Probability>(low, high, point)) return *drawn;
   if (auto drawn = draw_quantity<Bandwidth>(low, high, point)) return *drawn;
@@ -98,14 +99,36 @@ std::string draw_text(const std::string& written, const Point& point) {
   return draw_signed_duration(low, high, point).value_or(written);
 }
 
-Value draw_value(const Value& written, const Point& point) {
+/// True for the real-valued options whose ranges always give fractions. Other options, including those of users' own
+/// behaviours, need a decimal point in the range, because existing files must keep sampling the same integers.
+bool samples_fractions(std::string_view behaviour, std::string_view option) {
+  return (behaviour == "clock_drift" && option == "rate") || (behaviour == "churn" && option == "shape");
+}
+
+Value draw_value(const Value& written, const Point& point, std::string_view behaviour = {}) {
+  if (const Value* name = written.is_map() ? written.find("behaviour") : nullptr) behaviour = name->text;
   Value drawn = written;
   if (written.is_scalar()) drawn.text = draw_text(written.text, point);
   for (std::size_t i = 0; i < drawn.items.size(); i++)
-    drawn.items[i] = draw_value(written.items[i], {point.where, point.draws.child(i)});
-  for (std::size_t i = 0; i < drawn.entries.size(); i++)
-    drawn.entries[i].value = draw_value(written.entries[i].value, {point.where, point.draws.child(i)});
+    drawn.items[i] = draw_value(written.items[i], {point.where, point.draws.child(i)}, behaviour);
+  for (std::size_t i = 0; i < drawn.entries.size(); i++) {
+    const Point inner{point.where, point.draws.child(i), samples_fractions(behaviour, written.entries[i].key)};
+    drawn.entries[i].value = draw_value(written.entries[i].value, inner, behaviour);
+  }
   return drawn;
+}
+
+/// Reports each range that would be valid with its ends exchanged.
+void check_range_order(const Value& written, Diagnostics& diagnostics) {
+  for (const Value& item : written.items) check_range_order(item, diagnostics);
+  for (const auto& entry : written.entries) check_range_order(entry.value, diagnostics);
+  const std::size_t dots = written.is_scalar() ? written.text.find("..") : std::string::npos;
+  if (dots == std::string::npos) return;
+  const std::string exchanged = written.text.substr(dots + 2) + ".." + written.text.substr(0, dots);
+  const auto is_range = [](const std::string& text) { return draw_text(text, {Point::Where::low}) != text; };
+  if (!is_range(written.text) && is_range(exchanged))
+    diagnostics.error(written.at, fmt::format("the range `{}` is reversed", written.text),
+                      fmt::format("expected the lower end first: `{}`", exchanged));
 }
 
 /// Behaviours get a victim; links say themselves whom they are about.
@@ -128,6 +151,9 @@ void judge(const Draft& draft, std::vector<Value> faults, Diagnostics& found) {
 /// Each range must make sense at both its ends.
 void check_templates(const SwarmSection& swarm, AgentId victim, Draft& draft) {
   for (const Value& written : swarm.draw.written.items) {
+    const std::size_t errors_before = draft.diagnostics.count();
+    check_range_order(written, draft.diagnostics);
+    if (draft.diagnostics.count() > errors_before) continue;
     for (const Point::Where where : {Point::Where::low, Point::Where::high})
       judge(draft, {for_victim(draw_value(written, {where}), victim, draft.scenario.roster)}, draft.diagnostics);
   }

@@ -1,6 +1,7 @@
 """Clocks that drift, freeze and step have the effects that arithmetic predicts. All expected times are true times."""
 
 import json
+import re
 import unittest
 
 from python_support import SCENARIO, PythonTest
@@ -119,7 +120,7 @@ class Timers(ClockTest):
 
     def test_invalid_settings_are_rejected(self):
         for clock, fault, words in (
-                ("drift: 200", "clock_freeze", "such as `200ppm`"), ("drift: 51%", "clock_freeze", "500000ppm"),
+                ("drift: 200", "clock_freeze", "such as `200ppm`"), ("drift: 51%", "clock_freeze", "50%"),
                 ("ofset: 1s", "clock_freeze", "`offset`"), ("offset: -1s", "clock_freeze", "negative"),
                 ("drift: 1%", "clock_drift", "`rate`"), ("drift: 1%", "clock_drift, rate: 0", "0.001"),
                 ("drift: 1%", "clock_freeze, until: 2s, lasts: 1s", "both `until` and `lasts`"),
@@ -162,6 +163,44 @@ class Swarm(ClockTest):
         notes = [note.split() for seed in range(1, 9) for note in self.notes("--swarm", "--seed", seed)]
         steps = sorted((int(wall) - int(monotonic)) / SECOND for monotonic, wall, _ in notes)
         self.assertTrue(-3 <= steps[0] < 0 < steps[-1] <= 2, steps)
+
+    def sampled(self, scenario, option):
+        """The values that eight seeds sample for an option."""
+        runs = (self.conclave("run", scenario, "--swarm", "--seed", seed, "--no-trace", "--out", "run") for seed in range(1, 9))
+        resolved = ((self.folder / "run/scenario.yaml").read_text() for _ in runs)
+        return {float(re.search(rf"\b{option}: ([0-9.]+)", text[text.index("faults:"):])[1]) for text in resolved}
+
+    def auction_swarm(self, draw):
+        return self.write("swarm.yaml", f"include: {CLOCKS / 'auction.yaml'}\nswarm: {{ of: bidder, victims: 1, faults: 1, "
+                                        f"draw: [{{ {draw} }}] }}")
+
+    def test_a_range_of_rates_gives_fractions(self):
+        rates = self.sampled(self.auction_swarm("behaviour: clock_drift, rate: 1..2"), "rate")
+        self.assertTrue(len(rates) > 2 and 1 <= min(rates) and max(rates) <= 2, rates)
+
+    def test_other_factors_give_fractions_only_with_a_decimal_point(self):
+        self.assertEqual({1, 2}, self.sampled(self.auction_swarm("behaviour: shade_bids, factor: 1..2"), "factor"))
+        self.assertGreater(len(self.sampled(self.auction_swarm("behaviour: shade_bids, factor: 1.0..2.0"), "factor")), 2)
+
+    def test_a_reversed_range_is_named(self):
+        for draw, low, high in (("clock_drift, rate:", "0.3", "0.7"), ("clock_drift, rate:", "1", "2"), ("crash, at:", "1s", "2s")):
+            run = self.expect(USAGE, self.conclave("swarm", self.auction_swarm(f"behaviour: {draw} {high}..{low}")))
+            self.assertIn(f"the range `{high}..{low}` is reversed", run.stderr)
+            self.assertIn(f"`{low}..{high}`", run.stderr)
+
+    def test_warnings_of_sampled_scenarios_are_summarised(self):
+        self.write("swarm.yaml", f"include: {PROJECT / 'scenarios/raft/lease_slow_clock.yaml'}\nfaults: []\nswarm: "
+                                 "{ of: replica, victims: 1, faults: 1, draw: [{ behaviour: clock_drift, rate: 0.85..0.95 }] }")
+        warned = [seed for seed in range(1, 9)
+                  if "max_drift" in self.conclave("run", "swarm.yaml", "--swarm", "--seed", seed, "--no-trace").stdout]
+        self.assertTrue(1 < len(warned) < 8, warned)
+        swarm = ("swarm", "swarm.yaml", "--seeds", 8, "--jobs", 2)
+        warning, total = self.expect(OK, self.conclave(*swarm)).stdout.splitlines()
+        self.assertIn(f"warning in {len(warned)} runs of swarm.yaml, first with seed {warned[0]}: `agents.replica.raft.max_drift`",
+                      warning)
+        self.assertEqual("8 passed, 0 failed", total)
+        summary, = json.loads(self.conclave(*swarm, "--json").stdout)["warnings"]
+        self.assertEqual((len(warned), warned[0]), (summary["runs"], summary["seed"]))
 
 
 class Leases(ClockTest):
