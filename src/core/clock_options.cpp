@@ -14,6 +14,12 @@ std::optional<Drift> ParamType<Drift>::read(const Value& value, Diagnostics& dia
   return std::nullopt;
 }
 
+Value ParamType<Drift>::write(const Drift& drift) {
+  constexpr std::uint64_t kPpmPerPercent = 10'000;
+  return Value::scalar(drift.ppm % kPpmPerPercent == 0 ? std::to_string(drift.ppm / kPpmPerPercent) + "%"
+                                                       : std::to_string(drift.ppm) + "ppm");
+}
+
 std::optional<SignedDuration> ParamType<SignedDuration>::read(const Value& value, Diagnostics& diagnostics) {
   Value magnitude = value;
   const bool negative = value.text.starts_with('-');

@@ -15,6 +15,7 @@ namespace conclave {
 /// A deviation from the true rate, written as `200ppm` or `2%`.
 struct Drift {
   std::uint64_t ppm = 0;
+  Probability share() const { return Probability::of(static_cast<double>(ppm) / 1e6); }  ///< requires at most 100%
   auto operator<=>(const Drift&) const = default;
 };
 template <>
@@ -22,7 +23,7 @@ struct ParamType<Drift> {
   static std::string name() { return "drift"; }
   static std::string schema() { return R"({"type":"string","pattern":"^([0-9]+ppm|[0-9]+(\\.[0-9]+)?%)$"})"; }
   static std::optional<Drift> read(const Value& value, Diagnostics& diagnostics);
-  static Value write(const Drift& drift) { return Value::scalar(std::to_string(drift.ppm) + "ppm"); }
+  static Value write(const Drift& drift);
 };
 
 /// A duration that may be negative, written as `-2s`.

@@ -7,6 +7,7 @@
 
 #include "core/clock_options.hpp"
 #include "core/group_rules.hpp"
+#include "scenario/clock_drift.hpp"
 #include "scenario/delivery_stacks.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
@@ -197,20 +198,6 @@ Location written_at(const Value& entries, const GroupSection& group, std::string
   return written && written->is_map() ? place_of(*written, key) : entries.at;
 }
 
-double clock_drift_of(const GroupSection& group, const Scenario& scenario) {
-  const Group* agents = scenario.roster.find(group.name);
-  double slowest = 1, fastest = 1;
-  for (const BehaviourFault& fault : scenario.faults) {
-    if (!agents || !is_clock_fault(fault.behaviour.name)) continue;
-    if (std::ranges::none_of(fault.agents, [&](AgentId id) { return agents->agents.contains(id); })) continue;
-    const double rate = clock_change(fault.behaviour).rate.value();
-    slowest = std::min(slowest, rate);
-    fastest = std::max(fastest, rate);
-  }
-  const double drift = group.clock ? static_cast<double>(group.clock->drift.ppm) / 1e6 : 0;
-  return 1 - slowest * (1 - drift) / (fastest * (1 + drift));
-}
-
 }  // namespace
 
 void check_groups(Draft& draft) {
@@ -221,7 +208,7 @@ void check_groups(Draft& draft) {
     groups.push_back({group.name, group.protocol.name, group.protocol.options,
                       group.workload ? std::optional<std::uint64_t>(group.workload->requests) : std::nullopt,
                       [&](std::string_view key) { return written_at(*entries, group, key); }, group.disk != nullptr,
-                      draft.diagnostics.empty() ? clock_drift_of(group, draft.scenario) : 0});
+                      draft.diagnostics.empty() ? largest_clock_drift(group, draft.scenario) : 0});
   apply_group_rules(groups, draft.diagnostics, draft.scenario.warnings);
 }
 

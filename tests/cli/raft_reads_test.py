@@ -82,6 +82,24 @@ class StaleReads(ConsensusTest):
             with self.subTest(repair):
                 self.assertEqual([], self.shipped("lease_slow_clock.yaml", repair, code=OK)["warnings"])
 
+    def drift_warnings(self, *faults, max_drift="10%"):
+        entries = ", ".join(f"{{ behaviour: clock_drift, {fault} }}" for fault in faults)
+        result = self.shipped("lease_slow_clock.yaml", f"faults=[{entries}]", f"agents.replica.raft.max_drift={max_drift}",
+                              code=OK)
+        return " ".join(warning for warning in result["warnings"] if "max_drift" in warning)
+
+    def test_the_warning_compares_two_clocks_at_one_time(self):
+        first, second = 'agents: "replica[0]", ', 'agents: "replica[1]", '
+        self.assertEqual("", self.drift_warnings("agents: replica, rate: 0.5"))
+        self.assertEqual("", self.drift_warnings(first + "rate: 0.92, until: 1s", second + "rate: 1.08, from: 1s"))
+        self.assertIn("be 20% slower", self.drift_warnings("agents: replica, rate: 0.5", first + "rate: 0.8"))
+        self.assertIn("be 15.36% slower", self.drift_warnings(first + "rate: 0.92", first + "rate: 0.92, from: 1s"))
+        self.assertIn("be 50% slower", self.drift_warnings('agents: "replica[leader]", rate: 0.5, from: 3s'))
+
+    def test_max_drift_in_parts_per_million(self):
+        self.assertEqual("", self.drift_warnings('agents: "replica[0]", rate: 0.9995', max_drift="500ppm"))
+        self.assertIn("is 500ppm", self.drift_warnings('agents: "replica[0]", rate: 0.9994', max_drift="500ppm"))
+
     def test_a_lease_longer_than_the_election_timeout(self):
         result = self.shipped("lease_slow_clock.yaml", "faults[1].rate=1.01", "agents.replica.raft.lease=2s", code=CHECK_FAILED)
         self.assert_stale(result, "lease")

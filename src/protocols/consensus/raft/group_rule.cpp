@@ -42,8 +42,8 @@ void check_lease(const ConfiguredGroup& group, const Raft::Options& options, std
   if (options.lease && *options.lease > options.safe_lease(drift - kResolution)) {
     warn("lease", fmt::format("is {}, but at most {} is safe{}", text(*options.lease), text(options.safe_lease(drift)),
                               drift > 0 ? " because " + clocks : ""));
-  } else if (!options.lease && drift > options.max_drift.value() + kResolution) {
-    warn("max_drift", fmt::format("is {}, but {}", text(options.max_drift), clocks));
+  } else if (!options.lease && drift > options.max_drift.share().value() + kResolution) {
+    warn("max_drift", fmt::format("is {}, but {}", ParamType<Drift>::write(options.max_drift).text, clocks));
   }
 }
 

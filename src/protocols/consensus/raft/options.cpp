@@ -66,7 +66,8 @@ const ParamTable& Raft::Options::params() {
                "less one `tick`, shortened by `max_drift`",
                {.least = kLeast})
           .add("max_drift", &Options::max_drift,
-               "bound on clock rates for leases: the leader's clock is slower than a follower's by at most this share")
+               "bound on clock rates for leases: the leader's clock is slower than a follower's by at most this share",
+               {.most = Drift{1'000'000}})
           .add("fsync", &Options::fsync,
                "when a replica with a `disk` syncs. `always`: before it acknowledges a write. `periodic` and `never` "
                "do not wait for the disk, so a power failure can lose acknowledged writes")

@@ -53,7 +53,7 @@ Raft::Raft(const Options& options, const Deployment& deployment)
       n_(deployment.group.agents.count),
       majority_(crash_quorum(n_)),
       pacing_(options.retransmit, options.heartbeat, deployment, deployment.group),
-      lease_(options.lease.value_or(options.safe_lease(options.max_drift.value()))),
+      lease_(options.lease.value_or(options.safe_lease(options.max_drift.share().value()))),
       timing_(options.tick) {}
 
 void Raft::step(const View& view, const Input& input, Outbox& out) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/clock_options.hpp"
 #include "core/derivation.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pacing.hpp"
@@ -55,7 +56,7 @@ class Raft final : public Protocol {
     std::optional<bool> sticky_leader;
     std::optional<RaftReads> reads;
     std::optional<Duration> lease;
-    Probability max_drift = Probability::of(0.1);
+    Drift max_drift{100'000};
     RaftFsync fsync = RaftFsync::always;
     Duration fsync_interval = std::chrono::seconds(1);
     static const ParamTable& params();
