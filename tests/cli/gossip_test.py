@@ -217,11 +217,11 @@ class Byzantine(GossipTest):
 class DerivedTimers(GossipTest):
     def raft(self, stop_at, code):
         client = {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 1}}
-        return self.simulate(scenario(carrying("push_pull", "raft", 16, overlay={"k_out": {"k": 3}}), client, latency="50ms",
-                                      stop_at=stop_at, checks=["agreement"]), code)
+        replicas = carrying("push_pull", "raft", 16, group="replica", overlay={"k_out": {"k": 3}})
+        return self.simulate(scenario(replicas, client, latency="50ms", stop_at=stop_at, checks=["agreement"]), code)
 
     def test_a_timer_beyond_the_run_is_named(self):
-        self.assertIn("`agents.peer.raft.election_timeout` is", str(self.raft("10s", CHECK_FAILED)["warnings"]))
+        self.assertIn("`agents.replica.raft.election_timeout` is", str(self.raft("10s", CHECK_FAILED)["warnings"]))
 
     def test_raft_over_rounds_elects_a_leader_within_100_rounds(self):
         """A round takes 810 ms."""
@@ -259,8 +259,8 @@ class Checker(GossipTest):
         self.assertIn("It missed peer[1].", detail)
 
     def test_a_cut_that_leaves_a_path_excuses_nobody(self):
-        cut = {"link": "partition", "between": ["peer[5]", "peer[6]"]}
-        self.assertIn("reached 4 of 10", self.detail(self.ring(cut, check={"within": "50ms"}), CHECK_FAILED))
+        cut = {"link": "partition", "between": ["peer[1]", "peer[2]"]}
+        self.assertIn("reached 3 of 10", self.detail(self.ring(cut, check={"within": "50ms"}), CHECK_FAILED))
 
     def test_without_an_overlay_a_partition_excuses_only_its_other_side(self):
         cut = {"link": "partition", "between": ["peer[0..28]", "peer[29]"]}
@@ -299,7 +299,7 @@ class Checker(GossipTest):
                            faults=[{"link": "loss", "from": "500ms"}], checks=[{"coverage": {"within": "20s"}}])
         self.assertIn("had stopped spreading at 1.00", self.detail(content, CHECK_FAILED))
         self.assertIn("bound of 20 s ends after the run", str(self.simulate(content | {"stop_at": "2s"})["warnings"]))
-        content["faults"] = [{"link": "delay", "by": "16s", "from": "500ms", "until": "1001ms"}]
+        content["faults"] = [{"link": "slow", "by": "16s", "from": "500ms", "until": "1001ms"}]
         self.assertIn("1 messages were published too late", self.detail(content, OK))
 
     def test_the_explorer_checks_messages_before_its_own_heal_at(self):

@@ -68,6 +68,13 @@ def generate(draft: Draft) -> Case:
     messages += 1 if overlay else 0
     stop_at = recovered + within + 1
     partitioned = any(fault.get("link") == "partition" for fault in draft.faults)
+    # Only flooding covers each side of a partition. The other layers spend a limited number of contacts on random peers,
+    # including those on the other side. So their messages are checked from the end of the faults.
+    checked_after_faults = partitioned and layer != "flood"
+    if checked_after_faults and not overlay:
+        every = max(every, (recovered - start) / (messages - 4))  # the last 4 messages take the place of the late one
+        draft.groups[-1]["gossip_peer"]["every"] = duration(every)
+        stop_at = start + messages * every + within + 1
 
     def oracle(outcome: Json) -> Iterator[str]:
         if not draft.faults and not draft.outages:
@@ -82,4 +89,7 @@ def generate(draft: Draft) -> Case:
     control = stop_at * n * (2 * (200 + 12 * messages) / 0.1 if layer in IN_ROUNDS else 400 * min(degree, 40))
     title = f"{layer}, {n} peers, {shape}, {messages} x {payload} B"
     spare = 8 if layer == "rumour" and partitioned else 2  # a rumour without feedback runs to its limit
-    return draft.finish(title, stop_at, checks, oracle, spare * messages * (n + 2) * copies * (payload + 400) + control)
+    case = draft.finish(title, stop_at, checks, oracle, spare * messages * (n + 2) * copies * (payload + 400) + control)
+    if checked_after_faults:
+        case.scenario["heal_at"] = duration(draft.healed + 1)
+    return case
