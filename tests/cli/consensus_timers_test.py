@@ -16,8 +16,8 @@ FEW = {"requests": 3, "every": "100ms"}
 
 
 def option_warnings(result):
-    """Leaves out the warning about incomplete work."""
-    return [warning for warning in result["warnings"] if not warning.startswith("only ")]
+    """Leaves out the warnings about incomplete work and a short run."""
+    return [warning for warning in result["warnings"] if not warning.startswith(("only ", "none of ", "derived timers "))]
 
 
 class Derived(ConsensusTest):
