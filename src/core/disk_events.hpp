@@ -25,6 +25,13 @@ struct DiskWritten : RecordOf<DiskWritten> {
   }
 };
 
+/// Also reported when a sync starts again after a restart with state.
+struct DiskSyncStarted : RecordOf<DiskSyncStarted> {
+  static constexpr std::string_view kName = "disk_sync_started";
+  std::uint64_t through = 0;  ///< the last write that it covers
+  static void fields(auto& self, auto& field) { field("through", self.through); }
+};
+
 struct DiskSynced : RecordOf<DiskSynced> {
   static constexpr std::string_view kName = "disk_synced";
   std::uint64_t through = 0;   ///< the last write that is durable now

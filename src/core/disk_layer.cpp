@@ -153,7 +153,13 @@ class DiskLayer final : public Layer, private DiskView {
     const Duration takes = section_->sync_time(log_.unsynced_bytes(), draws_.child(kSyncTimes).child(flushes_++));
     process_.flush = Flush{log_.written(), *process_.requested, takes};
     process_.requested.reset();
-    out.set_timer(timer(kFlushed), takes);
+    start_flush(*process_.flush, out);
+  }
+
+  void start_flush(const Flush& flush, Outbox& out) const {
+    out.emit(DiskSyncStarted{.through = flush.through});
+    if (flush.blocked_since) return out.emit(DiskBlocked{.through = flush.through});
+    out.set_timer(timer(kFlushed), flush.takes);
   }
 
   void block(const View& view, Outbox& out) {
@@ -223,7 +229,7 @@ class DiskLayer final : public Layer, private DiskView {
       out.emit(FaultInjected{.behaviour = "power_failure", .what = std::string(kRecoveredFromDisk), .message = {}});
       return recover(view, out);
     }
-    if (process_.flush && !process_.flush->blocked_since) out.set_timer(timer(kFlushed), process_.flush->takes);
+    if (process_.flush) start_flush(*process_.flush, out);
     if (down_ == 0) run(view, Restarted{}, out);
   }
 

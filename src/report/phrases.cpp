@@ -18,6 +18,7 @@ namespace {
 const bool registered = add_phrases({
     {"fault_injected", "has a fault ({behaviour}): {what}"},
     {"disk_written", "writes {what} to its disk (write {write})"},
+    {"disk_sync_started", "starts to sync its disk up to write {through}"},
     {"disk_synced", "has synced its disk up to write {through}, after a wait of {~waited}"},
     {"disk_blocked", "waits for its stalled disk"},
     {"disk_interrupted", "stops, and loses {lost} of {unsynced} unsynced writes"},

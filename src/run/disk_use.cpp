@@ -1,12 +1,15 @@
 #include "run/disk_use.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "core/disk_events.hpp"
+#include "core/estimate.hpp"
+#include "core/fault_events.hpp"
 #include "core/units.hpp"
+#include "core/value.hpp"
 
 namespace conclave {
 
@@ -15,6 +18,18 @@ namespace {
 /// The utilisation from which a disk can be the bottleneck, and from which it counts as saturated.
 constexpr double kDiskBusy = 0.1;
 constexpr double kDiskSaturated = 0.9;
+/// The share of the time with open work from which a disk explains its latency.
+constexpr double kDiskDominant = 0.5;
+constexpr std::size_t kDisksNamed = 3;
+
+/// Requires at least one agent.
+std::string disks_of(const std::vector<std::string>& agents) {
+  if (agents.size() == 1) return fmt::format("{}'s disk", agents.front());
+  const bool all = agents.size() <= kDisksNamed;
+  const auto listed = static_cast<std::ptrdiff_t>(std::min(agents.size(), kDisksNamed) - 1);
+  return fmt::format("the disks of {} and {}", fmt::join(agents.begin(), agents.begin() + listed, ", "),
+                     all ? agents.back() : fmt::format("{} others", agents.size() - (kDisksNamed - 1)));
+}
 
 nlohmann::ordered_json disk_times(const DurationHistogram& times) {
   return {{"mean", times.mean().count()},
@@ -38,6 +53,7 @@ nlohmann::ordered_json DiskUse::value() const {
           {"recoveries", recoveries},
           {"busiest", busiest},
           {"utilisation", utilisation},
+          {"utilisation_under_load", utilisation_under_load},
           {"bottleneck", bottleneck}};
 }
 
@@ -50,69 +66,112 @@ std::string DiskUse::summary() const {
   return line;
 }
 
-std::vector<std::string> DiskUse::causes() const {
+bool DiskUse::dominates_latency() const {
+  return utilisation_under_load >= kDiskDominant;
+}
+
+std::vector<std::string> DiskUse::causes(bool late) const {
   std::vector<std::string> found;
-  if (blocked > Duration::zero())
-    found.push_back(fmt::format("{}'s disk blocked its syncs for {} (`disk_stall`)", most_blocked, rounded(blocked)));
-  if (utilisation >= kDiskSaturated && busiest != most_blocked)
+  if (!stalled.empty())
+    found.push_back(fmt::format("{} blocked {} {} (`disk_stall`)", disks_of(stalled),
+                                stalled.size() == 1 ? "its syncs for" : "their syncs for up to", rounded(blocked)));
+  const auto unstalled = [&](const std::string& name) { return std::ranges::find(stalled, name) == stalled.end(); };
+  if (utilisation >= kDiskSaturated && unstalled(busiest)) {
     found.push_back(
         fmt::format("{}'s disk was saturated, busy for {:.0f}% of the run (`disk`)", busiest, utilisation * 100));
+  } else if (late && dominates_latency() && unstalled(busiest_under_load)) {
+    found.push_back(fmt::format("{}'s disk was syncing for {:.0f}% of the time in which work was open (`disk`)",
+                                busiest_under_load, utilisation_under_load * 100));
+  }
   return found;
 }
 
-Duration DiskObserver::OneDisk::unblock(Time at) {
-  const Duration time = std::max(at - blocked_since.value_or(at), Duration::zero());
+std::string DiskUse::loss_cause() const {
+  return fmt::format("{} lost {} unsynced write{} when the power failed ({})", disks_of(lost_writes), writes_lost,
+                     writes_lost == 1 ? "" : "s",
+                     unsafe_fsync.empty() ? "`power_failure`, `outages`" : fmt::format("`fsync: {}`", unsafe_fsync));
+}
+
+void DiskObserver::OneDisk::end_sync(Instant at) {
+  if (blocked_since) blocked += at.time - *blocked_since;
+  if (syncing_since) {
+    busy += at.time - syncing_since->time;
+    busy_under_load += at.loaded - syncing_since->loaded;
+  }
   blocked_since.reset();
-  blocked += time;
-  return time;
+  syncing_since.reset();
+}
+
+DiskObserver::Instant DiskObserver::instant(Time at) const {
+  const Duration passed = std::max(at - now_.time, Duration::zero());
+  return {now_.time + passed, now_.loaded + (work_.any() ? passed : Duration::zero())};
+}
+
+void DiskObserver::abandon_sync(AgentId id) {
+  if (const auto disk = disks_.find(id); disk != disks_.end()) disk->second.end_sync(now_);
 }
 
 void DiskObserver::observe(const Event& event) {
-  const auto abandon_sync = [&] {
-    if (const auto disk = disks_.find(event.agent); disk != disks_.end())
-      disk->second.busy += disk->second.unblock(event.time);
-  };
-  if (event.kind == EventKind::stopped) return abandon_sync();
-  dispatch<DiskWritten, DiskSynced, DiskBlocked, DiskInterrupted, DiskRecovered>(
-      *event.record, Overload{[&](const DiskWritten& written) {
-                                use_.writes++;
-                                use_.bytes_written += written.bytes;
-                              },
-                              [&](const DiskSynced& synced) {
-                                use_.writes_synced += synced.writes;
-                                use_.messages_held += synced.released;
-                                use_.syncs.add(synced.took);
-                                use_.waits.add(synced.waited);
-                                OneDisk& disk = disks_[event.agent];
-                                disk.unblock(event.time);
-                                disk.busy += synced.took;
-                              },
-                              [&](const DiskBlocked&) { disks_[event.agent].blocked_since = event.time; },
-                              [&](const DiskInterrupted& interrupted) {
-                                use_.writes_lost += interrupted.lost;
-                                use_.messages_held += interrupted.held;
-                                abandon_sync();
-                              },
-                              [&](const DiskRecovered&) { use_.recoveries++; }});
+  now_ = instant(event.time);
+  work_.observe(event);
+  if (event.kind == EventKind::stopped) abandon_sync(event.agent);
+  if (event.kind != EventKind::emitted) return;
+  observe_disk(event.agent, *event.record);
+  const auto* fault = event.record->as<FaultInjected>();
+  if (fault && fault->what == "crashed") abandon_sync(event.agent);
 }
 
-DiskUse DiskObserver::conclude(const Roster& roster, Time last_event, Time end,
+void DiskObserver::observe_disk(AgentId id, const Record& record) {
+  dispatch<DiskWritten, DiskSyncStarted, DiskSynced, DiskBlocked, DiskInterrupted, DiskRecovered>(
+      record, Overload{[&](const DiskWritten& written) {
+                         use_.writes++;
+                         use_.bytes_written += written.bytes;
+                       },
+                       [&](const DiskSyncStarted&) { disks_[id].syncing_since = now_; },
+                       [&](const DiskSynced& synced) {
+                         use_.writes_synced += synced.writes;
+                         use_.messages_held += synced.released;
+                         use_.syncs.add(synced.took);
+                         use_.waits.add(synced.waited);
+                         disks_[id].end_sync(now_);
+                       },
+                       [&](const DiskBlocked&) { disks_[id].blocked_since = now_.time; },
+                       [&](const DiskInterrupted& interrupted) {
+                         use_.writes_lost += interrupted.lost;
+                         use_.messages_held += interrupted.held;
+                         if (interrupted.lost > 0) disks_[id].lost_writes = true;
+                         abandon_sync(id);
+                       },
+                       [&](const DiskRecovered&) { use_.recoveries++; }});
+}
+
+DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, Time end,
                                const std::vector<HostUse>& hosts) const {
+  const Instant last = instant(work_.any() ? end : last_event);
   DiskUse use = use_;
-  Duration longest{};
+  Duration longest{}, longest_under_load{};
   for (auto [id, disk] : disks_) {
-    disk.busy += disk.unblock(end);
+    disk.end_sync(last);
+    const std::string name = facts.roster.name(id);
     if (disk.busy > longest) {
       longest = disk.busy;
-      use.busiest = roster.name(id);
+      use.busiest = name;
+      use.utilisation = seconds(longest) / seconds(last.time - kStartOfRun);
     }
-    if (disk.blocked > use.blocked) {
-      use.blocked = disk.blocked;
-      use.most_blocked = roster.name(id);
+    if (disk.busy_under_load > longest_under_load) {
+      longest_under_load = disk.busy_under_load;
+      use.busiest_under_load = name;
+      use.utilisation_under_load = seconds(longest_under_load) / seconds(last.loaded);
     }
+    if (disk.blocked > Duration::zero()) use.stalled.push_back(name);
+    use.blocked = std::max(use.blocked, disk.blocked);
+    if (!disk.lost_writes) continue;
+    use.lost_writes.push_back(name);
+    const Group& group = facts.roster.group_of(id);
+    const Value* options = facts.estimate.options(group.name, group.protocol);
+    const Value* fsync = options ? options->find("fsync") : nullptr;
+    if (fsync && (fsync->text == "periodic" || fsync->text == "never")) use.unsafe_fsync = fsync->text;
   }
-  if (longest > Duration::zero())
-    use.utilisation = seconds(longest) / seconds(std::max(longest, last_event - kStartOfRun));
   use.bottleneck = use.utilisation >= kDiskBusy && (hosts.empty() || use.utilisation >= hosts.front().most());
   return use;
 }

@@ -8,9 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "core/checker.hpp"
 #include "core/duration_histogram.hpp"
 #include "core/event.hpp"
 #include "core/roster.hpp"
+#include "run/open_work.hpp"
 #include "trace/usage.hpp"
 
 namespace conclave {
@@ -22,41 +24,64 @@ struct DiskUse {
   std::uint64_t writes_lost = 0;
   std::uint64_t messages_held = 0;  ///< by a barrier; a broadcast counts once
   std::uint64_t recoveries = 0;
-  DurationHistogram syncs;   ///< the time that the disk took
-  DurationHistogram waits;   ///< from the first request of a sync to its end
-  std::string busiest;       ///< the agent whose disk was busy longest
-  double utilisation = 0;    ///< of that disk
-  bool bottleneck = false;   ///< no link or processor was used more
-  std::string most_blocked;  ///< the agent whose syncs were blocked longest by stalls; empty if none was
-  Duration blocked{};
+  DurationHistogram syncs;           ///< the time that the disk took
+  DurationHistogram waits;           ///< from the first request of a sync to its end
+  std::string busiest;               ///< the agent whose disk was busy longest
+  double utilisation = 0;            ///< of that disk
+  bool bottleneck = false;           ///< no link or processor was used more
+  std::vector<std::string> stalled;  ///< the agents whose syncs were blocked by stalls
+  Duration blocked{};                ///< the longest total of one of them
+  std::string busiest_under_load;    ///< as `busiest`, but only while work was open
+  double utilisation_under_load = 0;
+  std::vector<std::string> lost_writes;  ///< the agents that lost some
+  std::string unsafe_fsync;              ///< the `fsync` of one of them, if it is unsafe
 
   nlohmann::ordered_json value() const;
   /// One line for the console.
   std::string summary() const;
-  /// Evidence that a disk is why work is undone or late.
-  std::vector<std::string> causes() const;
+  /// True if one disk was syncing for most of the time in which work was open.
+  bool dominates_latency() const;
+  /// Evidence that a disk is why work is undone or late. A disk that is not saturated explains only `late` work.
+  std::vector<std::string> causes(bool late) const;
+  /// Evidence for a violation of safety. Requires lost writes.
+  std::string loss_cause() const;
 };
 
 class DiskObserver final : public Observer {
  public:
-  EventKinds interests() const override { return {EventKind::emitted, EventKind::stopped}; }
+  explicit DiskObserver(const RunFacts& facts) : work_(facts) {}
+
+  EventKinds interests() const override { return work_.interests() | EventKinds{EventKind::stopped}; }
   void observe(const Event& event) override;
 
-  /// Utilisation is a share of the time up to `last_event`, as for `hosts`. A stall can last until `end`.
-  DiskUse conclude(const Roster& roster, Time last_event, Time end, const std::vector<HostUse>& hosts) const;
+  /// The run lasts until `last_event`, as for `hosts`, unless work is still open, which waits until `end`.
+  DiskUse conclude(const RunFacts& facts, Time last_event, Time end, const std::vector<HostUse>& hosts) const;
 
  private:
+  struct Instant {
+    Time time;
+    Duration loaded;  ///< the total time so far in which work was open
+  };
   struct OneDisk {
     Duration busy{};
+    Duration busy_under_load{};
     Duration blocked{};
+    std::optional<Instant> syncing_since;
     std::optional<Time> blocked_since;
+    bool lost_writes = false;
 
-    /// Returns how long the present sync was blocked.
-    Duration unblock(Time at);
+    /// Counts the sync in progress, whether it has finished or not.
+    void end_sync(Instant at);
   };
+
+  Instant instant(Time at) const;
+  void observe_disk(AgentId id, const Record& record);
+  void abandon_sync(AgentId id);
 
   DiskUse use_;
   std::map<AgentId, OneDisk> disks_;
+  OpenWork work_;
+  Instant now_{};
 };
 
 }  // namespace conclave

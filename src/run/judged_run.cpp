@@ -90,11 +90,11 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
 
   std::optional<DiskObserver> disks;
   if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
-    options.observers.push_back(&disks.emplace());
+    options.observers.push_back(&disks.emplace(facts));
 
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
-  if (disks) report.disk = disks->conclude(roster, report.result.last_event, end.at, report.result.metrics.hosts);
+  if (disks) report.disk = disks->conclude(facts, report.result.last_event, end.at, report.result.metrics.hosts);
   if (series) report.over_time = series->value(end);
   report.warnings = strikes.missed(report.result);
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());

@@ -67,6 +67,21 @@ void add_saturation(const Report& report, const FaultLog& faults, bool late, std
   if (!cause.empty()) causes.push_back(std::move(cause));
 }
 
+/// A disk that explains the failure comes first, because queues and elections are then its consequences.
+void add_disk_causes(const DiskUse& disk, std::span<const CheckResult> checks, bool open,
+                     std::vector<std::string>& causes) {
+  bool late = open, unsafe = false, write_lost = false;
+  for (const CheckResult& check : checks) {
+    if (check.verdict.holds) continue;
+    (check.name == "progress" || check.name == "deadlock" ? late : unsafe) = true;
+    write_lost = write_lost || check.name == "durability";
+  }
+  const std::vector<std::string> delays = disk.causes(late);
+  causes.insert(late && disk.dominates_latency() ? causes.begin() : causes.end(), delays.begin(), delays.end());
+  if (unsafe && disk.writes_lost > 0)
+    causes.insert(write_lost || !disk.unsafe_fsync.empty() ? causes.begin() : causes.end(), disk.loss_cause());
+}
+
 void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
   static constexpr std::string_view kReasons[kDropReasons] = {"at a host that was off", "on a link that was off",
                                                               "by loss", "by a partition", "as undecodable"};
@@ -102,8 +117,7 @@ void summarise_work(std::span<const Outcome* const> outcomes, const FaultLog& fa
   for (const Outcome* outcome : outcomes)
     for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
   for (std::string& cause : faults.causes(end.at)) report.causes.push_back(std::move(cause));
-  if (report.disk)
-    for (std::string& cause : report.disk->causes()) report.causes.push_back(std::move(cause));
+  if (report.disk) add_disk_causes(*report.disk, report.checks, open, report.causes);
   add_saturation(report, faults, open || violation, report.causes);
   if (incomplete) add_drops(report.result.metrics, report.causes);
   if (open && report.causes.empty() && end.at >= Time(report.scenario.stop_at))

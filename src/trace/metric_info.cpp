@@ -52,6 +52,7 @@ const std::vector<MetricInfo>& disk_metrics() {
       {"metrics.disk.messages_held", "messages that waited behind a barrier; a broadcast counts once"},
       {"metrics.disk.recoveries", "restarts from a disk"},
       {"metrics.disk.utilisation", "share of the run in which the busiest disk was syncing"},
+      {"metrics.disk.utilisation_under_load", "highest share of the time with open work in which a disk synced"},
   };
   return all;
 }

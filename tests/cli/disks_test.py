@@ -101,7 +101,26 @@ class Metrics(DiskTest):
     def test_an_endless_stall_is_named_as_the_cause_of_open_work(self):
         result = self.result("faults=[{behaviour: disk_stall, agents: replica, at: 1500ms}]")
         self.assertGreater(result["work"]["requests"]["open"], 0)
-        self.assertRegex(" ".join(result["causes"]), r"disk blocked its syncs for 2\.4\d* s")
+        self.assertRegex(" ".join(result["causes"]),
+                         r"^the disks of replica\[0\], replica\[1\] and replica\[2\] blocked their syncs for up to 2\.4\d* s")
+
+    def test_a_stall_counts_only_until_the_run_ends(self):
+        self.write("s.yaml", RAFT.replace("count: 3, stack: [raft]", "count: 4, stack: [pbft]").replace("hosts: 4", "hosts: 5"))
+        disk = self.result('faults=[{behaviour: disk_stall, agents: "replica[3]", at: 1950ms}]', "stop_at=60s")["metrics"]["disk"]
+        self.assertTrue(0 < disk["blocked_ns"] < 20 * MS, disk)  # the last request takes 20 ms from 1950 ms
+        self.assertLess(disk["utilisation"], 0.15)
+
+    def test_idle_time_does_not_hide_a_slow_disk(self):
+        result = self.run_json("s.yaml", "--set", "agents.replica.disk.sync=100ms", "--set", "stop_at=60s",
+                               "--set", "checks=[{progress: {within: 500ms}}]", code=CHECK_FAILED)
+        self.assertLess(result["metrics"]["disk"]["utilisation"], 0.1)
+        self.assertRegex(result["causes"][0], r"disk was syncing for \d+% of the time in which work was open")
+
+    def test_a_sync_that_outlasts_the_run_counts(self):
+        self.write("s.yaml", RAFT.replace("count: 3, stack: [raft]", "count: 4, stack: [pbft]").replace("hosts: 4", "hosts: 5"))
+        result = self.run_json("s.yaml", "--set", "agents.replica.disk.sync=30s", "--set", "stop_at=20s", code=CHECK_FAILED)
+        self.assertAlmostEqual(19 / 20, result["metrics"]["disk"]["utilisation"], delta=0.001)
+        self.assertIn("replica[0]'s disk was saturated", result["causes"][0])
 
     def test_timers_allow_for_a_slow_disk(self):
         result = self.result("agents.replica.disk.sync=700ms", "stop_at=60s")
@@ -144,6 +163,27 @@ class Faults(DiskTest):
             windowed = self.result(*common, "executor=windowed", threads=threads)
             self.assertEqual((exact["fingerprint"], exact["metrics"]["disk"]),
                              (windowed["fingerprint"], windowed["metrics"]["disk"]))
+
+
+class LostWrites(DiskTest):
+    def blackout(self, code, fsync, lasts):
+        return self.run_json("s.yaml", "--set", f"agents.replica.raft.fsync={fsync}", "--set", "checks=[durability]", "--set",
+                             f"faults=[{{behaviour: power_failure, agents: replica, at: 1990ms, lasts: {lasts}, keeps: 0}}]",
+                             code=code)
+
+    def test_they_are_the_first_cause(self):
+        causes = self.blackout(CHECK_FAILED, "periodic", "100ms")["causes"]
+        self.assertRegex(causes[0], r"lost \d+ unsynced writes .*`fsync: periodic`")
+        self.assertNotIn("tolerates", " ".join(causes))
+
+    def test_a_certain_loss_fails_while_all_replicas_are_down(self):
+        self.assertIn("went down without it on its disk", self.blackout(CHECK_FAILED, "never", "100s")["checks"][0]["detail"])
+
+    def test_otherwise_the_check_says_that_it_could_not_judge(self):
+        result = self.blackout(OK, "always", "100s")
+        self.assertIn("20 could not be judged", result["checks"][0]["detail"])
+        self.assertIn("`durability`: could not judge 20 acknowledged writes", " ".join(result["warnings"]))
+        self.assertEqual([], self.blackout(OK, "always", "100ms")["warnings"])
 
 
 class Search(DiskTest):

@@ -26,6 +26,17 @@ class Disks(Pages):
         # A request takes one sync and 4 ms in the network.
         self.assertAlmostEqual(20, float(re.search(r"([\d.]+) ms per result: waiting for a sync", page)[1]), delta=0.5)
 
+    def test_the_parts_add_up_to_the_mean_latency_of_queued_requests(self):
+        queued = SLOW_DISKS.replace("every: 30ms, start: 1s", "every: 20ms")  # they wait for the first election
+        for name, text in {"disks": queued, "no disks": queued.replace(", disk: { sync: 20ms }", ""),
+                           "closed loop": queued.replace("every: 20ms", "every: 1us")}.items():
+            with self.subTest(name):
+                mean = self.run_json(self.write("s.yaml", text))["outcome"]["consensus"]["request_latency_ns"]["mean"]
+                self.open(self.report("s.yaml"))
+                parts = re.findall(r"([\d.]+) (\S+) per result", self.text("main"))
+                total = sum(float(time) * {"s": 1e9, "ms": 1e6, "ns": 1}.get(unit, 1e3) for time, unit in parts)
+                self.assertAlmostEqual(1, total / mean, delta=0.01)
+
     def test_a_failure_names_the_replica_that_lost_its_write(self):
         self.open(self.report(PROJECT / "scenarios/raft/periodic_fsync.yaml"))
         self.assertIn("replica[1]: restarted from a disk without the record of its vote", self.text(".causes"))

@@ -9,8 +9,9 @@
 //   - Its disk has kept nothing that was written since the request was issued.
 //   - It reports a log that ends before the write's slot (LogRecovered).
 //
-// A replica that has been down since before the request lacks it too. Any other replica may still have it, so neither
-// a commit index that is not durable nor a run that ends during an outage is a violation.
+// The disk of a replica that is still down at the end gives the same evidence. A replica that has been down since
+// before the request lacks it too. Any other replica may still have it, so a commit index need not be durable. If all
+// of those are down at the end, the write cannot be judged, which is a warning.
 
 #include <fmt/core.h>
 
@@ -26,6 +27,7 @@
 #include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
+#include "core/checker_warnings.hpp"
 #include "core/component.hpp"
 #include "core/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
@@ -34,7 +36,7 @@
 namespace conclave {
 namespace {
 
-class Durability final : public Checker {
+class Durability final : public Checker, public CheckerWarnings {
  public:
   Durability(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), timeline_(facts.roster) {}
 
@@ -44,7 +46,10 @@ class Durability final : public Checker {
     timeline_.observe(event);
     if (event.kind != EventKind::emitted || !scope_.covers(event.agent)) return;
     const Observed at{event, ++observed_};
-    if (FaultTimeline::loses_state(event)) restarts_[event.agent].push_back({at, 0});
+    if (FaultTimeline::loses_state(event)) {
+      restarts_[event.agent].push_back({at, 0});
+      interrupted_.erase(event.agent);
+    }
     observe_disk(at, *event.record);
     dispatch<Decided, Executed, Checkpointed, RequestIssued, RequestCompleted, LogRecovered>(
         *event.record, Overload{
@@ -62,6 +67,7 @@ class Durability final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     for (auto& [group, log] : logs_) log.extend_states_downwards();
     std::uint64_t judged = 0;
+    unknown_ = 0;
     Violation violation;
     for (const Acknowledgement& acknowledged : acknowledgements_) {
       const Write& write = writes_.at(acknowledged.request);
@@ -73,7 +79,17 @@ class Durability final : public Checker {
     }
     if (violation) return violation.verdict(judged);
     if (judged == 0) return {true, "nothing was judged: no write was acknowledged to an honest client", judged};
+    if (unknown_ > 0)
+      return {true, fmt::format("{} acknowledged writes, of which {} could not be judged", judged, unknown_), judged};
     return {true, fmt::format("{} acknowledged writes, none lost", judged), judged};
+  }
+
+  std::vector<std::string> warnings() const override {
+    if (unknown_ == 0) return {};
+    return {
+        fmt::format("could not judge {} acknowledged writes: every replica that may hold them is down at the end; "
+                    "let the replicas restart before `stop_at`",
+                    unknown_)};
   }
 
  private:
@@ -139,7 +155,9 @@ class Durability final : public Checker {
       disks_[replica].sync(synced->through);
     } else if (const auto* interrupted = record.as<DiskInterrupted>()) {
       disks_[replica].lose(interrupted->lost);
+      interrupted_.insert_or_assign(replica, Restart{.at = at, .written_before = disks_[replica].written_before()});
     } else if (record.as<DiskRecovered>()) {
+      interrupted_.erase(replica);
       restarts_[replica].push_back({.at = at, .written_before = disks_[replica].written_before()});
     }
   }
@@ -187,36 +205,51 @@ class Durability final : public Checker {
   /// `since_request` lasts until the end of the run.
   void check_not_forgotten(const Acknowledgement& acknowledged, const Execution& execution, TimeWindow since_request,
                            Violation& violation) {
-    if (restarts_.empty()) return;
     const AgentId executor = execution.at.place.agent;
     const std::uint64_t last_seen = log_of(executor).states.at(execution.slot);
     std::vector<EventPlace> evidence;
+    bool unknown = false;
     for (const AgentId replica : roster_.group_of(executor).agents) {
       if (!scope_.covers(replica)) continue;
       if (const auto restart = restart_without(replica, execution.slot, since_request.from, last_seen)) {
         evidence.push_back(*restart);
       } else if (!down_throughout(replica, since_request)) {
-        return;
+        if (!down_at(replica, since_request.until)) return;
+        unknown = true;
       }
     }
-    if (evidence.empty()) return;
+    if (unknown) unknown_++;
+    if (unknown || evidence.empty()) return;
     std::ranges::stable_sort(evidence, {}, &EventPlace::time);
     const EventPlace last = evidence.back();
+    const auto down = interrupted_.find(last.agent);
+    const bool restarted = down == interrupted_.end() || down->second.at.place.time != last.time;
     fail(acknowledged, execution, evidence,
-         fmt::format("no replica has had it since {} restarted without it at {:.6f} s", roster_.name(last.agent),
-                     seconds(last.time)),
+         fmt::format("no replica has had it since {} {} at {:.6f} s", roster_.name(last.agent),
+                     restarted ? "restarted without it" : "went down without it on its disk", seconds(last.time)),
          violation);
   }
 
-  /// The replica's first restart after an event that shows that it lacks a request, issued at this time.
+  /// The replica's first restart after an event that shows that it lacks a request, issued at this time. If there is
+  /// none, the end of its process can show the same.
   std::optional<EventPlace> restart_without(AgentId replica, std::uint64_t slot, Time issued,
                                             std::uint64_t after) const {
-    const auto restarts = restarts_.find(replica);
-    if (restarts == restarts_.end()) return std::nullopt;
-    for (const Restart& restart : restarts->second)
-      if (restart.at.order > after && (restart.highest_slot < slot || restart.written_before <= issued))
-        return restart.at.place;
+    const auto lacks = [&](const Restart& restart) {
+      return restart.at.order > after && (restart.highest_slot < slot || restart.written_before <= issued);
+    };
+    if (const auto restarts = restarts_.find(replica); restarts != restarts_.end())
+      for (const Restart& restart : restarts->second)
+        if (lacks(restart)) return restart.at.place;
+    const auto down = interrupted_.find(replica);
+    if (down != interrupted_.end() && lacks(down->second)) return down->second.at.place;
     return std::nullopt;
+  }
+
+  /// A paused replica keeps its memory, so it does not count.
+  bool down_at(AgentId replica, Time at) const {
+    return std::ranges::any_of(timeline_.downtimes(replica), [&](const Downtime& downtime) {
+      return downtime.cause != Downtime::Cause::pause && downtime.window.contains(at);
+    });
   }
 
   bool down_throughout(AgentId replica, TimeWindow window) const {
@@ -247,7 +280,9 @@ class Durability final : public Checker {
   std::vector<Acknowledgement> acknowledgements_;
   std::map<AgentId, GroupLog> logs_;  ///< by the first replica of the group
   std::map<AgentId, std::vector<Restart>> restarts_;
+  std::map<AgentId, Restart> interrupted_;  ///< replicas that have not restarted yet
   std::map<AgentId, DiskContent> disks_;
+  std::uint64_t unknown_ = 0;  ///< writes that only replicas that are down may hold
 };
 
 const bool registered = CheckerCatalog::add<Durability>(
@@ -255,8 +290,8 @@ const bool registered = CheckerCatalog::add<Durability>(
      .family = "consensus",
      .summary = "a write that was acknowledged to a client survives",
      .about = "Fails if an honest replica puts another value into the slot of an acknowledged write, or if all honest "
-              "replicas of the group restart without that write. A replica that is still down or has not restarted "
-              "may hold the write, so a run can end during an outage. A commit index need not be durable.",
+              "replicas of the group restart without that write, or are down with disks that lack it. It warns if "
+              "all replicas that may hold a write are down at the end. A commit index need not be durable.",
      .example = "checks: [durability]"});
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/component.hpp"
+#include "core/disk_events.hpp"
 #include "core/quorum.hpp"
 #include "core/units.hpp"
 #include "words/consensus/configured.hpp"
@@ -21,6 +22,7 @@ ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimelin
 
 void ConsensusDiagnosis::observe(const Event& event) {
   std::uint64_t& reached = reached_[index(event.agent)];
+  if (event.record->as<DiskRecovered>()) disk_recoveries_.emplace(event.agent, event.time);
   dispatch<Voted, Certified, Executed, Checkpointed, PhaseTimedOut>(
       *event.record,
       Overload{
@@ -64,6 +66,13 @@ std::vector<std::string> ConsensusDiagnosis::causes(Time end) const {
   return causes;
 }
 
+bool ConsensusDiagnosis::recovered_from_disks(const Group& group, Time at) const {
+  for (const AgentId id : group.agents)
+    for (const Downtime& downtime : timeline_.downtimes(id))
+      if (downtime.window.contains(at) && !disk_recoveries_.contains({id, downtime.window.until})) return false;
+  return true;
+}
+
 void ConsensusDiagnosis::add_excess_faults(const Group& group, std::vector<std::string>& causes) const {
   std::uint32_t byzantine = 0;
   std::map<Time, int> changes{{kStartOfRun, 0}};  // of the number of replicas that are down
@@ -89,7 +98,10 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, std::vector<std::
     since = at;
   }
   const std::uint32_t faulty = byzantine + static_cast<std::uint32_t>(most_down);
-  if (faulty > tolerated(group))
+  if (faulty > tolerated(group) && byzantine == 0 && recovered_from_disks(group, since))
+    causes.push_back(fmt::format("{} of {} `{}` were down at {}, so {} had no quorum until they restarted from disk",
+                                 faulty, group.agents.count, group.name, rounded(since - kStartOfRun), group.protocol));
+  else if (faulty > tolerated(group))
     causes.push_back(fmt::format("{} of {} `{}` were {} at {}, and {} tolerates {} (`count`, `f`)", faulty,
                                  group.agents.count, group.name,
                                  byzantine == 0   ? "down"

@@ -38,6 +38,8 @@ class ConsensusDiagnosis {
   };
 
   void add_excess_faults(const Group& group, std::vector<std::string>& causes) const;
+  /// True if every replica that was down at that time has restarted from its disk.
+  bool recovered_from_disks(const Group& group, Time at) const;
   static void add_leader_changes(const Group& group, const Replicas& replicas, std::vector<std::string>& causes);
   void add_laggards(const Group& group, const Replicas& replicas, Time end, std::vector<std::string>& causes) const;
   Replicas& replicas_of(AgentId id) { return groups_[roster_.group_of(id).agents.first]; }
@@ -47,6 +49,7 @@ class ConsensusDiagnosis {
   const FaultTimeline& timeline_;
   std::map<AgentId, Replicas> groups_;  ///< by their first agents
   std::vector<std::uint64_t> reached_;  ///< by agent: the last slot that its state includes
+  std::set<std::pair<AgentId, Time>> disk_recoveries_;
 };
 
 }  // namespace conclave

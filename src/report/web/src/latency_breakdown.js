@@ -1,5 +1,6 @@
 // The latency breakdown. The causal chain of each result is followed back to its request, and the time along it is
-// attributed to the network, to processing, to disks or to timers.
+// attributed to the network, to processing, to disks or to timers. The chain of a consensus request can lead through
+// earlier requests, so it is cut at the time when the request was issued.
 import { h, section, svg } from "./dom.js";
 import { KINDS } from "./trace.js";
 import { duration } from "./units.js";
@@ -12,6 +13,8 @@ const PARTS = [
   ["work", "computations and transfers", "#a87400"],
   ["disk", "waiting for a sync", "#007a5a"],
   ["timers", "waiting for a timer to fire", "#777"],
+  ["client", "queued in the client behind earlier requests", "#7b4fa3"],
+  ["other", "waiting for a later request or a restart", "#444"],
 ];
 const RESULTS_MAX = 5000;
 
@@ -28,11 +31,28 @@ function formerInputs(trace) {
   return former;
 }
 
+/** When the request of each `request_completed` row was first issued. */
+function issueTimes(trace) {
+  const byRequest = new Map();
+  const byResult = new Map();
+  trace.eachSaid(["request_issued", "request_completed"], (row, { request }) => {
+    const key = `${trace.agent[row]} ${request}`;
+    if (trace.subjectOf(row) === "request_completed") {
+      byResult.set(row, byRequest.get(key));
+      byRequest.delete(key);
+    } else if (!byRequest.has(key)) byRequest.set(key, trace.time[row]);
+  });
+  return byResult;
+}
+
 /** Time by part, in ns, along the causal chains of the results; null if there is no result. */
-export function waits(trace) {
-  const ends = [];
-  trace.eachSaid(RESULTS, (row) => ends.length < RESULTS_MAX && ends.push(row));
-  if (!ends.length) return null;
+export function waits(trace, meanClientWait) {
+  const all = [];
+  trace.eachSaid(RESULTS, (row) => all.push(row));
+  if (!all.length) return null;
+  const sampled = Math.min(all.length, RESULTS_MAX);
+  const ends = Array.from({ length: sampled }, (_, i) => all[Math.floor((i * all.length) / sampled)]);
+  const issued = issueTimes(trace);
   const former = formerInputs(trace);
   const invoking = new Set(); // inputs at which a Maelstrom client began an operation
   trace.eachSaid(["operation_begun"], (row) => invoking.add(trace.cause[row]));
@@ -46,24 +66,29 @@ export function waits(trace) {
   };
   const spent = Object.fromEntries(PARTS.map(([name]) => [name, 0]));
   for (const end of ends) {
-    for (let at = end, steps = 0; steps < 10000; steps++) {
+    const since = issued.get(end) ?? -Infinity;
+    let at = end;
+    for (let steps = 0; steps < 10000 && trace.time[at] > since; steps++) {
       const kind = KINDS[trace.kind[at]];
       if (kind === "started" || kind === "requested" || kind === "restarted" || kind === "stopped") break;
       if (invoking.has(at) && steps > 1) break;
       const before = synced.has(at) ? requestOfSync(at) : kind === "timer" || kind === "worked" ? former[at] : trace.cause[at];
       if (before === at) break;
-      const time = trace.time[at] - trace.time[before];
+      const time = trace.time[at] - Math.max(trace.time[before], since);
       const held = kind === "delivered" ? Math.min(trace.amount[at], time) : 0;
       spent.faults += held;
       spent[synced.has(at) ? "disk" : { delivered: "network", timer: "timers", worked: "work" }[kind] || "processor"] += time - held;
       at = before;
     }
+    if (since === -Infinity) continue;
+    spent.other += Math.max(trace.time[at] - since, 0);
+    spent.client += meanClientWait;
   }
   return { spent, results: ends.length };
 }
 
-export function latencyBreakdown(trace) {
-  const found = waits(trace);
+export function latencyBreakdown(trace, outcome) {
+  const found = waits(trace, outcome.consensus?.client_wait_ns?.mean ?? 0);
   const all = found && Object.values(found.spent).reduce((sum, time) => sum + time, 0);
   if (!all) return null;
   const { spent, results } = found;

@@ -134,7 +134,7 @@ export function runReport(about) {
     trace ? h("div", {}, view.view(about.rows.share), details.element)
       : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above without --no-trace."),
     families(about.outcome, trace, trace ? faultIntervals(trace) : []),
-    trace && latencyBreakdown(trace),
+    trace && latencyBreakdown(trace, about.outcome),
     section("Metrics", numbers(about.metrics, verdict)),
     section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),
   ];
