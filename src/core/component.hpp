@@ -44,7 +44,7 @@ struct TableOnDemand {
 /// What explain and list know of a component.
 struct ComponentInfo {
   std::string_view name;
-  std::string_view family;   ///< consensus, auction, hierarchy, delivery, or any
+  std::string_view family;   ///< consensus, auction, hierarchy, delivery, gossip, membership, or any
   std::string_view summary;  ///< one line
   bool uses_host = false;    ///< a protocol that computes or transfers: SimGrid must be asked at its instant
   /// A behaviour while which nothing of the agent can be seen: others of the same agent have no effect.

@@ -63,7 +63,9 @@ struct Event {
   std::uint64_t message = 0;
   std::uint64_t amount = 0;
   Duration held_back{};    ///< of `delivered` and `dropped`: by link rules, part of the latency
-  std::uint32_t copy = 0;  ///< of `delivered` and `dropped`: 0 the message itself, more what a link rule added
+  /// Of `delivered` and `dropped`: 0 the message itself, more what a link rule added. Of `sent`: the number of
+  /// receivers beyond the first.
+  std::uint32_t copy = 0;
   const RecordType* type = nullptr;  ///< kind of the message or of the emitted record
   RecordPtr record;
 };
