@@ -36,7 +36,8 @@ void RecordType::write_text(const Record& record, std::string& out) const {
 
 namespace codec {
 
-void Encoder::settle() {
+// Inlined for a record without fields, it makes GCC 12 warn falsely that the empty buffer is read.
+[[gnu::noinline]] void Encoder::settle() {
   out_.bytes.append(gathered_, size_);
   size_ = 0;
 }
