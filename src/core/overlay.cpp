@@ -19,7 +19,7 @@ constexpr std::uint32_t kSourcesPerSearch = 64;
 /// Breadth-first search from up to 64 sources at once, with one bit per source. Adds the distances to `statistics`.
 /// Returns the rank of a member that was reached last.
 std::uint32_t search_distances(const Overlay& overlay, std::vector<std::uint32_t> frontier,
-                                            OverlayStatistics& statistics) {
+                               OverlayStatistics& statistics) {
   struct Sources {
     std::uint64_t seen = 0;
     std::uint64_t arriving = 0;
