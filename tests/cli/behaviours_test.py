@@ -18,7 +18,7 @@ seed: 7
 platform: {{ star: {{ hosts: 9, latency: 500us }} }}
 stop_at: 6s
 agents:
-  - {{ group: replica, count: 7, stack: [{protocol}]{workload} }}
+  - {{ group: replica, count: 7, stack: [{protocol}]{workload}{disk} }}
 {clients}faults:
   - {{ behaviour: crash, agents: "{crashed}", at: 300ms }}
   - {example}
@@ -40,6 +40,8 @@ NO_OCCASION = {
 }
 # It betrays what other protocols have agreed on: scenarios/pipeline.
 ELSEWHERE = {"renege"}
+# These need a protocol that stores its state, which Bracha's broadcast does not.
+OF_DISKS = {"disk_stall", "power_failure", "process_kill"}
 
 # The other families: where each behaviour strikes. Around the family's other protocols it finds nothing to do.
 LAYERS = """\
@@ -147,14 +149,16 @@ class Behaviours(CliTest):
         example = self.example(behaviour).replace("client[", "replica[" if alone else "client[")
         scenario = STAGE.format(protocol=protocol, example=example, clients="" if alone else CLIENTS,
                                 crashed="replica[1]" if '"replica[0]"' in example else "replica[0]",
-                                workload=f", {WORKLOAD}" if alone else "")
+                                workload=f", {WORKLOAD}" if alone else "",
+                                disk=", disk: { sync: 1ms }" if behaviour in OF_DISKS else "")
         return self.missed(behaviour, protocol, scenario)
 
     def test_each_strikes(self):
         behaviours = [entry["name"] for entry in json.loads(self.conclave("list", "behaviour", "--json").stdout)
                       if entry["family"] in ("consensus", "any") and entry["name"] not in ELSEWHERE]
         self.assertGreaterEqual(len(behaviours), 20)
-        pairs = [(behaviour, protocol) for behaviour in behaviours for protocol in PROTOCOLS]
+        pairs = [(behaviour, protocol) for behaviour in behaviours for protocol in PROTOCOLS
+                 if protocol != "bracha" or behaviour not in OF_DISKS]
         with ThreadPoolExecutor(os.cpu_count()) as pool:
             warnings = dict(zip(pairs, pool.map(lambda pair: self.missed_in_consensus(*pair), pairs)))
         missed = {pair: text for pair, text in warnings.items() if text}

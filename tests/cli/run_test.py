@@ -34,7 +34,7 @@ class ExitCode(CliTest):
         for check in report["checks"][:3]:
             self.assertEqual(("fail", 0), (check["verdict"], check["judged"]), check)
             self.assertIn("nothing was judged", check["detail"])
-        self.assertEqual(("fail", 1), (report["checks"][3]["verdict"], report["checks"][3]["judged"]))
+        self.assertEqual(("fail", 3), (report["checks"][3]["verdict"], report["checks"][3]["judged"]))
 
     def test_nothing_to_judge_passes_where_it_is_expected(self):
         scenario = SMALL.replace(", { progress: { within: 1s } }", "") + (

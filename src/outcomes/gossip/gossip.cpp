@@ -94,6 +94,7 @@ class GossipOutcome final : public Outcome {
 
   OrderedJson value(const RunEnd& end) const override {
     const GossipSpread& all = spread(end);
+    if (is_idle(all)) return nullptr;
     OrderedJson out{{"messages", all.messages.size()},
                     {"complete", all.complete()},
                     {"coverage", ratio_or_null(all.latencies.size(), all.live)},
@@ -118,6 +119,7 @@ class GossipOutcome final : public Outcome {
 
   std::string summary(const RunEnd& end) const override {
     const GossipSpread& all = spread(end);
+    if (is_idle(all)) return {};
     if (all.messages.empty()) return "no gossip message was published";
     std::string lines = fmt::format("{} of {} gossip messages reached all live peers · coverage {}", all.complete(),
                                     all.messages.size(), coverage_text(all.coverage()));
@@ -170,6 +172,10 @@ class GossipOutcome final : public Outcome {
   const GossipSpread& spread(const RunEnd& end) const {
     if (!spread_) spread_.emplace(ledger_, end.at);
     return *spread_;
+  }
+
+  bool is_idle(const GossipSpread& all) const {
+    return all.messages.empty() && unpublished(all) == 0 && traffic_.control.bytes == 0;
   }
 
   std::string limits_text() const {

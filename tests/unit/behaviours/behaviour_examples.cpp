@@ -18,7 +18,8 @@ TEST_CASE("every behaviour says what it is for, and its example loads") {
     CHECK(component.example.find(component.name) != std::string_view::npos);
     const std::string yaml =
         "seed: 1\nplatform: { star: { hosts: 2 } }\nagents:\n"
-        "  - { group: replica, count: 7, stack: [pbft] }\n"
+        "  - { group: replica, count: 7, stack: [pbft], disk: { sync: 1ms } }\n"
+        "  - { group: peer, count: 30, stack: [flood, gossip_peer] }\n"
         "  - { group: client, count: 2, stack: [consensus_client] }\n"
         "  - { group: member, count: 21, stack: [hierarchy_member] }\n"
         "  - { group: n, count: 3, program: [cat], speaks: maelstrom }\nfaults:\n  " +
