@@ -31,7 +31,7 @@ struct TargetOption {
   std::string_view lenient;
 };
 constexpr TargetOption kTargets[] = {{"auction_progress", "done", "0%"},
-
+                                     {"membership_accuracy", "mode", "eventual"},
                                      {"reorganisations", "most", "1000000"},
                                      {"accountability", "least", "0"}};
 
