@@ -251,6 +251,8 @@ class Cbba final : public Protocol {
   static constexpr std::int64_t kSilentRoundsMost = 100;
   /// The longest interval between the tables of an agent that waits for a quorum, in rounds.
   static constexpr std::int64_t kWaitingRoundsMost = 64;
+  /// Queries of a returning agent in the time that a table takes to arrive, if that is many rounds.
+  static constexpr std::uint64_t kQueriesPerTable = 8;
 
   /// What each task is worth to this agent; nothing if it cannot do it.
   static std::vector<Millionths> scores(const Options& options, const Deployment& deployment) {
@@ -333,7 +335,7 @@ class Cbba final : public Protocol {
     }
     beliefs_.heard[group_.rank(view.self)] = view.now;
     tell(view, out);
-    if (rejoined_) ask_neighbours(view.self, out);
+    if (rejoined_ && is_query_due()) ask_neighbours(view.self, out);
     if (quiet()) {
       if (has_quorum()) return agree(out);
       rejoined_ = true;
@@ -400,6 +402,12 @@ class Cbba final : public Protocol {
     const auto recent =
         std::count_if(beliefs_.heard.begin(), beliefs_.heard.end(), [&](Time at) { return at >= since; });
     return 2 * recent > std::int64_t{group_.count};
+  }
+
+  /// If a table takes many rounds to arrive, so does an answer, and a query in every round would only add to the delay.
+  bool is_query_due() const {
+    const std::uint64_t interval = std::max<std::uint64_t>(1, rounds_of_a_table() / kQueriesPerTable);
+    return waiting_rounds_ > 0 || round_ % interval == 0;
   }
 
   void ask_neighbours(AgentId self, Outbox& out) {
