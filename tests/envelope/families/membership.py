@@ -1,4 +1,4 @@
-"""SWIM: every crash is detected by all, the group is whole at the end, and only a partition or an accuser causes a false death."""
+"""SWIM: every crash is detected by all, the group is whole at the end, and there is no false death without a cause."""
 
 from typing import Iterator
 
@@ -31,6 +31,8 @@ def generate(draft: Draft) -> Case:
                              "state": draft.random.choice(["kept", "lost"])})
     may_kill = "byzantine" in draft.features or any(fault.get("link") == "partition" or "agents" in fault and "link" in fault
                                                     for fault in draft.faults)
+    # A refutation has a limited number of transmissions. With loss and absent members, they can all miss one observer.
+    may_kill = may_kill or (churn and any(fault.get("link") == "loss" for fault in draft.faults))
 
     def oracle(outcome: Json) -> Iterator[str]:
         result = outcome["membership"]
