@@ -69,10 +69,18 @@ std::string try_run(const Scenario& scenario, std::int64_t until_ns) {
   Run run(scenario);
   Sendings sendings(scenario.roster.size());
   std::size_t most = heap_bytes();
-  const RunResult result = run.start({.observers = {&sendings}, .poll = [&](Time now) {
-                                        most = std::max(most, heap_bytes());
-                                        return nanoseconds(now) >= until_ns || sendings.messages() >= kTrialMessages;
-                                      }});
+  // A measurement visits every free block of the heap, so the interval between two grows with the run.
+  constexpr std::uint64_t kPollsPerStep = 64;
+  std::uint64_t polls = 0, next_measurement = 0;
+  const auto poll = [&](Time now) {
+    const bool done = nanoseconds(now) >= until_ns || sendings.messages() >= kTrialMessages;
+    if (++polls >= next_measurement || done) {
+      most = std::max(most, heap_bytes());
+      next_measurement = polls + 1 + polls / kPollsPerStep;
+    }
+    return done;
+  };
+  const RunResult result = run.start({.observers = {&sendings}, .poll = poll});
   return fmt::format("{} {}", most, nanoseconds(result.end.at));
 }
 
