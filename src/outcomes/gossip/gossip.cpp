@@ -81,6 +81,7 @@ class GossipOutcome final : public Outcome {
 
   void observe(const Event& event) override {
     spread_.reset();
+    observed_ = true;
     if (event.kind == EventKind::sent) return traffic_.observe(event);
     ledger_.observe(event);
     if (event.kind != EventKind::emitted) return;
@@ -174,9 +175,7 @@ class GossipOutcome final : public Outcome {
     return *spread_;
   }
 
-  bool is_idle(const GossipSpread& all) const {
-    return all.messages.empty() && unpublished(all) == 0 && traffic_.control.bytes == 0;
-  }
+  bool is_idle(const GossipSpread& all) const { return !observed_ && unpublished(all) == 0; }
 
   std::string limits_text() const {
     std::vector<std::string> parts;
@@ -257,6 +256,7 @@ class GossipOutcome final : public Outcome {
   std::uint64_t rejected_ = 0;
   std::uint64_t evicted_ = 0;
   std::map<std::string, std::uint64_t> limits_;  ///< events, by the name of the limit
+  bool observed_ = false;
   mutable std::optional<GossipSpread> spread_;   ///< computed on first use
 };
 
