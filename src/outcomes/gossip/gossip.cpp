@@ -257,7 +257,7 @@ class GossipOutcome final : public Outcome {
   std::uint64_t evicted_ = 0;
   std::map<std::string, std::uint64_t> limits_;  ///< events, by the name of the limit
   bool observed_ = false;
-  mutable std::optional<GossipSpread> spread_;   ///< computed on first use
+  mutable std::optional<GossipSpread> spread_;  ///< computed on first use
 };
 
 const bool registered = OutcomeCatalog::add<GossipOutcome>(
