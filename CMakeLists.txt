@@ -61,15 +61,15 @@ endif()
 include(src/cmake/unity.cmake)
 
 # Object libraries: components register themselves, and an archive's linker would drop files that nobody calls.
-file(GLOB CORE_SOURCES CONFIGURE_DEPENDS src/core/*.cpp)
+file(GLOB CORE_SOURCES CONFIGURE_DEPENDS src/core/*.cpp src/host/*.cpp)
 add_library(conclave_core OBJECT ${CORE_SOURCES})
 target_link_libraries(conclave_core PUBLIC conclave_options nlohmann_json::nlohmann_json)
 conclave_unity_build(conclave_core)
 
 # Components that know nothing of the contract of protocols are in a library of their own: a change there does not compile
 # them again.
-file(GLOB_RECURSE PLAIN_SOURCES CONFIGURE_DEPENDS src/words/*.cpp src/links/*.cpp src/checkers/*.cpp src/outcomes/*.cpp
-     src/protocols/*/mechanisms/*.cpp src/protocols/*/scoring/*.cpp src/protocols/*/contexts/*.cpp src/protocols/*/workloads/*.cpp)
+file(GLOB_RECURSE PLAIN_SOURCES CONFIGURE_DEPENDS src/words/*.cpp src/observe/*.cpp src/links/*.cpp src/checkers/*.cpp
+     src/outcomes/*.cpp src/protocols/*/mechanisms/*.cpp src/protocols/*/scoring/*.cpp src/protocols/*/contexts/*.cpp src/protocols/*/workloads/*.cpp)
 add_library(conclave_plain_components OBJECT ${PLAIN_SOURCES})
 file(GLOB_RECURSE COMPONENT_SOURCES CONFIGURE_DEPENDS src/protocols/*.cpp src/behaviours/*.cpp src/programs/*.cpp)
 list(REMOVE_ITEM COMPONENT_SOURCES ${PLAIN_SOURCES})

@@ -4,7 +4,7 @@
 //
 // Whether a replica does nothing else is known at the end, so what it did is kept until then.
 //
-// Kept for checkers written against earlier releases. New ones use Roster::truthful() and core/fault_timeline.hpp.
+// Kept for checkers written against earlier releases. New ones use Roster::truthful() and observe/fault_timeline.hpp.
 #pragma once
 
 #include <map>

@@ -3,10 +3,16 @@
 #   Conclave::Library    everything except the command line, for programs that have their own `main`
 #   Conclave::Conclave   the same with the command line and `main`; conclave_program() links it
 
-# The installed headers: those that components may include, and the API.
-file(GLOB_RECURSE PUBLIC_HEADERS CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/src
-     src/core/*.hpp src/words/*.hpp src/protocols/*.hpp src/behaviours/*.hpp src/links/*.hpp src/checkers/*.hpp
-     src/compat/*.hpp src/run/experiment.hpp)
+# The installed headers, by their installed paths. Every other header is private. A listed header stays in all later releases.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/public_headers.txt)
+file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/public_headers.txt INSTALLED_PATHS)
+set(PUBLIC_HEADERS "")
+foreach(header ${INSTALLED_PATHS})
+  if(NOT EXISTS ${PROJECT_SOURCE_DIR}/src/${header})
+    set(header compat/${header})
+  endif()
+  list(APPEND PUBLIC_HEADERS ${header})
+endforeach()
 list(TRANSFORM PUBLIC_HEADERS PREPEND ${PROJECT_SOURCE_DIR}/src/ OUTPUT_VARIABLE HEADER_FILES)
 set(HEADERS_FIT ${PROJECT_BINARY_DIR}/headers_fit)
 add_custom_command(

@@ -49,7 +49,7 @@ struct ComponentInfo {
   bool uses_host = false;    ///< a protocol that computes or transfers: SimGrid must be asked at its instant
   /// A behaviour while which nothing of the agent can be seen: others of the same agent have no effect.
   bool silences = false;
-  /// A behaviour that only stops or slows its agent, which therefore is not Byzantine. See core/fault_timeline.hpp.
+  /// A behaviour that only stops or slows its agent, which therefore is not Byzantine. See observe/fault_timeline.hpp.
   bool benign = false;
   std::string_view about{};    ///< a few sentences: what it does, and what it is for
   std::string_view example{};  ///< a line of a scenario that uses it

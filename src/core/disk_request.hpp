@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <string_view>
 #include <vector>
 
 #include "core/ids.hpp"
@@ -22,5 +23,10 @@ struct DiskRequest : RecordOf<DiskRequest> {
   std::optional<WorkKey> key;       ///< for sync
   static void fields(auto&, auto&) {}
 };
+
+/// Whether a behaviour controls a disk layer, and so needs one.
+constexpr bool is_disk_fault(std::string_view behaviour) {
+  return behaviour == "process_kill" || behaviour == "power_failure" || behaviour == "disk_stall";
+}
 
 }  // namespace conclave

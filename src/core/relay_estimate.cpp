@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/offer_schedule.hpp"
+#include "core/offers.hpp"
 #include "core/overlay.hpp"
 #include "core/roster.hpp"
 

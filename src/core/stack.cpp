@@ -4,7 +4,7 @@
 #include <stdexcept>
 #include <string_view>
 
-#include "core/disk_layer.hpp"
+#include "core/disk_request.hpp"
 
 namespace conclave {
 

@@ -19,7 +19,7 @@ struct StackPlan {
 /// The plan of an agent that misbehaves, from that of an honest one with this `stack` (outermost first, the protocol
 /// last). A liar of a family stands right around whatever of that family is outermost: it lies in the words of its
 /// family, and layers further out carry its lies as faithfully as anything. Other behaviours are around it all.
-/// A `disk` layer goes around the whole of `stack`, its faults directly around it (core/disk_layer.hpp).
+/// A `disk` layer goes around the whole of `stack`, its faults directly around it (host/disk_layer.hpp).
 StackPlan with_behaviours(const StackPlan& honest, const std::vector<std::string>& stack,
                           const std::vector<const BehaviourCatalog::Chosen*>& behaviours,
                           const std::function<std::unique_ptr<Layer>(const Deployment&)>& disk = {});

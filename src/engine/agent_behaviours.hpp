@@ -5,9 +5,9 @@
 #include <memory>
 #include <vector>
 
-#include "core/disk_layer.hpp"
 #include "core/stack.hpp"
 #include "engine/simulation.hpp"
+#include "host/disk_layer.hpp"
 
 namespace conclave {
 

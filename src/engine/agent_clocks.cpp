@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/clock_options.hpp"
 #include "engine/platform/platform.hpp"
+#include "host/clock_options.hpp"
 
 namespace conclave {
 

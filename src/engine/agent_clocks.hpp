@@ -5,8 +5,8 @@
 #include <memory>
 #include <vector>
 
-#include "core/clock_layer.hpp"
 #include "engine/simulation.hpp"
+#include "host/clock_layer.hpp"
 
 namespace conclave {
 

@@ -4,10 +4,10 @@
 #include <cassert>
 #include <cmath>
 
-#include "core/clock_options.hpp"
-#include "core/disk_section.hpp"
 #include "engine/agent_clocks.hpp"
 #include "engine/processors.hpp"
+#include "host/clock_options.hpp"
+#include "host/disk_section.hpp"
 
 namespace conclave {
 

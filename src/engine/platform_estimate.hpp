@@ -11,7 +11,7 @@
 
 #include "core/clock_tolerance.hpp"
 #include "core/estimate.hpp"
-#include "core/offer_schedule.hpp"
+#include "core/offers.hpp"
 #include "engine/platform/route_table.hpp"
 #include "scenario/scenario.hpp"
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "core/fault_timeline.hpp"
 #include "core/json.hpp"
+#include "observe/fault_timeline.hpp"
 #include "process/interrupt.hpp"
 #include "run/checker_set.hpp"
 #include "run/judged_run.hpp"

@@ -7,8 +7,8 @@
 
 #include "core/checker.hpp"
 #include "core/clock.hpp"
-#include "core/fault_timeline.hpp"
 #include "core/protocol.hpp"
+#include "observe/fault_timeline.hpp"
 #include "python/object.hpp"
 
 namespace conclave::python {

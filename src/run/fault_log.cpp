@@ -6,9 +6,9 @@
 #include <string_view>
 #include <tuple>
 
-#include "core/clock_options.hpp"
 #include "core/fault_events.hpp"
 #include "core/units.hpp"
+#include "host/clock_options.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/fault_timeline.hpp"
+#include "observe/fault_timeline.hpp"
 
 namespace conclave {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <span>
 
-#include "core/clock_options.hpp"
 #include "core/group_rules.hpp"
+#include "host/clock_options.hpp"
 #include "scenario/clock_drift.hpp"
 #include "scenario/delivery_stacks.hpp"
 #include "scenario/disk_settings.hpp"

@@ -4,7 +4,7 @@
 #include <set>
 #include <vector>
 
-#include "core/clock_options.hpp"
+#include "host/clock_options.hpp"
 
 namespace conclave {
 namespace {

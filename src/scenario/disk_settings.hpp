@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/disk_section.hpp"
+#include "host/disk_section.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

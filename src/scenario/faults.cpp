@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "core/clock_options.hpp"
-#include "core/disk_layer.hpp"
 #include "core/leader_order.hpp"
+#include "host/clock_options.hpp"
+#include "host/disk_layer.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/honest_faults.hpp"

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "core/overlay_generators.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/edge_list.hpp"
 #include "scenario/named_file.hpp"
+#include "scenario/overlay_generators.hpp"
 
 namespace conclave {
 

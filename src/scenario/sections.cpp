@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "core/clock_options.hpp"
+#include "host/clock_options.hpp"
 #include "scenario/choices.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/overlay_section.hpp"

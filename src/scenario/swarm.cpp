@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "core/clock_options.hpp"
+#include "host/clock_options.hpp"
 #include "scenario/selection.hpp"
 #include "scenario/yaml.hpp"
 

@@ -3,7 +3,7 @@
 #include "bench/bench.hpp"
 #include "bench/play.hpp"
 #include "core/distribution.hpp"
-#include "protocols/hierarchy/assignment.hpp"
+#include "protocols/hierarchy/root/assignment.hpp"
 
 namespace conclave::bench {
 

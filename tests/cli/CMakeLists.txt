@@ -1,9 +1,9 @@
-# Each file NAME_test.py is a test; it finds the program by the environment.
-file(GLOB CLI_TESTS CONFIGURE_DEPENDS *_test.py)
+# Each file AREA/NAME_test.py is a test; it finds the program by the environment.
+file(GLOB CLI_TESTS CONFIGURE_DEPENDS */*_test.py)
 foreach(file ${CLI_TESTS})
   get_filename_component(name ${file} NAME_WE)
   string(REGEX REPLACE "_test$" "" name ${name})
-  set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1)
+  set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR})
   if(CONCLAVE_SANITIZE)
     list(APPEND environment CONCLAVE_SANITIZED=1)
   endif()

@@ -1,6 +1,6 @@
 """What the tests of the command line share: the program, scenarios written on the spot, and folders that go away.
 
-Every test file runs by itself: CONCLAVE=build/conclave python3 tests/cli/run_test.py
+Every test file runs by itself: CONCLAVE=build/conclave PYTHONPATH=tests/cli python3 tests/cli/commands/run_test.py
 """
 
 import json

@@ -1,8 +1,8 @@
 #include "lab/agent_host.hpp"
 
-#include "core/disk_layer.hpp"
-#include "core/disk_section.hpp"
 #include "core/stack.hpp"
+#include "host/disk_layer.hpp"
+#include "host/disk_section.hpp"
 
 namespace conclave::lab {
 

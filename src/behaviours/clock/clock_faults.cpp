@@ -1,4 +1,4 @@
-// The clock faults. The agent's clock layer (core/clock_layer.hpp) applies them, so that a clock does not depend on the
+// The clock faults. The agent's clock layer (host/clock_layer.hpp) applies them, so that a clock does not depend on the
 // order of the faults. These behaviours only record in the trace when a fault begins and ends.
 
 #include <fmt/core.h>
@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/behaviour.hpp"
-#include "core/clock_options.hpp"
+#include "host/clock_options.hpp"
 
 namespace conclave {
 namespace {

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "core/behaviour.hpp"
-#include "core/disk_layer.hpp"
+#include "host/disk_layer.hpp"
 
 namespace conclave {
 

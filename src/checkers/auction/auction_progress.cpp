@@ -13,10 +13,10 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
-#include "core/offer_schedule.hpp"
+#include "observe/auction/offered_tasks.hpp"
+#include "observe/fault_timeline.hpp"
+#include "observe/offer_schedule.hpp"
 #include "words/auction/missed.hpp"
-#include "words/auction/offered_tasks.hpp"
 
 namespace conclave {
 namespace {

@@ -22,7 +22,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/auction/best_bundles.hpp"
 #include "words/auction/events.hpp"
 

@@ -9,7 +9,7 @@
 #include "core/checker.hpp"
 #include "core/estimate.hpp"
 #include "core/fault_events.hpp"
-#include "core/fault_timeline.hpp"
+#include "observe/fault_timeline.hpp"
 
 namespace conclave {
 

@@ -13,7 +13,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/evidence.hpp"
 

@@ -16,7 +16,7 @@
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/read_events.hpp"
 #include "words/consensus/recovery.hpp"

@@ -15,7 +15,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 

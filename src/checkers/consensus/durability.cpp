@@ -29,7 +29,7 @@
 #include "core/checker.hpp"
 #include "core/checker_warnings.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
 

@@ -21,8 +21,8 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/fault_events.hpp"
-#include "core/fault_timeline.hpp"
 #include "core/quorum.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
 

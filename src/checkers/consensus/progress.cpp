@@ -15,8 +15,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/offer_schedule.hpp"
-#include "words/consensus/request_ledger.hpp"
+#include "observe/consensus/request_ledger.hpp"
+#include "observe/offer_schedule.hpp"
 
 namespace conclave {
 namespace {

@@ -21,9 +21,9 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
 #include "core/quorum.hpp"
 #include "core/time_window.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/consensus/broadcast_events.hpp"
 
 namespace conclave {

@@ -8,10 +8,10 @@
 // With `complete: true` nothing that is submitted from heal_at on may be given up either, except for such downtime.
 
 #include "checkers/delivery_checker.hpp"
-#include "core/fault_timeline.hpp"
 #include "core/units.hpp"
-#include "words/delivery/copy_book.hpp"
-#include "words/delivery/traffic_offers.hpp"
+#include "observe/delivery/copy_book.hpp"
+#include "observe/delivery/traffic_offers.hpp"
+#include "observe/fault_timeline.hpp"
 
 namespace conclave {
 namespace {

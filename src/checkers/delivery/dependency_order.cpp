@@ -6,7 +6,7 @@
 
 #include "checkers/delivery_checker.hpp"
 #include "checkers/delivery_scope.hpp"
-#include "words/delivery/copy_book.hpp"
+#include "observe/delivery/copy_book.hpp"
 
 namespace conclave {
 namespace {

@@ -4,7 +4,7 @@
 // last answer can always be lost. Such errors are counted.
 
 #include "checkers/delivery_checker.hpp"
-#include "words/delivery/copy_book.hpp"
+#include "observe/delivery/copy_book.hpp"
 
 namespace conclave {
 namespace {

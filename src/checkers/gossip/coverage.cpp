@@ -22,7 +22,7 @@
 #include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/units.hpp"
-#include "words/gossip/coverage_ledger.hpp"
+#include "observe/gossip/coverage_ledger.hpp"
 
 namespace conclave {
 namespace {

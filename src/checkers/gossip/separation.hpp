@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/link_cuts.hpp"
-#include "words/gossip/coverage_ledger.hpp"
+#include "observe/gossip/coverage_ledger.hpp"
+#include "observe/link_cuts.hpp"
 
 namespace conclave {
 

@@ -13,8 +13,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
-#include "core/offer_schedule.hpp"
+#include "observe/fault_timeline.hpp"
+#include "observe/offer_schedule.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {

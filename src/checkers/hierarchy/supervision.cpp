@@ -11,8 +11,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
 #include "core/units.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/restarts.hpp"
 

@@ -22,7 +22,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/estimate.hpp"
-#include "core/fault_timeline.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {

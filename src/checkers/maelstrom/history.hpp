@@ -11,8 +11,8 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "observe/maelstrom/operation_faults.hpp"
 #include "words/maelstrom/events.hpp"
-#include "words/maelstrom/operation_faults.hpp"
 
 namespace conclave {
 

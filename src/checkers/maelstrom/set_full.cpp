@@ -4,8 +4,8 @@
 
 #include "checkers/maelstrom/history.hpp"
 #include "core/units.hpp"
-#include "words/maelstrom/final_reads.hpp"
-#include "words/maelstrom/set_history.hpp"
+#include "observe/maelstrom/final_reads.hpp"
+#include "observe/maelstrom/set_history.hpp"
 
 namespace conclave {
 namespace {

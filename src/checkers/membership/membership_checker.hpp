@@ -20,8 +20,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker_warnings.hpp"
 #include "core/component.hpp"
+#include "observe/membership/model.hpp"
 #include "words/membership/bounds.hpp"
-#include "words/membership/model.hpp"
 
 namespace conclave {
 

@@ -1,4 +1,4 @@
-// Moved: words/delivery/copy_book.hpp. Kept for what was written against the released headers.
+// Moved: observe/delivery/copy_book.hpp. Kept for what was written against the released headers.
 #pragma once
 
-#include "words/delivery/copy_book.hpp"
+#include "observe/delivery/copy_book.hpp"

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/link_cuts.hpp"
 #include "engine/simulation.hpp"
+#include "observe/link_cuts.hpp"
 
 namespace conclave {
 namespace {

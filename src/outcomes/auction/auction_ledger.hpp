@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/fault_timeline.hpp"
 #include "core/outcome.hpp"
+#include "observe/auction/offered_tasks.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/auction/events.hpp"
-#include "words/auction/offered_tasks.hpp"
 
 namespace conclave {
 

@@ -10,9 +10,9 @@
 #include <set>
 
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
+#include "observe/fault_timeline.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/best_bundles.hpp"

@@ -11,12 +11,12 @@
 #include <utility>
 
 #include "core/component.hpp"
-#include "core/fault_timeline.hpp"
 #include "core/median.hpp"
-#include "core/offer_schedule.hpp"
 #include "core/outcome.hpp"
 #include "core/quorum.hpp"
 #include "core/units.hpp"
+#include "observe/fault_timeline.hpp"
+#include "observe/offer_schedule.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/broadcast_events.hpp"
 #include "words/consensus/configured.hpp"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/outcome.hpp"
-#include "words/consensus/request_ledger.hpp"
+#include "observe/consensus/request_ledger.hpp"
 
 namespace conclave {
 

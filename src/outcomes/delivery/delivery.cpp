@@ -15,15 +15,15 @@
 #include "core/component.hpp"
 #include "core/duration_histogram.hpp"
 #include "core/estimate.hpp"
-#include "core/fault_timeline.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
+#include "observe/delivery/copy_book.hpp"
+#include "observe/delivery/traffic_offers.hpp"
+#include "observe/fault_timeline.hpp"
 #include "outcomes/delivery/delivery_causes.hpp"
 #include "outcomes/rates.hpp"
 #include "outcomes/values.hpp"
-#include "words/delivery/copy_book.hpp"
 #include "words/delivery/events.hpp"
-#include "words/delivery/traffic_offers.hpp"
 
 namespace conclave {
 namespace {

@@ -9,9 +9,9 @@
 
 #include "core/component.hpp"
 #include "core/median.hpp"
-#include "core/offer_schedule.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
+#include "observe/offer_schedule.hpp"
 #include "outcomes/gossip/gossip_traffic.hpp"
 #include "outcomes/gossip/spread.hpp"
 #include "outcomes/values.hpp"

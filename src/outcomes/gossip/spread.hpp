@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "words/gossip/coverage_ledger.hpp"
+#include "observe/gossip/coverage_ledger.hpp"
 
 namespace conclave {
 

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "core/fault_timeline.hpp"
-#include "core/offer_schedule.hpp"
 #include "core/outcome.hpp"
+#include "observe/fault_timeline.hpp"
+#include "observe/offer_schedule.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {

@@ -8,11 +8,11 @@
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
+#include "observe/maelstrom/final_reads.hpp"
+#include "observe/maelstrom/operation_faults.hpp"
+#include "observe/maelstrom/set_history.hpp"
 #include "words/maelstrom/events.hpp"
-#include "words/maelstrom/final_reads.hpp"
 #include "words/maelstrom/messages.hpp"
-#include "words/maelstrom/operation_faults.hpp"
-#include "words/maelstrom/set_history.hpp"
 
 namespace conclave {
 namespace {

@@ -15,8 +15,8 @@
 #include "core/component.hpp"
 #include "core/median.hpp"
 #include "core/outcome.hpp"
+#include "observe/membership/model.hpp"
 #include "outcomes/values.hpp"
-#include "words/membership/model.hpp"
 
 namespace conclave {
 namespace {

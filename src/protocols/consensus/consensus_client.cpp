@@ -111,7 +111,7 @@ class ConsensusClient final : public Protocol {
     std::optional<ClientReads> reads;
     bool quorum_replies = false;
     RetransmitMode retransmit = RetransmitMode::paced;
-    std::optional<bool> closed_loop;  ///< read by words/consensus/request_ledger.hpp
+    std::optional<bool> closed_loop;  ///< read by observe/consensus/request_ledger.hpp
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/hash.hpp"
-#include "protocols/delivery/causal_messages.hpp"
+#include "protocols/delivery/causal/causal_messages.hpp"
 
 namespace conclave {
 

@@ -4,7 +4,7 @@
 #include <bit>
 
 #include "core/derivation.hpp"
-#include "core/offer_schedule.hpp"
+#include "core/offers.hpp"
 #include "core/relay_estimate.hpp"
 #include "protocols/gossip/peers.hpp"
 #include "words/gossip/publishing_plan.hpp"

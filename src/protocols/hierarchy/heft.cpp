@@ -4,7 +4,7 @@
 #include <numeric>
 #include <set>
 
-#include "protocols/hierarchy/workforce.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "protocols/hierarchy/prediction.hpp"
+#include "protocols/hierarchy/root/prediction.hpp"
 #include "words/hierarchy/scheduler.hpp"
 
 namespace conclave {

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "core/derivation.hpp"
-#include "protocols/hierarchy/member_options.hpp"
+#include "protocols/hierarchy/member/member_options.hpp"
 #include "protocols/hierarchy/task_graph.hpp"
 
 namespace conclave {

@@ -1,5 +1,5 @@
 # Only the order of each pair counts.
-set(source src/protocols/delivery/causal_counts.cpp)
+set(source src/protocols/delivery/causal/causal_counts.cpp)
 replace([[    if (!count.reaches(self_)) continue;
 ]] [[    if (count.stream() != own) continue;
 ]])

@@ -1,5 +1,5 @@
 # Receivers are not told which numbers will never come.
-set(source src/protocols/delivery/reliable_acknowledgements.cpp)
+set(source src/protocols/delivery/reliable/reliable_acknowledgements.cpp)
 replace([[  stream.floor = first;
 ]] [[]])
 set(scenario tests/mutants/delivery/delivery_holes.yaml)

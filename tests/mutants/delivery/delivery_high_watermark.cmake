@@ -1,5 +1,5 @@
 # A high watermark instead of a window: what was overtaken is thrown away as a repetition, and acknowledged.
-set(source src/protocols/delivery/reliable_receiving.cpp)
+set(source src/protocols/delivery/reliable/reliable_receiving.cpp)
 replace([[  incoming.window.mark(envelope.sequence);
 ]] [[  incoming.window.raise(envelope.sequence);
 ]])

@@ -1,5 +1,5 @@
 # What is not acknowledged is not sent again.
-set(source src/protocols/delivery/reliable_retransmission.cpp)
+set(source src/protocols/delivery/reliable/reliable_retransmission.cpp)
 replace([[  repeated_++;
   attempt(view, to, stream, sequence, out);
 ]] [[  repeated_++;

@@ -1,5 +1,5 @@
 # What is thrown away because it is beyond the window is acknowledged all the same.
-set(source src/protocols/delivery/reliable_receiving.cpp)
+set(source src/protocols/delivery/reliable/reliable_receiving.cpp)
 replace([[      return acknowledge(from, incoming, envelope.sequence, envelope.attempt, false, out);
   }]] [[      return acknowledge(from, incoming, envelope.sequence, envelope.attempt, true, out);
   }]])

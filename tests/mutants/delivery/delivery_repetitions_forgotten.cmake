@@ -1,5 +1,5 @@
 # What was handed over is not remembered.
-set(source src/protocols/delivery/reliable_receiving.cpp)
+set(source src/protocols/delivery/reliable/reliable_receiving.cpp)
 replace([[  incoming.window.mark(envelope.sequence);
 ]] [[]])
 set(scenario tests/mutants/delivery/delivery_lossy.yaml)

@@ -1,5 +1,5 @@
 # An agent whose host was off waits for a timer that went with it.
-set(source src/protocols/delivery/reliable_layer.cpp)
+set(source src/protocols/delivery/reliable/reliable_layer.cpp)
 replace([[    armed_ = kNever;
     want_next();
     answer_owed(view, out);

@@ -1,5 +1,5 @@
 # At most once, without remembering.
-set(source src/protocols/delivery/at_most_once.cpp)
+set(source src/protocols/delivery/reliable/at_most_once.cpp)
 replace([[    incoming.window.mark(envelope.sequence);
 ]] [[]])
 set(scenario tests/mutants/delivery/delivery_doubled.yaml)

@@ -1,5 +1,5 @@
 # An optimal assignment loses one of its holders.
-set(source src/protocols/hierarchy/assignment.cpp)
+set(source src/protocols/hierarchy/root/assignment.cpp)
 replace([[  fill(problem, room, assignment.holders);
   assignment.cost = cost_of(problem, assignment.holders);
   return assignment;

@@ -1,5 +1,5 @@
 # What is expected of a job is said when it has begun.
-set(source src/protocols/hierarchy/root_office.cpp)
+set(source src/protocols/hierarchy/root/root_office.cpp)
 replace([[    out.emit(schedule(epoch, ledger, now, std::move(plan)));
     out.emit(JobStarted{.epoch = epoch, .job = id});]]
         [[    out.emit(JobStarted{.epoch = epoch, .job = id});

@@ -1,5 +1,5 @@
 # The terms of all electors are the same, so that two can lead in one.
-set(source src/protocols/hierarchy/succession.cpp)
+set(source src/protocols/hierarchy/member/succession.cpp)
 replace([[  return {(std::max(known.term, granted_.term) / k + 1) * k + *rank(view.self), 1};]]
         [[  static_cast<void>(view);
   return {std::max(known.term, granted_.term) + k, 1};]])

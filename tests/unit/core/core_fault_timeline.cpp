@@ -3,7 +3,7 @@
 #include <string>
 
 #include "core/fault_events.hpp"
-#include "core/fault_timeline.hpp"
+#include "observe/fault_timeline.hpp"
 
 namespace conclave {
 namespace {

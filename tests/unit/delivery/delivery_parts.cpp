@@ -11,8 +11,8 @@
 #include "protocols/delivery/dedup_window.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
 #include "protocols/delivery/label.hpp"
-#include "protocols/delivery/ledger.hpp"
-#include "protocols/delivery/round_trip.hpp"
+#include "protocols/delivery/reliable/ledger.hpp"
+#include "protocols/delivery/reliable/round_trip.hpp"
 #include "protocols/delivery/sequence_buffer.hpp"
 
 namespace conclave {

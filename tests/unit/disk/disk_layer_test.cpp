@@ -10,9 +10,9 @@
 #include "core/catalog.hpp"
 #include "core/disk.hpp"
 #include "core/disk_events.hpp"
-#include "core/disk_section.hpp"
-#include "core/fault_timeline.hpp"
+#include "host/disk_section.hpp"
 #include "lab/rehearsal.hpp"
+#include "observe/fault_timeline.hpp"
 
 namespace conclave {
 namespace {

@@ -12,11 +12,11 @@
 
 #include "core/distribution.hpp"
 #include "lab/rehearsal.hpp"
-#include "protocols/hierarchy/assignment.hpp"
-#include "protocols/hierarchy/organisation.hpp"
-#include "protocols/hierarchy/prediction.hpp"
+#include "protocols/hierarchy/member/succession.hpp"
+#include "protocols/hierarchy/root/assignment.hpp"
+#include "protocols/hierarchy/root/organisation.hpp"
+#include "protocols/hierarchy/root/prediction.hpp"
 #include "protocols/hierarchy/structure.hpp"
-#include "protocols/hierarchy/succession.hpp"
 #include "protocols/hierarchy/task_graph.hpp"
 #include "words/hierarchy/events.hpp"
 

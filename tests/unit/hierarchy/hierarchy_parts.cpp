@@ -3,12 +3,12 @@
 
 #include <doctest/doctest.h>
 
-#include "protocols/hierarchy/assignment.hpp"
-#include "protocols/hierarchy/discipline.hpp"
-#include "protocols/hierarchy/exchange.hpp"
-#include "protocols/hierarchy/fairness.hpp"
-#include "protocols/hierarchy/planning.hpp"
-#include "protocols/hierarchy/supervision.hpp"
+#include "protocols/hierarchy/member/discipline.hpp"
+#include "protocols/hierarchy/member/fairness.hpp"
+#include "protocols/hierarchy/root/assignment.hpp"
+#include "protocols/hierarchy/root/planning.hpp"
+#include "protocols/hierarchy/team/exchange.hpp"
+#include "protocols/hierarchy/team/supervision.hpp"
 
 namespace conclave {
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "protocols/hierarchy/succession.hpp"
+#include "protocols/hierarchy/member/succession.hpp"
 
 namespace conclave {
 namespace {

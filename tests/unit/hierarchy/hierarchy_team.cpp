@@ -4,7 +4,7 @@
 #include <doctest/doctest.h>
 
 #include "protocols/hierarchy/heft.hpp"
-#include "protocols/hierarchy/team.hpp"
+#include "protocols/hierarchy/team/team.hpp"
 
 namespace conclave {
 namespace {

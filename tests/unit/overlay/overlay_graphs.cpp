@@ -4,8 +4,8 @@
 #include <cmath>
 #include <set>
 
-#include "core/overlay_generators.hpp"
 #include "core/roster.hpp"
+#include "scenario/overlay_generators.hpp"
 
 namespace conclave {
 namespace {

@@ -6,6 +6,8 @@
 #include <doctest/doctest.h>
 #include <fmt/core.h>
 
+#include <algorithm>
+
 namespace conclave::tidy {
 namespace {
 
@@ -41,6 +43,22 @@ TEST_CASE("tidy: every header is included by something") {
   for (const std::string& path : dead_headers(tree())) FAIL_CHECK(path);
   CHECK(dead_headers({Source("src/core/a.hpp", ""), Source("src/core/b.cpp", "#include \"core/a.hpp\"\n")}).empty());
   CHECK(dead_headers({Source("src/core/a.hpp", ""), Source("src/core/b.cpp", "")}).size() == 1);
+}
+
+TEST_CASE("tidy: installed headers include only installed headers") {
+  const std::vector<std::string> listed = lines_of(read(root() / "src/cmake/public_headers.txt"));
+  const auto installed = [&](const std::string& path) { return std::ranges::find(listed, path) != listed.end(); };
+  REQUIRE(installed("core/protocol.hpp"));
+  for (const Source& file : tree()) {
+    const std::string_view folder = file.path.starts_with("src/compat/") ? "src/compat/" : "src/";
+    if (!file.path.starts_with(folder) || !installed(file.path.substr(folder.size()))) continue;
+    for (const std::string& line : lines_of(file.text)) {
+      const std::size_t quote = line.find('"');
+      if (!line.starts_with("#include") || quote == std::string::npos) continue;
+      const std::string header = line.substr(quote + 1, line.find('"', quote + 1) - quote - 1);
+      CHECK_MESSAGE(installed(header), file.path, " includes the private header ", header);
+    }
+  }
 }
 
 TEST_CASE("tidy: every type of a header has a name of its own") {

@@ -20,26 +20,30 @@ namespace {
 /// Modules that a module may include, besides itself.
 const std::map<std::string, std::set<std::string>> kArrows{
     {"core", {}},
+    {"host", {"core"}},
     {"words", {"core"}},
+    {"observe", {"core"}},
+    {"observe/FAMILY", {"core", "words", "observe"}},
     {"protocols", {"core", "words"}},
     {"programs", {"core", "words"}},
-    {"behaviours", {"core", "words"}},
+    {"behaviours", {"core", "host", "words"}},
     {"links", {"core"}},
-    {"checkers", {"core", "words"}},
-    {"outcomes", {"core", "words"}},
+    {"checkers", {"core", "words", "observe", "observe/FAMILY"}},
+    {"outcomes", {"core", "words", "observe", "observe/FAMILY"}},
     {"trace", {"core"}},
-    {"compat", {"words"}},
-    {"scenario", {"core"}},
-    {"engine", {"core", "links", "scenario", "trace"}},
+    {"compat", {"core", "host", "words", "observe", "observe/FAMILY", "protocols", "scenario"}},
+    {"scenario", {"core", "host"}},
+    {"engine", {"core", "host", "observe", "links", "scenario", "trace"}},
     {"process", {"core", "trace"}},
-    {"python", {"core", "words", "protocols", "scenario", "process"}},
-    {"run", {"core", "scenario", "trace", "engine", "process"}},
+    {"python", {"core", "words", "observe", "protocols", "scenario", "process"}},
+    {"run", {"core", "host", "observe", "scenario", "trace", "engine", "process"}},
     {"regression", {"core", "scenario", "trace", "process", "run"}},
-    {"sweep", {"core", "scenario", "trace", "engine", "process", "programs", "run"}},
-    {"explorer", {"core", "words", "scenario", "trace", "engine", "process", "run", "report"}},
-    {"report", {"core", "scenario", "trace", "process", "run", "sweep"}},
+    {"sweep", {"core", "observe", "scenario", "trace", "engine", "process", "programs", "run"}},
+    {"explorer", {"core", "words", "observe", "scenario", "trace", "engine", "process", "run", "report"}},
+    {"report", {"core", "observe", "scenario", "trace", "process", "run", "sweep"}},
     {"cli",
-     {"core", "words", "scenario", "trace", "engine", "process", "run", "regression", "sweep", "explorer", "report"}},
+     {"core", "words", "observe", "scenario", "trace", "engine", "process", "run", "regression", "sweep", "explorer",
+      "report"}},
 };
 
 /// Libraries that only some modules may include.
@@ -50,9 +54,10 @@ const std::map<std::string, std::set<std::string>> kLibraries{
     {"zstd.h", {"trace", "report"}}, {"sodium.h", {"core"}},
     {"xxhash.h", {"core"}},          {"boost", {"scenario", "sweep"}}};
 
-/// The folder under src, or an empty string.
+/// The folder under src, or an empty string. The families' folders in `observe` form one module.
 std::string module_of(const std::string& path) {
   if (!path.starts_with("src/")) return {};
+  if (path.starts_with("src/observe/") && std::ranges::count(path, '/') > 2) return "observe/FAMILY";
   return path.substr(4, path.find('/', 4) - 4);
 }
 
@@ -98,7 +103,7 @@ bool is_container(std::string_view head) {
 // What may include what.
 
 Findings arrow_rule(const Source& file) {
-  static const std::regex kInclude(R"re(^\s*#\s*include\s+(["<])([^/">]+)[^">]*[">])re");
+  static const std::regex kInclude(R"re(^\s*#\s*include\s+(["<])(([^/">]+)[^">]*)[">])re");
   const std::string module = module_of(file.path);
   if (module.empty()) return {};
   const auto arrows = kArrows.find(module);
@@ -108,7 +113,7 @@ Findings arrow_rule(const Source& file) {
   for (std::size_t i = 0; i < lines.size(); i++) {
     std::smatch include;
     if (!std::regex_search(lines[i], include, kInclude)) continue;
-    const std::string first = include[2];
+    const std::string first = include[1] == "\"" ? module_of("src/" + include.str(2)) : include.str(3);
     if (include[1] == "\"") {
       if (first != module && !arrows->second.contains(first))
         found.push_back({i, fmt::format("{} must not include {}", module, first)});
@@ -276,8 +281,8 @@ std::vector<std::string> dead_headers(const std::vector<Source>& files) {
   std::vector<std::string> dead;
   for (const Source& header : files) {
     if (!header.path.starts_with("src/") || !header.path.ends_with(".hpp")) continue;
-    const std::string_view root = header.path.starts_with("src/compat/") ? "src/compat/" : "src/";
-    const std::string include = "#include \"" + header.path.substr(root.size()) + "\"";
+    if (header.path.starts_with("src/compat/")) continue;  // only users' code includes these
+    const std::string include = "#include \"" + header.path.substr(4) + "\"";
     const auto names_it = [&](const Source& file) { return file.text.find(include) != std::string::npos; };
     if (std::none_of(files.begin(), files.end(), names_it)) dead.push_back(header.path);
   }

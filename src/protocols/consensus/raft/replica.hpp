@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "core/catalog.hpp"
-#include "core/clock_options.hpp"
 #include "core/derivation.hpp"
+#include "core/drift.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/raft/follower.hpp"

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "protocols/hierarchy/fairness.hpp"
+#include "protocols/hierarchy/member/fairness.hpp"
 #include "protocols/hierarchy/member/member.hpp"
 
 namespace conclave {

@@ -1,0 +1,4 @@
+// Moved: protocols/hierarchy/team/supervision.hpp. Kept for what was written against the released headers.
+#pragma once
+
+#include "protocols/hierarchy/team/supervision.hpp"

@@ -1,0 +1,4 @@
+// Moved: observe/membership/model.hpp. Kept for what was written against the released headers.
+#pragma once
+
+#include "observe/membership/model.hpp"

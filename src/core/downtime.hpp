@@ -1,0 +1,15 @@
+#pragma once
+
+#include "core/time_window.hpp"
+
+namespace conclave {
+
+/// One period in which an agent was down.
+struct Downtime {
+  enum class Cause { crash, pause, host_off };
+  Cause cause;
+  TimeWindow window;        ///< `until` is kNever while the end is not known
+  bool state_lost = false;  ///< the agent restarted without its state at `window.until`
+};
+
+}  // namespace conclave

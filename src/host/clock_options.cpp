@@ -1,0 +1,103 @@
+#include "host/clock_options.hpp"
+
+namespace conclave {
+
+std::optional<SignedDuration> ParamType<SignedDuration>::read(const Value& value, Diagnostics& diagnostics) {
+  Value magnitude = value;
+  const bool negative = value.text.starts_with('-');
+  if (negative || value.text.starts_with('+')) magnitude.text.erase(0, 1);
+  const std::optional<Duration> duration = ParamType<Duration>::read(magnitude, diagnostics);
+  if (!duration) return std::nullopt;
+  return SignedDuration{negative ? -*duration : *duration};
+}
+
+Value ParamType<SignedDuration>::write(const SignedDuration& duration) {
+  return Value::scalar(duration.value < Duration::zero() ? "-" + text(-duration.value) : text(duration.value));
+}
+
+const ParamTable& ClockSection::params() {
+  static const auto table =
+      Params<ClockSection>()
+          .add("drift", &ClockSection::drift,
+               "each agent's clocks run fast or slow by a constant amount, sampled uniformly up to this bound",
+               {.most = Drift{500'000}})
+          .add("offset", &ClockSection::offset,
+               "each agent's wall clock starts ahead or behind by an amount sampled uniformly up to this bound");
+  return table;
+}
+
+ClockError ClockSection::sample(std::uint64_t seed, AgentId id) const {
+  const Stream draws = Stream(seed, "clock").child(index(id));
+  const auto within = [&](std::uint64_t purpose, std::uint64_t bound) {
+    return static_cast<std::int64_t>(Random(draws.child(purpose)).below(2 * bound + 1)) -
+           static_cast<std::int64_t>(bound);
+  };
+  return {within(0, drift.ppm * 1000), Duration(within(1, static_cast<std::uint64_t>(offset.count())))};
+}
+
+std::optional<std::shared_ptr<const ClockSection>> ParamType<std::shared_ptr<const ClockSection>>::read(
+    const Value& value, Diagnostics& diagnostics) {
+  const std::optional<ClockSection> section = ParamType<ClockSection>::read(value, diagnostics);
+  if (!section) return std::nullopt;
+  return std::make_shared<const ClockSection>(*section);
+}
+
+Value ParamType<std::shared_ptr<const ClockSection>>::write(const std::shared_ptr<const ClockSection>& section) {
+  return section ? ClockSection::params().write(section.get()) : Value();
+}
+
+namespace {
+
+template <class Options>
+Params<Options> clock_window_params() {
+  return Params<Options>()
+      .add("from", &Options::from, "when the fault begins, in true time")
+      .add("until", &Options::until, "when the fault ends, in true time; never if not given")
+      .add("lasts", &Options::lasts, "instead of `until`: how long the fault lasts");
+}
+
+}  // namespace
+
+const ParamTable& ClockFreezeOptions::params() {
+  static const auto table = clock_window_params<ClockFreezeOptions>();
+  return table;
+}
+
+const ParamTable& ClockDriftOptions::params() {
+  static const auto table = clock_window_params<ClockDriftOptions>().require(
+      "rate", &ClockDriftOptions::rate, "multiplies the rate of the agent's clocks: 0.5 is half speed",
+      {.least = Factor::of(0.001), .most = Factor{AgentClock::kRateMax * Factor::kOne}});
+  return table;
+}
+
+const ParamTable& ClockStepOptions::params() {
+  static const auto table =
+      Params<ClockStepOptions>()
+          .require("at", &ClockStepOptions::at, "when the wall clock is set, in true time")
+          .require("by", &ClockStepOptions::by, "size of the step; negative to set the clock back")
+          .add("until", &ClockStepOptions::until, "when the step is undone, in true time; never if not given");
+  return table;
+}
+
+void check_may_have_clock(std::string_view protocol, Location at, Diagnostics& diagnostics) {
+  if (protocol == "maelstrom_client")
+    diagnostics.error(at, "`maelstrom_client` is part of the test harness, which runs in true time",
+                      "give clocks and clock faults to the group of the programs");
+}
+
+bool is_clock_fault(std::string_view behaviour) {
+  return behaviour == "clock_drift" || behaviour == "clock_freeze" || behaviour == "clock_step";
+}
+
+ClockChange clock_change(const BehaviourCatalog::Chosen& behaviour) {
+  ClockChange change{behaviour.window};
+  Diagnostics reported_before;
+  if (behaviour.name == "clock_freeze") change.rate = Factor{0};
+  if (const Value* rate = behaviour.options.find("rate"))
+    change.rate = ParamType<Factor>::read(*rate, reported_before).value_or(change.rate);
+  if (const Value* by = behaviour.options.find("by"))
+    change.step = ParamType<SignedDuration>::read(*by, reported_before).value_or(SignedDuration{}).value;
+  return change;
+}
+
+}  // namespace conclave

@@ -1,0 +1,282 @@
+#include "host/disk_layer.hpp"
+
+#include <algorithm>
+#include <cassert>
+#include <deque>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "core/disk.hpp"
+#include "core/disk_events.hpp"
+#include "core/disk_request.hpp"
+#include "core/fault_events.hpp"
+#include "host/disk_log.hpp"
+#include "host/disk_section.hpp"
+
+namespace conclave {
+
+namespace {
+
+class DiskLayer final : public Layer, private DiskView {
+ public:
+  DiskLayer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted, const Deployment& deployment)
+      : section_(std::move(section)),
+        rebooted_(std::move(rebooted)),
+        draws_(Stream(deployment.seed, "disk").child(index(deployment.self)).child(deployment.instance)) {}
+
+ protected:
+  void on_input(const View& view, const Input& input, Outbox& out) override {
+    if (std::holds_alternative<Start>(input)) last_boot_ = view.now;
+    const auto* message = std::get_if<Message>(&input);
+    if (const auto* command = message && message->from == kNobody ? message->body->as<DiskCommand>() : nullptr) {
+      obey(view, *command, out);
+    } else if (std::holds_alternative<Restarted>(input)) {
+      on_restarted(view, out);
+    } else if (accepts(input)) {
+      run(view, input, out);
+    }
+    end_step(out);
+  }
+
+  void on_timer(const View& view, TimerKey key, Outbox& out) override {
+    if (key.name == kNotify) {
+      notify(view, out);
+    } else if (stalls_ > 0) {
+      block(view, out);
+    } else {
+      finish_flush(view, out);
+    }
+    end_step(out);
+  }
+
+  void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    const auto* emit = std::get_if<Emit>(&wanted);
+    if (const auto* request = emit ? emit->event->as<DiskRequest>() : nullptr) return execute(view, *request, out);
+    const auto* send = std::get_if<Send>(&wanted);
+    if (send && send->body == process_.unheld) {
+      process_.unheld = nullptr;
+      return out.put(wanted);
+    }
+    send || std::holds_alternative<Transfer>(wanted) ? hold(wanted, out) : let_out(wanted, out);
+  }
+
+ private:
+  enum Alarm : std::uint32_t { kFlushed, kNotify };
+  enum Draws : std::uint64_t { kSyncTimes, kLosses };
+
+  /// A sync in progress.
+  struct Flush {
+    std::uint64_t through;
+    Time requested;
+    Duration takes;
+    std::optional<Time> blocked_since{};
+  };
+  /// Something that waits until the write with this number is durable.
+  template <class What>
+  struct Waiting {
+    std::uint64_t through;
+    What what;
+  };
+  /// Everything that dies with the process.
+  struct Process {
+    std::optional<Flush> flush;
+    std::optional<Time> requested;  ///< the first request that the flush in progress does not cover
+    std::uint64_t barrier = 0;      ///< the last write before the latest barrier
+    std::deque<Waiting<Effect>> held;
+    std::deque<Waiting<WorkKey>> syncs;
+    RecordPtr unheld;
+    std::set<TimerKey> timers;
+    std::set<WorkKey> work;
+  };
+
+  std::span<const RecordPtr> recovered() const override { return recovered_; }
+  std::uint64_t restarts() const override { return restarts_; }
+  std::size_t records() const override { return log_.size(); }
+
+  /// Whether the input is for the present instance.
+  bool accepts(const Input& input) {
+    if (const auto* fired = std::get_if<TimerFired>(&input)) return process_.timers.erase(fired->key) > 0;
+    if (const auto* finished = std::get_if<WorkFinished>(&input)) {
+      if (orphaned_work_.erase(finished->key) > 0) return false;
+      process_.work.erase(finished->key);
+    }
+    return down_ == 0;
+  }
+
+  void run(const View& view, const Input& input, Outbox& out) {
+    View inner = view;
+    inner.disk = this;
+    forward(inner, input, out);
+    process_.unheld = nullptr;
+  }
+
+  void execute(const View& view, const DiskRequest& request, Outbox& out) {
+    using Operation = DiskRequest::Operation;
+    switch (request.operation) {
+      case Operation::write: return note_write(request.record->type->name, log_.append(request.record), out);
+      case Operation::compact: return note_write("snapshot", log_.replace(request.snapshot), out);
+      case Operation::emit_held: return hold(Emit{request.record}, out);
+      case Operation::send_unheld: process_.unheld = request.record; return;
+      case Operation::barrier: process_.barrier = log_.written(); break;
+      case Operation::sync:
+        if (request.key) process_.syncs.push_back({log_.written(), *request.key});
+        break;
+    }
+    const std::uint64_t covered = process_.flush ? process_.flush->through : log_.synced();
+    if (log_.written() > covered && !process_.requested) process_.requested = view.now;
+  }
+
+  void note_write(std::string_view what, std::uint64_t bytes, Outbox& out) const {
+    out.emit(DiskWritten{.write = log_.written(), .what = std::string(what), .bytes = bytes});
+  }
+
+  void hold(const Effect& effect, Outbox& out) {
+    if (process_.barrier <= log_.synced()) return let_out(effect, out);
+    process_.held.push_back({process_.barrier, effect});
+  }
+
+  void let_out(const Effect& effect, Outbox& out) {
+    std::visit(Overload{[&](const SetTimer& set) { process_.timers.insert(set.key); },
+                        [&](const CancelTimer& cancel) { process_.timers.erase(cancel.key); },
+                        [&](const Compute& compute) { process_.work.insert(compute.key); },
+                        [&](const Transfer& transfer) { process_.work.insert(transfer.key); }, [](const auto&) {}},
+               effect);
+    out.put(effect);
+  }
+
+  /// A flush starts at the end of a step, so that it covers all writes of that step.
+  void end_step(Outbox& out) {
+    if (!process_.syncs.empty() && process_.syncs.front().through <= log_.synced())
+      out.set_timer(timer(kNotify), Duration::zero());
+    if (process_.flush || !process_.requested) return;
+    const Duration takes = section_->sync_time(log_.unsynced_bytes(), draws_.child(kSyncTimes).child(flushes_++));
+    process_.flush = Flush{log_.written(), *process_.requested, takes};
+    process_.requested.reset();
+    start_flush(*process_.flush, out);
+  }
+
+  void start_flush(const Flush& flush, Outbox& out) const {
+    out.emit(DiskSyncStarted{.through = flush.through});
+    if (flush.blocked_since) return out.emit(DiskBlocked{.through = flush.through});
+    out.set_timer(timer(kFlushed), flush.takes);
+  }
+
+  void block(const View& view, Outbox& out) {
+    if (!process_.flush) return;
+    process_.flush->blocked_since = view.now;
+    out.emit(DiskBlocked{.through = process_.flush->through});
+  }
+
+  void finish_flush(const View& view, Outbox& out) {
+    if (!process_.flush) return;
+    const Flush flush = *process_.flush;
+    process_.flush.reset();
+    out.emit(DiskSynced{.through = flush.through,
+                        .writes = flush.through - log_.synced(),
+                        .took = flush.takes + (view.now - flush.blocked_since.value_or(view.now)),
+                        .waited = view.now - flush.requested,
+                        .released = held_messages(flush.through)});
+    log_.sync(flush.through);
+    for (auto& held = process_.held; !held.empty() && held.front().through <= flush.through; held.pop_front())
+      let_out(held.front().what, out);
+    notify(view, out);
+  }
+
+  std::uint64_t held_messages(std::uint64_t through) const {
+    return static_cast<std::uint64_t>(std::ranges::count_if(process_.held, [through](const Waiting<Effect>& held) {
+      return held.through <= through && !std::holds_alternative<Emit>(held.what);
+    }));
+  }
+
+  /// Syncs that the protocol requests in these steps are reported in a later one.
+  void notify(const View& view, Outbox& out) {
+    auto& syncs = process_.syncs;
+    for (std::size_t left = syncs.size(); left > 0 && syncs.front().through <= log_.synced(); left--) {
+      const WorkKey key = syncs.front().what;
+      syncs.pop_front();
+      run(view, WorkFinished{key, true}, out);
+    }
+  }
+
+  void obey(const View& view, const DiskCommand& command, Outbox& out) {
+    using Action = DiskCommand::Action;
+    switch (command.action) {
+      case Action::kill: down_++; return stop(std::nullopt, out);
+      case Action::power_off: down_++; return stop(command.keeps ? *command.keeps : random_prefix(), out);
+      case Action::restart:
+        assert(down_ > 0);
+        if (--down_ == 0) recover(view, out);
+        return;
+      case Action::stall: stalls_++; return;
+      case Action::resume:
+        assert(stalls_ > 0);
+        if (--stalls_ == 0 && process_.flush && process_.flush->blocked_since) finish_flush(view, out);
+        return;
+    }
+  }
+
+  std::uint64_t random_prefix() { return Random(draws_.child(kLosses).child(failures_++)).below(log_.unsynced() + 1); }
+
+  /// All timers are gone.
+  void on_restarted(const View& view, Outbox& out) {
+    process_.timers.clear();
+    process_.work.clear();
+    orphaned_work_.clear();
+    if (rebooted_(view.self, std::exchange(last_boot_, view.now), view.now)) {
+      stop(random_prefix(), out);
+      if (down_ > 0) return;
+      out.emit(FaultInjected{.behaviour = "power_failure", .what = std::string(kRecoveredFromDisk), .message = {}});
+      return recover(view, out);
+    }
+    if (process_.flush) start_flush(*process_.flush, out);
+    if (down_ == 0) run(view, Restarted{}, out);
+  }
+
+  /// Ends the process. With `keeps` the power fails as well.
+  void stop(std::optional<std::uint64_t> keeps, Outbox& out) {
+    const std::uint64_t unsynced = log_.unsynced();
+    out.emit(DiskInterrupted{.unsynced = unsynced,
+                             .lost = unsynced - std::min(unsynced, keeps.value_or(unsynced)),
+                             .held = held_messages(log_.written())});
+    if (keeps) log_.lose_power(*keeps);
+    for (const TimerKey key : process_.timers) out.cancel_timer(key);
+    out.cancel_timer(timer(kFlushed));
+    out.cancel_timer(timer(kNotify));
+    orphaned_work_.merge(process_.work);
+    process_ = {};
+  }
+
+  void recover(const View& view, Outbox& out) {
+    restarts_++;
+    replace_inner(another_inner());
+    recovered_ = log_.read();
+    out.emit(DiskRecovered{.records = recovered_.size()});
+    run(view, Start{}, out);
+    recovered_ = {};
+  }
+
+  const std::shared_ptr<const DiskSection> section_;
+  const HostRebooted rebooted_;
+  const Stream draws_;
+  DiskLog log_;
+  Process process_;
+  std::vector<RecordPtr> recovered_;  ///< during the Start of a recovery
+  std::set<WorkKey> orphaned_work_;   ///< that an earlier instance began
+  Time last_boot_;                    ///< the latest Start or Restarted
+  std::uint32_t down_ = 0;            ///< faults that keep the process down
+  std::uint32_t stalls_ = 0;          ///< faults that stall the disk
+  std::uint64_t restarts_ = 0;
+  std::uint64_t flushes_ = 0;
+  std::uint64_t failures_ = 0;
+};
+
+}  // namespace
+
+MakeLayer disk_layer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted) {
+  return [disk = std::move(section), host = std::move(rebooted)](const Deployment& deployment) {
+    return std::unique_ptr<Layer>(std::make_unique<DiskLayer>(disk, host, deployment));
+  };
+}
+
+}  // namespace conclave

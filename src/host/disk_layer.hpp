@@ -1,0 +1,40 @@
+// The layer that gives an agent a disk. It owns the stored records, executes the operations of core/disk.hpp, and
+// replaces everything inside it by a new instance at a restart.
+//
+// It is outside all layers of the stack. The behaviours that are disk faults are directly outside it, and control it
+// with DiskCommand messages. So any number of them can overlap, and each twin has a disk of its own.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string_view>
+
+#include "core/catalog.hpp"
+#include "core/disk_request.hpp"
+
+namespace conclave {
+
+struct DiskSection;
+
+/// Valid only in a Message from kNobody, which no agent can send.
+struct DiskCommand : RecordOf<DiskCommand> {
+  static constexpr std::string_view kName = "disk_command";
+  /// Each kill and power_off is followed by one restart, and each stall by one resume.
+  enum class Action : std::uint8_t { kill, power_off, restart, stall, resume };
+
+  Action action = Action::kill;
+  std::optional<std::uint64_t> keeps;  ///< for power_off: the unsynced writes that survive; random if not set
+  static void fields(auto&, auto&) {}
+};
+
+/// Whether an outage of the agent's host ended after `since` and no later than `now`. It distinguishes a power failure
+/// from the Restarted of `crash_recover`, which keeps the memory.
+using HostRebooted = std::function<bool(AgentId agent, Time since, Time now)>;
+
+using MakeLayer = std::function<std::unique_ptr<Layer>(const Deployment&)>;
+
+MakeLayer disk_layer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted);
+
+}  // namespace conclave

@@ -1,0 +1,43 @@
+// The tasks that workloads have offered to auctioneers, whether or not an auction was ever opened for them. Request r
+// of an auctioneer offers the tasks (r - 1) * lot + 1 to r * lot.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+
+#include "core/checker.hpp"
+#include "observe/fault_timeline.hpp"
+
+namespace conclave {
+
+class OfferedTasks {
+ public:
+  static constexpr EventKinds kInterests{EventKind::requested, EventKind::emitted};
+
+  struct Workload {
+    std::map<std::uint64_t, EventPlace> requests;  ///< by number; requests to a host that is off leave no event
+    std::uint64_t largest_lot = 1;
+  };
+
+  /// Borrows the roster and the estimate.
+  explicit OfferedTasks(const RunFacts& facts) : roster_(&facts.roster), estimate_(&facts.estimate) {}
+
+  void observe(const Event& event);
+
+  /// By auctioneer. An auctioneer that is embedded in a layer has no workload.
+  const std::map<AgentId, Workload>& workloads() const { return workloads_; }
+  /// The number of tasks in each request of this auctioneer.
+  std::uint64_t lot(AgentId auctioneer) const;
+  /// The request that offered the task, if it came from a workload.
+  std::optional<EventPlace> request_of(AgentId auctioneer, std::uint64_t task) const;
+  /// The requests to this auctioneer until `end`, including those that were due while its host was off.
+  std::uint64_t requests(AgentId auctioneer, const FaultTimeline& faults, Time end) const;
+
+ private:
+  const Roster* roster_;
+  const NetworkEstimate* estimate_;
+  std::map<AgentId, Workload> workloads_;
+};
+
+}  // namespace conclave

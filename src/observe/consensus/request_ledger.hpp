@@ -1,0 +1,91 @@
+// Follows each request of a truthful client from the moment the workload offers it until it completes.
+//
+//   offered -----------------------> issued -----------------------> completed
+//           waits for a free session        is ordered and answered
+//
+// A request counts as offered when it is issued in two cases: its `consensus_client` is a closed loop, or it does not
+// come from the workload of a `consensus_client` (for example, the layer `committed` has made it).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "core/checker.hpp"
+#include "observe/fault_timeline.hpp"
+#include "observe/offer_schedule.hpp"
+
+namespace conclave {
+
+/// A workload with at most this time between its requests is a closed loop, unless `closed_loop` says otherwise.
+inline constexpr Duration kClosedLoopEvery = std::chrono::microseconds(1);
+
+class RequestLedger {
+ public:
+  /// The events that an observer must pass to observe().
+  static constexpr EventKinds kInterests = FaultTimeline::kInterests | EventKinds{EventKind::requested};
+
+  using Name = std::pair<AgentId, std::uint64_t>;  ///< the client and its number for the request
+  struct Entry {
+    Name name;
+    Time offered;
+    std::optional<Time> issued;
+    EventPlace event;   ///< that issued it, or else that offered it
+    bool lost = false;  ///< its client was crashed when it was offered, or has restarted without it
+    bool read = false;  ///< it was first issued as a read
+  };
+  /// What an event meant for a request.
+  struct Change {
+    const Entry* offered = nullptr;  ///< valid until the next event
+    std::optional<Entry> completed;
+  };
+
+  /// Borrows the roster.
+  explicit RequestLedger(const RunFacts& facts);
+
+  Change observe(const Event& event);
+
+  const FaultTimeline& timeline() const { return timeline_; }
+  /// The requests that have not completed.
+  const std::map<Name, Entry>& incomplete() const { return incomplete_; }
+  /// True if the request cannot complete any more, because it is lost or its client has stopped permanently.
+  bool abandoned(const Entry& request) const { return request.lost || clients_.at(request.name.first).stopped; }
+  /// Requests that were offered before `end` and have caused no event.
+  struct Unseen {
+    std::uint64_t lost = 0;     ///< the client's host was off
+    std::uint64_t waiting = 0;  ///< the client was busy
+  };
+  Unseen unseen(Time end) const;
+  /// True if the agent is a client in a closed loop.
+  bool closed_loop(AgentId id) const;
+  /// True if some group of clients is a closed loop.
+  bool has_closed_loop() const { return has_closed_loop_; }
+
+ private:
+  /// Of a group of clients that is no closed loop.
+  struct Workload {
+    Duration every;
+    std::uint64_t requests;  ///< of each agent
+    OfferSchedule offers;    ///< has no requests if the estimate does not know the start
+  };
+  struct Client {
+    std::uint64_t last_number = 0;  ///< that the workload has offered
+    Time last_offered{};
+    bool crashed = false;
+    bool stopped = false;  ///< permanently
+  };
+
+  const Entry* on_requested(const Event& event);
+  void on_fault(const Event& event);
+
+  const Roster& roster_;
+  FaultTimeline timeline_;
+  std::map<AgentId, Workload> workloads_;  ///< by the first agent of the group
+  std::map<AgentId, Client> clients_;
+  std::map<Name, Entry> incomplete_;
+  std::uint64_t skipped_ = 0;  ///< numbers that a workload has passed without an event
+  bool has_closed_loop_ = false;
+};
+
+}  // namespace conclave

@@ -1,0 +1,53 @@
+// When each agent was down. Together with Roster::truthful() this defines whom a property applies to:
+//
+//   safety     every truthful agent, for everything that it did
+//   liveness   every truthful agent, except while it is down
+//
+// An agent is down while it is crashed or paused, or while its host is off. A slow agent is not down.
+#pragma once
+
+#include <map>
+#include <span>
+#include <vector>
+
+#include "core/downtime.hpp"
+#include "core/event.hpp"
+#include "core/roster.hpp"
+#include "core/time_window.hpp"
+
+namespace conclave {
+
+/// Queries see the events observed so far, so they are exact up to the time of the latest one.
+class FaultTimeline {
+ public:
+  /// The events that an observer must pass to observe().
+  static constexpr EventKinds kInterests{EventKind::emitted, EventKind::stopped, EventKind::restarted};
+
+  /// Borrows the roster.
+  explicit FaultTimeline(const Roster& roster) : roster_(&roster) {}
+
+  /// Returns true if the event is a host going down or up, or an injected fault. Other events are ignored.
+  bool observe(const Event& event);
+
+  bool down(AgentId id, Time at) const { return was_down(id, {at, at + Duration{1}}); }
+  /// Truthful and not down: liveness properties apply.
+  bool live(AgentId id, Time at) const { return roster_->truthful(id) && !down(id, at); }
+  bool was_down(AgentId id, TimeWindow during) const;
+  /// The start of the uninterrupted period that contains `at`; kNever if the agent is down at that time.
+  Time up_since(AgentId id, Time at) const;
+  /// True if the agent restarted without its state within the window.
+  bool lost_state(AgentId id, TimeWindow during) const;
+  /// In the order of their starts. Periods with different causes can overlap.
+  std::span<const Downtime> downtimes(AgentId id) const;
+
+  /// True if the event reports a restart without state.
+  static bool loses_state(const Event& event);
+
+ private:
+  void end(AgentId id, Downtime::Cause cause, Time at, bool state_lost);
+
+  const Roster* roster_;
+  std::map<AgentId, std::vector<Downtime>> downtimes_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,78 @@
+// Records which agent received which publication and when, for the coverage checker and the outcome.
+//
+// The receivers of a publication are the truthful members in its audience, except its origin. A receiver counts as
+// live if it stayed up from the publication until its receipt, or until a horizon if it has not received it by then.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/overlay.hpp"
+#include "observe/fault_timeline.hpp"
+#include "words/gossip/events.hpp"
+
+namespace conclave {
+
+class CoverageLedger {
+ public:
+  struct Receipt {
+    AgentId agent;
+    std::uint32_t hops;
+    Time time;
+  };
+  struct Publication {
+    std::optional<EventPlace> published;  ///< nothing for a forgery
+    AgentRange audience;
+    std::string kind;
+    std::vector<Receipt> receipts;  ///< in the order of time; an agent that lost its state can occur again
+    std::uint64_t duplicates = 0;
+    Time last_duplicate = kStartOfRun;
+  };
+  struct Coverage {
+    std::vector<Receipt> reached;  ///< the first receipts of live receivers, in the order of time
+    std::vector<AgentId> missed;   ///< the other live receivers, in ascending order
+    std::uint32_t down = 0;        ///< receivers that are not live
+    std::uint32_t caught_up = 0;   ///< those of `down` that received it all the same
+
+    std::size_t live() const { return reached.size() + missed.size(); }
+  };
+  using Publications = std::map<GossipId, Publication>;
+
+  static constexpr EventKinds kInterests = FaultTimeline::kInterests;
+
+  /// Borrows the roster.
+  explicit CoverageLedger(const Roster& roster) : roster_(roster), timeline_(roster) {}
+
+  /// Requires an event of kInterests.
+  void observe(const Event& event);
+
+  const FaultTimeline& timeline() const { return timeline_; }
+  /// The publications of truthful origins, in the order of time.
+  std::vector<const Publications::value_type*> truthful_publications() const;
+  /// Receipts after `deadline` do not count. A receiver without one is live if it was up during all of `live_during`,
+  /// and one with a receipt if it was up from the start of that window.
+  Coverage coverage(const Publications::value_type& entry, TimeWindow live_during, Time deadline) const;
+  /// True if its origin was down within the window, and no truthful agent received it before the window ended.
+  bool lost_with_origin(const Publications::value_type& entry, TimeWindow during) const;
+
+ private:
+  const Roster& roster_;
+  FaultTimeline timeline_;
+  Publications publications_;
+};
+
+/// Calls visit(id) for each receiver of a publication by `origin`, in ascending order.
+template <class Visit>
+void each_gossip_receiver(const Roster& roster, AgentId origin, AgentRange audience, Visit&& visit) {
+  const Overlay* overlay = overlay_of(roster, origin);
+  const std::vector<AgentRange> own{roster.group_of(origin).agents};
+  for (const AgentRange group : overlay ? overlay->groups() : own)
+    for (const AgentId id : group)
+      if (id != origin && audience.contains(id) && roster.truthful(id)) visit(id);
+}
+
+}  // namespace conclave

@@ -1,0 +1,147 @@
+// The state of the layer `causal`. causal.cpp describes the protocol.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "core/catalog.hpp"
+#include "protocols/delivery/causal/causal_messages.hpp"
+#include "protocols/delivery/causal/causal_options.hpp"
+#include "protocols/delivery/causal/causal_unicasts.hpp"
+#include "protocols/delivery/flat_table.hpp"
+#include "protocols/delivery/gone_numbers.hpp"
+#include "protocols/delivery/reports.hpp"
+#include "protocols/delivery/turns.hpp"
+
+namespace conclave {
+
+class CausalLayer final : public Layer {
+ public:
+  using Options = CausalOptions;
+  CausalLayer(const Options& options, const Deployment& deployment);
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    options.derive(deployment, derivation);
+  }
+
+ protected:
+  void on_input(const View& view, const Input& input, Outbox& out) override;
+  void on_effect(const View& view, const Effect& wanted, Outbox& out) override;
+  void on_timer(const View& view, TimerKey key, Outbox& out) override;
+
+ private:
+  enum Timer : std::uint32_t { kDeclare, kAsk, kPatience };
+
+  struct Waiting {
+    RecordPtr envelope;
+    Time since;
+    std::uint64_t arrival = 0;  ///< in the order in which they came
+    std::uint64_t ticket = 0;
+    Time truly_since{};  ///< for the trace
+  };
+  /// What waits of one stream. Only the first can be next.
+  struct Queue {
+    std::map<std::uint64_t, Waiting> messages;  ///< by number; not empty
+    std::optional<CausalNeed> missing;          ///< what the first waits for
+  };
+  using Queues = std::map<CausalStream, Queue>;
+  static AgentId sender(const CausalStream& stream) { return std::get<2>(stream); }
+
+  static bool is_unicast(const CausalStream& stream) { return std::get<1>(stream) == 1; }
+
+  /// A delivered message whose permit has not arrived.
+  struct AwaitedPermit {
+    AgentId from;
+    RecordPtr envelope;
+    Time since;
+  };
+  /// A message of the inner protocol that has not left yet.
+  struct Unsent {
+    Send send;
+    std::uint64_t permits = 0;  ///< it waits until this many are no longer awaited
+  };
+  struct OwedPermit {
+    std::uint64_t serial = 0;
+    Recipients to;
+  };
+
+  // causal.cpp
+  void on_message(const View& view, AgentId from, const RecordPtr& message, Outbox& out);
+  CausalPlace place_of(const View& view, const CausalHeader& header, const CausalStream& stream) const;
+  void on_envelope(const View& view, AgentId from, const RecordPtr& envelope, Outbox& out);
+  void hand_over(const View& view, const CausalStream& stream, std::uint64_t number, const RecordPtr& envelope,
+                 Outbox& out);
+  void drain(const View& view, const CausalStream& progressed, Outbox& out);
+  void drain_all(const View& view, Outbox& out);
+  void hand_over_ready(const View& view, Outbox& out);
+  static std::uint64_t arrival(const Queues::value_type& queue);
+  Waiting take_first(const View& view, Queues::iterator queue, Outbox& out);
+  Queues::iterator judge(const View& view, Queues::iterator queue, Outbox& out);
+  void wake(const View& view, const CausalStream& progressed, Outbox& out);
+
+  // causal_sending.cpp
+  bool may_leave(const Unsent& unsent) const;
+  void give_up(const View& view, const Send& send, Outbox& out);
+  void transmit(const View& view, const Send& send, Outbox& out);
+  void transmit_plain(const View& view, const Send& send, Outbox& out);
+  void transmit_unicasts(const View& view, const Send& send, Outbox& out);
+  void transmit_compact(const Recipients& to, std::uint64_t number, std::uint64_t serial, const RecordPtr& body,
+                        Outbox& out);
+  void learn_unicasts(const View& view, const CausalStream& stream, const RecordPtr& envelope, Outbox& out);
+  void learn_overdue(const View& view, const CausalCounts& counts);
+  void on_permit(const View& view, AgentId from, const CausalPermit& permit, Outbox& out);
+  RecordPtr permit(const View& view) const;
+  void expire_awaited(const View& view);
+  void send_permits(const View& view, Outbox& out);
+  void release(const View& view, Outbox& out);
+
+  // causal_recovery.cpp
+  void begin(const View& view, Outbox& out);
+  void on_gone(const View& view, const CausalStream& stream, const CausalGone& gone, Outbox& out);
+  void pass_over(const CausalStream& stream, Outbox& out);
+  static void declare_gone(AgentId to, const CausalStream& stream, std::uint64_t first, std::uint64_t below,
+                           Outbox& out);
+  bool has_undeclared() const { return !undeclared_.empty() || !unannounced_.empty() || !unpermitted_.empty(); }
+  void declare_later(Outbox& out);
+  void declare_again(const View& view, Outbox& out);
+  void on_own(const View& view, const Message& message, Outbox& out);
+  void on_notice(const View& view, const DeliveryNotice& notice, Outbox& out);
+  bool on_control_notice(const View& view, const DeliveryNotice& notice, bool lost, Outbox& out);
+  void on_forgotten(const View& view, const DeliveryForgotten& forgotten, Outbox& out);
+  void ask_later(Outbox& out);
+  void ask(const View& view, Outbox& out);
+  void tell_life(AgentId to, Outbox& out) const;
+
+  const Options options_;
+  const bool counts_unicasts_;              ///< `algorithm: matrix`
+  const std::vector<AgentRange> audience_;  ///< of its announcement; empty for the first instance of an agent
+  std::uint64_t epoch_ = 0;
+  CausalKnowledge knowledge_;
+  Queues waiting_;
+  std::uint64_t held_ = 0;  ///< messages in waiting_
+  std::uint64_t arrivals_ = 0;
+  Turns turns_;
+  std::map<CausalStream, GoneNumbers> gone_;                            ///< that will never come, until their turn
+  std::map<std::pair<AgentId, CausalStream>, GoneNumbers> undeclared_;  ///< gone, to be said to this receiver
+  bool asking_ = false;                                                 ///< the timer for questions is set
+  std::uint32_t asked_ = 0;                                             ///< times since nothing waited
+  HighWater high_water_;
+  std::set<AgentId> unannounced_, unpermitted_;  ///< whose announcement or permit was given up
+
+  // `algorithm: acknowledged`.
+  UnconfirmedUnicasts unicasts_;
+  OverdueUnicasts overdue_;
+  std::deque<OwedPermit> owed_;
+  std::deque<AwaitedPermit> awaited_;
+  std::uint64_t permits_ended_ = 0;     ///< that have left awaited_
+  FlatTable<std::uint64_t> permitted_;  ///< the highest serial number from each sender
+  std::deque<Unsent> unsent_;
+  std::vector<RecordPtr> notices_;  ///< of messages that found no room in unsent_
+  Time patience_armed_ = kNever;
+};
+
+}  // namespace conclave

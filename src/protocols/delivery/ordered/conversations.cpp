@@ -1,0 +1,236 @@
+// Each conversation in an order of its own. `fifo`, `causal`, `per_key` and `dag` order all that goes through them;
+// this layer has one of each that is wanted, side by side, and sends every message through that of its conversation. So
+// a lost message of one conversation holds up nothing of another whose order does not ask for it.
+//
+//   whoever is inside ---- conversation 0 ----> fifo ----.
+//                     `--- conversation 1 ----> causal ---+--> network
+//                     `--- conversation 2 ----------------'
+//
+// What is promised is what the layer of the conversation promises, among the conversations of that order. Nothing may
+// get lost: use it inside of `exactly_once`.
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+#include "core/catalog.hpp"
+#include "protocols/delivery/causal/causal_options.hpp"
+#include "protocols/delivery/label.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
+#include "protocols/delivery/reports.hpp"
+
+namespace conclave {
+
+enum class ConversationOrder : std::uint8_t { strict, causal, per_key, dependencies, none };
+template <>
+struct Choices<ConversationOrder> {
+  static constexpr std::pair<ConversationOrder, std::string_view> kNames[] = {
+      {ConversationOrder::strict, "strict"},
+      {ConversationOrder::causal, "causal"},
+      {ConversationOrder::per_key, "per_key"},
+      {ConversationOrder::dependencies, "dependencies"},
+      {ConversationOrder::none, "none"}};
+};
+
+namespace {
+
+/// The layer that keeps each order; none needs none.
+constexpr std::array<std::string_view, 4> kLayers = {"fifo", "causal", "per_key", "dag"};
+
+struct ConversationEnvelope : RecordOf<ConversationEnvelope> {
+  static constexpr std::string_view kName = "conversation_envelope";
+  ConversationOrder order{};
+  RecordPtr body;
+  static void fields(auto& self, auto& field) {
+    field("order", self.order);
+    field("body", self.body);
+  }
+};
+
+/// Stands inside of a layer for whoever is inside of all: it says what it is told to, and keeps what it hears.
+class Ear final : public Protocol {
+ public:
+  void step(const View&, const Input& input, Outbox& out) override {
+    if (std::holds_alternative<Request>(input)) out.put(*says);
+    if (const auto* message = std::get_if<Message>(&input)) heard.emplace_back(message->from, message->body);
+  }
+  const Send* says = nullptr;
+  std::vector<std::pair<AgentId, RecordPtr>> heard;
+};
+
+class Conversations final : public Layer {
+ public:
+  struct Options {
+    std::vector<ConversationOrder> orders{ConversationOrder::strict};
+    Duration again = std::chrono::seconds(1);
+    std::optional<CausalAlgorithm> algorithm;
+    static const ParamTable& params() {
+      static const auto table =
+          Params<Options>()
+              .add("orders", &Options::orders,
+                   "the order of conversations 0, 1, 2 and so on; the last entry applies to all further ones")
+              .add("again", &Options::again,
+                   "the option `again` of `causal` and `dag`. If not given, it is raised to two round trips",
+                   {.least = Duration(1)})
+              .add("algorithm", &Options::algorithm,
+                   "the option `algorithm` of `causal`, with the same default; its `patience` is 4 times `again`");
+      return table;
+    }
+  };
+  Conversations(const Options& options, const Deployment& deployment) : orders_(options.orders) {
+    for (std::uint32_t i = 0; i < kLayers.size(); i++) {
+      Diagnostics none;
+      Value given = Value::map();
+      // What is missing comes by the reliable layer outside, or not at all.
+      if (kLayers[i] == "fifo" || kLayers[i] == "per_key")
+        given.set("naks", Value::scalar("0"));
+      else
+        given.set("again", ParamType<Duration>::write(options.again));
+      if (kLayers[i] == "causal") {
+        given.set("patience", ParamType<Duration>::write(repeated(options.again, 4)));
+        if (options.algorithm) given.set("algorithm", ParamType<CausalAlgorithm>::write(*options.algorithm));
+      }
+      lines_[i].layer = LayerCatalog::configure(kLayers[i], given, none).make(deployment);
+      const auto listen = [this, i](std::uint64_t) {
+        auto ear = std::make_unique<Ear>();
+        lines_[i].ear = ear.get();
+        return ear;
+      };
+      lines_[i].layer->wrap(listen, i + 1);
+    }
+  }
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_again(options.again, deployment, derivation);
+    if (!options.algorithm) options.algorithm = default_causal_algorithm(deployment);
+  }
+
+  static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
+    if (options.orders.empty())
+      diagnostics.error(written.find("orders")->at, "no conversation has an order", "name one: strict, or none");
+  }
+
+ protected:
+  void on_input(const View& view, const Input& input, Outbox& out) override {
+    const auto* message = std::get_if<Message>(&input);
+    if (!message) {
+      if (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input))
+        for (std::uint32_t i = 0; i < kLayers.size(); i++) consult(view, i, input, out);
+      return forward(view, input, out);
+    }
+    if (message->from == view.self && tell_lines(view, message->body, out)) return;
+    const auto* notice = message->from == view.self ? message->body->as<DeliveryNotice>() : nullptr;
+    const Record& body = notice ? *notice->body : *message->body;
+    if (const auto* envelope = body.as<ConversationEnvelope>(); envelope && envelope->body) {
+      const Message inner{message->from, notice ? unwrapped(*notice, envelope->body) : envelope->body};
+      const auto order = static_cast<std::uint32_t>(envelope->order);
+      order < kLayers.size() ? consult(view, order, inner, out) : forward(view, inner, out);
+    } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body) {
+      forward(view, Message{message->from, bulk->body}, out);
+    } else if (message->from == view.self) {
+      forward(view, input, out);
+    } else {
+      out.emit(refusal(message->from, body, kNoSuchLayer));
+    }
+  }
+
+  void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
+    const auto* send = std::get_if<Send>(&wanted);
+    if (!send || to_itself(*send, view.self)) return out.put(wanted);
+    const auto* item = send->body->as<TrafficItem>();
+    const std::size_t conversation = item ? item->conversation : 0;
+    const ConversationOrder order = orders_[std::min(conversation, orders_.size() - 1)];
+    if (order == ConversationOrder::none) return out.put(enveloped(order, *send));
+    const auto line = static_cast<std::uint32_t>(order);
+    lines_[line].ear->says = send;
+    consult(view, line, Request{}, out);
+  }
+
+  void on_timer(const View& view, TimerKey key, Outbox& out) override {
+    const auto line = static_cast<std::uint32_t>(key.id >> kLineShift);
+    const std::uint64_t id = key.id & ((std::uint64_t{1} << kLineShift) - 1);
+    consult(view, line, TimerFired{{.name = key.name, .layer = line + 1, .id = id}}, out);
+  }
+
+ private:
+  /// A layer of its own for each order.
+  struct Line {
+    std::unique_ptr<Layer> layer;
+    Ear* ear = nullptr;  ///< inside of it
+  };
+  /// Where in a timer's id its line stands: layers name timers by agents.
+  static constexpr int kLineShift = 56;
+
+  /// What concerns all orders: each hears its part of it. False if it is something else.
+  bool tell_lines(const View& view, const RecordPtr& body, Outbox& out) {
+    const auto* forgotten = body->as<DeliveryForgotten>();
+    if (!forgotten && !body->as<DeliveryCarried>()) return false;
+    for (std::uint32_t line = 0; line < kLayers.size(); line++)
+      consult(view, line, Message{view.self, forgotten ? part_of(*forgotten, line) : body}, out);
+    return true;
+  }
+
+  static RecordPtr part_of(const DeliveryForgotten& forgotten, std::uint32_t line) {
+    DeliveryForgotten part;
+    part.to = forgotten.to;
+    for (const RecordPtr& awaited : forgotten.awaited) {
+      const auto* envelope = awaited->as<ConversationEnvelope>();
+      if (envelope && static_cast<std::uint32_t>(envelope->order) == line) part.awaited.push_back(envelope->body);
+    }
+    return share(std::move(part));
+  }
+
+  static Send enveloped(ConversationOrder order, const Send& send) {
+    ConversationEnvelope envelope;
+    envelope.order = order;
+    envelope.body = send.body;
+    return {send.to, share(std::move(envelope))};
+  }
+
+  /// Gives the layer of an order an input, does what it wants done, and hands over what it lets through.
+  void consult(const View& view, std::uint32_t line, const Input& input, Outbox& out) {
+    Outbox wanted;
+    lines_[line].layer->step(view, input, wanted);
+    out.spend(wanted.spent());
+    const auto own = [&](TimerKey key) { return timer(key.name, key.id | std::uint64_t{line} << kLineShift); };
+    for (const Effect& effect : wanted.effects()) {
+      const auto* send = std::get_if<Send>(&effect);
+      const auto* turn = send && to_itself(*send, view.self) ? send->body->as<DeliveryTurn>() : nullptr;
+      if (turn) {
+        DeliveryTurn told = *turn;
+        told.ticket = turn->ticket * kLayers.size() + line;  // each line has tickets of its own
+        out.send(view.self, share(std::move(told)));
+      } else if (send) {
+        out.put(enveloped(static_cast<ConversationOrder>(line), *send));
+      } else if (const auto* set = std::get_if<SetTimer>(&effect)) {
+        SetTimer rekeyed = *set;
+        rekeyed.key = own(set->key);
+        out.put(rekeyed);
+      } else if (const auto* cancel = std::get_if<CancelTimer>(&effect)) {
+        out.cancel_timer(own(cancel->key));
+      } else {
+        out.put(effect);
+      }
+    }
+    std::vector<std::pair<AgentId, RecordPtr>> heard;
+    heard.swap(lines_[line].ear->heard);
+    for (const auto& [from, body] : heard) forward(view, Message{from, body}, out);
+  }
+
+  const std::vector<ConversationOrder> orders_;
+  std::array<Line, kLayers.size()> lines_;
+};
+
+const bool registered = LayerCatalog::add<Conversations>(
+    {.name = "conversations",
+     .family = "delivery",
+     .summary = "gives each conversation its own order: strict, causal, partial or none",
+     .about =
+         "Sends each message through `fifo`, `causal`, `per_key`, `dag` or none of them, according to the order of its "
+         "conversation. Messages without a conversation belong to conversation 0. Use it inside `exactly_once`.",
+     .example = "- { group: peer, count: 4, stack: [exactly_once, conversations, traffic], conversations: { orders: "
+                "[strict, causal, none] }, traffic: { conversations: 3 } }"});
+
+}  // namespace
+}  // namespace conclave

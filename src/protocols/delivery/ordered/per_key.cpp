@@ -1,0 +1,36 @@
+// Per key: the messages of one sender to one receiver with the same key are handed over in the order in which they were
+// sent; those of different keys do not wait for each other. A partial order, as partitions of logs have it: what is
+// lost holds up only its own key.
+
+#include "protocols/delivery/ordered/sequenced_layer.hpp"
+
+namespace conclave {
+namespace {
+
+class PerKey final : public SequencedLayer {
+ public:
+  struct Options : SequencedOptions {
+    static const ParamTable& params() {
+      static const auto table = sequenced_params<Options>();
+      return table;
+    }
+  };
+  PerKey(const Options& options, const Deployment& deployment) : SequencedLayer("held by key", options, deployment) {}
+
+ protected:
+  std::uint32_t lane_of(const Record& body) const override {
+    const auto* item = body.as<TrafficItem>();
+    return item ? item->key : 0;
+  }
+};
+
+const bool registered = LayerCatalog::add<PerKey>(
+    {.name = "per_key",
+     .family = "delivery",
+     .summary = "delivers the messages of each sender and key in the order in which they were sent",
+     .about = "Like `fifo`, but orders only messages with the same key. Messages without a key have key 0, so they are "
+              "ordered among themselves.",
+     .example = "- { group: peer, count: 4, stack: [exactly_once, per_key, traffic], traffic: { keys: 8 } }"});
+
+}  // namespace
+}  // namespace conclave

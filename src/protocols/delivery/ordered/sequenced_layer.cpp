@@ -1,0 +1,262 @@
+#include "protocols/delivery/ordered/sequenced_layer.hpp"
+
+#include "core/clock.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Lanes of one sender that a receiver keeps at most: a liar could open one with each message.
+constexpr std::uint32_t kLanesMax = 1u << 20;
+
+}  // namespace
+
+void SequencedLayer::on_input(const View& view, const Input& input, Outbox& out) {
+  if (std::holds_alternative<Start>(input))
+    declarations_.begin(epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view))));
+  if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
+    for (auto& [name, gap] : gaps_) {
+      gap.armed = kNever;
+      if (!gap.missing.empty()) arm(view, name, gap, view.now + options_.patience, out);
+    }
+    declarations_.restart(declare_timer(), out);
+  }
+  const auto* message = std::get_if<Message>(&input);
+  if (!message) return forward(view, input, out);
+  const Record& body = *message->body;
+  if (message->from == view.self) return on_own(view, *message, out);
+  if (const auto* envelope = body.as<SequencedEnvelope>(); envelope && envelope->body) {
+    on_envelope(view, message->from, std::static_pointer_cast<const SequencedEnvelope>(message->body), out);
+  } else if (const auto* nak = body.as<SequencedNak>()) {
+    on_nak(view, message->from, *nak, out);
+  } else if (const auto* gone = body.as<SequencedSkip>()) {
+    on_skip(view, message->from, *gone, out);
+  } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body) {
+    forward(view, Message{message->from, bulk->body}, out);
+  } else {
+    out.emit(refusal(message->from, body, kNoSuchLayer));
+  }
+}
+
+/// What layers outside have to say.
+void SequencedLayer::on_own(const View& view, const Message& message, Outbox& out) {
+  if (const auto* notice = message.body->as<DeliveryNotice>()) return on_notice(view, *notice, out);
+  if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(*forgotten, out);
+  if (!turns_.hear(*message.body)) forward(view, message, out);
+}
+
+void SequencedLayer::on_effect(const View& view, const Effect& wanted, Outbox& out) {
+  if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
+  const auto* send = std::get_if<Send>(&wanted);
+  if (!send || to_itself(*send, view.self)) return out.put(wanted);
+  const std::uint32_t lane = lane_of(*send->body);
+  if (send->to.is_one()) {
+    const std::uint64_t sequence = number(send->to.only(), lane, send->body, out);
+    return out.send(send->to.only(), envelope(lane, sequence, send->body));
+  }
+  copies_.clear();
+  send->to.each(view.self, [&](AgentId to, std::uint32_t) { copies_.add(to, number(to, lane, send->body, out)); });
+  copies_.send(
+      *send, true, [&](std::uint64_t sequence, AgentId) { return envelope(lane, sequence, send->body); }, out);
+}
+
+/// The number of a message for one receiver.
+std::uint64_t SequencedLayer::number(AgentId to, std::uint32_t lane, const RecordPtr& body, Outbox& out) {
+  Outgoing& stream = outgoing_.get(packed({to, lane}), [] { return Outgoing(); });
+  stream.last++;
+  if (!turns_.carried()) {
+    stream.history.push({body});
+    if (stream.history.size() > options_.history) stream.history.pop();
+  }
+  if (lives_.empty()) return stream.last;
+  const auto forgotten = lives_.find(to);
+  if (forgotten != lives_.end() && forgotten->second != stream.life) {
+    stream.life = forgotten->second;
+    if (stream.last > 1) declarations_.say({to, lane}, 1, stream.last, out);
+  }
+  return stream.last;
+}
+
+SequencedLayer::EnvelopePtr SequencedLayer::envelope(std::uint32_t lane, std::uint64_t sequence,
+                                                     const RecordPtr& body) const {
+  auto envelope = std::make_shared<SequencedEnvelope>();
+  envelope->epoch = epoch_;
+  envelope->lane = lane;
+  envelope->sequence = sequence;
+  envelope->body = body;
+  return envelope;
+}
+
+// Receiving.
+
+void SequencedLayer::on_envelope(const View& view, AgentId from, const EnvelopePtr& envelope, Outbox& out) {
+  const Lane name{from, envelope->lane};
+  Incoming* lane = enter(name, envelope->epoch, *envelope, out);
+  if (!lane) return;
+  if (envelope->sequence < lane->expected) {
+    const bool late = envelope->sequence <= lane->skipped;
+    return out.emit(violation(late ? "regression" : "duplicate", from, lane->expected, envelope->sequence,
+                              conversation_of(*envelope)));
+  }
+  if (envelope->sequence > lane->expected) return hold(view, name, *lane, envelope, out);
+  lane->expected++;
+  if (!lane->gap) return forward(view, Message{from, envelope->body}, out);
+  Gap& gap = gaps_.at(name);
+  gap.highest = std::max(gap.highest, envelope->sequence);
+  measure_repair(view, *lane, gap, envelope->sequence);
+  forward(view, Message{from, envelope->body}, out);
+  drain(view, name, *lane, gap, out);
+}
+
+/// The lane that a message is of; nullptr when it is of the past or one too many.
+SequencedLayer::Incoming* SequencedLayer::enter(const Lane& name, std::uint64_t epoch, const Record& message,
+                                                Outbox& out) {
+  const AgentId from = name.first;
+  Incoming* known = incoming_.find(packed(name));
+  if (!known) {
+    if (lanes_[from] >= kLanesMax) {
+      out.emit(refusal(from, message, "its sender has too many lanes"));
+      out.emit(violation("beyond_window", from, 0, 0, conversation_of(message)));
+      return nullptr;
+    }
+    lanes_[from]++;
+    known = &incoming_.get(packed(name), [&] { return Incoming{.epoch = epoch}; });
+  }
+  Incoming& lane = *known;
+  if (epoch < lane.epoch) {
+    out.emit(violation("stale_epoch", from, lane.epoch, epoch, conversation_of(message)));
+    return nullptr;
+  }
+  if (epoch > lane.epoch) {  // what was held is of a life that is over: its gaps will not be filled
+    if (lane.gap) held_[from] -= gaps_.at(name).held.size();
+    gaps_.erase(name);
+    lane = Incoming{.epoch = epoch};
+  }
+  return &lane;
+}
+
+SequencedLayer::Gap& SequencedLayer::gap_of(const Lane& name, Incoming& lane) {
+  lane.gap = true;
+  return gaps_[name];
+}
+
+void SequencedLayer::hold(const View& view, const Lane& name, Incoming& lane, const EnvelopePtr& envelope,
+                          Outbox& out) {
+  const AgentId from = name.first;
+  const std::uint64_t sequence = envelope->sequence;
+  const auto tell = [&](std::string_view kind) {
+    out.emit(violation(kind, from, lane.expected, sequence, conversation_of(*envelope)));
+  };
+  Gap& gap = gap_of(name, lane);
+  const std::uint64_t highest = std::min(sequence, lane.expected + options_.buffer);
+  const bool has_room = held_[from] < options_.buffer && sequence == highest;
+  note_missing(view, name, lane, gap, has_room ? sequence - 1 : highest, out);
+  gap.highest = std::max(gap.highest, highest);
+  const auto held = gap.held.find(sequence);
+  if (held != gap.held.end())
+    return tell(same_content(held->second.envelope->body, envelope->body) ? "duplicate" : "equivocation");
+  std::uint64_t& all = held_[from];
+  if (all >= options_.buffer || sequence - lane.expected > options_.buffer) return tell("beyond_window");
+  gap.held.emplace(sequence, Held{envelope, true_time(view), turns_.wait(view.self, out)});
+  high_water_.reaches(++all, from, out);
+  MessageHeld event;
+  event.from = from;
+  event.conversation = name.second;
+  event.expected = lane.expected;
+  event.received = sequence;
+  event.position = gap.held.size();
+  out.emit(std::move(event));
+}
+
+/// Hands over what has waited and is next, and passes over what is known to be gone. Afterwards `expected` is one more
+/// than what was handed over last, and the gap is forgotten if nothing more is known behind it.
+void SequencedLayer::drain(const View& view, const Lane& name, Incoming& lane, Gap& gap, Outbox& out) {
+  MessagesDrained drained;
+  while (true) {
+    pass_over(name, lane, gap, gap.gone.past(lane.expected), "its sender has given it up", out);
+    if (gap.held.empty() || gap.held.begin()->first != lane.expected) break;
+    const Held next = std::move(gap.held.begin()->second);
+    gap.held.erase(gap.held.begin());
+    held_[name.first]--;
+    lane.expected++;
+    drained.count++;
+    drained.waited += true_time(view) - next.since;
+    turns_.had(view.self, next.ticket, out);
+    forward(view, Message{name.first, next.envelope->body}, out);
+  }
+  if (drained.count > 0) {
+    drained.from = name.first;
+    drained.conversation = name.second;
+    out.emit(std::move(drained));
+  }
+  if (gap.highest >= lane.expected) return;
+  gap.missing.clear();
+  if (std::exchange(gap.armed, kNever) != kNever) out.cancel_timer(timer(name.second, index(name.first)));
+  if (!gap.gone.empty()) return;
+  lane.gap = false;
+  gaps_.erase(Lane(name));
+}
+
+/// Passes over what is missing below a number, up to the first that is held.
+void SequencedLayer::pass_over(const Lane& name, Incoming& lane, Gap& gap, std::uint64_t below, std::string_view reason,
+                               Outbox& out) {
+  const std::uint64_t next = gap.held.empty() ? below : std::min(below, gap.held.begin()->first);
+  if (next <= lane.expected) return;
+  GapSkipped event;
+  event.from = name.first;
+  event.conversation = name.second;
+  event.first = lane.expected;
+  event.last = next - 1;
+  event.reason = reason;
+  out.emit(std::move(event));
+  lane.skipped = next - 1;
+  lane.expected = next;
+}
+
+/// The sender says that some numbers will never come: those that are next are passed over, others when it is their
+/// turn. What has come of them nevertheless is handed over.
+void SequencedLayer::on_skip(const View& view, AgentId from, const SequencedSkip& gone, Outbox& out) {
+  const Lane name{from, gone.lane};
+  Incoming* lane = enter(name, gone.epoch, gone, out);
+  if (!lane || gone.below <= lane->expected || gone.below <= gone.first) return;
+  Gap& gap = gap_of(name, *lane);
+  if (gone.first > lane->expected && gap.gone.size() >= options_.buffer)  // what is next always has room
+    return out.emit(violation("beyond_window", from, lane->expected, gone.first, conversation_of(gone)));
+  gap.gone.add(gone.first, gone.below);
+  drain(view, name, *lane, gap, out);
+}
+
+void SequencedLayer::on_timer(const View& view, TimerKey key, Outbox& out) {
+  if (key == declare_timer()) return declarations_.say_again(out);
+  const Lane name{agent(key.id), key.name};
+  const auto known = gaps_.find(name);
+  if (known != gaps_.end()) on_nak_timer(view, name, *incoming_.find(packed(name)), known->second, out);
+}
+
+/// A layer outside has given a message up, or delivered it: whoever is inside knows it by its own name, and whoever
+/// waits for what was given up hears that it will not come.
+void SequencedLayer::on_notice(const View& view, const DeliveryNotice& notice, Outbox& out) {
+  if (declarations_.hear(notice, declare_timer(), out)) return;
+  const auto* wrapped = notice.body->as<SequencedEnvelope>();
+  if (!wrapped) return forward(view, Message{view.self, share(notice)}, out);
+  declarations_.on_end(notice, wrapped->lane, wrapped->sequence, declare_timer(), out);
+  forward(view, Message{view.self, unwrapped(notice, wrapped->body)}, out);
+}
+
+/// A receiver that has lost its memory waits in each lane for number 1. Lanes in which something is on its way are told
+/// at once where they go on, others when they are next written to.
+void SequencedLayer::on_forgotten(const DeliveryForgotten& forgotten, Outbox& out) {
+  const std::uint32_t life = ++lives_[forgotten.to];
+  std::map<std::uint32_t, std::vector<std::uint64_t>> awaited;  // by lane
+  for (const RecordPtr& body : forgotten.awaited)
+    if (const auto* envelope = body->as<SequencedEnvelope>()) awaited[envelope->lane].push_back(envelope->sequence);
+  for (const auto& [lane, numbers] : awaited) {
+    const Lane name{forgotten.to, lane};
+    Outgoing* stream = outgoing_.find(packed(name));
+    if (!stream) continue;
+    stream->life = life;
+    declarations_.say_all_but(numbers, name, stream->last, out);
+  }
+}
+
+}  // namespace conclave

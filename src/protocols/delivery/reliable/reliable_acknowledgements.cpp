@@ -1,0 +1,160 @@
+// How the reliable layer's sender processes acknowledgements and settles messages as delivered or given up.
+
+#include <algorithm>
+
+#include "protocols/delivery/label.hpp"
+#include "protocols/delivery/reliable/reliable_layer.hpp"
+#include "words/delivery/events.hpp"
+
+namespace conclave {
+
+void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ack, bool held, Outbox& out) {
+  if (ack.epoch < epoch_) return;  // for an earlier incarnation of this agent
+  Outgoing* known = outgoing_.find(index(from));
+  if (!known || !plausible(*known, ack)) return out.emit(refusal(from, ack, "it answers what was never sent"));
+  Outgoing& stream = *known;
+  if (!stream.receiver || *stream.receiver < ack.receiver) meet(view, from, stream, ack.receiver, out);
+  if (ack.receiver < *stream.receiver) return;  // the receiver has lost this state since
+  stream.granted = std::clamp(ack.credit, 1u, options_.window);
+  stream.heard = view.now;
+  const std::uint64_t probe = std::exchange(stream.probe, 0);
+  stream.unanswered = 0;
+  Pending* pending = stream.pending.contains(ack.sequence) ? &stream.pending[ack.sequence] : nullptr;
+  if (pending && !pending->body) pending = nullptr;
+  const bool latest = pending && ack.attempt == pending->attempts;
+  if (latest) stream.acknowledged = std::max(stream.acknowledged, pending->transmission);
+  std::optional<Time> sent;
+  if (!ack.accepted) {
+    if (latest) on_refused(view, from, stream, ack.sequence);
+  } else {
+    if (pending) sent = sent_at(*pending, ack.attempt);
+    const bool measures = options_.timer == RetryTimer::adaptive || ack.low < ack.sequence;
+    if (sent && measures) stream.round_trip.measured(std::max(view.now - *sent, Duration(1)));
+    if (pending && held) {
+      enter(stream, *pending, Stage::held);
+      pending->answered = pending->attempts;
+      await(from, stream, ack.sequence, view.now + options_.cap);
+    } else if (pending) {
+      arrived(from, stream, *pending);
+    }
+    for (std::uint64_t i = stream.pending.first(); i <= ack.low && stream.pending.contains(i); i++)
+      if (stream.pending[i].body) arrived(from, stream, stream.pending[i]);
+    settle_floor(stream);
+  }
+  resume_suspended(view, from, stream, out);
+  release(view, from, stream, out);
+  const bool full = stream.untried < stream.pending.next() || stream.suspended > 0;
+  if (sent && (held || full)) hurry(view, from, stream, *sent, out);
+  if (probe != 0) end_silence(view, from, stream, probe, out);
+}
+
+/// When the acknowledged attempt left. The first attempt is remembered because only its late acknowledgement reveals a
+/// round trip longer than the timeout.
+std::optional<Time> ReliableLayer::sent_at(const Pending& pending, std::uint32_t attempt) {
+  if (attempt == pending.attempts) return pending.last_sent;
+  return attempt == 1 ? std::optional(pending.first_sent) : std::nullopt;
+}
+
+/// Records the incarnation of a receiver. If there was an earlier one, the receiver has lost its state: it needs a new
+/// floor, and the messages that its ordering layer had buffered.
+void ReliableLayer::meet(const View& view, AgentId to, Outgoing& stream, std::uint64_t life, Outbox& out) {
+  const bool lived = stream.receiver.has_value();
+  stream.receiver = life;
+  if (!lived) return;
+  stream.floor = stream.missing = stream.pending.first();
+  for (std::uint64_t i = stream.pending.first(); i < stream.pending.next(); i++) {
+    Pending& pending = stream.pending[i];
+    if (!pending.body) pending.gone = true;  // the new incarnation must not wait for it
+    if (!pending.body || pending.stage != Stage::held) continue;
+    enter(stream, pending, Stage::flying);
+    attempt(view, to, stream, i, out);
+  }
+  // Notify at once, because the inner protocol may send its next message before it gets any other notice.
+  if (ordered_) forward(view, Message{view.self, forgotten(to, stream)}, out);
+}
+
+/// Lists the messages that a receiver without state will still get. Inner ordering layers restart from them.
+RecordPtr ReliableLayer::forgotten(AgentId to, const Outgoing& stream) const {
+  DeliveryForgotten notice;
+  notice.to = to;
+  for (std::uint64_t i = stream.pending.first(); i < stream.pending.next(); i++)
+    if (stream.pending[i].body) notice.awaited.push_back(stream.pending[i].body);
+  return share(std::move(notice));
+}
+
+/// False if the acknowledgement names a message or an attempt that was never sent.
+bool ReliableLayer::plausible(const Outgoing& stream, const DeliveryAck& ack) const {
+  if (ack.epoch != epoch_ || ack.sequence == 0 || ack.sequence >= stream.untried || ack.low >= stream.untried)
+    return false;
+  return !stream.pending.contains(ack.sequence) || ack.attempt <= stream.pending[ack.sequence].attempts;
+}
+
+/// The receiver is alive but has no buffer space for the message. This does not count as an attempt.
+void ReliableLayer::on_refused(const View& view, AgentId from, Outgoing& stream, std::uint64_t sequence) {
+  Pending& pending = stream.pending[sequence];
+  if (pending.stage != Stage::flying && pending.stage != Stage::suspended) return;
+  enter(stream, pending, Stage::refused);
+  pending.answered = pending.attempts;
+  pending.backoff = {};
+  await(from, stream, sequence, view.now + options_.cap);
+}
+
+void ReliableLayer::arrived(AgentId from, Outgoing& stream, Pending& pending) {
+  enter(stream, pending, Stage::waiting);
+  stream.open--;
+  end(from, pending, TokenState::delivered, options_.confirm || needs_confirmation(*pending.body));
+}
+
+void ReliableLayer::give_up(AgentId to, Outgoing& stream, std::uint64_t sequence, TokenState state,
+                            std::string_view reason, Outbox& out) {
+  enter(stream, stream.pending[sequence], Stage::waiting);
+  stream.open--;
+  bury(to, stream.pending[sequence], state, reason, out);
+  stream.pending[sequence].gone = true;
+  settle_floor(stream);
+}
+
+/// Reports that a message is given up, and why.
+void ReliableLayer::bury(AgentId to, Pending& pending, TokenState state, std::string_view reason, Outbox& out) {
+  DeadLettered event;
+  event.token = pending.token;
+  event.to = to;
+  event.message = pending.body->type->name;
+  event.state = name(state);
+  event.reason = reason;
+  event.attempts = pending.attempts;
+  out.emit(std::move(event));
+  end(to, pending, state, true);
+}
+
+void ReliableLayer::end(AgentId to, Pending& pending, TokenState state, bool tell) {
+  ledger_.settle(pending.token, state);
+  if (tell) {
+    DeliveryNotice notice;
+    notice.token = pending.token;
+    notice.to = to;
+    notice.state = name(state);
+    notice.attempts = pending.attempts;
+    notice.body = pending.body;
+    notices_.push_back(share(std::move(notice)));
+  }
+  pending.body = nullptr;
+}
+
+/// Drops finished messages from the front of the buffer. Raises the floor if the receiver will never get one of them.
+void ReliableLayer::settle_floor(Outgoing& stream) {
+  bool gone = false;
+  while (!stream.pending.empty() && !stream.pending[stream.pending.first()].body) {
+    gone = gone || stream.pending[stream.pending.first()].gone;
+    stream.pending.pop();
+  }
+  const std::uint64_t first = stream.pending.first();
+  stream.untried = std::max(stream.untried, first);
+  stream.missing = std::max(stream.missing, first);
+  const auto known = [&](const Pending& pending) { return !pending.body || pending.stage == Stage::held; };
+  while (stream.pending.contains(stream.missing) && known(stream.pending[stream.missing])) stream.missing++;
+  if (!gone) return;
+  stream.floor = first;
+}
+
+}  // namespace conclave

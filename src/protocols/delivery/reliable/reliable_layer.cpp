@@ -1,0 +1,141 @@
+#include "protocols/delivery/reliable/reliable_layer.hpp"
+
+#include <algorithm>
+
+#include "core/clock.hpp"
+#include "protocols/delivery/label.hpp"
+#include "protocols/delivery/reports.hpp"
+#include "words/delivery/events.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A receiver may wait with its answer for this part of its sender's timeout, too little to be taken for a loss, and
+/// never longer than TCP does.
+constexpr std::int64_t kPatiencePart = 20;
+constexpr Duration kPatienceMost = std::chrono::milliseconds(40);
+/// An adaptive timer that may become shorter than this leaves no time for delayed acknowledgements.
+constexpr Duration kDelayedAcksFrom = std::chrono::milliseconds(20);
+
+Duration patience_of(const ReliableOptions& options, bool cumulative) {
+  const bool adaptive = options.timer == RetryTimer::adaptive;
+  if (!cumulative || options.confirm || (adaptive && options.least < kDelayedAcksFrom)) return {};
+  const Duration timeout = adaptive ? std::min(options.least, options.timeout) : options.timeout;
+  return std::min(kPatienceMost, std::min(timeout, options.deadline.value_or(timeout)) / kPatiencePart);
+}
+
+DeliveryAck as_ack(const DeliveryHeld& held) {
+  DeliveryAck ack;
+  ack.epoch = held.epoch;
+  ack.sequence = held.sequence;
+  ack.attempt = held.attempt;
+  ack.low = held.low;
+  ack.credit = held.credit;
+  ack.receiver = held.receiver;
+  return ack;
+}
+
+}  // namespace
+
+ReliableLayer::ReliableLayer(std::string_view name, const ReliableOptions& options, const Deployment& deployment,
+                             Repeats repeats)
+    : options_(options),
+      repeats_(repeats),
+      patience_(patience_of(options, repeats == Repeats::suppressed)),
+      draws_(Stream(deployment.seed, name).child(index(deployment.self)).child(deployment.instance)),
+      initial_credit_(name, options, deployment),
+      departures_(deployment),
+      ledger_(options.remember),
+      high_water_("unacknowledged", options.buffer) {}
+
+void ReliableLayer::on_input(const View& view, const Input& input, Outbox& out) {
+  if (std::holds_alternative<Start>(input)) epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
+  if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
+    armed_ = kNever;
+    want_next();
+    answer_owed(view, out);
+  }
+  const auto* message = std::get_if<Message>(&input);
+  AgentId told = kNobody;
+  if (!message || message->from == view.self) {
+    forward(view, input, out);
+  } else if (const auto* envelope = message->body->as<DeliveryEnvelope>()) {
+    on_envelope(view, told = message->from, *envelope, out);
+  } else if (const auto* ack = message->body->as<DeliveryAck>()) {
+    on_ack(view, message->from, *ack, false, out);
+  } else if (const auto* held = message->body->as<DeliveryHeld>()) {
+    on_ack(view, message->from, as_ack(*held), true, out);
+  } else if (const auto* bulk = message->body->as<BulkEnvelope>(); bulk && bulk->body) {
+    forward(view, Message{message->from, bulk->body}, out);
+  } else {
+    out.emit(refusal(message->from, *message->body, kNoSuchLayer));
+  }
+  settle(view, told, out);
+}
+
+void ReliableLayer::on_effect(const View& view, const Effect& wanted, Outbox& out) {
+  const auto* send = std::get_if<Send>(&wanted);
+  if (send && !to_itself(*send, view.self)) return submit(view, *send, out);
+  if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
+  if (const auto* emit = std::get_if<Emit>(&wanted)) {
+    const auto* thrown = emit->event->as<SequenceViolation>();
+    declined_ = declined_ || (thrown && thrown->kind == "beyond_window");
+  }
+  if (!send) return out.put(wanted);
+  if (const auto* query = send->body->as<DeliveryQuery>()) return answer(view, *query, out);
+  if (const auto* turn = send->body->as<DeliveryTurn>()) return on_turn(*turn);
+  out.put(wanted);
+}
+
+void ReliableLayer::on_timer(const View& view, TimerKey key, Outbox& out) {
+  if (key.name == kRetry) {
+    armed_ = kNever;
+    while (const Due* next = next_due()) {
+      if (next->at > view.now) break;
+      const Due due = *next;
+      dues_.pop();
+      retry_due(view, due, out);
+    }
+    want_next();
+  }
+  if (key.name == kAnswer) answer_owed(view, out);
+  settle(view, kNobody, out);
+}
+
+/// What a step leaves to be said.
+void ReliableLayer::settle(const View& view, AgentId told, Outbox& out) {
+  notify(view, out);
+  acknowledge_turns(told, out);
+  arm(view, out);
+  departures_.end_step();
+}
+
+// What is inside.
+
+void ReliableLayer::answer(const View& view, const DeliveryQuery& query, Outbox& out) {
+  DeliveryState state;
+  state.token = query.token == 0 ? ledger_.given() : query.token;
+  state.state = name(ledger_.state(state.token));
+  forward(view, Message{view.self, share(std::move(state))}, out);
+}
+
+/// An order layer inside hears of this one with the first message that it orders.
+void ReliableLayer::tell_order(const View& view, const Record& body, Outbox& out) {
+  if (ordered_ || !is_ordered(body)) return;
+  ordered_ = true;
+  DeliveryCarried carried;
+  carried.confirms = options_.confirm;
+  forward(view, Message{view.self, share(std::move(carried))}, out);
+}
+
+/// Tells what has ended. What ends because of the answers is told in a step of its own.
+void ReliableLayer::notify(const View& view, Outbox& out) {
+  if (notices_.empty()) return;
+  std::vector<RecordPtr> notices;
+  notices.swap(notices_);
+  for (const RecordPtr& notice : notices) forward(view, Message{view.self, notice}, out);
+  if (!notices_.empty()) out.set_timer(timer(kNotify), Duration::zero());
+}
+
+}  // namespace conclave

@@ -1,0 +1,266 @@
+// Acknowledged delivery around any protocol: what `at_least_once` and `exactly_once` share. They differ in whether the
+// receiver knows again what it has had.
+//
+//   sender                                     receiver
+//     |-- envelope(epoch, 7, attempt 1, body) ---X      lost: no answer within the timeout
+//     |-- envelope(epoch, 7, attempt 2, body) ---->|    7 is new: hand the body over
+//     |<------------- ack(epoch, 7, attempt 2) ----|
+//
+// A sender numbers its messages to each receiver apart: 1, 2, 3… One multicast is one message on the wire as long as it
+// has the same number for all its receivers, as with protocols that only broadcast; otherwise it is one for each
+// number.
+//
+// An answer is a message too. So a receiver may wait with it for as long as the envelope says, a twentieth of the
+// sender's timeout, and then answers all that has come in order with one, which names how far it has everything. It
+// answers at once where somebody waits for that: for a gap, a repetition, a window that is half full, a very short
+// adaptive timer, a sender that is told of each delivery.
+//
+// When others wait for a message, in an order inside or for room in the window, it is lost as soon as something has
+// been answered that was sent a round trip later (RFC 8985), and is repeated at once. Otherwise it has its timeout,
+// which starts when it has left the link. reliable_retransmission.cpp describes how a timeout is handled.
+//
+// A message is in flight until it is acknowledged, or given up because of its attempts, its deadline, the retry budget
+// or a full buffer. Whoever sent it is told then (DeliveryNotice). Numbers that were given up will never come, and
+// receivers must not wait for them: each envelope carries a floor, below which nothing is on its way any more.
+//
+// Epochs. A sender that has lost its memory numbers from 1 again, which must not be taken for repetitions. It does so
+// in a new epoch, the time of its start, and what is of an older epoch is thrown away. A receiver that has lost its
+// memory says so in its acks (`receiver`), and is told by the floor where to go on.
+//
+// An order layer inside may hold a message back until its turn. Then it has arrived, but has not been handed over: its
+// receiver says so (DeliveryHeld), and its sender repeats it no more but keeps it until it has had its turn. So a
+// receiver that loses its memory loses nothing that its senders have forgotten.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <queue>
+#include <set>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/catalog.hpp"
+#include "protocols/delivery/backoff.hpp"
+#include "protocols/delivery/copies.hpp"
+#include "protocols/delivery/dedup_window.hpp"
+#include "protocols/delivery/departures.hpp"
+#include "protocols/delivery/flat_table.hpp"
+#include "protocols/delivery/reliable/ledger.hpp"
+#include "protocols/delivery/reliable/reliable_options.hpp"
+#include "protocols/delivery/reliable/round_trip.hpp"
+#include "protocols/delivery/reports.hpp"
+#include "protocols/delivery/sequence_buffer.hpp"
+#include "words/delivery/messages.hpp"
+
+namespace conclave {
+
+class ReliableLayer : public Layer {
+ public:
+  static void check(const ReliableOptions& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
+    check_reliable_options(options, written, diagnostics);
+  }
+  static void derive(ReliableOptions& options, const Deployment& deployment, Derivation& derivation) {
+    derive_reliable_options(options, deployment, derivation);
+  }
+
+ protected:
+  enum class Repeats { delivered, suppressed };
+  ReliableLayer(std::string_view name, const ReliableOptions& options, const Deployment& deployment, Repeats repeats);
+
+  void on_input(const View& view, const Input& input, Outbox& out) final;
+  void on_effect(const View& view, const Effect& wanted, Outbox& out) final;
+  void on_timer(const View& view, TimerKey key, Outbox& out) final;
+
+ private:
+  enum Timer : std::uint32_t { kRetry, kNotify, kAnswer };
+  /// Numbers above the low end that a receiver knows by name, for each message in flight that it grants: what is lost
+  /// again and again does not stop the others.
+  static constexpr std::uint32_t kAhead = 64;
+
+  /// Where a message is, as far as its sender knows: it waits here for room in the window, is in flight, waits at its
+  /// receiver for its turn, or found no room there and waits here until others have left. It is suspended if
+  /// it has timed out and is not retransmitted until its receiver answers again.
+  enum class Stage : std::uint8_t { waiting, flying, held, refused, suspended };
+  /// A message that was given to this layer, for one receiver.
+  struct Pending {
+    RecordPtr body;  ///< nullptr once it has ended
+    std::uint64_t token = 0;
+    Time due = kNever;  ///< when it has waited long enough; all else that says so is of the past
+    Time submitted;
+    Time first_sent;  ///< when the first attempt left the link
+    Time last_sent;
+    Time skipped_at;  ///< the last timeout without a retransmission
+    Backoff::State backoff;
+    std::uint64_t bytes = 0;         ///< of the body; 0 without `congestion_control`
+    std::uint64_t transmission = 0;  ///< the position of its last attempt among all transmissions to this receiver
+    std::uint32_t skipped = 0;       ///< timeouts without a retransmission since the receiver fell silent
+    std::uint32_t attempts = 0;
+    std::uint32_t answered = 0;  ///< attempts before the last answer that said that it waits
+    Stage stage = Stage::waiting;
+    bool deferred = false;  ///< the timeout of its last attempt was extended because the link was busy
+    bool gone = false;      ///< the receiver will not get it any more: given up, or had in a former life
+  };
+  /// What goes to one receiver.
+  struct Outgoing {
+    std::uint64_t untried = 1;              ///< the first number that has not been sent
+    std::uint64_t missing = 1;              ///< the first number that is not known to have arrived, or to have ended
+    std::uint64_t floor = 0;                ///< as envelopes carry it
+    Time alarm = kNever;                    ///< when to look through it, as long as it holds few
+    std::optional<std::uint64_t> receiver;  ///< its life, as its last message or ack said
+    std::uint32_t granted = 0;              ///< in flight at most
+    std::uint32_t flying = 0;               ///< in flight
+    std::uint32_t refused = 0;              ///< that found no room
+    std::uint64_t resumed = 1;              ///< `missing` when some of those were last sent again
+    std::uint32_t open = 0;                 ///< neither known to have arrived nor given up
+    std::uint64_t hurried = 0;              ///< below this number all that others waited for has been repeated once
+    std::uint64_t flying_bytes = 0;
+    std::uint64_t transmissions = 0;
+    std::uint64_t acknowledged = 0;  ///< the latest transmission that is known to have arrived
+    Time heard{};                    ///< the last acknowledgement
+    std::uint64_t probe = 0;  ///< the message that is retransmitted while the receiver is silent; 0 if it answers
+    std::uint32_t probe_messages = 0;  ///< retransmitted beside the last attempt of the probe
+    std::uint32_t probe_bytes = 0;
+    std::uint32_t unanswered = 0;  ///< retransmitted beside probes since the last acknowledgement
+    std::uint32_t suspended = 0;
+    std::uint64_t first_suspended = 0;  ///< no lower number is suspended
+    SequenceBuffer<Pending> pending;
+    RoundTrip round_trip;
+  };
+  /// What has come from one sender.
+  struct Incoming {
+    std::uint64_t epoch = 0;
+    std::uint64_t owed = 0;  ///< the last number that came in order, if its answer waits; 0 otherwise
+    std::vector<std::pair<std::uint32_t, std::uint32_t>> evidence;  ///< the latest, a ring: what number, what content
+    DedupWindow window;
+  };
+  /// When an attempt has waited long enough, or its deadline has come.
+  struct Due {
+    Time at;
+    AgentId to;
+    std::uint64_t sequence;  ///< 0: that of one of the few that are on their way to this receiver
+    bool operator>(const Due& other) const {
+      return std::tie(at, to, sequence) > std::tie(other.at, other.to, other.sequence);
+    }
+  };
+  /// What the copies of one message differ in.
+  struct CopyKey {
+    std::uint64_t sequence;
+    std::uint64_t floor;
+    Duration patience;
+    auto operator<=>(const CopyKey&) const = default;
+  };
+  /// What answers to several senders differ in.
+  struct AnswerKey {
+    std::uint64_t epoch;
+    std::uint64_t sequence;
+    std::uint64_t low;
+    auto operator<=>(const AnswerKey&) const = default;
+  };
+  /// Names a message that has come: its sender and its number.
+  using Place = std::pair<AgentId, std::uint64_t>;
+
+  // reliable_sending.cpp
+  void submit(const View& view, const Send& send, Outbox& out);
+  Outgoing& outgoing_to(AgentId to);
+  std::optional<CopyKey> accept(const View& view, AgentId to, const RecordPtr& body, std::uint64_t bytes, Outbox& out);
+  Duration patience_with(const Outgoing& stream, const Record& body) const;
+  void note_attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
+  std::shared_ptr<const DeliveryEnvelope> envelope(const CopyKey& key, std::uint32_t attempt,
+                                                   const RecordPtr& body) const;
+  void attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out);
+  bool window_open(const Outgoing& stream) const;
+  bool has_room(const Outgoing& stream, std::uint64_t sequence) const;
+  void resume(const View& view, AgentId to, Outgoing& stream, Outbox& out);
+  void release(const View& view, AgentId to, Outgoing& stream, Outbox& out);
+  void send_untried(const View& view, AgentId to, Outgoing& stream, std::uint64_t most, Outbox& out);
+  static void enter(Outgoing& stream, Pending& pending, Stage stage);
+
+  // reliable_retransmission.cpp
+  Duration timeout_of(const Outgoing& stream) const;
+  void start_timeout(AgentId to, Outgoing& stream, std::uint64_t sequence, Time from);
+  bool budget_left() const;
+  void on_timeout(const View& view, AgentId to, std::uint64_t sequence, Outbox& out);
+  bool defer(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
+  static bool may_probe(Outgoing& stream, std::uint64_t sequence);
+  void suspend(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
+  void resume_suspended(const View& view, AgentId to, Outgoing& stream, Outbox& out);
+  void end_silence(const View& view, AgentId to, Outgoing& stream, std::uint64_t probe, Outbox& out);
+  void hurry(const View& view, AgentId to, Outgoing& stream, Time answered, Outbox& out);
+  void retransmit(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out);
+
+  // reliable_acknowledgements.cpp
+  void on_ack(const View& view, AgentId from, const DeliveryAck& ack, bool held, Outbox& out);
+  static std::optional<Time> sent_at(const Pending& pending, std::uint32_t attempt);
+  void meet(const View& view, AgentId to, Outgoing& stream, std::uint64_t life, Outbox& out);
+  RecordPtr forgotten(AgentId to, const Outgoing& stream) const;
+  bool plausible(const Outgoing& stream, const DeliveryAck& ack) const;
+  void give_up(AgentId to, Outgoing& stream, std::uint64_t sequence, TokenState state, std::string_view reason,
+               Outbox& out);
+  void bury(AgentId to, Pending& pending, TokenState state, std::string_view reason, Outbox& out);
+  void arrived(AgentId from, Outgoing& stream, Pending& pending);
+  void on_refused(const View& view, AgentId from, Outgoing& stream, std::uint64_t sequence);
+  void end(AgentId to, Pending& pending, TokenState state, bool tell);
+  void settle_floor(Outgoing& stream);
+
+  // reliable_receiving.cpp
+  void on_envelope(const View& view, AgentId from, const DeliveryEnvelope& envelope, Outbox& out);
+  void on_life(const View& view, AgentId from, std::uint64_t life, Outbox& out);
+  void on_fresh(const View& view, AgentId from, Incoming& incoming, const DeliveryEnvelope& envelope, Outbox& out);
+  bool hand_over(const View& view, const Place& place, const RecordPtr& body, Outbox& out);
+  void on_repeated(AgentId from, const Incoming& incoming, const DeliveryEnvelope& envelope, Outbox& out);
+  void owe(const View& view, AgentId to, Incoming& incoming, const DeliveryEnvelope& envelope, Outbox& out);
+  void answer_owed(const View& view, Outbox& out);
+  void acknowledge(AgentId to, Incoming& incoming, std::uint64_t sequence, std::uint32_t attempt, bool accepted,
+                   Outbox& out) const;
+  template <class Answer>
+  std::shared_ptr<Answer> answer_to(const AnswerKey& key, std::uint32_t attempt) const;
+  std::uint64_t low_of(AgentId from, const Incoming& incoming) const;
+  void on_turn(const DeliveryTurn& turn);
+  void acknowledge_turns(AgentId told, Outbox& out);
+
+  // reliable_timers.cpp
+  void await(AgentId to, Outgoing& stream, std::uint64_t sequence, Time until);
+  void look_again(AgentId to, Outgoing& stream);
+  void arm(const View& view, Outbox& out);
+  const Due* next_due();
+  static Time earliest(const Outgoing& stream);
+  void retry_due(const View& view, const Due& due, Outbox& out);
+  void want_next();
+
+  // reliable_layer.cpp
+  void settle(const View& view, AgentId told, Outbox& out);
+  void answer(const View& view, const DeliveryQuery& query, Outbox& out);
+  void tell_order(const View& view, const Record& body, Outbox& out);
+  void notify(const View& view, Outbox& out);
+
+  const ReliableOptions options_;
+  const Repeats repeats_;
+  const Duration patience_;  ///< with answers
+  const Stream draws_;
+  const InitialCredit initial_credit_;
+  Departures departures_;
+  std::uint64_t epoch_ = 0;
+  FlatTable<Outgoing> outgoing_;  ///< by receiver
+  FlatTable<Incoming> incoming_;  ///< by sender
+  std::priority_queue<Due, std::vector<Due>, std::greater<>> dues_;
+  Time wanted_ = kNever;  ///< the retry timer is to fire by then
+  Time armed_ = kNever;   ///< when it fires
+  TokenLedger ledger_;
+  std::vector<RecordPtr> notices_;          ///< that whoever is inside must be told
+  Copies<CopyKey> copies_;                  ///< of the message that is being sent
+  std::vector<AgentId> owed_;               ///< whose answers wait, or have been given meanwhile
+  Time answers_due_ = kNever;               ///< when they are given
+  Copies<AnswerKey> answers_;               ///< that are being given
+  bool ordered_ = false;                    ///< an order layer is right inside, and knows of this one
+  bool declined_ = false;                   ///< what is being handed over found no room inside
+  Place handed_{kNobody, 0};                ///< what is being handed over
+  std::set<Place> held_;                    ///< what an order layer inside holds until its turn
+  std::map<std::uint64_t, Place> tickets_;  ///< of these, as the order layer calls them
+  std::vector<Place> turns_;                ///< those that have just had their turn
+  std::uint64_t accepted_ = 0;
+  std::uint64_t repeated_ = 0;  ///< further attempts
+  HighWater high_water_;        ///< of one receiver's pending messages
+};
+
+}  // namespace conclave

@@ -1,0 +1,106 @@
+#include "protocols/delivery/reliable/reliable_options.hpp"
+
+#include <algorithm>
+
+#include "core/roster.hpp"
+#include "core/units.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
+
+namespace conclave {
+namespace {
+
+/// The default minimum of an adaptive timer, as in Linux TCP.
+constexpr Duration kDefaultMinimumTimeout = std::chrono::milliseconds(200);
+/// The longest first timeout for which a burst is the only reason.
+constexpr Duration kBurstTimeoutMax = std::chrono::seconds(10);
+/// Workload messages that may be queued ahead of an acknowledgement at moderate load.
+constexpr std::uint64_t kQueuedMessages = 4;
+
+void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Derivation& derivation) {
+  const bool timeout_given = derivation.given("timeout");
+  if (timeout_given && !derivation.given("timer")) options.timer = RetryTimer::fixed;
+  const Duration loaded = repeated(estimate.round_trip_behind(kQueuedMessages), 2);
+  const Duration initial = std::max(loaded, repeated(estimate.round_trip_after_fan_in(), 2));
+  const bool fixed = options.timer == RetryTimer::fixed;
+  if (!fixed) {
+    derivation.at_least("timeout", options.timeout, initial);  // a short one is corrected by the first measurement
+  } else if (options.jitter == BackoffJitter::equal) {
+    derivation.at_least(
+        "timeout", options.timeout, initial, repeated(estimate.round_trip(), 2),
+        "`jitter` can halve the wait, and messages are retransmitted if it is shorter than a round trip");
+  } else {
+    derivation.at_least("timeout", options.timeout, initial, estimate.round_trip(),
+                        "an acknowledgement takes that long, so every message is retransmitted");
+  }
+  if (!fixed && !derivation.given("timer"))
+    derivation.at_least("least", options.least, std::max(kDefaultMinimumTimeout, loaded));
+
+  const Duration longest = std::max(timeout_given ? options.timeout : repeated(options.timeout, 4),
+                                    fixed ? Duration::zero() : options.least);
+  if (timeout_given && options.timeout > estimate.round_trip()) {
+    derivation.at_least("cap", options.cap, longest, options.timeout, "it would shorten `timeout`");
+  } else {
+    derivation.at_least("cap", options.cap, longest, estimate.round_trip(),
+                        "an acknowledgement takes that long, so every message is retransmitted");
+  }
+  // Flows share a link, so no message of a fan-in of bursts arrives before the others. The first measurement corrects
+  // this timeout, and it must not raise `cap`, which also bounds the recovery from loss.
+  const Duration bursts = repeated(estimate.round_trip_after_fan_in(estimate.burst()), 2);
+  if (!fixed && estimate.burst() > 1)
+    derivation.at_least("timeout", options.timeout, std::min({bursts, options.cap, kBurstTimeoutMax}));
+  if (options.deadline)
+    derivation.at_least("deadline", *options.deadline, Duration::zero(), estimate.round_trip(),
+                        "an acknowledgement takes that long, so messages expire although they arrive");
+}
+
+void derive_window_bytes(ReliableOptions& options, const LayerEstimate& estimate, Derivation& derivation) {
+  if (derivation.given("window_bytes")) return;
+  __extension__ using Wide = unsigned __int128;
+  constexpr std::uint64_t kMebibyte = 1u << 20;
+  constexpr std::uint64_t kMebibytesMax = 1u << 20;
+  const auto round_trip_ns = static_cast<std::uint64_t>(estimate.round_trip().count());
+  const Wide in_transit = Wide{estimate.path().senders.bandwidth.bits_per_second} * round_trip_ns / 8 / 1'000'000'000;
+  const Wide wanted = 2 * in_transit + Wide{kQueuedMessages} * estimate.message_bytes();
+  const auto mebibytes =
+      static_cast<std::uint64_t>(std::min<Wide>((wanted + kMebibyte - 1) / kMebibyte, kMebibytesMax));
+  options.window_bytes = std::max(options.window_bytes, ByteCount{mebibytes * kMebibyte});
+}
+
+}  // namespace
+
+void check_reliable_options(const ReliableOptions& options, const Value& written, Diagnostics& diagnostics) {
+  // Derived options count as given, but have no position in the scenario.
+  const auto place = [&](std::string_view option) {
+    const Value* value = written.is_map() ? written.find(option) : nullptr;
+    return value ? value->at : Location();
+  };
+  if (options.least > options.cap && place("least") != Location() && place("cap") != Location())
+    diagnostics.error(place("least"), "the minimum wait `least` is longer than the maximum wait `cap`",
+                      "expected at most " + text(options.cap));
+}
+
+void derive_reliable_options(ReliableOptions& options, const Deployment& deployment, Derivation& derivation) {
+  const LayerEstimate estimate(deployment);
+  derive_timeouts(options, estimate, derivation);
+  derive_window_bytes(options, estimate, derivation);
+}
+
+InitialCredit::InitialCredit(std::string_view layer, const ReliableOptions& own, const Deployment& deployment)
+    : own_(std::min(own.credit, own.window)) {
+  for (const Group& group : deployment.roster.groups()) {
+    const Value* options = deployment.estimate.options(group.name, layer);
+    const Value* written = options ? options->find("credit") : nullptr;
+    if (!written) continue;
+    Diagnostics none;
+    const std::uint32_t credit = std::min(own.window, ParamType<std::uint32_t>::read(*written, none).value_or(own_));
+    if (credit != own_) others_.emplace_back(group.agents, credit);
+  }
+}
+
+std::uint32_t InitialCredit::of(AgentId receiver) const {
+  for (const auto& [agents, credit] : others_)
+    if (agents.contains(receiver)) return credit;
+  return own_;
+}
+
+}  // namespace conclave

@@ -1,0 +1,177 @@
+// The reliable layer's receive path: deduplication, delivery to the inner protocol, and acknowledgements.
+
+#include <algorithm>
+
+#include "protocols/delivery/label.hpp"
+#include "protocols/delivery/reliable/reliable_layer.hpp"
+#include "words/delivery/events.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Distinguishes a retransmission from a different message under the same number.
+std::pair<std::uint32_t, std::uint32_t> evidence_of(const DeliveryEnvelope& envelope) {
+  return {static_cast<std::uint32_t>(envelope.sequence), static_cast<std::uint32_t>(content_of(envelope))};
+}
+
+}  // namespace
+
+void ReliableLayer::on_envelope(const View& view, AgentId from, const DeliveryEnvelope& envelope, Outbox& out) {
+  if (!envelope.body || envelope.sequence == 0) return out.emit(refusal(from, envelope, "it is no message"));
+  const auto begin = [&] { return Incoming{envelope.epoch, 0, {}, DedupWindow(options_.window * kAhead)}; };
+  bool begins = false;
+  Incoming& incoming = incoming_.get(index(from), [&] { return begins = true, begin(); });
+  if (envelope.epoch < incoming.epoch) return out.emit(violation("stale_epoch", from, incoming.epoch, envelope.epoch));
+  begins = begins || envelope.epoch > incoming.epoch;
+  if (envelope.epoch > incoming.epoch) incoming = begin();
+  if (begins) on_life(view, from, envelope.epoch, out);
+  if (repeats_ == Repeats::delivered) {
+    const bool taken = hand_over(view, {from, envelope.sequence}, envelope.body, out);
+    return acknowledge(from, incoming, envelope.sequence, envelope.attempt, taken, out);
+  }
+  if (envelope.floor > 0) incoming.window.raise(envelope.floor - 1);
+  switch (incoming.window.judge(envelope.sequence)) {
+    case DedupWindow::Verdict::fresh: return on_fresh(view, from, incoming, envelope, out);
+    case DedupWindow::Verdict::duplicate:
+      on_repeated(from, incoming, envelope, out);
+      return acknowledge(from, incoming, envelope.sequence, envelope.attempt, true, out);
+    case DedupWindow::Verdict::beyond:
+      out.emit(violation("beyond_window", from, incoming.window.low() + 1, envelope.sequence,
+                         conversation_of(*envelope.body)));
+      return acknowledge(from, incoming, envelope.sequence, envelope.attempt, false, out);
+  }
+}
+
+/// A new incarnation of a sender appears. Buffered messages of earlier incarnations are discarded.
+void ReliableLayer::on_life(const View& view, AgentId from, std::uint64_t life, Outbox& out) {
+  std::erase_if(tickets_, [&](const auto& entry) { return entry.second.first == from; });
+  held_.erase(held_.lower_bound({from, 0}), held_.upper_bound({from, ~std::uint64_t{0}}));
+  Outgoing* stream = outgoing_.find(index(from));
+  if (stream && (!stream->receiver || *stream->receiver < life)) meet(view, from, *stream, life, out);
+}
+
+void ReliableLayer::on_fresh(const View& view, AgentId from, Incoming& incoming, const DeliveryEnvelope& envelope,
+                             Outbox& out) {
+  const bool taken = hand_over(view, {from, envelope.sequence}, envelope.body, out);
+  if (!taken) return acknowledge(from, incoming, envelope.sequence, envelope.attempt, false, out);
+  incoming.window.mark(envelope.sequence);
+  if (options_.evidence > 0) {
+    if (incoming.evidence.empty()) incoming.evidence.resize(options_.evidence);
+    incoming.evidence[envelope.sequence % options_.evidence] = evidence_of(envelope);
+  }
+  const bool in_order = low_of(from, incoming) >= envelope.sequence;
+  if (in_order && envelope.patience > Duration::zero()) return owe(view, from, incoming, envelope, out);
+  acknowledge(from, incoming, envelope.sequence, envelope.attempt, true, out);
+}
+
+/// Returns false if an inner ordering layer had no buffer space and dropped the message, which must then be sent again.
+/// Such layers always accept the next message in sequence, so their buffers drain.
+bool ReliableLayer::hand_over(const View& view, const Place& place, const RecordPtr& body, Outbox& out) {
+  tell_order(view, *body, out);
+  declined_ = false;
+  handed_ = place;
+  forward(view, Message{place.first, body}, out);
+  return !std::exchange(declined_, false);
+}
+
+/// A duplicate is normal when acknowledgements are lost. Different content under the same number is equivocation.
+void ReliableLayer::on_repeated(AgentId from, const Incoming& incoming, const DeliveryEnvelope& envelope, Outbox& out) {
+  std::string_view kind = "duplicate";
+  if (!incoming.evidence.empty()) {
+    const auto& kept = incoming.evidence[envelope.sequence % options_.evidence];
+    const auto own = evidence_of(envelope);
+    if (kept.first == own.first && kept.second != own.second) kind = "equivocation";
+  }
+  const std::uint32_t conversation = conversation_of(*envelope.body);
+  out.emit(violation(kind, from, incoming.window.low() + 1, envelope.sequence, conversation));
+}
+
+/// Delays an acknowledgement, so that one can cover several messages.
+void ReliableLayer::owe(const View& view, AgentId to, Incoming& incoming, const DeliveryEnvelope& envelope,
+                        Outbox& out) {
+  if (incoming.owed == 0) owed_.push_back(to);
+  incoming.owed = envelope.sequence;
+  const Duration patience = std::min(envelope.patience, options_.timeout);
+  if (view.now + patience >= answers_due_) return;
+  answers_due_ = view.now + patience;
+  out.set_timer(timer(kAnswer), patience);
+}
+
+/// Sends the delayed acknowledgements. Equal ones share a multicast, which is usual if all agents broadcast.
+void ReliableLayer::answer_owed(const View& view, Outbox& out) {
+  answers_due_ = kNever;
+  std::sort(owed_.begin(), owed_.end());
+  answers_.clear();
+  std::uint32_t peers = 0;
+  for (const AgentId to : owed_) {
+    Incoming& incoming = *incoming_.find(index(to));
+    if (incoming.owed == 0) continue;  // a later acknowledgement covered it
+    answers_.add(to, {incoming.epoch, std::exchange(incoming.owed, 0), low_of(to, incoming)});
+    peers += view.peers.contains(to);
+  }
+  const bool all = peers == owed_.size() && peers + 1 == view.peers.count;
+  owed_.clear();
+  answers_.send(
+      Send{Recipients::range(view.peers), nullptr}, all,
+      [&](const AnswerKey& key, AgentId) { return answer_to<DeliveryAck>(key, 1); }, out);
+}
+
+/// Tells the sender that a message was delivered, is buffered for ordering, or was refused for lack of space.
+void ReliableLayer::acknowledge(AgentId to, Incoming& incoming, std::uint64_t sequence, std::uint32_t attempt,
+                                bool accepted, Outbox& out) const {
+  const AnswerKey key{incoming.epoch, sequence, low_of(to, incoming)};
+  if (accepted) incoming.owed = 0;
+  if (!held_.empty() && held_.contains({to, sequence})) return out.send(to, answer_to<DeliveryHeld>(key, attempt));
+  auto ack = answer_to<DeliveryAck>(key, attempt);
+  ack->accepted = accepted;
+  out.send(to, std::move(ack));
+}
+
+template <class Answer>
+std::shared_ptr<Answer> ReliableLayer::answer_to(const AnswerKey& key, std::uint32_t attempt) const {
+  auto answer = std::make_shared<Answer>();
+  answer->epoch = key.epoch;
+  answer->sequence = key.sequence;
+  answer->attempt = attempt;
+  answer->low = key.low;
+  answer->credit = std::min(options_.credit, options_.window);  // more would be refused
+  answer->receiver = epoch_;
+  return answer;
+}
+
+/// The number up to which all messages have been delivered to the application.
+std::uint64_t ReliableLayer::low_of(AgentId from, const Incoming& incoming) const {
+  const std::uint64_t low = incoming.window.low();
+  if (held_.empty()) return low;
+  const auto held = held_.lower_bound({from, 0});
+  return held == held_.end() || held->first != from ? low : std::min(low, held->second - 1);
+}
+
+void ReliableLayer::on_turn(const DeliveryTurn& turn) {
+  if (turn.waits) {
+    held_.insert(handed_);
+    tickets_.insert_or_assign(turn.ticket, handed_);
+  } else if (const auto place = tickets_.find(turn.ticket); place != tickets_.end()) {
+    held_.erase(place->second);
+    turns_.push_back(place->second);
+    tickets_.erase(place);
+  }
+}
+
+/// Acknowledges buffered messages that have now been delivered. One cumulative acknowledgement covers those up to the
+/// low watermark, and `told` has already received it.
+void ReliableLayer::acknowledge_turns(AgentId told, Outbox& out) {
+  if (turns_.empty()) return;
+  std::sort(turns_.begin(), turns_.end());
+  for (std::size_t i = 0; i < turns_.size(); i++) {
+    const auto& [from, sequence] = turns_[i];
+    Incoming& incoming = *incoming_.find(index(from));
+    const bool last = i + 1 == turns_.size() || turns_[i + 1].first != from;
+    const bool covered = sequence <= low_of(from, incoming) && (from == told || !last);
+    if (!covered) acknowledge(from, incoming, sequence, 0, true, out);
+  }
+  turns_.clear();
+}
+
+}  // namespace conclave

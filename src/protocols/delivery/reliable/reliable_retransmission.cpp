@@ -1,0 +1,194 @@
+// When the reliable layer retransmits. With `congestion_control`, a timeout has one of three interpretations:
+//
+//   a later transmission was acknowledged    the message is lost: retransmit it
+//   only earlier ones were, recently         it is still queued at the receiver: wait longer
+//   nothing was                              the receiver is silent: retransmit a probe and suspend the rest
+//
+// Queues in the simulated network are unbounded, so loss does not signal congestion and does not shrink the window.
+
+#include <algorithm>
+
+#include "protocols/delivery/reliable/reliable_layer.hpp"
+#include "words/delivery/events.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Retransmissions that a retry budget allows regardless of its ratio.
+constexpr std::uint64_t kBudgetFloor = 10;
+/// Limits on the retransmissions that accompany one probe to a silent receiver.
+constexpr std::uint32_t kProbeMessages = 8;
+constexpr std::uint64_t kProbeBytes = 8192;
+/// After this many of them are unanswered, random loss is an unlikely cause, and only the probe is sent.
+constexpr std::uint32_t kUnansweredMax = 32;
+/// A send buffer shorter than this fraction of the timeout does not defer a retransmission.
+constexpr std::int64_t kBacklogPart = 8;
+/// A probe with more than this left to wait is retransmitted as soon as its receiver answers another message.
+constexpr Duration kLongBackoff = std::chrono::milliseconds(500);
+/// Fast retransmission tolerates at least this much reordering.
+constexpr Duration kReorderingLeast = std::chrono::milliseconds(1);
+
+}  // namespace
+
+/// The wait before the first retransmission.
+Duration ReliableLayer::timeout_of(const Outgoing& stream) const {
+  if (options_.timer == RetryTimer::fixed) return std::min(options_.cap, options_.timeout);
+  // Constant round trips drive the variance term of RFC 6298 to zero, so a margin is kept above their mean.
+  return std::min(options_.cap,
+                  std::max(stream.round_trip.timeout(), stream.round_trip.smoothed() + options_.least / 2));
+}
+
+/// Starts the next, longer wait of a message at `from`.
+void ReliableLayer::start_timeout(AgentId to, Outgoing& stream, std::uint64_t sequence, Time from) {
+  Pending& pending = stream.pending[sequence];
+  const Duration base = timeout_of(stream);
+  const std::uint64_t word = draws_.child(index(to)).child(sequence).at(pending.attempts + pending.skipped);
+  Duration wait = options_.next(pending.backoff, base, word);
+  if (options_.timer == RetryTimer::adaptive)
+    wait = std::max(wait, base);  // jitter never undercuts a measured round trip
+  await(to, stream, sequence, from + wait);
+}
+
+bool ReliableLayer::budget_left() const {
+  return !options_.budget || repeated_ < options_.budget->millionths * accepted_ / Factor::kOne + kBudgetFloor;
+}
+
+/// A message has waited long enough for an acknowledgement, or for room in the window.
+void ReliableLayer::on_timeout(const View& view, AgentId to, std::uint64_t sequence, Outbox& out) {
+  Outgoing& stream = *outgoing_.find(index(to));
+  Pending& pending = stream.pending[sequence];
+  const auto over = [&](TokenState state, std::string_view reason) {
+    give_up(to, stream, sequence, state, reason, out);
+    release(view, to, stream, out);
+  };
+  if (options_.deadline && pending.stage != Stage::held && view.now >= pending.submitted + *options_.deadline)
+    return over(TokenState::expired, "its deadline has passed");
+  const bool lost =
+      stream.acknowledged > pending.transmission && pending.stage != Stage::held && pending.stage != Stage::refused;
+  if (options_.congestion_control && !lost && defer(view, to, stream, sequence)) return;
+  if (stream.heard >= pending.skipped_at) pending.skipped = 0;
+  if (pending.attempts - pending.answered + pending.skipped >= options_.attempts)
+    return over(TokenState::dead_lettered, "no answer to any attempt");
+  if (!options_.congestion_control) {
+    if (options_.timer == RetryTimer::adaptive) stream.round_trip.missed(pending.last_sent, view.now);
+  } else if (lost ? pending.stage == Stage::suspended && !window_open(stream) : !may_probe(stream, sequence)) {
+    return suspend(view, to, stream, sequence);
+  }
+  if (!budget_left()) return over(TokenState::dead_lettered, "the retry budget is used up");
+  retransmit(view, to, stream, sequence, out);
+}
+
+/// Extends the wait for a message that is probably queued somewhere and not lost. Returns true if it did.
+bool ReliableLayer::defer(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence) {
+  Pending& pending = stream.pending[sequence];
+  if (pending.stage != Stage::flying) return false;
+  const Duration timeout = timeout_of(stream);
+  // The receiver is still acknowledging earlier messages. Each acknowledgement restarts the timer (RFC 6298, 5.3).
+  if (stream.heard > pending.last_sent && stream.heard + timeout > view.now) {
+    await(to, stream, sequence, stream.heard + timeout);
+    return true;
+  }
+  // A copy would only wait in the send buffer. Once per attempt, so that a saturated link cannot starve the message.
+  if (pending.deferred || view.backlog() <= timeout / kBacklogPart) return false;
+  pending.deferred = true;
+  await(to, stream, sequence, view.sent_until + std::min(timeout, view.backlog()));
+  return true;
+}
+
+/// Decides whether a message is retransmitted to a silent receiver. One message is the probe and follows its own
+/// backoff. A few small ones may accompany its first attempts.
+bool ReliableLayer::may_probe(Outgoing& stream, std::uint64_t sequence) {
+  const bool probing = stream.pending.contains(stream.probe) && stream.pending[stream.probe].body;
+  if (!probing || stream.probe == sequence) {
+    stream.probe = sequence;
+    stream.probe_messages = 0;
+    stream.probe_bytes = 0;
+    return true;
+  }
+  const std::uint64_t bytes = stream.probe_bytes + stream.pending[sequence].bytes;
+  if (stream.unanswered >= kUnansweredMax) return false;
+  if (stream.probe_messages >= kProbeMessages || bytes > kProbeBytes) return false;
+  if (stream.pending[sequence].stage == Stage::suspended && stream.flying >= stream.granted) return false;
+  stream.probe_messages++;
+  stream.unanswered++;
+  stream.probe_bytes = static_cast<std::uint32_t>(bytes);
+  return true;
+}
+
+/// Skips a retransmission. The timeout counts towards `attempts` unless the receiver answers before the next one.
+void ReliableLayer::suspend(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence) {
+  Pending& pending = stream.pending[sequence];
+  if (pending.stage == Stage::flying) {
+    stream.first_suspended = stream.suspended == 0 ? sequence : std::min(stream.first_suspended, sequence);
+    enter(stream, pending, Stage::suspended);
+  }
+  pending.skipped++;
+  pending.skipped_at = view.now;
+  start_timeout(to, stream, sequence, view.now);
+}
+
+/// The receiver has answered. Suspended messages return to the window, oldest first. Those that were sent before an
+/// acknowledged one are lost and are retransmitted. The others may only have been delayed, so they wait again.
+void ReliableLayer::resume_suspended(const View& view, AgentId to, Outgoing& stream, Outbox& out) {
+  std::uint64_t& next = stream.first_suspended;
+  for (next = std::max(next, stream.pending.first()); stream.suspended > 0 && window_open(stream); next++) {
+    Pending& pending = stream.pending[next];
+    if (pending.stage != Stage::suspended) continue;
+    pending.backoff = {};
+    pending.skipped = 0;
+    if (stream.acknowledged > pending.transmission && budget_left()) {
+      retransmit(view, to, stream, next, out);
+    } else {
+      enter(stream, pending, Stage::flying);
+      start_timeout(to, stream, next, view.now);
+    }
+  }
+}
+
+/// The receiver answers again. A probe whose backoff has grown long does not wait for the rest of it.
+void ReliableLayer::end_silence(const View& view, AgentId to, Outgoing& stream, std::uint64_t probe, Outbox& out) {
+  if (!stream.pending.contains(probe)) return;
+  Pending& pending = stream.pending[probe];
+  if (!pending.body || pending.stage != Stage::flying || stream.acknowledged <= pending.transmission) return;
+  const bool spent = pending.attempts - pending.answered >= options_.attempts || !budget_left();
+  if (spent || pending.due - view.now <= std::max(kLongBackoff, 2 * timeout_of(stream))) return;
+  pending.backoff = {};
+  retransmit(view, to, stream, probe, out);
+}
+
+/// Fast retransmission (RFC 8985), used while other messages wait for their turn or for room in the window. A message
+/// that left a round trip before an acknowledged one is lost, and does not wait for its timeout.
+void ReliableLayer::hurry(const View& view, AgentId to, Outgoing& stream, Time answered, Outbox& out) {
+  const RoundTrip& measured = stream.round_trip;
+  const Duration reordering = measured.smoothed() == Duration::zero()
+                                  ? measured.timeout()
+                                  : std::clamp(measured.smoothed() + 4 * measured.variation(),
+                                               std::min(kReorderingLeast, measured.timeout()), measured.timeout());
+  const Time lost = answered - reordering;
+  const auto again = [&](std::uint64_t sequence) {
+    if (!stream.pending.contains(sequence)) return;
+    Pending& pending = stream.pending[sequence];
+    const bool spent = pending.attempts - pending.answered >= options_.attempts || !budget_left();
+    if (!pending.body || pending.stage != Stage::flying || pending.last_sent > lost || spent) return;
+    if (options_.deadline && view.now >= pending.submitted + *options_.deadline) return;  // its timer is due now
+    pending.backoff = {};
+    retransmit(view, to, stream, sequence, out);
+  };
+  again(stream.missing);
+  std::uint64_t& next = stream.hurried = std::max(stream.hurried, stream.missing);
+  while (next < stream.untried && (!stream.pending[next].body || stream.pending[next].first_sent <= lost))
+    again(next++);
+}
+
+void ReliableLayer::retransmit(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out) {
+  repeated_++;
+  attempt(view, to, stream, sequence, out);
+  Retransmitted event;
+  event.token = stream.pending[sequence].token;
+  event.to = to;
+  event.attempt = stream.pending[sequence].attempts;
+  out.emit(std::move(event));
+}
+
+}  // namespace conclave

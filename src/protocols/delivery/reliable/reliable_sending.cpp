@@ -1,0 +1,159 @@
+// The reliable layer's send path: buffering, numbering and flow control.
+
+#include "protocols/delivery/label.hpp"
+#include "protocols/delivery/reliable/reliable_layer.hpp"
+
+namespace conclave {
+
+void ReliableLayer::submit(const View& view, const Send& send, Outbox& out) {
+  tell_order(view, *send.body, out);
+  const std::uint64_t bytes = options_.congestion_control ? departures_.size_of(*send.body) : 0;
+  if (send.to.is_one()) {
+    const AgentId to = send.to.only();
+    const auto key = accept(view, to, send.body, bytes, out);
+    if (key) attempt(view, to, outgoing_to(to), key->sequence, out);
+    return;
+  }
+  copies_.clear();
+  bool all = true;  // copies are sent now
+  send.to.each(view.self, [&](AgentId to, std::uint32_t) {
+    const auto key = accept(view, to, send.body, bytes, out);
+    key ? copies_.add(to, *key) : void(all = false);
+  });
+  copies_.send(
+      send, all, [&](const CopyKey& key, AgentId) { return envelope(key, 1, send.body); }, out);
+  copies_.each([&](AgentId to, const CopyKey& key) { note_attempt(view, to, outgoing_to(to), key.sequence); });
+}
+
+ReliableLayer::Outgoing& ReliableLayer::outgoing_to(AgentId to) {
+  return outgoing_.get(index(to), [&] {
+    Outgoing fresh{.receiver = {},
+                   .pending = {},
+                   .round_trip = RoundTrip(options_.timeout, std::min(options_.least, options_.cap), options_.cap)};
+    fresh.granted = initial_credit_.of(to);
+    return fresh;
+  });
+}
+
+/// Buffers a message for one receiver. If it can be sent now, returns the header of its copy; the caller sends it.
+std::optional<ReliableLayer::CopyKey> ReliableLayer::accept(const View& view, AgentId to, const RecordPtr& body,
+                                                            std::uint64_t bytes, Outbox& out) {
+  Outgoing& stream = outgoing_to(to);
+  accepted_++;
+  Pending message;
+  message.body = body;
+  message.token = ledger_.open();
+  message.submitted = view.now;
+  message.bytes = bytes;
+  // A declaration that messages were given up is always accepted, because the receiver may be waiting for it.
+  if (stream.open >= options_.buffer && !is_declaration(*body)) {
+    bury(to, message, TokenState::dead_lettered, "the buffer is full", out);
+    return {};
+  }
+  const std::uint64_t sequence = stream.pending.push(std::move(message));
+  const std::uint64_t level = ++stream.open;
+  if (level <= options_.buffer || !is_declaration(*body)) high_water_.reaches(level, to, out);
+  if (sequence != stream.untried || !has_room(stream, sequence)) {
+    if (options_.deadline) await(to, stream, sequence, view.now + *options_.deadline);
+    // Timeouts free the window of a silent receiver. Each new message then lets the oldest waiting one go out, so
+    // the sender notices a recovery soon and still sends no faster than its application.
+    if (stream.suspended > 0 && stream.probe != 0) send_untried(view, to, stream, 1, out);
+    return {};
+  }
+  return CopyKey{sequence, stream.floor, patience_with(stream, *body)};
+}
+
+/// How long the receiver may delay its acknowledgement of the next message: not at all if the window is half full.
+Duration ReliableLayer::patience_with(const Outgoing& stream, const Record& body) const {
+  const bool half_full =
+      2 * (stream.flying + 1) >= stream.granted || 2 * stream.flying_bytes >= options_.window_bytes.bytes;
+  return half_full || needs_confirmation(body) ? Duration::zero() : patience_;
+}
+
+/// Records a transmission that is queued now, and starts its timer from the time at which it will have left.
+void ReliableLayer::note_attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence) {
+  Pending& pending = stream.pending[sequence];
+  pending.last_sent = options_.congestion_control ? departures_.queue(view, pending.bytes) : view.now;
+  if (pending.attempts == 0) {
+    stream.untried = sequence + 1;
+    pending.first_sent = pending.last_sent;
+  }
+  if (pending.stage != Stage::held) enter(stream, pending, Stage::flying);
+  pending.attempts++;
+  pending.transmission = ++stream.transmissions;
+  pending.deferred = false;
+  start_timeout(to, stream, sequence, pending.last_sent);
+}
+
+std::shared_ptr<const DeliveryEnvelope> ReliableLayer::envelope(const CopyKey& key, std::uint32_t attempt,
+                                                                const RecordPtr& body) const {
+  auto envelope = std::make_shared<DeliveryEnvelope>();
+  envelope->epoch = epoch_;
+  envelope->sequence = key.sequence;
+  envelope->floor = key.floor;
+  envelope->attempt = attempt;
+  envelope->patience = key.patience;
+  envelope->body = body;
+  return envelope;
+}
+
+void ReliableLayer::attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out) {
+  const Pending& pending = stream.pending[sequence];
+  const Duration patience = pending.attempts == 0 ? patience_with(stream, *pending.body) : Duration::zero();
+  note_attempt(view, to, stream, sequence);
+  out.send(to, envelope({sequence, stream.floor, patience}, pending.attempts, pending.body));
+}
+
+/// True if the window allows one more message in flight. One message may exceed `window_bytes`. Messages that the
+/// receiver's ordering layer holds are not in flight, because they may be waiting for this one.
+bool ReliableLayer::window_open(const Outgoing& stream) const {
+  return stream.flying < stream.granted && stream.flying_bytes < options_.window_bytes.bytes;
+}
+
+/// True if a message may be sent for the first time.
+bool ReliableLayer::has_room(const Outgoing& stream, std::uint64_t sequence) const {
+  return stream.refused == 0 && window_open(stream) &&
+         sequence < stream.missing + std::uint64_t{stream.granted} * kAhead;
+}
+
+/// Resends refused messages: as many as the receiver has delivered since, and always the next one in sequence.
+void ReliableLayer::resume(const View& view, AgentId to, Outgoing& stream, Outbox& out) {
+  std::uint64_t room = stream.missing - std::exchange(stream.resumed, stream.missing);
+  for (std::uint64_t i = stream.missing; stream.refused > 0 && i < stream.untried; i++) {
+    if (i > stream.missing && room == 0) return;
+    if (stream.pending[i].stage != Stage::refused) continue;
+    attempt(view, to, stream, i, out);
+    room -= room > 0;
+  }
+}
+
+/// Sends the waiting messages that the window allows.
+void ReliableLayer::release(const View& view, AgentId to, Outgoing& stream, Outbox& out) {
+  resume(view, to, stream, out);
+  send_untried(view, to, stream, stream.pending.size(), out);
+}
+
+void ReliableLayer::send_untried(const View& view, AgentId to, Outgoing& stream, std::uint64_t most, Outbox& out) {
+  while (most > 0 && stream.untried < stream.pending.next() && has_room(stream, stream.untried)) {
+    if (stream.pending[stream.untried].body) {
+      attempt(view, to, stream, stream.untried, out);
+      most--;
+    } else {
+      stream.untried++;  // it was given up before it was sent
+    }
+  }
+}
+
+void ReliableLayer::enter(Outgoing& stream, Pending& pending, Stage stage) {
+  stream.flying -= pending.stage == Stage::flying;
+  stream.flying_bytes -= pending.stage == Stage::flying ? pending.bytes : 0;
+  stream.suspended -= pending.stage == Stage::suspended;
+  stream.refused -= pending.stage == Stage::refused;
+  pending.stage = stage;
+  stream.flying += stage == Stage::flying;
+  stream.flying_bytes += stage == Stage::flying ? pending.bytes : 0;
+  stream.suspended += stage == Stage::suspended;
+  stream.refused += stage == Stage::refused;
+}
+
+}  // namespace conclave

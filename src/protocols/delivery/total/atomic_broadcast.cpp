@@ -1,0 +1,283 @@
+// Total order over consensus, which survives the crash of any minority: Chandra and Toueg, "Unreliable Failure
+// Detectors for Reliable Distributed Systems", Journal of the ACM 43(2), 1996, section 7. Every member of the group has
+// a replica of Raft inside this layer. Messages travel by themselves; what the replicas agree on is whose are next.
+//
+//   author                          the others
+//     |-- bundle(author, 7, …) -------->|  keep it
+//     |== "7 of author" is next ========|  agreed by the replicas
+//     |                                 |  hand over what bundle 7 holds
+//     |<------------- progress ---------|  the author confirms its messages
+//
+// An author has one bundle under way. What it writes meanwhile goes with the next, so that the more there is to order,
+// the less each message costs.
+//
+// A replica accepts a log entry only when its member has the bundle, so a majority has every ordered bundle. A member
+// that misses one fetches it. The order therefore does not depend on the layers outside: they only make it faster.
+//
+// What is promised, as long as a majority of the group is up with its state and from heal_at on: total order without
+// duplicates, first in, first out included, and without gaps for a member that is at most `history` bundles behind.
+// Not promised: anything among Byzantine members (`pbft` orders for them).
+//
+//   atomic_broadcast.cpp   inputs, authoring, delivery and progress reports
+//   atomic_ordering.cpp    the replica, and the rule that an entry needs its bundle
+//   atomic_recovery.cpp    catching up, and rejoining after lost state
+//   atomic_options.cpp     the options and their defaults
+
+#include "protocols/delivery/total/atomic_broadcast.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "core/clock.hpp"
+#include "protocols/delivery/reports.hpp"
+#include "words/consensus/events.hpp"
+
+namespace conclave::atomic {
+namespace {
+
+constexpr std::uint32_t kRetryDoublings = 2;
+/// After this many unanswered heartbeats and reports, a member gets only one per `retry`. A reliable layer would
+/// otherwise store them all and replay them when the member is back.
+constexpr std::uint32_t kUnansweredPeriodicMax = 32;
+
+std::uint64_t bytes_sent_in(Duration time, const Deployment& deployment) {
+  constexpr double kMost = 1e18;
+  const auto bits_per_second = deployment.estimate.of(deployment.group.agents).bandwidth.bits_per_second;
+  if (bits_per_second == 0) return std::numeric_limits<std::uint64_t>::max();
+  return static_cast<std::uint64_t>(
+      std::min(kMost, static_cast<double>(bits_per_second) / 8e9 * static_cast<double>(time.count())));
+}
+
+}  // namespace
+
+AtomicBroadcast::AtomicBroadcast(const Options& options, const Deployment& deployment)
+    : options_(options),
+      replaces_instance_(deployment.instance > 0),
+      batch_bytes_(bytes_sent_in(options.election_timeout / 3, deployment)),
+      replica_(make_replica(options, deployment)),
+      members_(deployment.group.agents.count),
+      log_(options.history),
+      receipts_(deployment.group.agents) {}
+
+void AtomicBroadcast::on_input(const View& view, const Input& input, Outbox& out) {
+  if (std::holds_alternative<Start>(input)) start(view, out);
+  if (std::holds_alternative<Restarted>(input)) restart(view, out);
+  const auto* message = std::get_if<Message>(&input);
+  if (!message) {
+    forward(view, input, out);
+  } else if (message->from == view.self) {
+    on_own(view, *message, out);
+  } else {
+    on_message(view, *message, out);
+  }
+  settle(view, out);
+}
+
+void AtomicBroadcast::start(const View& view, Outbox& out) {
+  // An earlier incarnation has used fewer numbers than microseconds.
+  number_ = static_cast<std::uint64_t>(nanoseconds(true_time(view))) / 1000;
+  if (replaces_instance_ && true_time(view) > kStartOfRun && view.peers.count > 1) {
+    rejoining_ = Rejoining();
+    rejoining_->since = view.now;
+    ask_to_rejoin(view, out);
+  }
+  // The group needs no election timeout to find out that it has no leader yet.
+  campaigns_at_once_ = !rejoining_ && view.self == view.peers.first;
+  consult(view, Start{}, out);
+}
+
+/// The timers were lost with the host.
+void AtomicBroadcast::restart(const View& view, Outbox& out) {
+  leader_ = kNobody;
+  blocked_.clear();
+  catch_up_ = {};
+  report_armed_ = true;
+  out.set_timer(timer(kReport), options_.heartbeat);
+  if (asked_) out.set_timer(timer(kRetry), options_.retry);
+  if (rejoining_) ask_to_rejoin(view, out);
+  consult(view, Restarted{}, out);
+}
+
+void AtomicBroadcast::on_effect(const View& view, const Effect& wanted, Outbox& out) {
+  if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
+  const auto* send = std::get_if<Send>(&wanted);
+  if (!send) return out.put(wanted);
+  if (to_itself(*send, view.self)) {
+    const RecordPtr answer = without_token(*send);
+    return answer ? forward(view, Message{view.self, answer}, out) : out.put(wanted);
+  }
+  written_.push_back({Addressees::of(send->to), send->body});
+}
+
+void AtomicBroadcast::on_timer(const View& view, TimerKey key, Outbox& out) {
+  if (key.name == kRetry && asked_) {
+    retries_ = std::min(retries_ + 1, kRetryDoublings);
+    out.broadcast(view.peers, asked_);  // any member that knows the leader passes it on
+    out.set_timer_after_send(timer(kRetry), repeated(options_.retry, 1u << retries_));
+  }
+  if (key.name == kReport) report(view, out);
+  if (key.name == kBlocked) on_blocked_timer(view, agent(key.id), out);
+  if (key.name == kCatchUp) on_catch_up_timer(view, out);
+  if (key.name == kRejoin) ask_to_rejoin(view, out);
+  if (key.name >= kReplica && rejoining_) {
+    out.set_timer(key, options_.election_timeout);  // it must not become a candidate yet
+  } else if (key.name >= kReplica) {
+    consult(view, TimerFired{{.name = key.name - kReplica, .id = key.id}}, out);
+  }
+  settle(view, out);
+}
+
+/// A reliable layer may give up any message. Only progress reports are not repeated or fetched anyway.
+void AtomicBroadcast::on_own(const View& view, const Message& message, Outbox& out) {
+  const auto* notice = message.body->as<DeliveryNotice>();
+  if (!notice) return forward(view, message, out);
+  if (const auto* bundle = notice->body->as<Bundle>(); bundle && bundle->author == view.self)
+    receipts_.transmitted(*notice, *bundle);
+  const auto* progress = notice->body->as<BundleProgress>();
+  if (!progress || notice->state == "delivered") return;
+  Member& receiver = member(view, notice->to);
+  if (progress->position.delivered < receiver.reported) return;
+  receiver.reported = 0;
+  if (!std::exchange(report_armed_, true)) out.set_timer(timer(kReport), options_.heartbeat);
+}
+
+void AtomicBroadcast::on_message(const View& view, const Message& message, Outbox& out) {
+  const AgentId from = message.from;
+  const Record& body = *message.body;
+  if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body)
+    return forward(view, Message{from, bulk->body}, out);
+  if (!view.peers.contains(from))
+    return out.emit(refusal(from, body, "only members of the group have a place in its order"));
+  member(view, from).unanswered = 0;
+  if (body.as<Bundle>()) {
+    log_.store(std::static_pointer_cast<const Bundle>(message.body));
+  } else if (const auto* progress = body.as<BundleProgress>()) {
+    receipts_.reported(from, progress->position);
+    note_committed(from, progress->position.delivered);
+  } else if (const auto* wanted = body.as<BundleRequest>()) {
+    for (const BundleName& name : wanted->names)
+      if (const BundlePtr bundle = log_.find(name)) out.send(from, bundle);
+  } else if (const auto* request = body.as<HistoryRequest>()) {
+    on_history_request(view, from, *request, out);
+  } else if (body.as<BundleHistory>()) {
+    on_history(view, from, std::static_pointer_cast<const BundleHistory>(message.body), out);
+  } else if (const auto* rejoin = body.as<Rejoin>()) {
+    on_rejoin(from, *rejoin, out);
+  } else if (const auto* answer = body.as<RejoinAnswer>()) {
+    on_rejoin_answer(view, from, *answer);
+  } else if (const auto* reply = body.as<ClientReply>()) {
+    on_reply(*reply, out);
+  } else {
+    on_consensus(view, message, out);
+  }
+}
+
+/// Does everything that the step has made possible.
+void AtomicBroadcast::settle(const View& view, Outbox& out) {
+  while (true) {
+    unblock(view, out);
+    if (const auto next = resumed() ? log_.next() : std::nullopt) {
+      hand_over(view, *next, out);
+    } else if (const std::vector<RecordPtr> notices = receipts_.take_notices(); !notices.empty()) {
+      for (const RecordPtr& notice : notices) forward(view, Message{view.self, notice}, out);
+    } else if (!asked_ && (!written_.empty() || (rejoining_ && rejoining_->barrier == 0))) {
+      submit(view, out);
+    } else if (asked_ && leader_ != kNobody && std::exchange(request_due_, false)) {
+      leader_ == view.self ? consult(view, Message{view.self, asked_}, out) : out.send(leader_, asked_);
+    } else {
+      break;
+    }
+  }
+  finish_rejoining();
+  watch_for_gap(out);
+}
+
+void AtomicBroadcast::hand_over(const View& view, const OrderedBundle& ordered, Outbox& out) {
+  const Bundle& bundle = *ordered.bundle;
+  log_.deliver(ordered);
+  to_report_ = ordered.index;
+  if (!std::exchange(report_armed_, true)) out.set_timer(timer(kReport), options_.heartbeat);
+  if (bundle.author != view.self) {
+    for (const BundledMessage& message : bundle.messages)
+      if (message.body && message.to.contains(view.self)) forward(view, Message{bundle.author, message.body}, out);
+  } else if (asked_ && bundle.number == number_) {
+    receipts_.ordered(number_, ordered.index);
+    if (rejoining_ && rejoining_->barrier == 0) rejoining_->barrier = ordered.index;
+    complete(ordered.result, out);
+  }
+}
+
+/// Broadcasts the next bundle. Its size is limited so that heartbeats behind it still arrive in time.
+void AtomicBroadcast::submit(const View& view, Outbox& out) {
+  Bundle bundle;
+  bundle.author = view.self;
+  bundle.number = ++number_;
+  const std::uint64_t limit = batch_bytes_ / std::max(view.peers.count - 1, 1u);
+  for (std::uint64_t bytes = 0; !written_.empty(); written_.pop_front()) {
+    bytes += sizes_.size_of(*written_.front().body);
+    if (bytes > limit && !bundle.messages.empty()) break;
+    bundle.messages.push_back(std::move(written_.front()));
+  }
+  const BundlePtr shared = share(std::move(bundle));
+  log_.store(shared);
+  receipts_.sent(shared);
+  out.broadcast(view.peers, shared);
+  asked_ = view.crypto.sign(ClientRequest{.client = view.self, .number = number_});
+  out.emit(RequestIssued{.request = number_, .digest = asked_->digest()});
+  request_due_ = true;
+  maybe_skipped_ = false;
+  retries_ = 0;
+  out.set_timer_after_send(timer(kRetry), options_.retry);
+}
+
+void AtomicBroadcast::complete(const Digest& result, Outbox& out) {
+  asked_ = nullptr;
+  out.cancel_timer(timer(kRetry));
+  out.emit(RequestCompleted{.request = number_, .result = result});
+}
+
+/// Tells the members how far this one has delivered. Authors confirm messages by it, members that are behind notice
+/// their gap, and this member learns from it where to continue if it loses its state.
+void AtomicBroadcast::report(const View& view, Outbox& out) {
+  report_armed_ = false;
+  if (log_.floor() > forgotten_) receipts_.forget(forgotten_ = log_.floor());
+  std::vector<AgentId> receivers;
+  for (const AgentId id : view.peers) {
+    if (id == view.self || member(view, id).reported >= to_report_) continue;
+    if (admits_periodic(view, id)) {
+      member(view, id).reported = to_report_;
+      receivers.push_back(id);
+    } else {
+      report_armed_ = true;
+    }
+  }
+  if (report_armed_) out.set_timer(timer(kReport), options_.heartbeat);
+  if (!receivers.empty())
+    out.multicast(std::move(receivers), share(BundleProgress{.position = {skipped_, to_report_}}));
+}
+
+/// Counts a message that a later one would supersede. Returns false if it should not be sent to this silent member.
+bool AtomicBroadcast::admits_periodic(const View& view, AgentId to) {
+  Member& receiver = member(view, to);
+  if (receiver.unanswered >= kUnansweredPeriodicMax && view.now < receiver.last_sent + options_.retry) return false;
+  receiver.unanswered = std::min(receiver.unanswered + 1, kUnansweredPeriodicMax);
+  receiver.last_sent = view.now;
+  return true;
+}
+
+namespace {
+
+const bool registered = LayerCatalog::add<AtomicBroadcast>(
+    {.name = "atomic_broadcast",
+     .family = "delivery",
+     .summary = "total order within a group, agreed by consensus",
+     .about =
+         "Like `sequencer`, but each member runs a Raft replica, and the replicas agree on the order. Any minority "
+         "may crash, be cut off or lose its state; such members catch up afterwards. Messages to other groups "
+         "are not carried. Use it inside `exactly_once` and `fifo`.",
+     .example = "- { group: peer, count: 5, stack: [exactly_once, fifo, atomic_broadcast, traffic], traffic: { "
+                "pattern: all } }"});
+
+}  // namespace
+}  // namespace conclave::atomic

@@ -1,0 +1,155 @@
+// The state of a member of `atomic_broadcast`. atomic_broadcast.cpp describes the protocol.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "core/catalog.hpp"
+#include "core/derivation.hpp"
+#include "protocols/consensus/client_messages.hpp"
+#include "protocols/delivery/departures.hpp"
+#include "protocols/delivery/total/atomic_log.hpp"
+#include "protocols/delivery/total/atomic_receipts.hpp"
+
+namespace conclave::atomic {
+
+class AtomicBroadcast final : public Layer {
+ public:
+  struct Options {
+    Duration election_timeout = std::chrono::milliseconds(500);
+    Duration heartbeat = std::chrono::milliseconds(50);
+    Duration retry = std::chrono::seconds(1);
+    std::uint32_t history = 65'536;
+    static const ParamTable& params();
+  };
+
+  AtomicBroadcast(const Options& options, const Deployment& deployment);
+  static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics);
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
+
+ protected:
+  void on_input(const View& view, const Input& input, Outbox& out) override;
+  void on_effect(const View& view, const Effect& wanted, Outbox& out) override;
+  void on_timer(const View& view, TimerKey key, Outbox& out) override;
+
+ private:
+  /// The replica's timers are numbered from kReplica.
+  enum Timer : std::uint32_t { kRetry, kReport, kBlocked, kCatchUp, kRejoin, kReplica };
+
+  struct Member {
+    std::uint32_t unanswered = 0;  ///< periodic messages sent to it since it was last heard
+    Time last_sent{};              ///< the latest of them
+    std::uint64_t reported = 0;    ///< the index that it was last told is delivered here
+    std::uint64_t served_after = 0;
+    std::optional<Time> served_at;  ///< when it was last sent the history after `served_after`
+  };
+  /// One sender's messages for the replica, of which the first names a missing bundle.
+  struct Blocked {
+    std::deque<RecordPtr> messages;
+    bool requested = false;  ///< the sender has been asked for the bundles
+  };
+  struct CatchUp {
+    bool armed = false;
+    std::uint64_t from = 0;   ///< the delivered index when the timer was set
+    std::uint32_t tried = 0;  ///< members asked since the last progress
+    AgentId source = kNobody;
+    std::shared_ptr<const BundleHistory> beyond_gap;  ///< of the answers that begin too late, the earliest
+  };
+  /// Answers of the other members, until they include one of every majority.
+  struct Census {
+    std::map<AgentId, bool> voters;
+    bool complete = false;
+  };
+  /// Present from a restart without state until the member may vote again.
+  struct Rejoining {
+    Time since;
+    Census positions, terms;
+    Position position;
+    std::uint64_t term = 0;
+    std::uint64_t barrier = 0;  ///< the index of its first new bundle
+    std::uint64_t matched = 0;  ///< the replica's log equals the leader's up to here
+  };
+
+  // atomic_broadcast.cpp
+  void start(const View& view, Outbox& out);
+  void restart(const View& view, Outbox& out);
+  void on_own(const View& view, const Message& message, Outbox& out);
+  void on_message(const View& view, const Message& message, Outbox& out);
+  void settle(const View& view, Outbox& out);
+  void hand_over(const View& view, const OrderedBundle& ordered, Outbox& out);
+  void submit(const View& view, Outbox& out);
+  void complete(const Digest& result, Outbox& out);
+  void report(const View& view, Outbox& out);
+  bool admits_periodic(const View& view, AgentId to);
+  Member& member(const View& view, AgentId id) { return members_[view.peers.rank(id)]; }
+
+  // atomic_ordering.cpp
+  static std::unique_ptr<Protocol> make_replica(const Options& options, const Deployment& deployment);
+  void consult(const View& view, const Input& input, Outbox& out);
+  void on_replica_event(const Record& event);
+  void on_replica_send(const View& view, const Send& send, bool answers_request, Outbox& out);
+  void follow(AgentId leader);
+  void on_reply(const ClientReply& reply, Outbox& out);
+  void on_consensus(const View& view, const Message& message, Outbox& out);
+  void to_replica(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
+  std::vector<BundleName> missing_in(const Record& message) const;
+  void unblock(const View& view, Outbox& out);
+  void on_blocked_timer(const View& view, AgentId sender, Outbox& out);
+
+  // atomic_recovery.cpp
+  bool resumed() const { return !rejoining_ || rejoining_->positions.complete; }
+  static AgentId next_member(const View& view, AgentId after);
+  void note_committed(AgentId from, std::uint64_t index);
+  void watch_for_gap(Outbox& out);
+  void on_catch_up_timer(const View& view, Outbox& out);
+  void try_next_source(const View& view, Outbox& out);
+  void request_history(Outbox& out);
+  void on_history_request(const View& view, AgentId from, const HistoryRequest& request, Outbox& out);
+  void on_history(const View& view, AgentId from, const std::shared_ptr<const BundleHistory>& history, Outbox& out);
+  void skip_gap(const View& view, Outbox& out);
+  void apply(const View& view, const BundleHistory& history, Outbox& out);
+  void ask_to_rejoin(const View& view, Outbox& out);
+  void on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out) const;
+  void on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer);
+  void finish_rejoining();
+
+  const Options options_;
+  const bool replaces_instance_;     ///< an earlier instance of this agent may have run
+  const std::uint64_t batch_bytes_;  ///< that the link sends in a third of an election timeout
+  const std::unique_ptr<Protocol> replica_;
+  Departures sizes_;
+  std::vector<Member> members_;  ///< by rank
+  BundleLog log_;
+  Receipts receipts_;
+
+  // As an author.
+  std::deque<BundledMessage> written_;  ///< by the inner protocol, and not in a bundle yet
+  std::uint64_t number_ = 0;            ///< of its last bundle
+  ClientRequestPtr asked_;              ///< for a place for that bundle; nullptr once it has one
+  bool request_due_ = false;            ///< the current leader has not been sent `asked_`
+  bool maybe_skipped_ = false;          ///< the bundle's place may lie in a gap that this member skipped
+  std::uint32_t retries_ = 0;
+  std::uint64_t forgotten_ = 0;  ///< the floor of the history that receipts_ knows
+
+  // As a replica.
+  AgentId leader_ = kNobody;
+  std::uint64_t term_ = 0;
+  bool campaigns_at_once_ = false;
+  std::map<AgentId, Blocked> blocked_;
+  AgentId last_asked_ = kNobody;  ///< for bundles that their sender did not supply
+
+  // As a receiver.
+  std::uint64_t committed_ = 0;  ///< the highest index that is known to be committed
+  AgentId informant_ = kNobody;  ///< who reported it
+  std::uint64_t skipped_ = 0;    ///< see Position
+  std::uint64_t to_report_ = 0;  ///< the index of the last bundle that was delivered or skipped
+  bool report_armed_ = false;
+  CatchUp catch_up_;
+  std::optional<Rejoining> rejoining_;
+};
+
+}  // namespace conclave::atomic

@@ -1,0 +1,60 @@
+// One member's bundles in `atomic_broadcast`: those that wait for their turn, and the history of delivered ones.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+
+#include "protocols/delivery/total/atomic_messages.hpp"
+
+namespace conclave::atomic {
+
+class BundleLog {
+ public:
+  /// Keeps the last `history` delivered bundles.
+  explicit BundleLog(std::uint32_t history) : history_max_(history) {}
+
+  /// Every index up to this one has been delivered or skipped.
+  std::uint64_t delivered() const { return delivered_; }
+  /// The history has all delivered bundles above this index.
+  std::uint64_t floor() const { return floor_; }
+  const std::deque<OrderedBundle>& history() const { return history_; }
+
+  void store(const BundlePtr& bundle);
+  /// An undelivered bundle, or nullptr.
+  BundlePtr find(const BundleName& name) const;
+  /// True if the bundle is stored, or if it or a later one of its author has been delivered.
+  bool has(const BundleName& name) const;
+
+  /// The replica has applied this index. Indices ascend; a snapshot leaves a gap.
+  void decide(std::uint64_t index);
+  /// The index that was decided last holds this bundle.
+  void assign(std::uint64_t index, const BundleName& name, const Digest& result);
+  /// Passes over decided indices without a bundle. Returns the next bundle if it is both decided and stored.
+  std::optional<OrderedBundle> next();
+
+  /// Moves a bundle to the history. Requires that no undelivered bundle has a lower index.
+  void deliver(const OrderedBundle& ordered);
+  /// Requires that no undelivered bundle has an index up to this one.
+  void advance_to(std::uint64_t index);
+  /// Continues after this index, without the bundles before it.
+  void skip_to(std::uint64_t index);
+
+ private:
+  struct Slot {
+    std::uint64_t index = 0;
+    std::optional<BundleName> name;
+    Digest result;
+  };
+
+  std::uint32_t history_max_;
+  std::uint64_t delivered_ = 0;
+  std::uint64_t floor_ = 0;
+  std::map<BundleName, BundlePtr> stored_;
+  std::map<AgentId, std::uint64_t> latest_;  ///< the number of each author's last delivered bundle
+  std::deque<Slot> decided_;
+  std::deque<OrderedBundle> history_;
+};
+
+}  // namespace conclave::atomic

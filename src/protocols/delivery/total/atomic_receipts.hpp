@@ -1,0 +1,56 @@
+// What an author in `atomic_broadcast` knows of the copies of its bundles. Each copy ends once: as delivered when its
+// receiver has reported that, or as given up.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "protocols/delivery/total/atomic_messages.hpp"
+#include "words/delivery/messages.hpp"
+
+namespace conclave::atomic {
+
+class Receipts {
+ public:
+  explicit Receipts(AgentRange members) : members_(members), positions_(members.count) {}
+
+  /// The furthest position that a member has reported.
+  const Position& position(AgentId member) const { return positions_[members_.rank(member)]; }
+
+  void sent(const BundlePtr& bundle);
+  void ordered(std::uint64_t number, std::uint64_t index);
+  void reported(AgentId member, const Position& position);
+  /// The reliable layer's notice about the author's own transmission of a bundle.
+  void transmitted(const DeliveryNotice& notice, const Bundle& bundle);
+  /// Gives up the copies of a bundle whose index will never be known.
+  void abandon(std::uint64_t number);
+  /// Gives up the copies of bundles up to this index, which the author no longer has.
+  void forget(std::uint64_t floor);
+
+  /// The notices for the inner protocol since the last call, one for each message and receiver.
+  std::vector<RecordPtr> take_notices() { return std::exchange(notices_, {}); }
+
+ private:
+  struct Copy {
+    BundlePtr bundle;
+    std::uint64_t index = 0;  ///< 0 until it is ordered
+    std::uint32_t attempts = 1;
+  };
+  /// By receiver and number.
+  using Copies = std::map<std::pair<AgentId, std::uint64_t>, Copy>;
+
+  void settle(AgentId member, const Position& position);
+  Copies::iterator end(Copies::iterator copy, std::string_view state);
+
+  AgentRange members_;
+  std::vector<Position> positions_;  ///< by rank
+  Copies open_;
+  std::vector<RecordPtr> notices_;
+  bool confirms_ = false;         ///< the reliable layer has `confirm`, which its first confirmation reveals
+  std::vector<RecordPtr> early_;  ///< the first confirmations, while that is unknown
+};
+
+}  // namespace conclave::atomic

@@ -1,0 +1,167 @@
+// How a member of `atomic_broadcast` recovers.
+//
+// Catching up. A member that knows of a committed index but stops delivering requests the history from the other
+// members in turn. This also covers the entries that its replica receives as a snapshot. If no member has the next
+// bundles any more, it skips them.
+//
+// Rejoining. Raft assumes that votes and log entries survive a crash. A member without state could vote twice in a
+// term, or elect a leader that lacks a committed entry. So it takes four steps:
+//
+//   1. It asks the others how far it had delivered, and continues from there.
+//   2. When every election in which it may have voted is over, it asks for their terms. The answers overlap every
+//      majority. From then on its replica follows leaders of at least the highest term.
+//   3. It has a new bundle ordered. Every entry that it acknowledged before the crash precedes that bundle or is void.
+//   4. When it has delivered that bundle and its log holds it, it votes again.
+
+#include <algorithm>
+#include <utility>
+
+#include "core/quorum.hpp"
+#include "protocols/delivery/total/atomic_broadcast.hpp"
+
+namespace conclave::atomic {
+
+AgentId AtomicBroadcast::next_member(const View& view, AgentId after) {
+  const std::uint32_t rank = view.peers.rank(view.peers.contains(after) ? after : view.self);
+  const AgentId next = view.peers[(rank + 1) % view.peers.count];
+  return next != view.self ? next : view.peers[(rank + 2) % view.peers.count];
+}
+
+void AtomicBroadcast::note_committed(AgentId from, std::uint64_t index) {
+  if (index < committed_) return;
+  committed_ = index;
+  informant_ = from;
+}
+
+void AtomicBroadcast::watch_for_gap(Outbox& out) {
+  if (catch_up_.armed || !resumed() || committed_ <= log_.delivered()) return;
+  catch_up_ = {.armed = true, .from = log_.delivered(), .beyond_gap = {}};
+  out.set_timer(timer(kCatchUp), options_.election_timeout / 2);
+}
+
+void AtomicBroadcast::on_catch_up_timer(const View& view, Outbox& out) {
+  if (catch_up_.armed && log_.delivered() == catch_up_.from) return try_next_source(view, out);
+  catch_up_.armed = false;
+}
+
+void AtomicBroadcast::try_next_source(const View& view, Outbox& out) {
+  if (catch_up_.beyond_gap && catch_up_.tried + 1 >= view.peers.count) return skip_gap(view, out);
+  const bool first = catch_up_.tried == 0 && informant_ != kNobody;
+  catch_up_.source = first ? informant_ : next_member(view, catch_up_.source);
+  request_history(out);
+}
+
+void AtomicBroadcast::request_history(Outbox& out) {
+  catch_up_.tried++;
+  out.send(catch_up_.source, share(HistoryRequest{.after = log_.delivered()}));
+  out.set_timer_after_send(timer(kCatchUp), options_.election_timeout);
+}
+
+void AtomicBroadcast::on_history_request(const View& view, AgentId from, const HistoryRequest& request, Outbox& out) {
+  // A reliable layer delivers all requests that were repeated during a partition at once.
+  Member& asker = member(view, from);
+  const bool repeated_request =
+      asker.served_at && asker.served_after == request.after && view.now < *asker.served_at + options_.election_timeout;
+  if (repeated_request || request.after >= log_.delivered()) return;
+  asker.served_after = request.after;
+  asker.served_at = view.now + view.backlog();
+  BundleHistory answer{.after = std::max(request.after, log_.floor()), .through = log_.delivered(), .bundles = {}};
+  const std::deque<OrderedBundle>& history = log_.history();
+  auto next = std::partition_point(history.begin(), history.end(),
+                                   [&](const OrderedBundle& ordered) { return ordered.index <= request.after; });
+  for (std::uint64_t bytes = 0; next != history.end(); ++next) {
+    bytes += sizes_.size_of(*next->bundle);
+    if (bytes > batch_bytes_ && !answer.bundles.empty()) {
+      answer.through = next->index - 1;
+      answer.more = true;
+      break;
+    }
+    answer.bundles.push_back(*next);
+  }
+  out.send(from, share(std::move(answer)));
+}
+
+void AtomicBroadcast::on_history(const View& view, AgentId from, const std::shared_ptr<const BundleHistory>& history,
+                                 Outbox& out) {
+  if (!resumed() || history->through <= log_.delivered()) return;
+  if (history->after > log_.delivered()) {
+    if (!catch_up_.armed || catch_up_.from != log_.delivered()) return;
+    if (!catch_up_.beyond_gap || history->after < catch_up_.beyond_gap->after) catch_up_.beyond_gap = history;
+    if (from == catch_up_.source) try_next_source(view, out);
+    return;
+  }
+  apply(view, *history, out);
+  if (!history->more) return;
+  catch_up_ = {.armed = true, .from = log_.delivered(), .source = from, .beyond_gap = {}};
+  request_history(out);
+}
+
+/// Every other member has been asked, and none has supplied the next bundle.
+void AtomicBroadcast::skip_gap(const View& view, Outbox& out) {
+  const std::shared_ptr<const BundleHistory> history = std::move(catch_up_.beyond_gap);
+  report(view, out);  // the next report no longer covers the bundles before the gap
+  GapSkipped gap;
+  gap.from = catch_up_.source;
+  gap.first = log_.delivered() + 1;
+  gap.last = history->after;
+  gap.reason = "no member has them any more";
+  out.emit(std::move(gap));
+  log_.skip_to(history->after);
+  skipped_ = to_report_ = history->after;
+  maybe_skipped_ = true;
+  report_armed_ = true;
+  out.set_timer(timer(kReport), options_.heartbeat);
+  apply(view, *history, out);
+}
+
+void AtomicBroadcast::apply(const View& view, const BundleHistory& history, Outbox& out) {
+  for (const OrderedBundle& ordered : history.bundles)
+    if (ordered.bundle && ordered.index > log_.delivered()) hand_over(view, ordered, out);
+  log_.advance_to(history.through);
+  committed_ = std::max(committed_, history.through);
+  catch_up_ = {};
+}
+
+void AtomicBroadcast::ask_to_rejoin(const View& view, Outbox& out) {
+  if (!rejoining_ || rejoining_->terms.complete) return;
+  out.broadcast(view.peers, share(Rejoin{.sent = view.now - kStartOfRun}));
+  out.set_timer_after_send(timer(kRejoin), repeated(options_.election_timeout, 2));
+}
+
+void AtomicBroadcast::on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out) const {
+  out.send(from, share(RejoinAnswer{.sent = rejoin.sent,
+                                    .voter = !rejoining_,
+                                    .term = term_,
+                                    .position = receipts_.position(from),
+                                    .delivered = log_.delivered()}));
+}
+
+void AtomicBroadcast::on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer) {
+  if (!rejoining_ || Time(answer.sent) < rejoining_->since) return;
+  const auto count = [&](Census& census) {
+    census.voters[from] = answer.voter;
+    std::uint32_t voters = 0;
+    for (const auto& [id, voter] : census.voters) voters += voter;
+    const std::uint32_t n = view.peers.count;
+    return census.complete = voters > n - crash_quorum(n) || census.voters.size() + 1 == n;
+  };
+  note_committed(from, answer.delivered);
+  if (!rejoining_->positions.complete) {
+    if (answer.position.delivered > rejoining_->position.delivered) rejoining_->position = answer.position;
+    if (count(rejoining_->positions)) {
+      log_.skip_to(rejoining_->position.delivered);
+      skipped_ = rejoining_->position.skipped;
+    }
+  }
+  // A candidate discards its votes after at most twice the election timeout.
+  const bool elections_over = Time(answer.sent) >= rejoining_->since + repeated(options_.election_timeout, 2);
+  if (rejoining_->terms.complete || !elections_over) return;
+  rejoining_->term = std::max(rejoining_->term, answer.term);
+  count(rejoining_->terms);
+}
+
+void AtomicBroadcast::finish_rejoining() {
+  if (rejoining_ && rejoining_->barrier > 0 && rejoining_->matched >= rejoining_->barrier) rejoining_.reset();
+}
+
+}  // namespace conclave::atomic

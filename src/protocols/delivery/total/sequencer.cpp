@@ -1,0 +1,460 @@
+// Total order by a sequencer: all messages within a group go by one of its members, who gives them numbers, and
+// everybody hands them over in that order. Two agents that get the same two messages get them in the same order.
+//
+//   author                 sequencer                     receivers
+//     |-- request(body) ------>|                            |
+//     |                        |-- ordered(g, body) ------->|   g-th of all messages
+//
+// A receiver gets only what is for it, so its numbers are its own: the sequencer keeps a count for each. That two
+// receivers agree follows from the sequencer sending in the order of g to each, and each handing over in the order of
+// its own numbers.
+//
+// An author is told what became of each copy by the sequencer, which alone knows: what could not be brought to somebody
+// is returned; with `confirm` in the reliable layer outside it also hears of what was delivered.
+//
+// What is promised, while the sequencer lives and is honest: total order and no duplicates; that includes first in,
+// first out if what is outside keeps requests in order (`fifo`). Nothing may get lost: use it inside of `exactly_once`.
+// A sequencer that comes back without its memory begins a new epoch (sequencer_recovery.hpp). Not promised: anything
+// when the sequencer is down or lies, and the messages that it was passing on when it lost its memory.
+// That somebody takes over needs agreement on who, and on what was ordered before, which is consensus:
+// `atomic_broadcast` where members crash, `pbft` where they lie.
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "core/catalog.hpp"
+#include "core/clock.hpp"
+#include "protocols/delivery/copies.hpp"
+#include "protocols/delivery/declarations.hpp"
+#include "protocols/delivery/gone_numbers.hpp"
+#include "protocols/delivery/label.hpp"
+#include "protocols/delivery/layer_estimate.hpp"
+#include "protocols/delivery/reports.hpp"
+#include "protocols/delivery/total/sequencer_recovery.hpp"
+#include "protocols/delivery/turns.hpp"
+
+namespace conclave {
+namespace {
+
+struct SequencerRequest : RecordOf<SequencerRequest> {
+  static constexpr std::string_view kName = "sequencer_request";
+  std::uint64_t number = 0;  ///< by which its author knows it
+  Addressees to;
+  RecordPtr body;
+  static void fields(auto& self, auto& field) {
+    field("number", self.number);
+    field("to", self.to);
+    field("body", self.body);
+  }
+};
+
+/// To an author: what became of the copy for one receiver.
+struct SequencerReceipt : RecordOf<SequencerReceipt> {
+  static constexpr std::string_view kName = "sequencer_receipt";
+  std::uint64_t number = 0;
+  AgentId to = kNobody;
+  std::string state;
+  std::uint32_t attempts = 0;
+  RecordPtr body;  ///< returned to authors that keep none
+  static void fields(auto& self, auto& field) {
+    field("number", self.number);
+    field("to", self.to);
+    field("state", self.state);
+    field("attempts", self.attempts);
+    field("body", self.body);
+  }
+};
+
+struct OrderedEnvelope : RecordOf<OrderedEnvelope> {
+  static constexpr std::string_view kName = "ordered_envelope";
+  std::uint64_t epoch = 0;     ///< life of the sequencer
+  std::uint64_t sequence = 0;  ///< among those for this receiver
+  std::uint64_t position = 0;  ///< among all
+  AgentId author = kNobody;
+  std::uint64_t number = 0;  ///< by which its author knows it
+  RecordPtr body;
+  static void fields(auto& self, auto& field) {
+    field("epoch", self.epoch);
+    field("sequence", self.sequence);
+    field("position", self.position);
+    field("author", self.author);
+    field("number", self.number);
+    field("body", self.body);
+  }
+};
+using OrderedPtr = std::shared_ptr<const OrderedEnvelope>;
+
+class Sequencer final : public Layer {
+ public:
+  struct Options {
+    std::uint32_t rank = 0;
+    std::uint32_t buffer = 65'536;
+    Duration again = std::chrono::seconds(1);
+    static const ParamTable& params() {
+      static const auto table =
+          Params<Options>()
+              .add("rank", &Options::rank, "rank of the member that acts as sequencer, from 0")
+              .add("buffer", &Options::buffer, "maximum number of out-of-order messages that a receiver buffers",
+                   {.least = 1, .most = 1u << 20})
+              .add("again", &Options::again,
+                   "wait before an undelivered notice of a given-up message is repeated, and longest wait of a "
+                   "sequencer without state for the members' answers. If not given, it is raised to two round trips",
+                   {.least = Duration(1)});
+      return table;
+    }
+  };
+  Sequencer(const Options& options, const Deployment& deployment)
+      : options_(options),
+        sequencer_(deployment.group.agents[options.rank]),
+        group_(deployment.group.agents),
+        polling_(deployment.instance > 0 && deployment.self == sequencer_ && group_.count > 1),
+        declarations_(options.again),
+        high_water_("held in total order", options.buffer) {}
+
+  static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+    derive_again(options.again, deployment, derivation);
+  }
+
+  static void check(const Options& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics) {
+    const Value* rank = written.find("rank");
+    if (options.rank >= deployment.group.agents.count)
+      diagnostics.error(rank ? rank->at : written.at,
+                        fmt::format("`{}` has no member of rank {}", deployment.group.name, options.rank),
+                        fmt::format("expected at most {}", deployment.group.agents.count - 1));
+  }
+
+ protected:
+  void on_input(const View& view, const Input& input, Outbox& out) override {
+    if (std::holds_alternative<Start>(input))
+      declarations_.begin(epoch_ = number_ = static_cast<std::uint64_t>(nanoseconds(true_time(view))));
+    if (polling_ && (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input))) {
+      out.broadcast(group_, share(SequencerRestarted{.epoch = epoch_}));
+      out.set_timer_after_send(timer(kPoll), options_.again);
+    }
+    if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
+      declarations_.restart(timer(kDeclare), out);
+      if (!untold_.empty()) out.set_timer(timer(kTell), options_.again);
+    }
+    const auto* message = std::get_if<Message>(&input);
+    if (!message) return forward(view, input, out);
+    const Record& body = *message->body;
+    if (message->from == view.self) return on_own(view, *message, out);
+    const auto* request = body.as<SequencerRequest>();
+    if (request && request->body && view.self == sequencer_ && group_.contains(message->from)) {
+      order(view, {message->from, request->number}, request->to, request->body, out);
+    } else if (const auto* answer = body.as<SequencerDelivered>(); answer && group_.contains(message->from)) {
+      if (answer->epoch == epoch_) former_.add(message->from, *answer);
+      if (former_.answers() + 1 == group_.count) end_poll(view, out);
+    } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body) {
+      forward(view, Message{message->from, bulk->body}, out);
+    } else if (message->from == sequencer_ && !request) {
+      on_sequencer(view, message->body, out);
+    } else {
+      out.emit(refusal(message->from, body, "only the sequencer orders, and only for its group"));
+    }
+  }
+
+  void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
+    const auto* send = std::get_if<Send>(&wanted);
+    if (!send) return out.put(wanted);
+    if (to_itself(*send, view.self)) {
+      const RecordPtr answer = without_token(*send);
+      return answer ? forward(view, Message{view.self, answer}, out) : out.put(wanted);
+    }
+    const Addressees to = Addressees::of(send->to);
+    number_++;
+    if (view.self == sequencer_) return order(view, {view.self, number_}, to, send->body, out);
+    keep(view, to, send->body);
+    SequencerRequest request;
+    request.number = number_;
+    request.to = to;
+    request.body = send->body;
+    out.send(sequencer_, share(std::move(request)));
+  }
+
+  void on_timer(const View& view, TimerKey key, Outbox& out) override {
+    if (key.name == kPoll) return end_poll(view, out);
+    if (key.name == kDeclare) return declarations_.say_again(out);
+    for (auto& [author, receipt] : std::exchange(untold_, {})) out.send(author, std::move(receipt));
+  }
+
+ private:
+  enum Timer : std::uint32_t { kDeclare, kTell, kPoll };
+  /// Who wrote a message, and how it knows it.
+  using Name = std::pair<AgentId, std::uint64_t>;
+  struct Held {
+    OrderedPtr envelope;
+    Time since;
+    std::uint64_t ticket = 0;  ///< 0 if it did not have to wait
+  };
+
+  struct Postponed {
+    Name name;
+    Addressees to;
+    RecordPtr body;
+    std::uint64_t ticket = 0;  ///< 0 for the sequencer's own
+  };
+
+  // At the sequencer.
+
+  void end_poll(const View& view, Outbox& out) {
+    polling_ = false;
+    for (const Postponed& request : std::exchange(postponed_, {})) {
+      if (request.ticket > 0) turns_.had(view.self, request.ticket, out);
+      order(view, request.name, request.to, request.body, out);
+    }
+  }
+
+  /// A request of which some members have a copy keeps its former place, so the others cannot get it any more.
+  void settle_former(const Name& name, const Addressees& to, const RecordPtr& body, const std::set<AgentId>& have,
+                     Outbox& out) const {
+    to.each(name.first, [&](AgentId receiver) {
+      const bool delivered = have.contains(receiver);
+      if (receiver == sequencer_ || (delivered && !turns_.confirmed())) return;
+      out.send(name.first, share(SequencerReceipt{.number = name.second,
+                                                  .to = receiver,
+                                                  .state = delivered ? "delivered" : "dead_lettered",
+                                                  .attempts = 1,
+                                                  .body = turns_.confirmed() ? nullptr : body}));
+    });
+  }
+
+  /// Gives a message the next number of each of its receivers.
+  void order(const View& view, const Name& name, const Addressees& to, const RecordPtr& body, Outbox& out) {
+    const AgentId author = name.first;
+    if (polling_) return postponed_.push_back({name, to, body, author == view.self ? 0 : turns_.wait(view.self, out)});
+    if (const auto* have = former_.receivers({author, name.second})) return settle_former(name, to, body, *have, out);
+    position_++;
+    copies_.clear();
+    bool for_itself = false;
+    to.each(author, [&](AgentId receiver) {
+      if (receiver == view.self) {
+        for_itself = true;
+      } else if (group_.contains(receiver)) {
+        copies_.add(receiver, ++counts_[receiver]);
+      }
+    });
+    const auto wrap = [&](std::uint64_t sequence, AgentId) {
+      OrderedEnvelope envelope;
+      envelope.epoch = epoch_;
+      envelope.sequence = sequence;
+      envelope.position = position_;
+      envelope.author = author;
+      envelope.number = name.second;
+      envelope.body = body;
+      return share(std::move(envelope));
+    };
+    copies_.send(Send{Recipients::one(author), body}, false, wrap, out);
+    // Its own copy is in order as it is: nothing comes between giving the number and handing over.
+    if (for_itself) forward(view, Message{author, body}, out);
+  }
+
+  /// A receiver that has lost its memory does not know what it had.
+  void on_forgotten(const DeliveryForgotten& forgotten, Outbox& out) {
+    const auto count = counts_.find(forgotten.to);
+    if (count == counts_.end()) return;
+    std::vector<std::uint64_t> awaited;
+    for (const RecordPtr& body : forgotten.awaited)
+      if (const auto* envelope = body->as<OrderedEnvelope>()) awaited.push_back(envelope->sequence);
+    declarations_.say_all_but(awaited, {forgotten.to, 0}, count->second, out);
+  }
+
+  /// Tells the author what became of a copy. What could not be brought to a receiver leaves a hole there.
+  void settle(const View& view, const DeliveryNotice& notice, const OrderedEnvelope& envelope, Outbox& out) {
+    declarations_.on_end(notice, 0, envelope.sequence, timer(kDeclare), out);
+    if (envelope.author == view.self) return forward(view, Message{view.self, unwrapped(notice, envelope.body)}, out);
+    SequencerReceipt receipt;
+    receipt.number = envelope.number;
+    receipt.to = notice.to;
+    receipt.state = notice.state;
+    receipt.attempts = notice.attempts;
+    if (!turns_.confirmed()) receipt.body = envelope.body;
+    out.send(envelope.author, share(std::move(receipt)));
+  }
+
+  // At a receiver.
+
+  void on_sequencer(const View& view, const RecordPtr& body, Outbox& out) {
+    if (const auto* receipt = body->as<SequencerReceipt>())
+      return tell(view, receipt->number, receipt->to, *receipt, receipt->body, out);
+    const auto* envelope = body->as<OrderedEnvelope>();
+    const auto* gone = body->as<SequencedSkip>();
+    const auto* restarted = body->as<SequencerRestarted>();
+    if ((!envelope || !envelope->body) && !gone && !restarted)
+      return out.emit(refusal(sequencer_, *body, kNoSuchLayer));
+    const std::uint64_t epoch = envelope ? envelope->epoch : gone ? gone->epoch : restarted->epoch;
+    if (!started_ || epoch > order_epoch_) {
+      started_ = true;
+      order_epoch_ = epoch;
+      expected_ = 1;
+      held_.clear();
+      gone_ = {};
+      recent_.begin_epoch();
+    }
+    if (epoch < order_epoch_)
+      return out.emit(violation("stale_epoch", sequencer_, order_epoch_, epoch, conversation_of(*body)));
+    if (restarted) return out.send(sequencer_, share(recent_.answer(epoch)));
+    if (gone) {
+      gone_.add(gone->first, gone->below);
+    } else if (!hold(view, std::static_pointer_cast<const OrderedEnvelope>(body), out)) {
+      return;
+    }
+    drain(view, out);
+  }
+
+  /// False if it is thrown away.
+  bool hold(const View& view, const OrderedPtr& envelope, Outbox& out) {
+    const std::uint64_t sequence = envelope->sequence;
+    const auto refuse = [&](std::string_view kind) {
+      out.emit(violation(kind, sequencer_, expected_, sequence, conversation_of(*envelope)));
+      return false;
+    };
+    if (sequence < expected_ || held_.contains(sequence)) return refuse("duplicate");
+    if (sequence > expected_ && held_.size() >= options_.buffer) return refuse("beyond_window");
+    const bool waits = sequence > expected_;
+    if (waits) {
+      MessageHeld held;
+      held.from = sequencer_;
+      held.conversation = conversation_of(*envelope);
+      held.expected = expected_;
+      held.received = sequence;
+      held.position = held_.size() + 1;
+      out.emit(std::move(held));
+    }
+    held_.emplace(sequence, Held{envelope, true_time(view), waits ? turns_.wait(view.self, out) : 0});
+    if (waits) high_water_.reaches(held_.size(), sequencer_, out);
+    return true;
+  }
+
+  void drain(const View& view, Outbox& out) {
+    MessagesDrained drained;
+    while (true) {
+      const std::uint64_t past = gone_.past(expected_);
+      expected_ = held_.empty() ? past : std::min(past, held_.begin()->first);  // what has come is handed over
+      if (held_.empty() || held_.begin()->first != expected_) break;
+      const Held next = std::move(held_.begin()->second);
+      held_.erase(held_.begin());
+      expected_++;
+      if (true_time(view) > next.since) drained.count++, drained.waited += true_time(view) - next.since;
+      if (next.ticket > 0) turns_.had(view.self, next.ticket, out);
+      if (!recent_.deliver({next.envelope->author, next.envelope->number})) continue;
+      forward(view, Message{next.envelope->author, next.envelope->body}, out);
+    }
+    if (drained.count == 0) return;
+    drained.from = sequencer_;
+    out.emit(std::move(drained));
+  }
+
+  // At an author.
+
+  /// Where deliveries are confirmed an author keeps each message until it knows the end of all its copies. Whether they
+  /// are it hears with the first.
+  void keep(const View& view, const Addressees& to, const RecordPtr& body) {
+    if (!turns_.confirmed() && number_ != epoch_ + 1) return;
+    Letter& letter = letters_[number_];
+    letter.body = body;
+    to.each(view.self, [&](AgentId receiver) { letter.awaited.insert(receiver); });
+  }
+
+  /// Tells whoever is inside the end of one copy, once. `report` is a notice or a receipt.
+  template <class Report>
+  void tell(const View& view, std::uint64_t number, AgentId to, const Report& report, RecordPtr body, Outbox& out) {
+    if (turns_.confirmed()) {
+      const auto letter = letters_.find(number);
+      if (letter == letters_.end() || letter->second.awaited.erase(to) == 0) return;
+      body = letter->second.body;
+      if (letter->second.awaited.empty()) letters_.erase(letter);
+    }
+    if (!body || given_up_.contains(number)) return;
+    if (!turns_.confirmed() && !told_.emplace(number, to).second) return;
+    DeliveryNotice notice;
+    notice.to = to;
+    notice.state = report.state;
+    notice.attempts = report.attempts;
+    notice.body = std::move(body);
+    forward(view, Message{view.self, share(std::move(notice))}, out);
+  }
+
+  /// What could not be brought to the sequencer was never ordered, as far as its author knows. What has been is at
+  /// least with the sequencer.
+  void on_request_notice(const View& view, const DeliveryNotice& notice, const SequencerRequest& request, Outbox& out) {
+    if (notice.state == "delivered")
+      return request.to.contains(sequencer_) ? tell(view, request.number, sequencer_, notice, request.body, out)
+                                             : void();
+    request.to.each(view.self, [&](AgentId to) { tell(view, request.number, to, notice, request.body, out); });
+    given_up_.add(request.number, request.number + 1);
+  }
+
+  // What layers outside have to say.
+
+  void on_own(const View& view, const Message& message, Outbox& out) {
+    if (turns_.hear(*message.body)) return turns_.confirmed() ? void() : letters_.clear();
+    if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(*forgotten, out);
+    const auto* notice = message.body->as<DeliveryNotice>();
+    if (!notice) return forward(view, message, out);
+    if (declarations_.hear(*notice, timer(kDeclare), out)) return;
+    if (notice->body->as<SequencerRestarted>() || notice->body->as<SequencerDelivered>()) return;
+    if (const auto* request = notice->body->as<SequencerRequest>()) {
+      on_request_notice(view, *notice, *request, out);
+    } else if (const auto* envelope = notice->body->as<OrderedEnvelope>()) {
+      settle(view, *notice, *envelope, out);
+    } else if (!notice->body->as<SequencerReceipt>()) {
+      forward(view, message, out);
+    } else if (notice->state != "delivered") {  // its author must hear of it
+      if (untold_.empty()) out.set_timer_after_send(timer(kTell), options_.again);
+      untold_.emplace_back(notice->to, notice->body);
+    }
+  }
+
+  struct Letter {
+    RecordPtr body;
+    std::set<AgentId> awaited;  ///< receivers of whose copies the end is not known
+  };
+
+  const Options options_;
+  const AgentId sequencer_;
+  const AgentRange group_;
+  std::uint64_t epoch_ = 0;
+  Turns turns_;
+  // Of the sequencer.
+  bool polling_;  ///< it has lost its memory, and waits for the members' answers
+  FormerDeliveries former_;
+  std::vector<Postponed> postponed_;  ///< until then
+  std::uint64_t position_ = 0;
+  std::map<AgentId, std::uint64_t> counts_;
+  Declarations declarations_;
+  std::vector<std::pair<AgentId, RecordPtr>> untold_;  ///< receipts that did not reach their authors
+  Copies<std::uint64_t> copies_;
+  // Of a receiver.
+  bool started_ = false;
+  std::uint64_t order_epoch_ = 0;
+  std::uint64_t expected_ = 1;
+  std::map<std::uint64_t, Held> held_;
+  GoneNumbers gone_;
+  RecentDeliveries recent_;
+  HighWater high_water_;
+  // Of an author.
+  std::uint64_t number_ = 0;  ///< of its last message; those of a life begin after the time of its start
+  std::map<std::uint64_t, Letter> letters_;
+  GoneNumbers given_up_;                              ///< told to be lost before they were ordered
+  std::set<std::pair<std::uint64_t, AgentId>> told_;  ///< copies of whose end it was told, where that is only loss
+};
+
+const bool registered = LayerCatalog::add<Sequencer>(
+    {.name = "sequencer",
+     .family = "delivery",
+     .summary = "total order within a group, assigned by one of its members",
+     .about = "Every message within the group goes through the member `rank`, which numbers it. All members deliver in "
+              "that order. It is cheap but not fault-tolerant: if the sequencer may fail, use `atomic_broadcast`. "
+              "Messages to other groups are not carried. Use it inside `exactly_once`.",
+     .example = "- { group: peer, count: 5, stack: [exactly_once, sequencer, traffic], traffic: { pattern: all } }"});
+
+}  // namespace
+}  // namespace conclave

@@ -1,0 +1,54 @@
+#include "protocols/hierarchy/member/discipline.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A report that keeps tasks too long so often has to go.
+constexpr std::uint32_t kStrikesMost = 2;
+/// A manager that misses so many who are there has to go itself, if it does so within so many times the calm.
+constexpr std::size_t kFalseAlarmsMost = 3;
+constexpr std::int64_t kCalmsRemembered = 4;
+
+}  // namespace
+
+bool Discipline::strike(AgentId report) {
+  return ++strikes_[report] >= kStrikesMost;
+}
+
+bool Discipline::blames_others(AgentId manager, std::size_t reports) {
+  if (++complaints_[manager] * 2 <= reports) return false;
+  complaints_.erase(manager);
+  return true;
+}
+
+void Discipline::note_alarm(AgentId missed, AgentId manager, Time now) {
+  alarms_[missed] = {manager, now};
+}
+
+AgentId Discipline::doubtful_alarm(AgentId came, Time heard, Time now) const {
+  const auto alarm = alarms_.find(came);
+  if (alarm == alarms_.end()) return kNobody;
+  const auto [manager, at] = alarm->second;
+  const bool was_apart = heard + rules_.beat * 3 / 2 < at;  // it had not heard its manager either: one of them was off
+  return was_apart || now - at > rules_.calm ? kNobody : manager;
+}
+
+AgentId Discipline::note_return(AgentId came, Time heard, Time now) {
+  const AgentId manager = doubtful_alarm(came, heard, now);
+  alarms_.erase(came);
+  if (manager == kNobody) return kNobody;
+  std::deque<Time>& recent = false_alarms_[manager];
+  recent.push_back(now);
+  while (now - recent.front() > rules_.calm * kCalmsRemembered) recent.pop_front();
+  if (recent.size() < kFalseAlarmsMost) return kNobody;
+  false_alarms_.erase(manager);
+  return manager;
+}
+
+bool Discipline::dismissed(AgentId member, Time now) const {
+  const auto known = dismissed_.find(member);
+  return known != dismissed_.end() && now < known->second;
+}
+
+}  // namespace conclave

@@ -1,0 +1,263 @@
+#include "protocols/hierarchy/member/member_options.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace conclave {
+
+namespace {
+
+constexpr Duration kMoment = std::chrono::nanoseconds(1);
+
+void add_plan(Params<MemberOptions>& table) {
+  using O = MemberOptions;
+  table.add("structure", &O::structure, "shape of the organisation")
+      .add("span", &O::span, "subordinates per manager; 0 chooses the best for `latency` and `message_cost`",
+           {.most = 1'000'000})
+      .add("scheduler", &O::scheduler,
+           "decides the order of tasks and their workers; by default `adaptive`, and `heft` for `structure: heft`")
+      .add("data", &O::data,
+           "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
+      .add("all_cores", &O::all_cores, "a worker runs one task on each core of its host, instead of one at a time")
+      .add("speculate", &O::speculate,
+           "give a late task to a second worker as well; false by default inside the layer `auctioned`")
+      .add("assignment", &O::assignment, "method that assigns roles to agents")
+      .add("fallback", &O::fallback,
+           "for tasks whose role no agent can take: any worker does them, the lowest manager does them, or they are "
+           "reported as failed")
+      .add("roles", &O::roles, "worker roles, one for each kind of task; by default one role for all tasks")
+      .add("profiles", &O::profiles, "abilities and capacities of agents; sampled for agents that are not listed")
+      .add("ability_low", &O::ability_low, "minimum of sampled abilities", {.most = kAbilityMost})
+      .add("lead_needs", &O::lead_needs, "leadership ability at which a manager works at full speed",
+           {.least = 1, .most = kAbilityMost})
+      .add("lead_least", &O::lead_least, "minimum leadership ability of a manager", {.most = kAbilityMost})
+      .add("resources", &O::resources, "number of resources that roles demand and agents have", {.most = 8})
+      .add("window", &O::window,
+           "tasks that a subordinate is given at once, per worker in its branch, or per core with `all_cores`",
+           {.least = 1, .most = 1000})
+      .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed")
+      .add("speed", &O::speed, "speed that the root assumes for a worker that has not declared one",
+           {.least = ComputeSpeed{1}})
+      .add("machine", &O::machine, "the host that an agent declares; by default its host on the platform")
+      .add("latency", &O::latency,
+           "one-way latency that the root plans with. By default at least the mean latency between members")
+      .add("message_cost", &O::message_cost,
+           "cost of one message that the root plans with. By default raised to the real handling or transmission "
+           "time if one message to every member takes more than 25ms")
+      .add("bandwidth", &O::bandwidth, "bandwidth that a manager plans with; by default that of its own link",
+           {.least = Bandwidth{1}})
+      .add("register_for", &O::register_for,
+           "time for which the root collects profiles before it designs. By default at least twice the time for all "
+           "profiles to arrive; a given `latency` replaces twice the network's latency")
+      .add("join_within", &O::join_within,
+           "time that a manager waits for its subordinates to join, and a member for a new manager. By default at "
+           "least twice the time for the root's longest burst and a round trip per level and site",
+           {.least = kMoment});
+}
+
+void add_care(Params<MemberOptions>& table) {
+  using O = MemberOptions;
+  table
+      .add("heartbeat", &O::heartbeat,
+           "interval of heartbeats; 0s disables failure detection and retransmission. By default at least the largest "
+           "latency and four times a manager's time for one message per subordinate, but not raised above a quarter "
+           "of a given `timeout` or `lease`, and lowered to that quarter if it would exceed them")
+      .add("detector", &O::detector, "failure detector: a fixed timeout, or phi accrual")
+      .add("timeout", &O::timeout,
+           "silence after which the detector `timeout` suspects a member. By default at least 3.5 heartbeats, and one "
+           "heartbeat plus twice the time for a round trip and the root's longest burst",
+           {.least = kMoment})
+      .add("phi", &O::phi, "the detector `phi` suspects a member whose silence has a probability below 10^-phi",
+           {.least = 1, .most = 100})
+      .add("electors", &O::electors, "number of the group's first agents that may become root",
+           {.least = 1, .most = 64})
+      .add("election", &O::election, "election algorithm; only `lease` is safe during a partition")
+      .add("ring", &O::ring, "order of the electors for `election: ring`: by rank, or random")
+      .add("answer_within", &O::answer_within,
+           "timeout for the answer to a message of an election or to a charter. By default at least two round trips",
+           {.least = kMoment})
+      .add("lease", &O::lease,
+           "a root steps down if no majority of electors has confirmed it for this long. By default at least 4 "
+           "heartbeats, and 2 heartbeats plus twice the time for a round trip and the root's longest burst",
+           {.least = kMoment})
+      .add("pace", &O::pace,
+           "hold back retransmissions, heartbeats and reorganisations while the member's link is congested; false "
+           "allows retry storms")
+      .add("supervision", &O::supervision, "which subordinates' work is restarted when one subordinate is lost")
+      .add("restarts", &O::restarts,
+           "incidents that a manager tolerates within `period` before it escalates. By default 3, or half of its "
+           "subordinates if that is more; the root tolerates any number")
+      .add("period", &O::period, "time window in which `restarts` are counted")
+      .add("backoff", &O::backoff, "pause before stopped work is restarted; doubled with each incident within `period`")
+      .add("hysteresis", &O::hysteresis,
+           "share of the makespan that a redesign for a new job must be expected to gain beyond its cost")
+      .add("calm", &O::calm, "minimum time between two voluntary reorganisations")
+      .add("overload", &O::overload,
+           "the root halves the span if a manager's heartbeats are repeatedly later than this; 0s: never")
+      .add("enforce_deadlines", &O::enforce_deadlines,
+           "derive `task_timeout` if it is not given: twice `timeout`, and at least four times a round trip and the "
+           "root's longest burst")
+      .add("task_timeout", &O::task_timeout,
+           "time that a subordinate may keep a task, per level of its branch, or three times the expected work if "
+           "that is more. The second violation dismisses it. 0s: no limit")
+      .add("probation", &O::probation, "time for which a dismissed member gets no place");
+}
+
+}  // namespace
+
+const ParamTable& MachineSection::params() {
+  static const auto table =
+      Params<MachineSection>()
+          .add("number", &MachineSection::number, "agents with the same number share a machine; 0: not shared")
+          .add("cores", &MachineSection::cores, "number of cores", {.least = 1})
+          .add("speed", &MachineSection::speed, "speed of one core", {.least = ComputeSpeed{1}})
+          .add("bandwidth", &MachineSection::bandwidth, "bandwidth of its link; 1Gbps by default",
+               {.least = Bandwidth{1}})
+          .add("site", &MachineSection::site, "machines with the same site number are close to each other");
+  return table;
+}
+
+const ParamTable& MemberOptions::params() {
+  static const auto table = [] {
+    Params<MemberOptions> all;
+    add_plan(all);
+    add_care(all);
+    return all;
+  }();
+  return table;
+}
+
+std::vector<RoleSection> roles_of(const MemberOptions& options) {
+  if (!options.roles.empty()) return options.roles;
+  return {RoleSection{.skill = "work", .needs = 50, .least = 0}};
+}
+
+PlanningRules planning_of(const MemberOptions& options) {
+  return {.structure = options.structure,
+          .span = options.span,
+          .method = options.assignment,
+          .fallback = options.fallback,
+          .roles = roles_of(options),
+          .lead_needs = options.lead_needs,
+          .lead_least = options.lead_least,
+          .resources = options.resources,
+          .costs = {options.latency, options.message_cost, options.heartbeat}};
+}
+
+std::vector<std::uint32_t> needs_of(const MemberOptions& options) {
+  std::vector<std::uint32_t> needs;
+  for (const RoleSection& role : roles_of(options)) needs.push_back(role.needs);
+  return needs;
+}
+
+Profile own_profile(const MemberOptions& options, const Deployment& deployment) {
+  Profile own = profile_of(deployment.group.agents.rank(deployment.self), options.profiles, options.ability_low,
+                           roles_of(options).size() + 1, options.resources,
+                           Stream(deployment.seed, "profile").child(index(deployment.self)));
+  if (const auto& machine = options.machine)
+    own.machine = {machine->number, machine->cores, machine->speed.flops, machine->site,
+                   machine->bandwidth ? machine->bandwidth->bits_per_second : 0};
+  return own;
+}
+
+Bandwidth bandwidth_of(const MemberOptions& options) {
+  if (options.bandwidth) return *options.bandwidth;
+  return (options.machine ? options.machine->bandwidth : std::nullopt).value_or(Bandwidth{1'000'000'000});
+}
+
+std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group) {
+  std::vector<AgentId> electors;
+  for (std::uint32_t i = 0; i < std::min(options.electors, group.count); i++) electors.push_back(group[i]);
+  return electors;
+}
+
+std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment) {
+  if (options.scheduler) return options.scheduler->chosen.make(deployment);
+  const auto plain = [](std::string_view name) {
+    Diagnostics none;
+    return SchedulerCatalog::configure(name, Value::map(), none);
+  };
+  static const SchedulerCatalog::Chosen heft = plain("heft"), adaptive = plain("adaptive");
+  return (options.structure == StructureKind::heft ? heft : adaptive).make(deployment);
+}
+
+namespace {
+
+void check_combinations(const MemberOptions& options, const Deployment& deployment, const Value& written,
+                        Diagnostics& diagnostics) {
+  const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
+  if (options.scheduler) {
+    const SchedulerCatalog::Chosen& scheduler = options.scheduler->chosen;
+    scheduler.check(deployment, diagnostics);
+    if (options.structure == StructureKind::heft && scheduler.name != "heft")
+      diagnostics.error(at("scheduler"), fmt::format("`structure: heft` cannot use the scheduler `{}`", scheduler.name),
+                        "expected `structure: flat`, which has the same shape");
+  }
+  if (options.enforce_deadlines && options.heartbeat == Duration())
+    diagnostics.error(at("enforce_deadlines"), "deadlines are checked at heartbeats, and `heartbeat` is 0s",
+                      "expected a `heartbeat` above 0s, or `enforce_deadlines: false`");
+}
+
+}  // namespace
+
+void warn_about_options(const MemberOptions& options, const Deployment& deployment, Derivation& derivation) {
+  const std::uint32_t members = deployment.group.agents.count;
+  if (options.heartbeat == Duration() && options.task_timeout > Duration())
+    derivation.warn("task_timeout", "has no effect, because it is checked at heartbeats and `heartbeat` is 0s");
+  if (options.enforce_deadlines && members > 1 && derivation.given("task_timeout") &&
+      options.task_timeout == Duration())
+    derivation.warn("task_timeout", "is 0s, which disables the deadlines that `enforce_deadlines` asks for");
+  const bool flat = options.structure == StructureKind::flat || options.structure == StructureKind::heft;
+  if (flat && options.span > 0 && options.span + 1 < members)
+    derivation.warn("span", fmt::format("has no effect with `structure: {}`", name(options.structure)));
+}
+
+void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,
+                  Diagnostics& diagnostics) {
+  const auto complain = [&](std::string_view key, std::string problem, std::string hint = {}) {
+    const Value* value = written.find(key);
+    diagnostics.error(value ? value->at : written.at, std::move(problem), std::move(hint));
+  };
+  const std::uint32_t members = deployment.group.agents.count;
+  check_combinations(options, deployment, written, diagnostics);
+  if (options.electors > members && written.find("electors"))
+    complain("electors", fmt::format("{} electors in a group of {}", options.electors, members));
+  if (options.roles.size() > 31) complain("roles", "more than 31 roles");
+  if (members > 1 && is_given(written, "timeout") && is_given(written, "heartbeat") &&
+      options.timeout <= options.heartbeat)
+    complain("timeout", "`timeout` expires before a heartbeat can arrive", "expected more than `heartbeat`");
+  if (members > 1 && is_given(written, "lease") && is_given(written, "heartbeat") &&
+      options.election == ElectionKind::lease && options.lease <= options.heartbeat)
+    complain("lease", "`lease` expires before a heartbeat can renew it", "expected more than `heartbeat`");
+  const std::string resources = "`resources` says how many there are";
+  for (const RoleSection& role : options.roles)
+    if (role.demand.size() > options.resources)
+      complain("roles",
+               fmt::format("`{}` demands {} resources of {}", role.skill, role.demand.size(), options.resources),
+               resources);
+  std::vector<std::string> names;
+  for (const RoleSection& role : options.roles) names.push_back(role.skill);
+  for (const RoleSection& role : options.roles) {
+    for (const std::string& excluded : role.excludes)
+      if (excluded == role.skill || std::find(names.begin(), names.end(), excluded) == names.end())
+        complain("roles", fmt::format("`{}` excludes `{}`, which is no other role", role.skill, excluded),
+                 suggestion(excluded, names));
+    if (role.most > 0 && role.fewest > role.most)
+      complain("roles", fmt::format("`{}` must have {} holders and may have {}", role.skill, role.fewest, role.most));
+  }
+  const std::size_t skills = roles_of(options).size() + 1;
+  for (const ProfileSection& profile : options.profiles) {
+    if (profile.abilities.size() != skills)
+      complain("profiles", fmt::format("{} abilities where there are {} skills", profile.abilities.size(), skills),
+               "expected the ability to lead, then one for each of `roles`");
+    for (const std::uint32_t ability : profile.abilities)
+      if (ability > kAbilityMost)
+        complain("profiles", fmt::format("an ability of {}", ability), "expected 100 or less");
+    if (profile.capacity.size() > options.resources)
+      complain("profiles", fmt::format("capacities of {} resources of {}", profile.capacity.size(), options.resources),
+               resources);
+  }
+}
+
+}  // namespace conclave

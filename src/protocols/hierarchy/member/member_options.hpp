@@ -1,0 +1,101 @@
+// The options of a member of a hierarchy, and the rules of its parts that follow from them.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "core/catalog.hpp"
+#include "core/derivation.hpp"
+#include "protocols/hierarchy/member/oversight.hpp"
+#include "protocols/hierarchy/member/succession.hpp"
+#include "protocols/hierarchy/profile.hpp"
+#include "protocols/hierarchy/root/planning.hpp"
+#include "protocols/hierarchy/root/prediction.hpp"
+#include "protocols/hierarchy/team/supervision.hpp"
+#include "words/hierarchy/scheduler.hpp"
+
+namespace conclave {
+
+/// The host of an agent.
+struct MachineSection {
+  std::uint32_t number = 0;
+  std::uint32_t cores = 1;
+  ComputeSpeed speed{1'000'000'000};
+  std::optional<Bandwidth> bandwidth;
+  std::uint32_t site = 0;
+  static const ParamTable& params();
+};
+
+/// The way of a large result to the tasks that need it.
+enum class DataPath { root, direct };
+template <>
+struct Choices<DataPath> {
+  static constexpr std::pair<DataPath, std::string_view> kNames[] = {{DataPath::root, "root"},
+                                                                     {DataPath::direct, "direct"}};
+};
+
+struct MemberOptions {
+  StructureKind structure = StructureKind::tree;
+  std::uint32_t span = 0;
+  AssignmentMethod assignment = AssignmentMethod::optimal;
+  Fallback fallback = Fallback::generalist;
+  std::uint32_t electors = 3;
+  std::vector<RoleSection> roles;
+  std::vector<ProfileSection> profiles;
+  std::uint32_t ability_low = 60;
+  std::uint32_t lead_needs = 60;
+  std::uint32_t lead_least = 20;
+  std::uint32_t resources = 0;
+  std::uint32_t window = 2;
+  std::uint32_t retries = 3;
+  ComputeSpeed speed{1'000'000'000};
+  std::optional<MachineSection> machine;  ///< the engine fills in the agent's host
+  Duration latency = std::chrono::milliseconds(1);
+  Duration message_cost = std::chrono::microseconds(20);
+  std::optional<Bandwidth> bandwidth;
+  Duration register_for = std::chrono::milliseconds(50);
+  Duration join_within = std::chrono::seconds(1);
+  Duration heartbeat = std::chrono::milliseconds(100);
+  DetectorKind detector = DetectorKind::timeout;
+  Duration timeout = std::chrono::milliseconds(350);
+  std::uint32_t phi = 8;
+  ElectionKind election = ElectionKind::lease;
+  RingOrder ring = RingOrder::ranks;
+  Duration answer_within = std::chrono::milliseconds(100);
+  Duration lease = std::chrono::milliseconds(400);
+  SupervisionStrategy supervision = SupervisionStrategy::one_for_one;
+  std::optional<std::uint32_t> restarts;
+  Duration period = std::chrono::seconds(5);
+  Duration backoff = std::chrono::milliseconds(50);
+  Probability hysteresis = Probability::of(0.2);
+  Duration calm = std::chrono::seconds(5);
+  Duration overload = std::chrono::milliseconds(50);
+  Duration task_timeout{};
+  Duration probation = std::chrono::seconds(30);
+  bool enforce_deadlines = false;
+  bool pace = true;
+  std::optional<SchedulerChoice> scheduler;
+  DataPath data = DataPath::root;
+  bool all_cores = false;
+  bool speculate = true;
+  static const ParamTable& params();
+};
+
+/// The roles as written, or one that everybody can take.
+std::vector<RoleSection> roles_of(const MemberOptions& options);
+PlanningRules planning_of(const MemberOptions& options);
+std::vector<std::uint32_t> needs_of(const MemberOptions& options);
+/// The profile that an agent truly has.
+Profile own_profile(const MemberOptions& options, const Deployment& deployment);
+/// What the member believes of links: what it is told, or its own one's.
+Bandwidth bandwidth_of(const MemberOptions& options);
+std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group);
+/// The scheduler that is written, or the default for the structure.
+std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment);
+
+/// Warns about options that have no effect beside others.
+void warn_about_options(const MemberOptions& options, const Deployment& deployment, Derivation& derivation);
+void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,
+                  Diagnostics& diagnostics);
+
+}  // namespace conclave

@@ -1,0 +1,249 @@
+#include "protocols/hierarchy/root/prediction.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "protocols/hierarchy/heft.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Results on their way into the root, each with an equal share of its link.
+class SharedLink {
+ public:
+  /// `alone` is how long it would take if it had the link to itself. Times must not go back.
+  void add(std::uint32_t task, Duration at, Duration alone) {
+    advance(at);
+    ends_.emplace(served_ + alone, task);
+  }
+  /// When the next one is in; kLongestDuration if none is under way.
+  Duration next() const {
+    if (ends_.empty()) return kLongestDuration;
+    return now_ + (ends_.begin()->first - served_) * static_cast<std::int64_t>(ends_.size());
+  }
+  std::uint32_t pop() {
+    const Duration end = ends_.begin()->first;
+    now_ = next(), served_ = end;
+    return ends_.extract(ends_.begin()).value().second;
+  }
+
+ private:
+  void advance(Duration at) {
+    if (!ends_.empty()) served_ += (at - now_) / static_cast<std::int64_t>(ends_.size());
+    now_ = at;
+  }
+
+  std::set<std::pair<Duration, std::uint32_t>> ends_;  ///< by how much each must have been served
+  Duration served_{};                                  ///< of the link's time, whoever has been there from the start
+  Duration now_{};
+};
+
+class Forecast {
+ public:
+  Forecast(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
+           const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies)
+      : tasks_(tasks),
+        plan_(plan),
+        facts_(facts),
+        rank_(urgencies.empty() ? upward_ranks(tasks, nodes, facts) : urgencies),
+        successors_(tasks.size()),
+        missing_(tasks.size()),
+        holders_(tasks.size()),
+        made_on_(tasks.size()) {
+    std::vector<std::uint32_t> depth(nodes.size()), branch(nodes.size());
+    for (std::uint32_t i = 0; i < nodes.size(); i++) {
+      const OrgNode& node = nodes[i];
+      if (i > 0) depth[i] = depth[node.parent] + 1, branch[i] = depth[i] == 1 ? i : branch[node.parent];
+      if (node.skills == 0) continue;
+      const std::uint64_t speed = node.speed > 0 ? node.speed : facts.speed.flops;
+      workforce_.add(node.holder, {branch[i], node.skills, speed, node.paces}, Time(), node.cores);
+      if (facts.direct_data) hosts_[node.holder] = node.machine != 0 ? node.machine : (std::uint64_t{1} << 32) + i;
+      depths_[branch[i]] = std::max(depths_[branch[i]], depth[i]);
+      busy_[node.holder] = Duration::zero();
+      speed_ += speed * node.cores, fastest_ = std::max(fastest_, speed), slowest_ = std::min(slowest_, speed);
+    }
+    for (const auto& [each, levels] : depths_) branches_.push_back(each), even_ &= levels == depths_.begin()->second;
+  }
+
+  PerformancePredicted run() {
+    for (std::uint32_t i = 0; i < tasks_.size(); i++) {
+      for (const std::uint32_t before : tasks_[i].after) successors_[before].push_back(i);
+      missing_[i] = tasks_[i].after.size();
+      if (missing_[i] == 0) moments_.insert({Duration::zero(), true, -rank_[i], i});
+    }
+    while (!busy_.empty() && (!moments_.empty() || link_in_.next() < kLongestDuration)) {
+      const Duration coming = link_in_.next();
+      if (moments_.empty() || coming < std::get<0>(*moments_.begin())) {
+        note_result(link_in_.pop(), coming);
+        continue;
+      }
+      const auto [at, ready, rank, task] = moments_.extract(moments_.begin()).value();
+      ready ? begin(task, at) : link_in_.add(task, at, transfer(bytes_up(task)));
+    }
+    return summary();
+  }
+
+ private:
+  /// When; whether a task is ready or its result comes to the root; its rank, most urgent first; the task.
+  using Moment = std::tuple<Duration, bool, Duration, std::uint32_t>;
+
+  void note_result(std::uint32_t task, Duration at) {
+    makespan_ = std::max(makespan_, at);
+    for (const std::uint32_t later : successors_[task])
+      if (--missing_[later] == 0) moments_.insert({at, true, -rank_[later], later});
+  }
+
+  /// Gives a task to somebody. A root that has nobody does all itself.
+  void begin(std::uint32_t task, Duration at) {
+    const bool alone = depths_.begin()->second == 0;
+    if (!alone)
+      root_free_ = at = std::max(root_free_, at) + facts_.message * 2;  // it sends one message, and takes in one
+    const Workforce::Choice chosen = choose(task, at);
+    const std::uint32_t depth = depths_.at(chosen.branch);
+    if (const std::uint64_t bytes = bytes_to(task, chosen.branch); !alone && !facts_.direct_data && bytes > kBulkBytes)
+      link_out_free_ = std::max(link_out_free_, at) + transfer(bytes);
+    for (const std::uint32_t before : tasks_[task].after) holders_[before].insert(chosen.branch);
+    holders_[task].insert(chosen.branch);
+    workforce_.book(chosen.worker, chosen.done);
+    if (facts_.direct_data) made_on_[task] = hosts_.at(chosen.worker);
+    busy_[chosen.worker] += chosen.takes;
+    messages_ += 2 * depth;
+    const Duration done = chosen.done - Time() + Duration(alone);  // its time has been cut to whole nanoseconds
+    alone ? note_result(task, done) : void(moments_.insert({done + trip(depth, bytes_up(task)), false, {}, task}));
+  }
+
+  /// Somebody who works at such tasks, or anybody if there is none.
+  Workforce::Choice choose(std::uint32_t task, Duration at) const {
+    const auto arrival_of = [&](std::uint32_t depth, std::uint64_t bytes) {
+      if (travels_directly(bytes, facts_.direct_data)) return Time() + at + trip(depth + 3, 0) + transfer(bytes);
+      const Duration leaves = bytes > kBulkBytes ? std::max(link_out_free_, at) + transfer(bytes) : at;
+      return Time() + leaves + trip(depth, bytes);
+    };
+    const auto arrival = [&](std::uint32_t branch) { return arrival_of(depths_.at(branch), bytes_to(task, branch)); };
+    const JobTask& job = tasks_[task];
+    if (const AgentId planned = plan_.empty() ? kNobody : plan_[task]; planned != kNobody) {
+      const std::uint32_t branch = workforce_.kind(planned).branch;
+      const std::uint64_t bytes = bytes_to(task, branch, facts_.direct_data ? hosts_.at(planned) : 0);
+      return workforce_.of(planned, {job.flops, job.kind, false}, arrival_of(depths_.at(branch), bytes));
+    }
+    std::vector<std::uint32_t> near = branches_;  // where it may be sooner than anywhere
+    Time there = kFarFuture;
+    if (even_) {
+      std::set<std::uint32_t> holders;
+      for (const std::uint32_t before : tasks_[task].after)
+        if (tasks_[before].bytes > kBulkBytes) holders.insert(holders_[before].begin(), holders_[before].end());
+      near.assign(holders.begin(), holders.end());
+      there = arrival_of(depths_.begin()->second, bytes_to(task, UINT32_MAX));
+    }
+    const Workforce::Choice chosen = workforce_.soonest({job.flops, job.kind, true}, near, there, arrival);
+    return chosen.worker != kNobody ? chosen : workforce_.soonest({job.flops, job.kind, false}, near, there, arrival);
+  }
+
+  /// What a branch needs to be sent for a task. Results that were made on `host` are there already.
+  std::uint64_t bytes_to(std::uint32_t task, std::uint32_t branch, std::uint64_t host = 0) const {
+    std::uint64_t bytes = 0;
+    for (std::size_t i = 0; i < tasks_[task].after.size(); i++) {
+      const std::uint32_t before = tasks_[task].after[i];
+      if (!holders_[before].contains(branch) && (host == 0 || made_on_[before] != host))
+        bytes += bytes_taken(tasks_, task, i);
+    }
+    return bytes;
+  }
+
+  /// Of a result, on its way to the root.
+  std::uint64_t bytes_up(std::uint32_t task) const {
+    return travels_directly(tasks_[task].bytes, facts_.direct_data) && !successors_[task].empty() ? 0
+                                                                                                  : tasks_[task].bytes;
+  }
+
+  Duration transfer(std::uint64_t bytes) const { return transfer_time(bytes, facts_.bandwidth); }
+  /// Between the root and so many levels below it, without the root's own link.
+  Duration trip(std::uint32_t depth, std::uint64_t bytes) const {
+    return (facts_.latency + facts_.message) * depth + transfer(bytes) * (depth > 0 ? depth - 1 : 0);
+  }
+
+  PerformancePredicted summary() const {
+    const TaskAnalysed job = analyse(0, tasks_);
+    PerformancePredicted predicted;
+    predicted.makespan = makespan_;
+    predicted.messages = messages_ + 1;  // and the report to the owner
+    if (busy_.empty()) return predicted;
+    const Duration work = work_time(job.work_flops, speed_);
+    const Duration span = work_time(job.span_flops, fastest_);
+    predicted.lower = std::max(work, span);
+    predicted.upper = work + work_time(job.span_flops, slowest_) - work_time(job.span_flops, speed_);
+    const std::int64_t whole = std::max<std::int64_t>(1, makespan_.count() / 1000);
+    std::int64_t total = 0, most = 0;
+    for (const auto& [worker, each] : busy_) total += each.count() / whole, most = std::max(most, each.count() / whole);
+    predicted.load_mean = static_cast<std::uint64_t>(total) / busy_.size();
+    predicted.load_max = static_cast<std::uint64_t>(most);
+    return predicted;
+  }
+
+  const std::vector<JobTask>& tasks_;
+  const std::vector<AgentId>& plan_;
+  const PredictionFacts facts_;
+  const std::vector<Duration> rank_;
+  std::vector<std::vector<std::uint32_t>> successors_;
+  std::vector<std::size_t> missing_;              ///< by task: results that it waits for
+  std::vector<std::set<std::uint32_t>> holders_;  ///< by task: branches that have its result
+  std::vector<std::uint64_t> made_on_;            ///< by task: its host, with direct data
+  std::map<AgentId, std::uint64_t> hosts_;        ///< by worker, likewise; none is 0
+  std::set<Moment> moments_;
+  Workforce workforce_;
+  std::map<std::uint32_t, std::uint32_t> depths_;  ///< by branch: levels between the root and its workers
+  std::vector<std::uint32_t> branches_;
+  bool even_ = true;                  ///< all are as deep
+  std::map<AgentId, Duration> busy_;  ///< by worker
+  std::uint64_t speed_ = 0;           ///< of all workers together
+  std::uint64_t fastest_ = 0;
+  std::uint64_t slowest_ = UINT64_MAX;
+  Duration root_free_{};
+  Duration link_out_free_{};
+  SharedLink link_in_;
+  Duration makespan_{};
+  std::uint64_t messages_ = 0;
+};
+
+}  // namespace
+
+PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<JobTask>& tasks,
+                             const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
+                             const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies) {
+  PerformancePredicted predicted = Forecast(tasks, nodes, facts, plan, urgencies).run();
+  predicted.epoch = epoch;
+  predicted.job = job;
+  return predicted;
+}
+
+Duration time_behind(const TaskTotals& own, const TaskTotals& ahead, const std::vector<OrgNode>& nodes,
+                     const PredictionFacts& facts) {
+  const auto speed_at = [&](std::uint32_t kind) {  // of all workers for kNoSkill
+    double speed = 0;
+    for (const OrgNode& node : nodes) {
+      if (kind < 32 ? !(node.skills >> kind & 1) : node.skills == 0) continue;
+      const Workforce::Kind worker{0, node.skills, node.speed > 0 ? node.speed : facts.speed.flops, node.paces};
+      speed += static_cast<double>(worker.speed_at(kind)) * node.cores;
+    }
+    return speed;
+  };
+  double longest = (own.bytes + ahead.bytes) * 8 / static_cast<double>(facts.bandwidth.bits_per_second);
+  longest = std::max(longest, seconds(facts.message) * 2 * static_cast<double>(own.tasks + ahead.tasks));
+  std::map<std::uint32_t, double> flops = own.flops;
+  double all = 0;
+  for (const TaskTotals* totals : {&own, &ahead})
+    for (const auto& [kind, work] : totals->flops) {
+      all += work;
+      if (totals == &ahead && flops.contains(kind)) flops[kind] += work;
+    }
+  flops[kNoSkill] = all;
+  for (const auto& [kind, work] : flops)
+    if (const double speed = speed_at(kind); speed > 0) longest = std::max(longest, work / speed);
+  return Duration(static_cast<std::int64_t>(std::min(longest * 1e9, 1e18)));
+}
+
+}  // namespace conclave

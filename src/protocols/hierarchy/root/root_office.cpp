@@ -1,0 +1,458 @@
+#include "protocols/hierarchy/root/root_office.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/clock.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// An agent's ability is judged by so many tasks.
+constexpr std::uint32_t kTasksSeen = 3;
+/// One is enough that takes more than so many times the work: no estimate is as far off.
+constexpr double kOffPlainly = 2.5;
+/// Whoever wants a certain structure is told of a quicker one in groups up to this size.
+constexpr std::size_t kComparedMost = 500;
+/// Skill of those who do what nobody is for; no role has this bit.
+constexpr std::uint32_t kAnything = 1u << 31;
+
+}  // namespace
+
+void RootOffice::note_profile(AgentId agent, Profile profile) {
+  for (std::uint32_t kind = 0; kind + 1 < profile.abilities.size(); kind++)
+    if (const auto seen = observed_.find({agent, kind}); seen != observed_.end())
+      profile.abilities[kind + 1] = std::min(profile.abilities[kind + 1], seen->second);
+  profiles_[agent] = std::move(profile);
+}
+
+void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
+  Profiles kept;
+  for (const OrgNode& node : nodes) kept.insert(profiles_.extract(node.holder));
+  profiles_ = std::move(kept);
+}
+
+bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
+  if (!well_formed(job->tasks) || closed_.contains(job->job) || jobs_.size() >= kJobsMax) return false;
+  latest_job_ = job;
+  return jobs_.try_emplace(job->job, Offer{owner, job}).second;
+}
+
+void RootOffice::note_closed(const ReportPtr& report) {
+  const std::uint64_t job = report->job;
+  jobs_.erase(job);
+  closed_[job] = report;
+  if (closed_.size() > kJobsMax) closed_.erase(closed_.begin());
+  ledgers_.erase(job), schedules_.erase(job);
+  analysed_.erase(job);
+  const TaskName first{job, 0}, end{job + 1, 0};
+  holders_.erase(holders_.lower_bound(first), holders_.lower_bound(end));
+  repeated_.erase(repeated_.lower_bound(first), repeated_.lower_bound(end));
+  parked_.erase(parked_.lower_bound(first), parked_.lower_bound(end));
+}
+
+bool RootOffice::tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbox& out) const {
+  const auto known = closed_.find(job);
+  if (known == closed_.end()) return false;
+  HierarchyReport again = *known->second;
+  again.epoch = epoch;
+  out.send(owner, share(std::move(again)));
+  return true;
+}
+
+bool RootOffice::needs_no_worker(TaskName name) const {
+  const auto ledger = ledgers_.find(name.job);
+  if (ledger == ledgers_.end()) return false;
+  return parked_.contains(name) || (ledger->second.settled(name.task) && !repeated_.contains(name));
+}
+
+/// Of the open jobs, as bits.
+std::uint32_t RootOffice::needed_kinds() const {
+  std::uint32_t kinds = 0;
+  for (const auto& [id, offer] : jobs_)
+    for (const JobTask& task : offer.job->tasks)
+      if (task.kind < rules_.roles.size()) kinds |= 1u << task.kind;
+  return kinds;
+}
+
+std::vector<JobTask> RootOffice::all_tasks() const {
+  if (jobs_.empty()) return latest_job_->tasks;
+  std::vector<JobTask> all;
+  for (const auto& [id, offer] : jobs_) all.insert(all.end(), offer.job->tasks.begin(), offer.job->tasks.end());
+  return all;
+}
+
+/// Of a first job. A root that leads badly takes longer for each message.
+PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                        const std::vector<AgentId>& plan,
+                                        const std::vector<Duration>& urgencies) const {
+  PredictionFacts facts = facts_;
+  facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
+  return predict(epoch, job.job, job.tasks, nodes, facts, plan, urgencies);
+}
+
+/// Of the structure that is wanted, or of that in which the first job should be done soonest.
+JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
+  const std::vector<JobTask> tasks = all_tasks();
+  const HierarchyJob& job = jobs_.empty() ? *latest_job_ : *jobs_.begin()->second.job;
+  const auto plan_as = [&](StructureKind structure) {
+    PlanningRules rules = rules_;
+    rules.structure = structure;
+    return make_plan(root, epoch, profiles_, tasks, rules, incumbency_);
+  };
+  const auto makespan_of = [&](std::vector<OrgNode> nodes) {
+    rate(nodes);
+    const Duration makespan = expect({}, job, nodes).makespan;
+    return makespan.count() > 0 ? makespan : kLongestDuration;  // nobody works
+  };
+  const bool open = rules_.structure == StructureKind::best;
+  JobPlan wanted = plan_as(open ? StructureKind::tree : rules_.structure);
+  if (!open && profiles_.size() > kComparedMost) return wanted;
+  const Duration expected = makespan_of(wanted.nodes);
+  std::pair quickest(expected, wanted.structure);
+  for (const auto& [structure, text] : Choices<StructureKind>::kNames)
+    if (structure < StructureKind::best && structure != wanted.structure)
+      quickest = std::min(quickest, std::pair(makespan_of(plan_as(structure).nodes), structure));
+  if (open) return quickest.second == wanted.structure ? wanted : plan_as(quickest.second);
+  if (quickest.first * 5 <= expected * 4) {
+    StructureDesigned designed = *wanted.events.front()->as<StructureDesigned>();
+    designed.quicker =
+        fmt::format("{}: {} instead of {}", name(quickest.second), rounded(quickest.first), rounded(expected));
+    wanted.events.front() = share(std::move(designed));
+  }
+  return wanted;
+}
+
+std::vector<OrgNode> RootOffice::found(const View& view, Epoch epoch, Outbox& out) {
+  for (const auto& [id, offer] : jobs_)
+    if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
+  JobPlan plan = choose_plan(view.self, epoch);
+  structure_ = plan.structure;
+  far_ = std::move(plan.far);
+  for (RecordPtr& event : plan.events) out.put(Emit{std::move(event)});
+  planned_ = true;
+  span_ = widest(plan.nodes);
+  return std::move(plan.nodes);
+}
+
+void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& nodes, const std::vector<OrgNode>& before,
+                         Outbox& out) {
+  std::map<std::uint32_t, std::pair<AgentId, bool>> held;  // by position: who it was, and whether it worked
+  for (const OrgNode& node : before) held[node.position] = {node.holder, node.skills != 0};
+  const bool planned = std::exchange(planned_, false);  // then the plan has said it
+  put_to_work(nodes);
+  rate(nodes);
+  done_.clear(), schedules_.clear();
+  for (OrgNode& node : nodes) {
+    incumbency_.skills[node.holder] = node.skills;
+    const auto known = held.find(node.position);
+    const bool same = known != held.end() && known->second == std::pair(node.holder, node.skills != 0);
+    if (!planned && !same) say_role(epoch, node, out);
+    if ((node.skills != 0 && node.position != 0) || node.appointment) continue;
+    Appointment appointment;
+    appointment.epoch = epoch;
+    appointment.position = node.position;
+    appointment.holder = node.holder;
+    node.appointment = view.crypto.sign(std::move(appointment));
+  }
+  cover(epoch, nodes, planned, out);
+}
+
+void RootOffice::put_to_work(std::vector<OrgNode>& nodes) const {
+  const std::vector<std::uint32_t> reports = reports_of(nodes);
+  for (std::size_t i = 0; i < nodes.size(); i++) {
+    if (reports[i] > 0) nodes[i].skills = 0;
+    if (reports[i] > 0 || nodes[i].skills != 0) continue;
+    const std::uint32_t skills = skills_for(nodes[i].holder);
+    nodes[i].skills = skills == 0 ? kAnything : skills;
+    nodes[i].appointment = nullptr;
+  }
+}
+
+bool RootOffice::near(AgentId agent, AgentId manager) const {
+  const auto site = [&](AgentId id) {
+    const auto profile = profiles_.find(id);
+    const bool far = profile != profiles_.end() && far_.contains(profile->second.machine.site);
+    return far ? std::optional(profile->second.machine.site) : std::nullopt;
+  };
+  return site(agent) == site(manager);
+}
+
+/// Works out which kinds of tasks nobody is for, and says of which that is new, unless a plan has said it.
+void RootOffice::cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said, Outbox& out) {
+  std::uint32_t covered = 0;
+  for (const OrgNode& node : nodes) covered |= node.skills;
+  needed_ = needed_kinds();
+  const std::uint32_t uncovered = needed_ & ~covered;
+  for (std::size_t kind = 0; !said && kind < rules_.roles.size(); kind++) {
+    if (!((uncovered & ~uncovered_) >> kind & 1)) continue;
+    out.emit(RoleUnassigned{.epoch = epoch,
+                            .role = rules_.roles[kind].skill,
+                            .count = 1,
+                            .criticality = rules_.roles[kind].criticality,
+                            .reason = "nobody in the organisation holds it",
+                            .fallback = std::string(name(rules_.fallback))});
+  }
+  uncovered_ = uncovered;
+}
+
+/// Of one who has moved: its abilities count as they did when the plan was made.
+void RootOffice::say_role(Epoch epoch, const OrgNode& node, Outbox& out) const {
+  const Profile& profile = profiles_.at(node.holder);
+  const auto say = [&](std::string role, std::uint32_t skill, std::uint32_t needs, std::vector<std::uint32_t> demand) {
+    const std::uint32_t has = profile.abilities[skill];
+    RoleAssigned given;
+    given.epoch = epoch;
+    given.position = node.position;
+    given.role = std::move(role);
+    given.holder = node.holder;
+    given.suitability = given.expected = std::min(has, needs) * 1000 / needs;
+    given.confidence = 500;
+    given.demand = std::move(demand);
+    if (has < needs) given.adaptations.push_back({skill, has, needs});
+    out.emit(std::move(given));
+  };
+  if (node.skills == 0 || node.position == 0)
+    return say(node.position == 0 ? "root" : "manager", kLead, rules_.lead_needs,
+               std::vector<std::uint32_t>(rules_.resources));
+  for (std::uint32_t kind = 0; kind < rules_.roles.size(); kind++)
+    if (node.skills >> kind & 1) {
+      std::vector<std::uint32_t> demand = rules_.roles[kind].demand;
+      demand.resize(rules_.resources);
+      say(rules_.roles[kind].skill, kind + 1, rules_.roles[kind].needs, std::move(demand));
+    }
+}
+
+std::uint32_t RootOffice::skills_for(AgentId agent, std::uint32_t full) const {
+  const Profile& profile = profiles_.at(agent);
+  std::vector<std::uint32_t> left = profile.capacity;
+  std::uint32_t skills = 0, roles = 0;
+  const std::uint32_t needed = needed_ == 0 ? ~0u : needed_;  // between jobs anything may be wanted next
+  // What nobody works at comes first, then what it did before, so that the designed mix of roles returns with it.
+  const auto before = incumbency_.skills.find(agent);
+  for (const std::uint32_t preferred : {uncovered_, before == incumbency_.skills.end() ? 0 : before->second, ~0u})
+    for (std::uint32_t kind = 0; kind < rules_.roles.size() && roles < profile.roles_max; kind++) {
+      const RoleSection& role = rules_.roles[kind];
+      const bool wanted = (preferred & needed & ~full & ~skills) >> kind & 1;
+      if (!wanted || profile.abilities[kind + 1] < role.least || (excluded_by(rules_.roles, kind) & skills)) continue;
+      bool fits = true;
+      for (std::size_t k = 0; k < role.demand.size(); k++) fits = fits && left[k] >= role.demand[k];
+      if (!fits) continue;
+      for (std::size_t k = 0; k < role.demand.size(); k++) left[k] -= role.demand[k];
+      skills |= 1u << kind, roles++;
+    }
+  return skills;
+}
+
+void RootOffice::rate(std::vector<OrgNode>& nodes) const {
+  std::map<std::uint32_t, std::uint64_t> sharing;  // by machine: those who work
+  for (const OrgNode& node : nodes)
+    if (node.skills != 0) sharing[profiles_.at(node.holder).machine.number]++;
+  for (OrgNode& node : nodes) {
+    const Profile& profile = profiles_.at(node.holder);
+    const Machine& machine = profile.machine;
+    node.link = machine.link;
+    if (node.skills == 0) continue;
+    const std::uint64_t workers =
+        machine.number == 0 ? 1 : std::max<std::uint64_t>(machine.cores, sharing[machine.number]);
+    const std::uint64_t cores = machine.number == 0 ? 1 : machine.cores;
+    node.speed = machine.speed == 0 ? facts_.speed.flops : std::max<std::uint64_t>(1, machine.speed / workers * cores);
+    node.machine = machine.number;
+    node.cores = facts_.all_cores ? std::clamp(machine.cores, 1u, kCoresMax) : 1;
+    if (node.cores > 1 && machine.speed > 0)  // all who share the machine use all of its cores
+      node.speed = std::max<std::uint64_t>(1, machine.speed / (machine.number == 0 ? 1 : sharing[machine.number]));
+    node.paces.clear();
+    for (std::size_t kind = 0; kind < rules_.roles.size(); kind++)
+      node.paces.push_back(std::clamp(profile.abilities[kind + 1] * 1000 / rules_.roles[kind].needs, 10u, 1000u));
+    if (std::all_of(node.paces.begin(), node.paces.end(), [](std::uint32_t pace) { return pace == 1000; }))
+      node.paces.clear();
+  }
+}
+
+/// Expected with the organisation as it is against a new one, both for the first job that has not begun.
+std::optional<RootOffice::Change> RootOffice::better_design(const View& view, const std::vector<OrgNode>& nodes,
+                                                            Probability margin) const {
+  if (!ledgers_.empty() || jobs_.empty()) return std::nullopt;
+  JobPlan plan = choose_plan(view.self, {});
+  std::vector<OrgNode> now = nodes;
+  rate(now), rate(plan.nodes);
+  const HierarchyJob& job = *jobs_.begin()->second.job;
+  const Duration as_is = expect({}, job, now).makespan;
+  const Duration anew = expect({}, job, plan.nodes).makespan;
+  const Change change{as_is - anew, price_of(plan.nodes.size())};
+  const auto least = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.count()) * margin.value()));
+  return change.gain > change.price + least ? std::optional(change) : std::nullopt;
+}
+
+void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std::uint32_t ability) {
+  // Whoever stands in the organisation and has not told this elector what it can do, can do what it does.
+  for (const OrgNode& node : nodes) {
+    incumbency_.skills[node.holder] = node.skills;
+    if (profiles_.contains(node.holder)) continue;
+    Profile profile;
+    profile.abilities.assign(rules_.roles.size() + 1, 0);
+    profile.abilities[kLead] = node.holder == view.self ? ability : node.ability;
+    for (std::uint32_t kind = 0; kind < rules_.roles.size(); kind++) {
+      const std::uint32_t pace = kind < node.paces.size() ? node.paces[kind] : 1000;
+      if (node.skills >> kind & 1) profile.abilities[kind + 1] = (rules_.roles[kind].needs * pace + 999) / 1000;
+    }
+    profile.capacity.assign(rules_.resources, 0);
+    profile.machine.speed = node.speed;
+    profiles_[node.holder] = std::move(profile);
+  }
+}
+
+void RootOffice::forget_progress() {
+  ledgers_.clear(), schedules_.clear();
+  failures_.clear();
+  holders_.clear(), repeated_.clear(), parked_.clear();
+  finished_.clear();
+}
+
+void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<OrgNode>& nodes, Team& team, Outbox& out) {
+  std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
+  cover(epoch, nodes, false, out);
+  for (const auto& [id, offer] : jobs_) {
+    if (ledgers_.contains(id)) continue;
+    if (now.empty()) rate(now = nodes);
+    JobSchedule plan = plan_job(view, *offer.job, now);
+    std::vector<Duration> urgencies;
+    for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
+    TaskLedger& ledger =
+        ledgers_.emplace(id, TaskLedger(offer.owner, offer.job, true_time(view), std::move(urgencies))).first->second;
+    if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
+    out.emit(schedule(epoch, ledger, now, std::move(plan)));
+    out.emit(JobStarted{.epoch = epoch, .job = id});
+    release(view, epoch, ledger, team, out);
+  }
+}
+
+/// Gives the tasks that are ready to the team; those that nobody can do end here.
+void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team& team, Outbox& out) {
+  for (std::vector<std::uint32_t> ready = ledger.take_ready(); !ready.empty(); ready = ledger.take_ready())
+    for (const std::uint32_t task : ready) {
+      if (!uncovered(ledger.job().tasks[task].kind) || rules_.fallback != Fallback::report) {
+        team.enqueue(order_of(epoch, ledger, task));
+        continue;
+      }
+      const auto settled = ledger.settle(task, false, 0, "nobody holds its role");
+      say_settled(epoch, ledger, settled, kNobody, out);
+    }
+  if (ledger.over()) close(view, epoch, ledger, out);
+}
+
+/// Of a task's result: the bytes that come up to the root. With direct data, the root needs only what it forwards to
+/// successors with their orders, and the results of tasks that have none.
+std::uint64_t RootOffice::result_bytes(const TaskLedger& ledger, std::uint32_t task) const {
+  const std::vector<JobTask>& tasks = ledger.job().tasks;
+  if (!travels_directly(tasks[task].bytes, facts_.direct_data) || ledger.successors_of(task).empty())
+    return tasks[task].bytes;
+  std::uint64_t forwarded = 0;
+  for (const std::uint32_t later : ledger.successors_of(task))
+    for (std::size_t i = 0; i < tasks[later].takes.size(); i++)
+      if (tasks[later].after[i] == task && tasks[later].takes[i] <= kBulkBytes)
+        forwarded = std::max(forwarded, tasks[later].takes[i]);
+  return forwarded;
+}
+
+OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const {
+  HierarchyDelegate order;
+  order.epoch = epoch;
+  order.name = {ledger.job().job, task};
+  order.task = ledger.job().tasks[task];
+  order.urgency = static_cast<std::uint64_t>(ledger.urgency_of(task).count());
+  order.oldest = jobs_.begin()->first;
+  if (uncovered(order.task.kind))
+    order.kind = rules_.fallback == Fallback::manager ? OrderKind::by_manager : OrderKind::by_anyone;
+  const auto planned = schedules_.find(order.name.job);
+  if (planned != schedules_.end() && !failures_.contains(order.name)) order.only = planned->second[task];
+  order.task.skill.clear();  // of use to who plans
+  order.task.takes = ledger.input_bytes(task);
+  order.task.bytes = result_bytes(ledger, task);
+  return share(std::move(order));
+}
+
+void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
+                             AgentId worker, Outbox& out) const {
+  for (const TaskLedger::Settled& each : settled)
+    out.emit(TaskSettled{.epoch = epoch,
+                         .job = ledger.job().job,
+                         .task = each.task,
+                         .completed = each.completed,
+                         .worker = each.completed ? worker : kNobody,
+                         .reason = each.reason});
+}
+
+void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& result, Team& team, Outbox& out) {
+  const auto known = ledgers_.find(result.name.job);
+  if (known == ledgers_.end()) return;
+  TaskLedger& ledger = known->second;
+  if (facts_.direct_data) note_holder(epoch, ledger, result, team, out);
+  if (ledger.settled(result.name.task)) return;
+  const std::uint32_t kind = ledger.job().tasks[result.name.task].kind;
+  const bool nobody = uncovered(kind) && rules_.fallback == Fallback::report;
+  // What was given back untried is nobody's failure.
+  if (!result.completed && !nobody && (!result.tried || failures_[result.name]++ < retries_)) {
+    team.enqueue(order_of(epoch, ledger, result.name.task));
+    return;
+  }
+  const auto settled = ledger.settle(result.name.task, result.completed, result.value,
+                                     result.completed ? ""
+                                     : nobody         ? "nobody holds its role"
+                                                      : "given up by those in charge");
+  if (settled.empty()) return;
+  if (result.completed) {
+    incumbency_.seen[result.worker]++;
+    done_[result.worker]++;
+    observe(result, ledger.job().tasks[result.name.task], out);
+  }
+  say_settled(epoch, ledger, settled, result.worker, out);
+  release(view, epoch, ledger, team, out);
+}
+
+void RootOffice::note_effort(const HierarchyResult& effort, Outbox& out) {
+  const auto known = ledgers_.find(effort.name.job);
+  if (known == ledgers_.end() || effort.name.task >= known->second.job().tasks.size()) return;
+  observe(effort, known->second.job().tasks[effort.name.task], out);
+}
+
+/// Compares the work that a worker has with a task with what it should have at the ability that it claims; believes
+/// what it sees if that is much less, and after a few tasks. Time would not do: a machine may be slow, or shared.
+void RootOffice::observe(const HierarchyResult& result, const JobTask& task, Outbox& out) {
+  const auto known = profiles_.find(result.worker);
+  if (known == profiles_.end() || task.kind >= rules_.roles.size()) return;
+  const RoleSection& role = rules_.roles[task.kind];
+  std::uint32_t& ability = known->second.abilities[task.kind + 1];
+  Effort& effort = efforts_[{result.worker, task.kind}];
+  const double most = static_cast<double>(task.flops) * (1 + task.uncertainty / 1000.0);  // the estimate may be off
+  effort.expected += most * role.needs / static_cast<double>(std::clamp(ability, 1u, role.needs));
+  effort.taken += static_cast<double>(result.flops);
+  const bool plain = effort.taken > effort.expected * kOffPlainly;
+  if ((++effort.tasks < kTasksSeen && !plain) || effort.taken * 2 < effort.expected * 3) return;
+  const double share = effort.expected / effort.taken;
+  const auto seen = static_cast<std::uint32_t>(static_cast<double>(std::min(ability, role.needs)) * share);
+  out.emit(AbilityObserved{.agent = result.worker, .skill = task.kind + 1, .claimed = ability, .observed = seen});
+  if (ability >= role.least && seen < role.least) unfit_.push_back(result.worker);
+  ability = observed_[{result.worker, task.kind}] = seen;
+  efforts_.erase({result.worker, task.kind});
+}
+
+void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, Outbox& out) {
+  const std::uint64_t job = ledger.job().job;
+  HierarchyReport report;
+  report.epoch = epoch;
+  report.job = job;
+  report.failed = ledger.failed();
+  report.sum = ledger.sum();
+  out.emit(JobFinished{.epoch = epoch,
+                       .job = job,
+                       .completed = ledger.completed(),
+                       .failed = report.failed.size(),
+                       .makespan = true_time(view) - ledger.began()});
+  finished_.push_back(share(std::move(report)));
+  out.send(ledger.owner(), finished_.back());
+}
+
+}  // namespace conclave

@@ -1,0 +1,192 @@
+// What whoever stands at the root does besides being a manager: it knows the profiles and the jobs, plans, predicts,
+// keeps the books of the jobs, and tells their owners how they ended.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "core/protocol.hpp"
+#include "protocols/hierarchy/data_messages.hpp"
+#include "protocols/hierarchy/root/ledger.hpp"
+#include "protocols/hierarchy/root/organisation.hpp"
+#include "protocols/hierarchy/root/planning.hpp"
+#include "protocols/hierarchy/root/prediction.hpp"
+#include "protocols/hierarchy/team/team.hpp"
+
+namespace conclave {
+
+/// Jobs that an elector remembers at most; an owner whose job is not taken offers it again.
+inline constexpr std::size_t kJobsMax = 1000;
+
+class RootOffice {
+ public:
+  /// Borrows the scheduler. Without one it schedules as `adaptive` does.
+  RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler = nullptr)
+      : rules_(std::move(rules)),
+        facts_(facts),
+        retries_(retries),
+        scheduler_(scheduler),
+        structure_(rules_.structure) {}
+
+  /// What has been seen of it counts more than what it claims.
+  void note_profile(AgentId agent, Profile profile);
+  /// The agent is gone: no plan counts on it until it says again what it can do.
+  void forget(AgentId agent) { profiles_.erase(agent); }
+  bool has_profile(AgentId agent) const { return profiles_.contains(agent); }
+  /// Forgets the profiles of all agents that have no place in these nodes.
+  void forget_all_but(const std::vector<OrgNode>& nodes);
+  /// Takes in a job that an owner offers. False if it is no job, or known.
+  bool note_job(AgentId owner, const HierarchyJobPtr& job);
+  /// The job is over: its owner has been told this.
+  void note_closed(const ReportPtr& report);
+  /// Tells the owner again, if that is a job that is over. False if it is not.
+  bool tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbox& out) const;
+  bool has_jobs() const { return !jobs_.empty(); }
+  /// Between jobs it plans for the latest one.
+  bool can_plan() const { return latest_job_ != nullptr; }
+  std::uint32_t ability_to_lead(AgentId agent) const { return profiles_.at(agent).abilities[kLead]; }
+
+  /// An organisation for the jobs that are there. Requires can_plan().
+  std::vector<OrgNode> found(const View& view, Epoch epoch, Outbox& out);
+  /// Has those work who have no reports. Signs the appointment of every manager that has none for this epoch, and says
+  /// who has a role that it had not `before`. Works out which kinds of tasks nobody is for.
+  void appoint(const View& view, Epoch epoch, std::vector<OrgNode>& nodes, const std::vector<OrgNode>& before,
+               Outbox& out);
+  /// The kinds of tasks that an agent without a place may work at, as bits. None is among `full`.
+  std::uint32_t skills_for(AgentId agent, std::uint32_t full = 0) const;
+  /// The roles that have their maximum number of holders, as bits.
+  std::uint32_t full_roles(const std::vector<OrgNode>& nodes) const;
+  /// True if a new design would fill a role that the open jobs need and that is vacant in these nodes.
+  bool can_refill(AgentId root, const std::vector<OrgNode>& nodes) const;
+  /// Whether an agent may report to that manager: sites far apart have managers of their own.
+  bool near(AgentId agent, AgentId manager) const;
+  struct Change {
+    Duration gain;
+    Duration price;
+  };
+  /// What a new design would gain and cost, if the gain is above the price by that share of the makespan.
+  std::optional<Change> better_design(const View& view, const std::vector<OrgNode>& nodes, Probability margin) const;
+  /// Most that may report to one: as designed, by itself or by the root before it.
+  std::uint32_t span(const std::vector<OrgNode>& nodes) const { return std::max(span_, widest(nodes)); }
+  /// Whether leaders of teams exchange work.
+  bool in_teams() const { return structure_ == StructureKind::teams || structure_ == StructureKind::hybrid; }
+  /// Another root has designed this.
+  void note_design(std::uint32_t span, bool teams) {
+    span_ = span;
+    structure_ = teams ? StructureKind::teams : StructureKind::tree;
+  }
+  /// What a hand-over to another design costs: a charter and an answer for everybody, sent one after the other, and a
+  /// round trip down and up the levels.
+  Duration price_of(std::size_t members) const {
+    return (facts_.message * 2) * static_cast<std::int64_t>(members) + facts_.latency * 4;
+  }
+  /// From now on designs are trees of that span.
+  void narrow(std::uint32_t span) {
+    rules_.structure = StructureKind::tree;
+    rules_.span = std::max(2u, span);
+  }
+  /// Takes over from another root: the organisation was this.
+  void reopen(const View& view, const std::vector<OrgNode>& nodes, std::uint32_t ability);
+  /// It is root no more.
+  void forget_progress();
+  /// Begins with all jobs that wait: predicts, and gives their first tasks to the team.
+  void begin_jobs(const View& view, Epoch epoch, const std::vector<OrgNode>& nodes, Team& team, Outbox& out);
+  /// A task has ended. Whatever has come to its end by that is said.
+  void settle(const View& view, Epoch epoch, const HierarchyResult& result, Team& team, Outbox& out);
+  bool closed(std::uint64_t job) const { return closed_.contains(job); }
+  /// True if the task of an open job needs no worker now: it is settled, or it waits for a lost input.
+  bool needs_no_worker(TaskName name) const;
+  /// Has the inputs of a task sent to its worker, or computed again if they are lost.
+  void locate(const View& view, Epoch epoch, AgentId worker, const HierarchyLocate& wanted, Team& team, Outbox& out);
+  void forget_result(AgentId holder, TaskName result);
+  /// Somebody has been overtaken at a task, which would have been so much work for it.
+  void note_effort(const HierarchyResult& effort, Outbox& out);
+  /// Agents that have been seen since the last call to lack the least ability for what they work at.
+  std::vector<AgentId> take_unfit() { return std::exchange(unfit_, {}); }
+  /// Tasks of each worker since the organisation last changed.
+  const std::map<AgentId, std::uint32_t>& done() const { return done_; }
+  /// What owners have been told since the last call.
+  std::vector<ReportPtr> take_finished() { return std::exchange(finished_, {}); }
+
+ private:
+  struct Offer {
+    AgentId owner;
+    HierarchyJobPtr job;
+  };
+  std::vector<JobTask> all_tasks() const;
+  JobPlan choose_plan(AgentId root, Epoch epoch) const;
+  PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                              const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {}) const;
+  std::uint32_t needed_kinds() const;
+  std::uint64_t result_bytes(const TaskLedger& ledger, std::uint32_t task) const;
+
+  // root_office_scheduling.cpp
+  JobSchedule plan_job(const View& view, const HierarchyJob& job, const std::vector<OrgNode>& nodes) const;
+  PerformancePredicted schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
+                                JobSchedule plan);
+  void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
+
+  // root_office_vacancies.cpp
+  std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes) const;
+  std::pair<std::uint32_t, std::uint32_t> vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const;
+
+  // root_office_data.cpp
+  AgentId holder_of(TaskName result) const;
+  bool same_host(AgentId one, AgentId other) const;
+  void note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team, Outbox& out);
+  void resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team, Outbox& out);
+
+  void say_role(Epoch epoch, const OrgNode& node, Outbox& out) const;
+  /// Notes how fast each will be at what: by what it can do and by its machine, which it may share with others that
+  /// work.
+  void rate(std::vector<OrgNode>& nodes) const;
+  void put_to_work(std::vector<OrgNode>& nodes) const;
+  void cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said, Outbox& out);
+  void release(const View& view, Epoch epoch, TaskLedger& ledger, Team& team, Outbox& out);
+  void close(const View& view, Epoch epoch, const TaskLedger& ledger, Outbox& out);
+  OrderPtr order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const;
+  void say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
+                   AgentId worker, Outbox& out) const;
+
+  PlanningRules rules_;
+  const PredictionFacts facts_;
+  const std::uint32_t retries_;
+  Scheduler* const scheduler_;
+  HierarchyJobPtr latest_job_;
+  StructureKind structure_;      ///< as designed last
+  std::set<std::uint32_t> far_;  ///< likewise: sites that have managers of their own
+  Profiles profiles_;
+  Incumbency incumbency_;
+  std::map<std::uint64_t, Offer> jobs_;          ///< not over
+  std::map<std::uint64_t, ReportPtr> closed_;    ///< the last kJobsMax
+  std::map<std::uint64_t, TaskLedger> ledgers_;  ///< of those that this root has begun
+  std::vector<ReportPtr> finished_;
+  std::set<std::uint64_t> analysed_;
+  bool planned_ = false;  ///< a plan has been made and not enacted
+  /// Work, in flops, with tasks of one kind.
+  struct Effort {
+    double expected = 0;
+    double taken = 0;
+    std::uint32_t tasks = 0;
+  };
+  void observe(const HierarchyResult& result, const JobTask& task, Outbox& out);
+  std::map<std::pair<AgentId, std::uint32_t>, Effort> efforts_;  ///< by kind of task
+  std::map<std::pair<AgentId, std::uint32_t>, std::uint32_t>
+      observed_;  ///< likewise: abilities that were less than claimed
+  std::vector<AgentId> unfit_;
+  std::map<AgentId, std::uint32_t> done_;
+  std::map<std::uint64_t, std::vector<AgentId>> schedules_;  ///< by job: who should do each task, if that is planned
+  std::map<TaskName, std::uint32_t> failures_;
+  std::map<TaskName, AgentId> holders_;  ///< of results, with direct data
+  std::set<TaskName> repeated_;          ///< settled, and executed again because the result is lost
+  std::set<TaskName> parked_;            ///< recalled because an input is lost
+  std::uint32_t span_ = 0;
+  bool uncovered(std::uint32_t kind) const { return kind < 32 && (uncovered_ >> kind & 1); }
+  std::uint32_t uncovered_ = 0;  ///< kinds of tasks that nobody is for, as bits
+  std::uint32_t needed_ = 0;     ///< kinds of tasks that the jobs have, as bits
+};
+
+}  // namespace conclave

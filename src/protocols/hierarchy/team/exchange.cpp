@@ -1,0 +1,106 @@
+#include "protocols/hierarchy/team/exchange.hpp"
+
+#include <algorithm>
+
+namespace conclave {
+
+std::vector<OrderPtr> Exchange::reset(std::vector<AgentId> peers) {
+  peers_ = std::move(peers);
+  std::vector<OrderPtr> back;
+  for (const auto& [name, loan] : lent_)
+    if (!has(loan.peer)) back.push_back(loan.order);
+  std::erase_if(lent_, [&](const auto& each) { return !has(each.second.peer); });
+  for (auto& [name, creditors] : borrowed_) std::erase_if(creditors, [&](AgentId peer) { return !has(peer); });
+  std::erase_if(borrowed_, [](const auto& each) { return each.second.empty(); });
+  next_ = 0;
+  busy();
+  return back;
+}
+
+bool Exchange::has(AgentId peer) const {
+  return std::binary_search(peers_.begin(), peers_.end(), peer);
+}
+
+void Exchange::seek(Epoch epoch, std::uint32_t skills, Outbox& out) {
+  if (waiting_ || asked_ >= peers_.size()) return;
+  waiting_ = true;
+  asked_++;
+  HierarchySteal steal;
+  steal.epoch = epoch;
+  steal.skills = skills;
+  out.send(peers_[next_++ % peers_.size()], share(std::move(steal)));
+}
+
+void Exchange::refused(Epoch epoch, std::uint32_t skills, Outbox& out) {
+  waiting_ = false;
+  seek(epoch, skills, out);
+}
+
+void Exchange::lend(const View& view, AgentId peer, const OrderPtr& order, Epoch epoch, Outbox& out) {
+  send(view, lent_.try_emplace(order->name, Loan{peer, order, view.now}).first->second, epoch, out);
+}
+
+void Exchange::send(const View& view, Loan& loan, Epoch epoch, Outbox& out) {
+  loan.at = view.now;
+  loan.failed = false;
+  HierarchyDelegate copy = *loan.order;
+  copy.epoch = epoch;
+  const std::uint64_t bytes =
+      loan.delivered ? 0 : input_bytes(copy.task);  // also what this team has made, and was not sent for that
+  copy.input = payload(bytes);
+  if (send_data(loan.peer, share(std::move(copy)), bytes, {.name = kLoanSent, .id = transfers_ + 1}, out))
+    loan.transfer = ++transfers_;
+}
+
+void Exchange::repeat(const View& view, Duration after, Epoch epoch, Outbox& out) {
+  for (auto& [name, loan] : lent_) {
+    // A transfer gets there, or is known to have failed.
+    if (loan.failed || (loan.transfer == 0 && view.now - loan.at >= after)) send(view, loan, epoch, out);
+  }
+}
+
+std::uint64_t Exchange::input_bytes(const JobTask& task) const {
+  std::uint64_t bytes = 0;
+  for (const std::uint64_t input : task.takes) bytes += travels_directly(input, direct_data_) ? 0 : input;
+  return bytes;
+}
+
+void Exchange::restart() {
+  for (auto& [name, loan] : lent_) loan.transfer = 0, loan.failed = true;  // its result may have been lost too
+}
+
+void Exchange::arrived(std::uint64_t transfer, bool completed) {
+  for (auto& [name, loan] : lent_)
+    if (loan.transfer == transfer) loan.transfer = 0, loan.failed = !completed, loan.delivered = completed;
+}
+
+bool Exchange::settle(AgentId peer, TaskName name) {
+  const auto known = lent_.find(name);
+  if (known == lent_.end() || known->second.peer != peer) return false;
+  lent_.erase(known);
+  return true;
+}
+
+bool Exchange::borrow(AgentId peer, TaskName name) {
+  std::vector<AgentId>& creditors = borrowed_[name];
+  if (std::find(creditors.begin(), creditors.end(), peer) != creditors.end()) return false;
+  creditors.push_back(peer);
+  return true;
+}
+
+std::optional<AgentId> Exchange::creditor(TaskName name) {
+  const auto known = borrowed_.find(name);
+  if (known == borrowed_.end()) return std::nullopt;
+  const AgentId peer = known->second.back();
+  known->second.pop_back();
+  if (known->second.empty()) borrowed_.erase(known);
+  return peer;
+}
+
+std::vector<TaskName> Exchange::all_lent() const {
+  std::vector<TaskName> names;
+  for (const auto& [name, loan] : lent_) names.push_back(name);
+  return names;
+}
+
+}  // namespace conclave

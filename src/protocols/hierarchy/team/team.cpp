@@ -1,0 +1,242 @@
+#include "protocols/hierarchy/team/team.hpp"
+
+#include <algorithm>
+
+namespace conclave {
+
+void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
+  std::map<AgentId, Report> before = std::exchange(reports_, {});
+  workers_ = 0;
+  workforce_.clear(), loads_.clear(), queued_.clear();
+  leaving_.invalidate_all();
+  std::vector<AgentId> branch(nodes.size(), kNobody);  // by node: the report at or above it
+  for (std::uint32_t i = 1; i < nodes.size(); i++) {
+    const OrgNode& node = nodes[i];
+    branch[i] = node.parent == 0 ? node.holder : branch[node.parent];
+    Report& report = reports_[branch[i]];
+    report.agent = branch[i];
+    report.members++;
+    if (node.parent == 0) report.link = node.link;
+    if (node.skills == 0) continue;
+    report.workers += node.cores, workers_ += node.cores;
+    for (std::uint32_t kind = 0; kind < kKinds; kind++)
+      if (node.skills >> kind & 1) counted(report.by_kind, kind) += node.cores;
+    workforce_.add(node.holder, {index(branch[i]), node.skills, std::max<std::uint64_t>(1, node.speed), node.paces},
+                   view.now, node.cores);
+  }
+  for (auto& [agent, old] : before) {
+    const auto still = reports_.find(agent);
+    if (still == reports_.end()) {
+      for (const auto& [name, given] : old.given) {
+        given_--, moved_ += volume(*given.order);
+        wait_again(given);
+      }
+      continue;
+    }
+    still->second.missed = std::move(old.missed);
+    if (kept.contains(agent)) {
+      still->second.joined = old.joined;
+      still->second.members_joined = old.members_joined;
+      still->second.settled = old.settled;
+      still->second.inherited = std::move(old.inherited);
+    }
+    for (auto& [name, given] : old.given) {
+      count_given(still->second, *given.order, true);
+      Load& load = loads_[given.worker];
+      load.tasks++, load.backlog += given.takes;
+      if (workforce_.cores(given.worker) > 1) {
+        load.due = workforce_.book(given.worker, given.due);
+      } else {
+        workforce_.set_free(given.worker, load.due = view.now + load.backlog);
+      }
+      given.at = std::max(given.at, view.now), given.before = {},
+      given.moved_before = moved_;  // time for it begins anew
+      still->second.had += given.takes;
+      still->second.given.emplace(name, std::move(given));
+    }
+  }
+}
+
+void Team::disband() {
+  const std::uint64_t numbered = transfers_;
+  *this = Team(rules_, transfer_);
+  transfers_ = numbered;
+}
+
+std::vector<AgentId> Team::reports() const {
+  std::vector<AgentId> all;
+  for (const auto& [agent, report] : reports_) all.push_back(agent);
+  return all;
+}
+
+bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, const std::vector<TaskName>& held) {
+  const auto known = reports_.find(agent);
+  if (known == reports_.end()) return false;
+  const std::size_t waiting_before = queue_.size();
+  Report& report = known->second;
+  report.joined = true;
+  report.members_joined = members;
+  // What it had been given and does not have never reached it, or went down with somebody: it waits again.
+  for (auto given = report.given.begin(); given != report.given.end();) {
+    if (given->second.waits || given->second.transfer > 0 ||
+        std::binary_search(held.begin(), held.end(), given->first)) {
+      ++given;
+      continue;
+    }
+    const Given lost = given->second;
+    given = take(view, report, given);
+    wait_again(lost);
+  }
+  const bool lost_some = queue_.size() > waiting_before;
+  // What it has that waits here need not be given to anybody else.
+  for (auto waiting = queue_.begin(); waiting != queue_.end();) {
+    if (!std::binary_search(held.begin(), held.end(), waiting->second->name)) {
+      ++waiting;
+      continue;
+    }
+    const HierarchyDelegate& order = *waiting->second;
+    const auto there = [&](std::uint32_t) { return view.now; };
+    give(view, agent, waiting->second, workforce_.soonest(work_of(order), {index(agent)}, kFarFuture, there));
+    report.given.at(order.name).waits = false;
+    waiting = queue_.erase(waiting);
+  }
+  note_held(agent, held);
+  return lost_some;
+}
+
+void Team::note_held(AgentId agent, const std::vector<TaskName>& held) {
+  const auto known = reports_.find(agent);
+  if (known == reports_.end()) return;
+  known->second.inherited = held;
+  std::erase_if(known->second.inherited, [&](TaskName name) { return held_.contains(name); });
+}
+
+std::vector<TaskName> Team::held() const {
+  std::set<TaskName> all = held_;
+  for (const auto& [agent, report] : reports_)
+    if (report.joined) all.insert(report.inherited.begin(), report.inherited.end());
+  return {all.begin(), all.end()};
+}
+
+bool Team::all_joined() const {
+  return std::all_of(reports_.begin(), reports_.end(), [](const auto& each) { return each.second.joined; });
+}
+
+std::uint32_t Team::members() const {
+  std::uint32_t total = 1;
+  for (const auto& [agent, report] : reports_) total += report.members_joined;
+  return total;
+}
+
+void Team::enqueue(const OrderPtr& order) {
+  if (held_.insert(order->name).second) wait(order);
+}
+
+void Team::count_given(Report& report, const HierarchyDelegate& order, bool more) {
+  if (order.task.kind >= kKinds) return;
+  std::uint32_t& given = counted(report.given_by_kind, order.task.kind);
+  more ? given++ : given--;
+}
+
+std::vector<TaskName> Team::take_back(const View& view, AgentId agent, std::uint64_t incident) {
+  std::vector<TaskName> names;
+  const auto known = reports_.find(agent);
+  if (known == reports_.end()) return names;
+  GivenTasks& all = known->second.given;
+  for (auto given = all.begin(); given != all.end();) {
+    const Given lost = given->second;
+    names.push_back(given->first);
+    given = take(view, known->second, given);
+    wait_again(lost);
+    pausing_[names.back()] = incident;
+  }
+  return names;
+}
+
+void Team::end_pause(std::uint64_t incident) {
+  std::erase_if(pausing_, [&](const auto& each) { return each.second == incident; });
+}
+
+void Team::exclude(AgentId agent) {
+  if (const auto known = reports_.find(agent); known != reports_.end()) known->second.joined = false;
+}
+
+bool Team::joined(AgentId agent) const {
+  const auto known = reports_.find(agent);
+  return known != reports_.end() && known->second.joined;
+}
+
+std::vector<OrderPtr> Team::take_hopeless() {
+  std::vector<std::uint32_t> holders(kKinds);
+  for (const auto& [agent, report] : reports_)
+    for (std::uint32_t kind = 0; kind < kKinds; kind++) holders[kind] += count_at(report.by_kind, kind);
+  std::vector<OrderPtr> orders;
+  for (auto waiting = queue_.begin(); waiting != queue_.end();) {
+    const HierarchyDelegate& order = *waiting->second;
+    const std::uint32_t kind = order.task.kind;
+    if (order.kind != OrderKind::by_role || (kind == kNoSkill ? workers_ > 0 : kind < kKinds && holders[kind] > 0)) {
+      ++waiting;
+      continue;
+    }
+    orders.push_back(waiting->second);
+    held_.erase(order.name);
+    waiting = queue_.erase(waiting);
+  }
+  return orders;
+}
+
+void Team::withdraw(TaskName name) {
+  const auto waits = [&](const auto& each) { return each.second->name == name; };
+  if (!held_.contains(name)) return;
+  const auto waiting = std::find_if(queue_.begin(), queue_.end(), waits);
+  if (waiting == queue_.end()) return;
+  queue_.erase(waiting);
+  held_.erase(name);
+}
+
+std::vector<OrderPtr> Team::give_away_all() {
+  std::vector<OrderPtr> orders;
+  pausing_.clear();
+  for (const auto& [rank, order] : std::exchange(queue_, {})) {
+    orders.push_back(order);
+    held_.erase(order->name);
+  }
+  return orders;
+}
+
+std::uint32_t Team::skills() const {
+  std::uint32_t all = 0;
+  for (const auto& [agent, report] : reports_)
+    for (std::uint32_t kind = 0; kind < kKinds; kind++)
+      all |= std::uint32_t{count_at(report.by_kind, kind) > 0} << kind;
+  return all;
+}
+
+std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::function<bool(TaskName)>& may_go) {
+  std::vector<Rank> theirs;
+  for (const auto& [rank, order] : queue_) {
+    const std::uint32_t kind = order->task.kind;
+    const bool able = order->kind != OrderKind::by_role || kind == kNoSkill || (kind < kKinds && (skills >> kind & 1));
+    if (able && may_go(order->name)) theirs.push_back(rank);
+  }
+  std::vector<OrderPtr> orders;
+  for (std::size_t half = theirs.size() / 2; half > 0; half--, theirs.pop_back()) {
+    const auto waiting = queue_.find(theirs.back());
+    orders.push_back(waiting->second);
+    held_.erase(waiting->second->name);
+    queue_.erase(waiting);
+  }
+  return orders;
+}
+
+void Team::forget(const View& view, std::uint64_t job) {
+  held_.erase(held_.lower_bound({job, 0}), held_.lower_bound({job + 1, 0}));
+  doubled_.erase(doubled_.lower_bound({job, 0}), doubled_.lower_bound({job + 1, 0}));
+  results_.erase(results_.lower_bound({job, 0}), results_.lower_bound({job + 1, 0}));
+  std::erase_if(queue_, [&](const auto& each) { return each.second->name.job == job; });
+  for (auto& [agent, report] : reports_)
+    for (auto given = report.given.lower_bound({job, 0}); given != report.given.end() && given->first.job == job;)
+      given = take(view, report, given);
+}
+
+}  // namespace conclave

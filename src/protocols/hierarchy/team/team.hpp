@@ -1,0 +1,232 @@
+// What a manager knows of those who report to it: how many work below each of them and at what, what each has been
+// given, what waits. The most urgent task goes first, to where it is done soonest (workforce.hpp): data count that must
+// go there first, and what the workers there have to do already. No report has more than `window` tasks for each of its
+// workers, so that what waits can still go elsewhere; a task waits for a fast worker that has its fill rather than
+// going to a slow one that would be done much later.
+//
+// What is late, and what another would have done much sooner, is given out a second time when nothing waits; the first
+// result counts. What is done is not late, however long its result travels.
+//
+// Data stay where they have been: who has made or been sent a result is not sent it again. Large data leave one after
+// the other, as far as one report's link fills this manager's: if they shared it, all would be late.
+//
+//   team.cpp             who is in the team, and the queue of waiting tasks
+//   team_dispatch.cpp    who gets which task
+//   team_transfers.cpp   when orders and their data leave
+//   team_results.cpp     results, recalls and overdue tasks
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <tuple>
+#include <vector>
+
+#include "core/protocol.hpp"
+#include "core/units.hpp"
+#include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/team/pending_orders.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
+#include "words/hierarchy/scheduler.hpp"
+
+namespace conclave {
+
+class Team {
+ public:
+  struct Rules {
+    std::uint32_t window = 2;
+    Duration latency{};  ///< of a message to a report
+    Bandwidth bandwidth{1'000'000'000};
+    bool recalls = true;             ///< those who have what another has done are told to drop it
+    bool direct_data = false;        ///< workers fetch large inputs themselves
+    Scheduler* scheduler = nullptr;  ///< borrowed; asked for each task that has no planned worker, if set
+  };
+  /// `transfer` names the transfers of its orders.
+  Team(const Rules& rules, std::uint32_t transfer) : rules_(rules), transfer_(transfer) {}
+  void set_window(std::uint32_t window) { rules_.window = window; }
+  /// It has no reports and no tasks any more. Transfers may still be under way: their numbers go on.
+  void disband();
+
+  /// The reports are those below the first of these nodes. What reports that are gone had been given waits again.
+  /// Those of `kept` stand as they did; the others have to join anew.
+  void reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept);
+  bool has(AgentId report) const { return reports_.contains(report); }
+  bool empty() const { return reports_.empty(); }
+  /// Ascending.
+  std::vector<AgentId> reports() const;
+
+  /// The report has taken its place; it has these tasks. True if others that it had been given wait again.
+  bool note_joined(const View& view, AgentId report, std::uint32_t members, const std::vector<TaskName>& held);
+  /// It has these tasks. Those that it has by the order of a manager before this one are in this one's charge now.
+  void note_held(AgentId report, const std::vector<TaskName>& held);
+  bool joined(AgentId report) const;
+  bool all_joined() const;
+  /// Of this manager and of all below it that have joined.
+  std::uint32_t members() const;
+
+  void enqueue(const OrderPtr& order);
+  /// Gives out what can be given out. Returns what the manager has to do itself.
+  std::vector<OrderPtr> dispatch(const View& view, Epoch epoch, Outbox& out);
+  /// Gives to those with little to do what others are late with, if nothing waits.
+  void dispatch_again(const View& view, Epoch epoch, Outbox& out);
+  /// A report says that a task is done and its result on its way. False if that was known, or is not the report's task.
+  bool note_finished(AgentId report, TaskName name);
+  /// A report says that a task has ended. False if that is news of yesterday: another has done it.
+  bool settle(const View& view, AgentId report, const HierarchyResult& result, Outbox& out);
+  /// Drops a task, here and below.
+  void recall(const View& view, TaskName name, Outbox& out, Epoch epoch = {});
+  /// Call after note_held(). Recalls tasks that the report has without an order of this manager, once several of its
+  /// heartbeats in a row have listed them although they were `obsolete`.
+  void recall_obsolete(AgentId report, const std::function<bool(TaskName)>& obsolete, Epoch epoch, Outbox& out);
+  /// A transfer of an order has ended; others may leave.
+  void arrived(const View& view, const WorkFinished& transfer, Epoch epoch, Outbox& out);
+  /// Transfers have ended with the host, and so have pauses.
+  void restart(const View& view);
+
+  /// Takes back all that a report has been given: it waits again, but for `incident` to be over.
+  std::vector<TaskName> take_back(const View& view, AgentId report, std::uint64_t incident);
+  void end_pause(std::uint64_t incident);
+  /// Nothing more is given to it until it joins again.
+  void exclude(AgentId report);
+  /// Sends again what it was given before `before` and does not hold: messages were lost.
+  void replace_lost(const View& view, AgentId report, const std::vector<TaskName>& held, Time before, Epoch epoch,
+                    Outbox& out);
+  /// What it has worked at for too long: for more than `most`, and for much more than the work should take. It waits
+  /// for others now, and is not given to it again.
+  std::vector<TaskName> take_overdue(const View& view, AgentId report, Duration most);
+  /// Idle workers, and nothing that waits for them.
+  bool hungry() const { return queue_.empty() && given_ < workers_; }
+  /// What waits for a role that nobody below holds any more; it is gone from here.
+  std::vector<OrderPtr> take_hopeless();
+  /// A task that waits here is done already.
+  void withdraw(TaskName name);
+  /// Waiting, given out, or taken over with those who have them; ascending.
+  std::vector<TaskName> held() const;
+  /// By worker: tasks that have waited for one before, since the organisation last changed. What waits for data does
+  /// not count.
+  const std::map<AgentId, std::uint32_t>& queued() const { return queued_; }
+  /// Kinds of tasks that those below work at, as bits.
+  std::uint32_t skills() const;
+  /// All that waits, or the less urgent half of what others with such skills can do and may have; it is gone from here.
+  std::vector<OrderPtr> give_away_all();
+  std::vector<OrderPtr> give_away_half(std::uint32_t skills, const std::function<bool(TaskName)>& may_go);
+  /// Forgets a job.
+  void forget(const View& view, std::uint64_t job);
+
+ private:
+  struct Given {
+    OrderPtr order;
+    Time at;                         ///< when it was there
+    Duration before{};               ///< of the work that the report has had, that was over by then
+    std::uint64_t moved_before = 0;  ///< of the data of all, likewise
+    AgentId worker = kNobody;        ///< that is expected to do it
+    Duration takes{};                ///< likewise
+    Time due;                        ///< likewise
+    std::uint64_t transfer = 0;      ///< by which it is on its way; 0 if it is there
+    bool waits = true;               ///< it has not left yet
+    bool finished = false;           ///< its result is on its way
+    bool over = false;               ///< another has done it
+  };
+  struct Shipment {
+    AgentId to;
+    OrderPtr order;
+    std::uint64_t share = 0;  ///< of this manager's link, in bits a second
+  };
+  /// Of a result: the reports that have it, and those to which it is on its way.
+  struct Whereabouts {
+    std::set<AgentId> there;
+    std::set<AgentId> coming;
+  };
+  struct Report {
+    AgentId agent = kNobody;
+    std::uint32_t members = 0;           ///< below it and itself, as planned
+    std::uint32_t workers = 0;           ///< likewise
+    std::uint64_t link = 0;              ///< bits a second; 0 if unknown
+    std::vector<std::uint32_t> by_kind;  ///< workers for each kind of task
+    std::vector<std::uint32_t> given_by_kind;
+    std::map<TaskName, Given> given;
+    std::set<TaskName> missed;                   ///< that it has kept too long
+    std::vector<TaskName> inherited;             ///< that it has by the order of somebody else
+    std::map<TaskName, std::uint32_t> obsolete;  ///< of those: heartbeats that have listed them since
+    Duration had{};                              ///< work that it has been given so far
+    Duration over{};                             ///< of that, what it has no more
+    bool joined = false;
+    std::uint32_t members_joined = 0;
+    Time settled{};  ///< when it last said that a task has ended
+  };
+  /// What a worker is expected to be busy with.
+  struct Load {
+    std::uint32_t tasks = 0;
+    Duration backlog{};
+    Time due;             ///< when it should be done with all of it
+    Duration expected{};  ///< of what it has done since its speed was last corrected
+    Duration taken{};
+  };
+  using Rank = std::tuple<std::uint64_t, TaskName>;  ///< urgency, most first; name
+  using GivenTasks = std::map<TaskName, Given>;
+
+  static constexpr std::uint32_t kKinds = 32;
+  /// Bytes that travel for a task.
+  static std::uint64_t volume(const HierarchyDelegate& order) { return order.task.bytes + bytes_taken(order.task); }
+  /// By kind of task: a count. Most have few kinds, and a team may have thousands of reports.
+  static std::uint32_t count_at(const std::vector<std::uint32_t>& counts, std::uint32_t kind) {
+    return kind < counts.size() ? counts[kind] : 0;
+  }
+  static std::uint32_t& counted(std::vector<std::uint32_t>& counts, std::uint32_t kind) {
+    if (kind >= counts.size()) counts.resize(kind + 1);
+    return counts[kind];
+  }
+
+  void wait(const OrderPtr& order) { queue_.emplace(Rank{~order->urgency, order->name}, order); }
+  bool full() const { return given_ >= std::size_t{rules_.window} * workers_; }
+
+  bool has_room(const Report& report, const HierarchyDelegate& order) const;
+  bool anybody_has_room(const HierarchyDelegate& order) const;
+  static Workforce::Work work_of(const HierarchyDelegate& order);
+  /// Who would have it done soonest, except for those below `but`; if asked for, of those who may be given it now.
+  Workforce::Choice soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now);
+  Workforce::Choice ask_scheduler(const View& view, const HierarchyDelegate& order);
+  Workforce::Choice choose(const View& view, const HierarchyDelegate& order);
+  Time arrival_time(const View& view, std::uint64_t bytes) const;
+  bool has_room_for(const Workforce::Choice& choice, const HierarchyDelegate& order) const;
+  Workforce::Choice or_now(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best);
+  bool follows_plan(const HierarchyDelegate& order) const;
+  std::uint64_t missing_bytes(const HierarchyDelegate& order, AgentId report, bool with_order = false) const;
+  bool any_coming(const HierarchyDelegate& order, AgentId report) const;
+  void give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice);
+  void send_waiting(const View& view, Epoch epoch, Outbox& out);
+  void hand_over(AgentId agent, Given& given, Epoch epoch, Outbox& out);
+  /// The report has it no more.
+  GivenTasks::iterator take(const View& view, Report& report, GivenTasks::iterator given);
+  /// It waits for another, unless somebody has done it or is at it.
+  void wait_again(const Given& given);
+  void unload(const View& view, const Given& given);
+  void learn(AgentId worker, const HierarchyDelegate& order, Duration taken);
+  void call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out);
+  bool forgive(TaskName name);
+  static void count_given(Report& report, const HierarchyDelegate& order, bool more);
+
+  Rules rules_;
+  std::uint32_t transfer_;
+  std::uint64_t transfers_ = 0;
+  std::map<std::uint64_t, Shipment> under_way_;  ///< by transfer
+  PendingOrders leaving_;
+  std::uint64_t link_taken_ = 0;  ///< by what is under way, in bits a second
+  std::map<AgentId, Report> reports_;
+  Workforce workforce_;
+  std::map<AgentId, Load> loads_;
+  std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
+  std::map<Rank, OrderPtr> queue_;
+  std::map<TaskName, std::uint64_t> pausing_;  ///< by incident: what nobody gets before that is over
+  std::set<TaskName> held_;                    ///< waiting or given out, and not done
+  std::set<TaskName> doubled_;                 ///< of them, those that two reports have
+  std::map<AgentId, Time> finished_;           ///< by worker: when it was last heard to have done a task
+  std::map<AgentId, std::uint32_t> queued_;
+  std::map<TaskName, Whereabouts> results_;
+  std::size_t given_ = 0;
+  std::size_t workers_ = 0;
+  std::uint64_t to_move_ = 0;  ///< bytes that travel for all that has ever been given out
+  std::uint64_t moved_ = 0;    ///< of them, for what is over
+};
+
+}  // namespace conclave

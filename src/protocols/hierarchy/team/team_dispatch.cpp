@@ -1,0 +1,209 @@
+// Which subordinate gets which task, and which tasks are executed a second time.
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/user_error.hpp"
+#include "protocols/hierarchy/team/team.hpp"
+
+namespace conclave {
+
+bool Team::has_room(const Report& report, const HierarchyDelegate& order) const {
+  if (order.kind != OrderKind::by_role || order.task.kind == kNoSkill)
+    return report.given.size() < std::uint64_t{rules_.window} * report.workers;
+  const std::uint32_t kind = order.task.kind;
+  return count_at(report.given_by_kind, kind) < std::uint64_t{rules_.window} * count_at(report.by_kind, kind);
+}
+
+bool Team::anybody_has_room(const HierarchyDelegate& order) const {
+  return std::any_of(reports_.begin(), reports_.end(),
+                     [&](const auto& each) { return each.second.joined && has_room(each.second, order); });
+}
+
+Workforce::Work Team::work_of(const HierarchyDelegate& order) {
+  const bool by_role = order.kind == OrderKind::by_role && order.task.kind != kNoSkill;
+  return {order.task.flops, order.task.kind, by_role};
+}
+
+/// Whether it has been planned who does the task, and it can be done so.
+bool Team::follows_plan(const HierarchyDelegate& order) const {
+  return order.only != kNobody && workforce_.can(order.only, work_of(order)) && !misjudged_.contains(order.only);
+}
+
+Time Team::arrival_time(const View& view, std::uint64_t bytes) const {
+  const std::uint64_t before = bytes > kBulkBytes ? leaving_.bytes() : 0;
+  return view.now + rules_.latency + transfer_time(before + bytes, rules_.bandwidth);
+}
+
+Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now) {
+  const std::uint64_t all = missing_bytes(order, kNobody);
+  std::vector<std::uint32_t> near;  // who has some of the data
+  if (all > kBulkBytes)
+    for (const std::uint32_t before : order.task.after)
+      if (const auto result = results_.find({order.name.job, before}); result != results_.end())
+        for (const AgentId agent : result->second.there)
+          if (has(agent)) near.push_back(index(agent));
+  std::sort(near.begin(), near.end());
+  near.erase(std::unique(near.begin(), near.end()), near.end());
+  const Time there = arrival_time(view, all);
+  const auto arrival = [&](std::uint32_t branch) {
+    const AgentId agent = conclave::agent(branch);
+    const Report& report = reports_.at(agent);
+    if (agent == but || !report.joined || report.missed.contains(order.name)) return kFarFuture;
+    if (now && !has_room(report, order)) return kFarFuture;
+    return std::binary_search(near.begin(), near.end(), branch) ? arrival_time(view, missing_bytes(order, agent))
+                                                                : there;
+  };
+  if (but == kNobody && !now && follows_plan(order))
+    if (const Time at = arrival(workforce_.kind(order.only).branch); at != kFarFuture)
+      return workforce_.of(order.only, work_of(order), at);
+  for (;;) {
+    const Workforce::Choice choice = workforce_.soonest(work_of(order), near, there, arrival);
+    if (choice.worker == kNobody) return choice;
+    const Load& load = loads_[choice.worker];
+    if (choice.free >= view.now || load.tasks < workforce_.cores(choice.worker)) return choice;
+    // It should be free by now and is not: so late as it is, it may be once more.
+    workforce_.set_free(choice.worker, view.now + std::max(view.now - load.due, Duration(1)));
+  }
+}
+
+/// Where all have kept a task too long, they may try it again. False if nobody has.
+bool Team::forgive(TaskName name) {
+  std::size_t forgiven = 0;
+  for (auto& [agent, report] : reports_) forgiven += report.missed.erase(name);
+  return forgiven > 0;
+}
+
+bool Team::has_room_for(const Workforce::Choice& choice, const HierarchyDelegate& order) const {
+  return choice.worker == kNobody || has_room(reports_.at(agent(choice.branch)), order);
+}
+
+/// The best has its fill. If another would have the task done hardly later, it need not wait: what waits for the very
+/// best again and again is overtaken by what is less urgent.
+Workforce::Choice Team::or_now(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) {
+  if (follows_plan(order)) return best;
+  const Workforce::Choice other = soonest(view, order, kNobody, true);
+  const bool hardly_later = other.worker != kNobody && (other.done - view.now) / 11 <= (best.done - view.now) / 10;
+  return hardly_later ? other : best;
+}
+
+/// Nobody if no worker can be given the task now.
+Workforce::Choice Team::ask_scheduler(const View& view, const HierarchyDelegate& order) {
+  const Workforce::Work work = work_of(order);
+  std::vector<Workforce::Choice> choices;
+  std::vector<WorkerCandidate> candidates;
+  for (const AgentId worker : workforce_.able_workers(work)) {
+    const AgentId branch = agent(workforce_.kind(worker).branch);
+    const Report& report = reports_.at(branch);
+    if (!report.joined || report.missed.contains(order.name) || !has_room(report, order)) continue;
+    const Workforce::Choice choice = workforce_.of(worker, work, arrival_time(view, missing_bytes(order, branch)));
+    choices.push_back(choice);
+    candidates.push_back({worker, loads_[worker].tasks, choice.done - choice.takes, choice.done});
+  }
+  if (candidates.empty()) return {};
+  const ReadyTask task{order.name.job, order.name.task, order.task.flops, order.task.kind, order.urgency, view.now};
+  const std::size_t chosen = rules_.scheduler->choose(task, candidates);
+  if (chosen >= choices.size())
+    throw UserError(fmt::format("the scheduler chose candidate {} for task {}; expected an index below {}", chosen,
+                                order.name.task, choices.size()));
+  return choices[chosen];
+}
+
+/// The worker for a waiting task. Its branch may have no room yet.
+Workforce::Choice Team::choose(const View& view, const HierarchyDelegate& order) {
+  if (rules_.scheduler && order.kind != OrderKind::by_manager && !follows_plan(order))
+    if (const Workforce::Choice chosen = ask_scheduler(view, order); chosen.worker != kNobody) return chosen;
+  const Workforce::Choice best = soonest(view, order, kNobody, false);
+  return has_room_for(best, order) ? best : or_now(view, order, best);
+}
+
+std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
+  if (reports_.empty()) return give_away_all();
+  std::vector<OrderPtr> own;
+  std::set<std::pair<OrderKind, std::uint32_t>> hopeless;
+  std::vector<Workforce::Choice> reserved;  // workers for whom something waits, and when they are free
+  for (auto waiting = queue_.begin(); waiting != queue_.end() && !full();) {
+    const OrderPtr order = waiting->second;
+    const auto what = std::pair(order->kind, order->task.kind);
+    if (hopeless.contains(what) || pausing_.contains(order->name)) {
+      ++waiting;
+      continue;
+    }
+    const Workforce::Choice choice = choose(view, *order);
+    if (choice.worker == kNobody) {
+      if (forgive(order->name)) continue;
+      hopeless.insert(what);
+      ++waiting;
+      continue;
+    }
+    const AgentId to = agent(choice.branch);
+    Report& report = reports_.at(to);
+    if (!has_room(report, *order)) {
+      if (!anybody_has_room(*order)) hopeless.insert(what);
+      reserved.push_back(choice);
+      workforce_.book(choice.worker, choice.done);
+      ++waiting;
+      continue;
+    }
+    waiting = queue_.erase(waiting);
+    if (order->kind == OrderKind::by_manager && report.members == 1) {
+      held_.erase(order->name);
+      own.push_back(order);
+      continue;
+    }
+    give(view, to, order, choice);
+  }
+  send_waiting(view, epoch, out);
+  for (auto each = reserved.rbegin(); each != reserved.rend(); ++each) {
+    workforce_.release(each->worker, each->done, view.now);
+    workforce_.set_free(each->worker, each->free);
+  }
+  return own;
+}
+
+void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
+  if (!queue_.empty() || given_ >= workers_) return;
+  std::vector<std::tuple<Duration, TaskName, AgentId>> late;  // what is expected to take longest, and who has it
+  for (const auto& [agent, report] : reports_)
+    for (const auto& [name, given] : report.given) {
+      if (given.over || given.finished || doubled_.contains(name) || given.order->kind == OrderKind::by_manager)
+        continue;
+      if (given.due >= view.now && follows_plan(*given.order)) continue;  // it is as it should be
+      late.emplace_back(given.due < view.now ? view.now - given.due : given.due - view.now, name, agent);
+    }
+  std::sort(late.rbegin(), late.rend());
+  for (const auto& [left, name, holder] : late) {
+    const Given& given = reports_.at(holder).given.at(name);
+    const OrderPtr order = given.order;
+    const Workforce::Choice choice = soonest(view, *order, holder, false);
+    if (choice.worker == kNobody || (choice.done - view.now) * 5 > left * 4) continue;
+    const bool under_way = given.due - given.takes <= view.now;  // then only who has nothing else to do helps
+    if (under_way && loads_[choice.worker].tasks >= workforce_.cores(choice.worker)) continue;
+    const AgentId to = agent(choice.branch);
+    if (!has_room(reports_.at(to), *order) || reports_.at(to).given.contains(name)) continue;
+    doubled_.insert(name);
+    give(view, to, order, choice);
+  }
+  send_waiting(view, epoch, out);
+}
+
+void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice) {
+  Report& report = reports_.at(agent);
+  report.given.emplace(order->name, Given{.order = order,
+                                          .at = view.now,
+                                          .before = report.over,
+                                          .moved_before = moved_,
+                                          .worker = choice.worker,
+                                          .takes = choice.takes,
+                                          .due = choice.done});
+  count_given(report, *order, true);
+  report.had += choice.takes;
+  given_++, to_move_ += volume(*order);
+  leaving_.add(agent, order, missing_bytes(*order, agent, true));
+  if (choice.worker == kNobody) return;
+  Load& load = loads_[choice.worker];
+  load.tasks++, load.backlog += choice.takes, load.due = workforce_.book(choice.worker, choice.done);
+}
+
+}  // namespace conclave

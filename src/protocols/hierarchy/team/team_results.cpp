@@ -1,0 +1,179 @@
+// How an assignment ends: with a result, a recall, a failure or a timeout.
+
+#include <algorithm>
+
+#include "protocols/hierarchy/team/team.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A worker's speed is corrected if its work takes this many halves of the expected time, or the inverse.
+constexpr std::int64_t kHalvesOff = 3;
+
+/// No task is overdue within this multiple of its expected time, because machines are shared and estimates are inexact.
+constexpr std::int64_t kTimesExpected = 3;
+
+/// One or two heartbeats may list a finished task because they crossed its result.
+constexpr std::uint32_t kBeatsUntilRecall = 3;
+
+}  // namespace
+
+bool Team::note_finished(AgentId agent, TaskName name) {
+  const auto report = reports_.find(agent);
+  if (report == reports_.end()) return false;
+  const auto given = report->second.given.find(name);
+  return given != report->second.given.end() && !std::exchange(given->second.finished, true);
+}
+
+bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result, Outbox& out) {
+  const auto known = reports_.find(agent);
+  if (known == reports_.end()) return true;
+  Report& report = known->second;
+  report.settled = view.now;
+  std::erase(report.inherited, result.name);
+  if (result.completed) results_[result.name].there.insert(agent);
+  leaving_.invalidate(agent, result.name);
+  const auto given = report.given.find(result.name);
+  if (given == report.given.end()) {  // it has had the task from before a partition, or from another manager
+    if (result.completed) withdraw(result.name);
+    if (result.completed && held_.erase(result.name) > 0) {
+      doubled_.erase(result.name);
+      call_off_copies(view, result.name, result.epoch, out);
+    }
+    return true;
+  }
+  const bool over = given->second.over;
+  if (result.completed) learn(result.worker, *given->second.order, result.elapsed);
+  const auto last = finished_.find(result.worker);
+  if (last != finished_.end() && given->second.at < last->second && workforce_.cores(result.worker) == 1 &&
+      missing_bytes(*given->second.order, kNobody) <= kBulkBytes)
+    queued_[result.worker]++;
+  finished_[result.worker] = view.now;
+  take(view, report, given);
+  if (over) return false;
+  const bool another = doubled_.erase(result.name) > 0;
+  if (another && !result.completed) return false;  // somebody else is at it
+  held_.erase(result.name);
+  if (another) call_off_copies(view, result.name, result.epoch, out);
+  return true;
+}
+
+/// Whoever else has the task need not do it.
+void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out) {
+  for (auto& [other, theirs] : reports_) {
+    const auto same = theirs.given.find(name);
+    if (same == theirs.given.end()) continue;
+    const Given& late = same->second;
+    const bool works = theirs.members == 1 && !late.waits && late.transfer == 0 && !late.finished;
+    if (works && late.due < view.now) learn(other, *late.order, late.takes + (view.now - late.due));
+    same->second.over = true;
+    if (!rules_.recalls) continue;
+    take(view, theirs, same);
+    HierarchyRecall recall;
+    recall.epoch = epoch;
+    recall.names = {name};
+    out.send(other, share(std::move(recall)));
+  }
+}
+
+void Team::recall(const View& view, TaskName name, Outbox& out, Epoch epoch) {
+  withdraw(name);
+  for (auto& [agent, report] : reports_) {
+    const auto given = report.given.find(name);
+    const bool inherited = std::erase(report.inherited, name) > 0;
+    if (given == report.given.end() ? !inherited : given->second.over) continue;  // what is over is kept to time it
+    HierarchyRecall recall;
+    recall.epoch = given == report.given.end() ? epoch : given->second.order->epoch;
+    recall.names = {name};
+    if (given != report.given.end()) take(view, report, given);
+    out.send(agent, share(std::move(recall)));
+  }
+  held_.erase(name), doubled_.erase(name);
+}
+
+void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& obsolete, Epoch epoch, Outbox& out) {
+  const auto known = reports_.find(agent);
+  if (known == reports_.end()) return;
+  Report& report = known->second;
+  const std::map<TaskName, std::uint32_t> before = std::exchange(report.obsolete, {});
+  HierarchyRecall recall;
+  recall.epoch = epoch;
+  for (const TaskName name : report.inherited) {
+    if (report.given.contains(name) || !obsolete(name)) continue;
+    const auto listed = before.find(name);
+    const std::uint32_t beats = listed == before.end() ? 1 : listed->second + 1;
+    beats < kBeatsUntilRecall ? void(report.obsolete[name] = beats) : recall.names.push_back(name);
+  }
+  if (!recall.names.empty()) out.send(agent, share(std::move(recall)));
+}
+
+Team::GivenTasks::iterator Team::take(const View& view, Report& report, GivenTasks::iterator given) {
+  count_given(report, *given->second.order, false);
+  report.over += given->second.takes;
+  given_--, moved_ += volume(*given->second.order);
+  unload(view, given->second);
+  leaving_.invalidate(report.agent, given->first);
+  return report.given.erase(given);
+}
+
+void Team::wait_again(const Given& given) {
+  if (!given.over && doubled_.erase(given.order->name) == 0) wait(given.order);
+}
+
+void Team::unload(const View& view, const Given& given) {
+  const auto known = loads_.find(given.worker);
+  if (known == loads_.end() || known->second.tasks == 0) return;
+  Load& load = known->second;
+  load.tasks--, load.backlog -= given.takes;
+  const bool several = workforce_.cores(given.worker) > 1;
+  load.due = several ? workforce_.release(given.worker, given.due, view.now) : view.now + load.backlog;
+  workforce_.set_free(given.worker, load.due);
+}
+
+/// Corrects what is believed of the speed of a worker who has taken so long, or who is still at it.
+void Team::learn(AgentId worker, const HierarchyDelegate& order, Duration taken) {
+  if (order.kind != OrderKind::by_role || !workforce_.has(worker)) return;
+  const Workforce::Kind& kind = workforce_.kind(worker);
+  Load& load = loads_[worker];
+  load.expected += work_time(order.task.flops, kind.speed_at(order.task.kind));
+  load.taken += taken;
+  const bool slower = load.taken * 2 > load.expected * kHalvesOff, faster = load.expected * 2 > load.taken * kHalvesOff;
+  if ((!slower && !faster) || load.taken.count() == 0) return;
+  const double share = static_cast<double>(load.expected.count()) / static_cast<double>(load.taken.count());
+  workforce_.set_speed(worker, static_cast<std::uint64_t>(static_cast<double>(kind.speed) * share) + 1);
+  load.expected = load.taken = {};
+  misjudged_.insert(worker);
+}
+
+/// A worker begins with a task when it is done with the one before. Of a manager it is not known with what those below
+/// it are busy: a task may have to wait there for all that was there when it came, or has come since.
+std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Duration most) {
+  std::vector<TaskName> names;
+  const auto known = reports_.find(agent);
+  if (known == reports_.end() || !known->second.joined) return names;
+  Report& report = known->second;
+  std::vector<std::pair<Time, TaskName>> there;
+  for (const auto& [name, given] : report.given)
+    if (!given.waits && given.transfer == 0) there.emplace_back(given.at, name);
+  std::sort(there.begin(), there.end());
+  const auto workers = std::max<std::int64_t>(1, report.workers);
+  Time due = report.settled;
+  for (const auto& [at, name] : there) {
+    const auto given = report.given.find(name);
+    const Given late = given->second;
+    const bool works = report.members == 1;
+    const Duration work = works ? late.takes : (report.had - late.before) / workers;
+    due = (works ? std::max(due, at) : at) + std::max(most, work * kTimesExpected);
+    // Data of all share the links; those of a team may take another way than this one's.
+    const Duration on_the_way = transfer_time(to_move_ - late.moved_before, rules_.bandwidth) * (works ? 1 : 3);
+    if (due + on_the_way >= view.now) continue;
+    names.push_back(name);
+    report.missed.insert(name);
+    take(view, report, given);
+    wait_again(late);
+  }
+  return names;
+}
+
+}  // namespace conclave
