@@ -76,6 +76,7 @@ std::string report_text(const Report& report, bool colour) {
   if (report.checks.empty()) out += "  no checks: the scenario lists none\n";
   for (const std::string& warning : report.warnings) out += fmt::format("  {} warning: {}\n", style.red("!"), warning);
   for (const std::string& cause : report.causes) out += fmt::format("    cause: {}\n", cause);
+  for (const std::string& note : report.notes) out += fmt::format("    note: {}\n", note);
   out += '\n';
   const auto line = [&](std::string_view name, std::string_view text) {
     out += fmt::format("    {:<{}}  {}\n", name, width, text);

@@ -24,6 +24,7 @@ bool is_valid(const std::string& file) {
     fmt::print(stderr, "{}", loaded.errors);
     if (!loaded.scenario) return false;
     for (const std::string& warning : loaded.scenario->warnings) fmt::print(stderr, "{}: warning: {}\n", file, warning);
+    for (const std::string& note : loaded.scenario->notes) fmt::print(stderr, "{}: note: {}\n", file, note);
     return true;
   } catch (const UserError& error) {
     fmt::print(stderr, "conclave: error: {}\n", error.what());

@@ -54,6 +54,12 @@ const ComponentInfo* find_component(std::string_view kind, std::string_view name
   return nullptr;
 }
 
+const Traits& traits_of(std::string_view kind, std::string_view name) {
+  static constexpr Traits kUndeclared;
+  const ComponentInfo* info = find_component(kind, name);
+  return info ? info->traits : kUndeclared;
+}
+
 FaultClass fault_class_of(std::string_view behaviour) {
   const ComponentInfo* info = find_component(BehaviourKind::kName, behaviour);
   return info && info->benign ? FaultClass::benign : FaultClass::byzantine;

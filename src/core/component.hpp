@@ -15,6 +15,7 @@
 #include "core/ids.hpp"
 #include "core/params.hpp"
 #include "core/time_window.hpp"
+#include "core/traits.hpp"
 #if __has_include("core/headers_fit.hpp")  // among installed headers: refuses the objects of other headers
 #include "core/headers_fit.hpp"
 #endif
@@ -59,6 +60,7 @@ struct ComponentInfo {
   std::string_view kind{};  ///< filled in by the catalog: protocol, behaviour, checker…
   TableOnDemand params{};
   std::string_view source{};  ///< the file that declared it at run time; empty if it is compiled in
+  Traits traits{};
 };
 
 /// Every component of every catalog, by kind and name.
@@ -68,6 +70,8 @@ void note_component(const ComponentInfo& info);
 void note_declared_component(const ComponentInfo& info, bool taken);
 /// The component of that kind and name, or nullptr.
 const ComponentInfo* find_component(std::string_view kind, std::string_view name);
+/// The traits of that component; the defaults if there is none.
+const Traits& traits_of(std::string_view kind, std::string_view name);
 /// The class of an agent that has this behaviour; Byzantine if the name is unknown.
 FaultClass fault_class_of(std::string_view behaviour);
 

@@ -67,6 +67,12 @@ bool same_value(const Value& a, const Value& b) {
 Derivation::Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings)
     : deployment_(&deployment), path_(std::move(path)), warnings_(&warnings), written_(&nothing_written()) {}
 
+Derivation::Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings,
+                       std::vector<std::string>& notes)
+    : Derivation(deployment, std::move(path), warnings) {
+  notes_ = &notes;
+}
+
 void Derivation::at_least(std::string_view option, Duration& value, Duration wanted) const {
   if (!given(option) && value < wanted) value = rounded_up(wanted);
 }
@@ -83,6 +89,10 @@ void Derivation::warn(std::string_view option, std::string_view text) {
   warnings_->push_back(fmt::format("`{}.{}` {}", path_, option, text));
 }
 
+void Derivation::note(std::string_view option, std::string_view text) {
+  if (notes_) notes_->push_back(fmt::format("`{}.{}` {}", path_, option, text));
+}
+
 void Derivation::apply(std::string_view key, ProtocolCatalog::Chosen& protocol) {
   apply_in<ProtocolCatalog>(key, protocol);
 }
@@ -95,6 +105,7 @@ template <class Catalog>
 void Derivation::apply_in(std::string_view key, typename Catalog::Chosen& chosen) {
   if (!chosen.derive) return;
   Derivation own(*deployment_, fmt::format("{}.{}", path_, key), *warnings_);
+  own.notes_ = notes_;
   own.written_ = chosen.written.get();
   const Value options = chosen.derive(*deployment_, own);
   if (same_value(options, chosen.options)) return;

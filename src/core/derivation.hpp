@@ -39,6 +39,9 @@ class Derivation {
  public:
   /// `path` begins the names in warnings, for example "agents.replica". References are borrowed.
   Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings);
+  /// The same, but it keeps the notes.
+  Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings,
+             std::vector<std::string>& notes);
 
   /// True if the user set this option. The hook must not change such an option.
   bool given(std::string_view option) const { return is_given(*written_, option); }
@@ -51,6 +54,8 @@ class Derivation {
 
   /// Adds the warning "`PATH.OPTION` TEXT" to the run.
   void warn(std::string_view option, std::string_view text);
+  /// Adds the note "`PATH.OPTION` TEXT", which does not fail `--strict`.
+  void note(std::string_view option, std::string_view text);
 
   /// Derives the options of a configured protocol or layer in place. `key` is its name in warnings. A layer's
   /// CompanionOptions are derived without this call, before the layer's own hook runs. Throws UserError if the hook
@@ -65,6 +70,7 @@ class Derivation {
   const Deployment* deployment_;
   std::string path_;
   std::vector<std::string>* warnings_;
+  std::vector<std::string>* notes_ = nullptr;
   const Value* written_;
 };
 

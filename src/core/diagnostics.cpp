@@ -75,6 +75,15 @@ void Diagnostics::error(Location at, std::string message, std::string hint) {
   all_.push_back({at, std::move(message), std::move(hint)});
 }
 
+void Diagnostics::note(std::string message) {
+  if (std::find(notes_.begin(), notes_.end(), message) == notes_.end()) notes_.push_back(std::move(message));
+}
+
+void Diagnostics::warn(std::string message) {
+  if (std::find(warnings_.begin(), warnings_.end(), message) == warnings_.end())
+    warnings_.push_back(std::move(message));
+}
+
 std::string Diagnostics::text(std::string_view file, std::string_view source,
                               const std::vector<std::string>& overrides) const {
   constexpr std::size_t kShownColumns = 160;

@@ -23,6 +23,13 @@ class Diagnostics {
  public:
   /// The same error at the same place is noted once.
   void error(Location at, std::string message, std::string hint = {});
+  /// Advice that does not make the result misleading. It is no error, and does not fail `--strict`.
+  void note(std::string message);
+  /// A reason why the result may mislead. It is no error, but fails `--strict`.
+  void warn(std::string message);
+  const std::vector<std::string>& notes() const { return notes_; }
+  const std::vector<std::string>& warnings() const { return warnings_; }
+  /// Whether there are no errors.
   bool empty() const { return all_.empty(); }
   /// Errors so far: that it grew tells that something was wrong.
   std::size_t count() const { return all_.size() + left_out_; }
@@ -35,6 +42,8 @@ class Diagnostics {
  private:
   std::vector<Diagnostic> all_;
   std::size_t left_out_ = 0;
+  std::vector<std::string> notes_;
+  std::vector<std::string> warnings_;
 };
 
 /// The name nearest to `wanted` in edit distance, if it is near enough to be meant; empty otherwise.

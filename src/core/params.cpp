@@ -62,6 +62,11 @@ void ParamTable::put(std::string_view name, std::string_view meaning, const Para
   params_.push_back(std::move(param));
 }
 
+void ParamTable::set_condition(std::string_view condition, bool (*applies)(const SettingScope&)) {
+  params_.back().condition = condition;
+  params_.back().applies = applies;
+}
+
 void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics) const {
   if (!map.is_map() && map.kind != Value::Kind::null)
     return params_detail::wrong_type(map, "a map of options", diagnostics);

@@ -32,6 +32,7 @@ namespace conclave {
 
 class Derivation;
 class ParamTable;
+class SettingScope;
 
 /// What is known of a type of parameter; made from its ParamType.
 struct ParamKind {
@@ -64,6 +65,8 @@ class ParamTable {
     std::string schema;         ///< JSON Schema of the value
     bool required = false;
     const ParamTable* section = nullptr;  ///< the table of a nested map, or of the items of a list of maps
+    std::string condition{};              ///< without which the option has no effect; empty if it always applies
+    bool (*applies)(const SettingScope&) = nullptr;  ///< decides instead of `condition`, which is then only a text
 
     void read(const Value& value, void* options, Diagnostics& diagnostics) const;
     /// A null value when absent.
@@ -95,6 +98,8 @@ class ParamTable {
            const void* member);
   void put(std::string_view name, std::string_view meaning, const ParamKind& kind, const void* defaults,
            const void* member, bool required, Value least, Value most);
+  /// Of the option that was put last.
+  void set_condition(std::string_view condition, bool (*applies)(const SettingScope&));
 
   std::vector<Param> params_;
 };
@@ -154,6 +159,12 @@ class Params : public ParamTable {
                   Limits<std::type_identity_t<T>> limits = {}) {
     put(name, meaning, ParamKindOf<T>::get(), &defaults(), &(defaults().*member), true, written(limits.least),
         written(limits.most));
+    return *this;
+  }
+  /// The option that was added last has an effect only under this condition, such as "commits is macs". A scenario that
+  /// sets it otherwise gets a note. core/setting_scope.hpp has the grammar. With `applies`, the text is free.
+  Params& only_if(std::string_view condition, bool (*applies)(const SettingScope&) = nullptr) {
+    set_condition(condition, applies);
     return *this;
   }
 

@@ -55,6 +55,8 @@ class WarningSource : public Observer {
  public:
   EventKinds interests() const override { return {EventKind::emitted}; }
   virtual std::vector<std::string> warnings(const RunFacts& facts) const = 0;
+  /// Advice that does not fail `--strict`.
+  virtual std::vector<std::string> notes(const RunFacts&) const { return {}; }
 };
 struct WarningSourceInfo {
   std::string_view name;    ///< orders the warnings, which must not depend on the order of linking

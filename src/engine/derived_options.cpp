@@ -42,7 +42,7 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
     const Group& group = scenario_.roster.groups()[stacks.size()];
     const Deployment deployment{
         .roster = scenario_.roster, .group = group, .self = group.agents.first, .estimate = estimate};
-    Derivation derivation(deployment, "agents." + section.name, warnings_);
+    Derivation derivation(deployment, "agents." + section.name, warnings_, notes_);
     Stack& stack = stacks.emplace_back(Stack{section.protocol, section.layers});
     try {
       for (LayerCatalog::Chosen& layer : stack.layers) derivation.apply(layer.name, layer);

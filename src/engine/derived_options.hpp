@@ -29,6 +29,7 @@ class DerivedOptions {
   const Value* find(std::string_view group, std::string_view component) const;
   /// About values that the user set and that cannot work.
   const std::vector<std::string>& warnings() const { return warnings_; }
+  const std::vector<std::string>& notes() const { return notes_; }
   /// The scenario's resolved form with the derived values. Requires derive().
   Value resolved() const;
 
@@ -36,6 +37,7 @@ class DerivedOptions {
   const Scenario& scenario_;
   std::vector<Stack> stacks_;  ///< empty until all are derived
   std::vector<std::string> warnings_;
+  std::vector<std::string> notes_;
 };
 
 }  // namespace conclave

@@ -139,6 +139,10 @@ const std::vector<std::string>& Run::option_warnings() const {
   return parts_->simulation->options->warnings();
 }
 
+const std::vector<std::string>& Run::option_notes() const {
+  return parts_->simulation->options->notes();
+}
+
 RunResult Run::start(const RunOptions& options) {
   Simulation& simulation = *parts_->simulation;
   share_link_cuts(simulation, options.observers);

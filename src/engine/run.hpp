@@ -32,6 +32,7 @@ struct RunResult {
   std::uint64_t events = 0;
   std::vector<std::string> warnings;  ///< what of the platform does not count, a line each
   std::vector<bool> links_struck;     ///< by entry of the scenario's link faults: it was about some message
+  std::vector<std::string> notes{};   ///< advice about the network model, a line each
 };
 
 /// A platform that is ready to run: what is known before the first event, for the head of the trace.
@@ -57,6 +58,8 @@ class Run {
   Value resolved() const;
   /// One line for each option that the user set to a value that cannot work.
   const std::vector<std::string>& option_warnings() const;
+  /// Advice from the derivation of options.
+  const std::vector<std::string>& option_notes() const;
   /// Requires that it has not been called before.
   RunResult start(const RunOptions& options);
 

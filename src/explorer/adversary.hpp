@@ -11,13 +11,6 @@
 
 namespace conclave {
 
-/// What the protocol assumes of the network before `heal_at`.
-enum class LinkAssumption {
-  lossy,     ///< messages can be lost or delayed, and agents can restart
-  reliable,  ///< messages are only delayed
-  timely,    ///< messages are only delayed, each time by half the longest latency at most
-};
-
 /// The user's choices. Each replaces what would be derived from the scenario.
 struct AdversaryOptions {
   std::string group;

@@ -20,6 +20,7 @@ ExperimentResult result_of(nlohmann::json all) {
   for (const nlohmann::json& check : all.at("checks"))
     result.checks.push_back({check.at("name"), check.at("verdict") == "pass", check.at("detail")});
   all.at("warnings").get_to(result.warnings);
+  all.at("notes").get_to(result.notes);
   all.at("fingerprint").get_to(result.fingerprint);
   all.at("decisions_fingerprint").get_to(result.decisions_fingerprint);
   result.metrics = all.at("metrics");

@@ -41,6 +41,7 @@ struct ExperimentResult {
   nlohmann::json metrics;  ///< as in metrics.json
   nlohmann::json outcome;  ///< as in outcome.json
   nlohmann::json all;      ///< the object that `conclave run --json` prints
+  std::vector<std::string> notes;  ///< advice that does not fail `strict`
 
   /// Throws ExperimentError if the scenario has no such check.
   const ExperimentCheck& check(std::string_view name) const;

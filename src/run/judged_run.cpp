@@ -44,7 +44,10 @@ void add_checker_warnings(const CheckerSet& checkers, Report& report) {
   checkers.subscribe(in_order);
   for (std::size_t i = 0; i < in_order.size(); i++) {
     const auto* source = dynamic_cast<const CheckerWarnings*>(in_order[i]);
-    if (!source || !report.checks[i].verdict.holds) continue;
+    if (!source) continue;
+    for (const std::string& note : source->notes())
+      report.notes.push_back(fmt::format("`{}`: {}", report.checks[i].name, note));
+    if (!report.checks[i].verdict.holds) continue;
     for (const std::string& warning : source->warnings())
       report.warnings.push_back(fmt::format("`{}`: {}", report.checks[i].name, warning));
   }
@@ -99,8 +102,12 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   report.warnings = strikes.missed(report.result);
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
-  for (const auto& source : sources)
+  for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
+    report.notes.insert(report.notes.end(), notes->begin(), notes->end());
+  for (const auto& source : sources) {
     for (std::string& warning : source->warnings(facts)) report.warnings.push_back(std::move(warning));
+    for (std::string& note : source->notes(facts)) report.notes.push_back(std::move(note));
+  }
   report.checks = checkers.conclude(end);
   for (const CheckResult& check : report.checks)
     if (check.vacuity == Vacuity::family_absent)

@@ -65,6 +65,7 @@ Json verdict_value(const Report& report) {
           {"verdict", report.verdict()},
           {"checks", std::move(checks)},
           {"warnings", report.warnings},
+          {"notes", report.notes},
           {"work", work_value(report.work)},
           {"causes", report.causes},
           {"scenario_hash", report.scenario_hash},

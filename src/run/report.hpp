@@ -37,6 +37,7 @@ struct Report {
   std::string folder;         ///< where the results are
   std::string command;        ///< that repeats the run
   std::string scenario_hash;  ///< of scenario.yaml; set by write_results()
+  std::vector<std::string> notes{};  ///< advice that does not make the result misleading
 
   bool passed() const;
   /// "pass", "fail" or "interrupted".

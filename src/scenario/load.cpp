@@ -71,6 +71,9 @@ Scenario read_scenario(const Value& document, const std::filesystem::path& file,
   if (draft.roster_complete)
     for (const auto& check : draft.checks_of_components) check();
   fill_in(draft, file);
+  Scenario& scenario = draft.scenario;
+  scenario.warnings.insert(scenario.warnings.end(), diagnostics.warnings().begin(), diagnostics.warnings().end());
+  scenario.notes.insert(scenario.notes.end(), diagnostics.notes().begin(), diagnostics.notes().end());
   return std::move(draft.scenario);
 }
 

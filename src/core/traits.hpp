@@ -1,0 +1,115 @@
+// What a component declares about itself, so that the loader, the diagnoses and the explorer need not know its name.
+//
+//   ProtocolCatalog::add<Paxos>({.name = "paxos", .family = "consensus", .summary = "…",
+//                                .traits = {.reads = "nothing",
+//                                           .replica = {.quorum = QuorumRule::majority, .leader_timeout =
+//                                           "timeout"}}});
+//
+// Every trait is optional. Texts must live as long as the process. core/setting_scope.hpp defines conditions.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+namespace conclave {
+
+/// What a protocol assumes of the network before `heal_at`, from the weakest assumption to the strongest.
+enum class LinkAssumption {
+  lossy,     ///< messages can be lost or delayed, and agents can restart
+  reliable,  ///< messages are only delayed
+  timely,    ///< messages are only delayed, each time by half the longest latency at most
+};
+
+/// The number of votes in a certificate, for n replicas of which f may be faulty. With `majority`, f < n / 2 replicas
+/// may crash. With the others, f < n / 3 may be Byzantine. An option `f` of the protocol replaces the largest f.
+enum class QuorumRule : std::uint8_t {
+  undeclared,
+  majority,    ///< n / 2 + 1
+  byzantine,   ///< (n + f) / 2 + 1
+  all_but_f,   ///< n - f
+  two_thirds,  ///< 2n / 3 + 1
+};
+
+/// Who receives the votes of one phase.
+enum class VotePattern : std::uint8_t {
+  all_to_all,
+  through_leader,  ///< the leader collects them and broadcasts a certificate
+  to_leader,       ///< the leader collects them, and it alone replies to the client
+};
+
+/// Of a consensus protocol. Clients derive their defaults and timers from these.
+struct ReplicaTraits {
+  QuorumRule quorum = QuorumRule::undeclared;
+  std::string_view leader_timeout{};         ///< the option after which a silent leader is replaced
+  std::string_view leader_timeout_spread{};  ///< the option that adds a random time to it
+  bool executes_requests = true;             ///< of clients
+  bool rotates_leader = false;               ///< leaders change without a fault, so clients send to all replicas
+  bool rounds_per_slot = false;              ///< each slot counts its own rounds, instead of views that span slots
+  bool orders_reads = false;                 ///< unless an option `reads` says otherwise
+  VotePattern votes = VotePattern::all_to_all;
+  std::uint8_t phases = 2;  ///< of voting, from a proposal to its decision
+  std::uint8_t syncs = 4;   ///< of disks, one after another, from a request to its result
+};
+
+/// What a layer does, which determines its place in a stack.
+enum class StackRole : std::uint8_t {
+  undeclared,
+  deduplication,
+  reliability,    ///< retransmits until a message is acknowledged; must be outside every order
+  order,          ///< holds messages back until their turn
+  total_order,    ///< an order among the members of one group
+  dissemination,  ///< relays broadcasts; a stack has at most one
+};
+
+struct StackTraits {
+  StackRole role = StackRole::undeclared;
+  /// A name for a layer's wire format. Groups can exchange messages if their layers have the same formats in order.
+  std::string_view envelope{};
+  bool per_hop = false;  ///< a layer that works between two neighbours, so it can be outside a dissemination layer
+  bool needs_dissemination = false;  ///< a protocol that publishes to all groups of its overlay through such a layer
+  std::string_view receivers{};      ///< the option of a protocol that names the group to which it sends
+  std::string_view needs_reliability{};  ///< the option of a protocol that requires a reliability layer
+};
+
+enum class PropertyKind : std::uint8_t {
+  undeclared,
+  safety,
+  durability,  ///< a safety property that lost writes violate
+  liveness,
+};
+
+struct CheckerTraits {
+  PropertyKind property = PropertyKind::undeclared;
+  bool searched = true;  ///< false if the property is not promised under arbitrary faults, so a search leaves it out
+  /// Options that a search replaces, because they state a target for the scenario's own faults: "done: 0%, least: 0".
+  std::string_view search_options{};
+  /// The same, if the search runs over timely links for the sake of this checker.
+  std::string_view timely_search_options{};
+};
+
+/// Of a behaviour or a link rule.
+struct FaultTraits {
+  bool loses_messages = false;  ///< a link rule whose purpose is to drop messages
+};
+
+struct Traits {
+  /// The shared settings that a protocol or layer reads, separated by commas: `workload`, `workload.payload`,
+  /// `overlay`, `crypto` and `wall_clock`, each optionally followed by ` if CONDITION`; or `nothing`. A setting that
+  /// nothing reads is reported. A component that leaves this empty is assumed to read them all.
+  std::string_view reads{};
+  /// A condition without which a fault has no effect, or a checker has nothing to check.
+  std::string_view applies_if{};
+  /// What a protocol needs of its links. A `reliable` assumption is met by any layer around the protocol. A layer or
+  /// checker declares what it needs for complete delivery.
+  LinkAssumption links = LinkAssumption::lossy;
+  std::string_view links_if{};  ///< a condition, if the assumption depends on the options
+  bool client = false;          ///< a protocol that only issues requests to another group
+  bool true_time = false;       ///< a protocol of the test harness, which cannot have a clock of its own
+  bool external = false;        ///< a protocol that runs a process for each agent
+  ReplicaTraits replica{};
+  StackTraits stack{};
+  CheckerTraits checker{};
+  FaultTraits fault{};
+};
+
+}  // namespace conclave
