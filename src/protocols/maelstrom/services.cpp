@@ -2,8 +2,8 @@
 // timestamps. A store answers read, write and cas (compare and set).
 //
 //   linearizable      one state, and every request sees the latest
-//   sequential        each client sees the states in order, but perhaps late: a read may be answered from one of the
-//                     last states that is not older than what this client has seen
+//   sequential        each client sees the states in order, but perhaps late: a request that changes nothing may be
+//                     answered from one of the last states that is not older than what this client has seen
 //   last_write_wins   two replicas, either of which answers; of two writes the one with the higher time stays
 
 #include <deque>
@@ -94,8 +94,10 @@ class KeyValueService final : public Protocol {
       std::uint64_t& seen = seen_[client];
       const std::uint64_t oldest = std::max(seen, state_ < kStatesKept ? 0 : state_ - kStatesKept + 1);
       const std::uint64_t tried = oldest + view.random.below(state_ - oldest + 1);
-      const Change change = apply(request, value_in(values, tried), true);
-      if (!change.written) return seen = tried, change.answer;
+      const Json* old = value_in(values, tried);
+      const Change change = apply(request, old, true);
+      // An operation that leaves the old state as it is can be ordered there, even if it is a write or a cas.
+      if (!change.written || (old && *old == *change.written)) return seen = tried, change.answer;
     }
     Change change = apply(request, value_in(values, state_), true);
     if (change.written) {
