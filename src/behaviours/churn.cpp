@@ -47,7 +47,7 @@ class Churn final : public Behaviour {
         up_(options.up),
         down_(options.down),
         periods_(Stream(deployment.seed, "churn periods")
-                     .child(index(deployment.self))
+                     .child(deployment.roster.random_key(deployment.self))
                      .child(static_cast<std::uint64_t>(options.from.count()))),
         change_at_(options.from),
         keeps_state_(options.state == StateAfterChurn::kept) {

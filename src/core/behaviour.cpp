@@ -36,7 +36,9 @@ Value ParamType<MessageKinds>::write(const MessageKinds& kinds) {
 Behaviour::Behaviour(std::string_view name, const Deployment& deployment, TimeWindow window)
     : name_(name),
       window_(window),
-      stream_(Stream(deployment.seed, name).child(index(deployment.self)).child(deployment.instance)) {}
+      stream_(Stream(deployment.seed, name)
+                  .child(deployment.roster.random_key(deployment.self))
+                  .child(deployment.instance)) {}
 
 Behaviour::Behaviour(std::string_view name, const Deployment& deployment, const MessageOptions& options)
     : name_(name),
@@ -44,7 +46,9 @@ Behaviour::Behaviour(std::string_view name, const Deployment& deployment, const 
       kinds_(options.kinds),
       probability_(options.probability),
       when_(options.when),
-      stream_(Stream(deployment.seed, name).child(index(deployment.self)).child(deployment.instance)) {}
+      stream_(Stream(deployment.seed, name)
+                  .child(deployment.roster.random_key(deployment.self))
+                  .child(deployment.instance)) {}
 
 Random& Behaviour::draws() {
   // An agent may behave so more than once, each time in a window of its own: depth keeps them apart.

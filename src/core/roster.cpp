@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/hash.hpp"
+
 namespace conclave {
 
 AgentRange Roster::add(std::string name, std::uint32_t count, std::string protocol) {
@@ -43,6 +45,12 @@ std::string Roster::name(AgentId id) const {
   if (index(id) >= size()) return "nobody";
   const Group& group = group_of(id);
   return fmt::format("{}[{}]", group.name, group.agents.rank(id));
+}
+
+std::uint64_t Roster::name_key(AgentId id) const {
+  if (index(id) >= size()) return index(id);
+  const Group& group = group_of(id);
+  return hash64(group.name, group.agents.rank(id));
 }
 
 std::optional<AgentId> Roster::agent_called(std::string_view name) const {

@@ -14,7 +14,8 @@ bool has_perfect_clocks(const Scenario& scenario) {
                       [](const BehaviourFault& fault) { return is_clock_fault(fault.behaviour.name); });
 }
 
-AgentClocks::AgentClocks(const Simulation& simulation) : seed_(simulation.scenario.seed) {
+AgentClocks::AgentClocks(const Simulation& simulation)
+    : roster_(simulation.scenario.roster), seed_(simulation.scenario.seed) {
   std::size_t choice = 0;  // leader choices are in the order of their faults
   for (const BehaviourFault& fault : simulation.scenario.faults) {
     const LayerGate* gate = fault.leader_only ? simulation.leader_choices.at(choice++).get() : nullptr;
@@ -29,7 +30,7 @@ std::shared_ptr<const StackPlan> AgentClocks::plan(AgentId id, const GroupSectio
   const auto own = faults_.find(id);
   if (!group.clock && own == faults_.end()) return stack;
   ClockPlan clock;
-  if (group.clock) clock.error = group.clock->sample(seed_, id);
+  if (group.clock) clock.error = group.clock->sample(seed_, roster_.random_key(id));
   if (own != faults_.end()) clock.faults = own->second;
   auto clocked = std::make_shared<const StackPlan>(with_clock(*stack, std::move(clock)));
   if (clocked->layers.size() > kLayersMax)

@@ -23,6 +23,7 @@ class AgentClocks {
                                         const std::shared_ptr<const StackPlan>& stack) const;
 
  private:
+  const Roster& roster_;
   std::uint64_t seed_;
   std::map<AgentId, std::vector<ClockPlan::Fault>> faults_;
 };

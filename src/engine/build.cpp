@@ -344,7 +344,7 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
                                    .peers = group.agents,
                                    .handling = section.handling,
                                    .protocol = make_stack(clocks.plan(id, section, plan), deployment),
-                                   .random = Random(draws.child(index(id))),
+                                   .random = Random(draws.child(scenario.roster.random_key(id))),
                                    .crypto = Crypto(*simulation.keys, id, cost)});
       Agent& added = simulation.agents.back();
       added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(added.protocol.get())

@@ -26,8 +26,8 @@ const ParamTable& ClockSection::params() {
   return table;
 }
 
-ClockError ClockSection::sample(std::uint64_t seed, AgentId id) const {
-  const Stream draws = Stream(seed, "clock").child(index(id));
+ClockError ClockSection::sample(std::uint64_t seed, std::uint64_t agent_key) const {
+  const Stream draws = Stream(seed, "clock").child(agent_key);
   const auto within = [&](std::uint64_t purpose, std::uint64_t bound) {
     return static_cast<std::int64_t>(Random(draws.child(purpose)).below(2 * bound + 1)) -
            static_cast<std::int64_t>(bound);

@@ -23,7 +23,9 @@ class DiskLayer final : public Layer, private DiskView {
   DiskLayer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted, const Deployment& deployment)
       : section_(std::move(section)),
         rebooted_(std::move(rebooted)),
-        draws_(Stream(deployment.seed, "disk").child(index(deployment.self)).child(deployment.instance)) {}
+        draws_(Stream(deployment.seed, "disk")
+                   .child(deployment.roster.random_key(deployment.self))
+                   .child(deployment.instance)) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {

@@ -65,11 +65,11 @@ constexpr Duration kHoldRenewal = std::chrono::milliseconds(50);
 Duration launch_delay(const Roster& roster, AgentId self, std::uint64_t seed) {
   constexpr std::uint64_t kMillisecond = 1'000'000, kSlotsMax = 100, kFirstSlotMax = 8;
   const Stream draws(seed, "program_start");
-  const std::uint64_t own = draws.child(index(self)).at(0);
+  const std::uint64_t own = draws.child(roster.random_key(self)).at(0);
   std::uint64_t programs = 0, earlier = 0;
   for (const Group& group : roster.groups())
     if (group.protocol == "maelstrom")
-      for (const AgentId other : group.agents) programs++, earlier += draws.child(index(other)).at(0) < own;
+      for (const AgentId other : group.agents) programs++, earlier += draws.child(roster.random_key(other)).at(0) < own;
   const std::uint64_t slot = std::max<std::uint64_t>(2, kMillisecond * kSlotsMax / std::max(programs, kSlotsMax));
   return Duration(
       static_cast<std::int64_t>(draws.at(0) % kFirstSlotMax * kMillisecond + earlier * slot + own % (slot / 2)));
@@ -194,7 +194,7 @@ class MaelstromNode final : public Protocol {
           .words = options_.program,
           .environment = options_.environment,
           .memory_bytes = options_.memory.bytes,
-          .seed = draws.child(index(view.self)).at(earlier),
+          .seed = draws.child(roster_.random_key(view.self)).at(earlier),
           .process_number = draws.at(0) % 1'000'000 + earlier * roster_.size() + index(view.self),
           .busy_limit = options_.busy_limit,
           .folder = record_->folder};

@@ -56,6 +56,7 @@ Scenario read_scenario(const Value& document, const std::filesystem::path& file,
   Draft draft{.document = document, .files = files, .diagnostics = diagnostics};
   if (!read_python(draft)) return {};  // or else every name that the files declare would be reported as unknown
   ScenarioSection::params().read(document, &draft.section, diagnostics);
+  draft.scenario.roster.set_random_streams(draft.section.random_streams.value_or(RandomStreams::by_number));
   read_platform(draft);
   check_network(draft);
   read_agents(draft);

@@ -28,9 +28,12 @@ inline constexpr std::uint32_t kAgentsMax = 4'000'000;
 /// Hosts of a generated platform at most.
 inline constexpr std::uint32_t kHostsMax = 1'000'000;
 
-/// A SimGrid platform file; a relative path is relative to the scenario file.
+struct PlatformGraph;
+
+/// A SimGrid platform file, or a graph file; a relative path is relative to the scenario file.
 struct PlatformFile {
   std::filesystem::path path;
+  std::shared_ptr<const PlatformGraph> graph{};  ///< null for a SimGrid file; see scenario/platform_graph.hpp
 };
 
 /// Hosts around one switch: two hosts are two link latencies apart.

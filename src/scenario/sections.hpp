@@ -122,6 +122,7 @@ struct ScenarioSection {
   std::optional<Included> include;
   std::string title;
   std::uint64_t seed = 0;
+  std::optional<RandomStreams> random_streams;
   std::optional<std::vector<std::string>> python;  ///< imported by read_python()
   PlatformSection platform;
   NetworkSection network;

@@ -338,7 +338,8 @@ class AuctionOutcome final : public Outcome {
   /// Of a bidder who has not heard the call; nothing if it cannot do the task.
   std::optional<Ability> unsaid(const Name& name, const Auction& auction, const AuctionTask& task, AgentId bidder,
                                 const BidderAbility& secret) const {
-    const std::optional<Millionths> cost = secret.cost(bidder_draws(seed_, bidder), name.first, task);
+    const std::optional<Millionths> cost =
+        secret.cost(bidder_draws(seed_, roster_.random_key(bidder)), roster_.random_key(name.first), task);
     if (!cost) return std::nullopt;
     const DoneSo done = best_done(auction.opened->terms, *cost, secret.quality);
     return Ability{done.cost, done.quality, secret.performance};

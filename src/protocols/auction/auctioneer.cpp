@@ -53,7 +53,7 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       restarted_(deployment.instance > 0),
       bidders_(options.asked(deployment.roster)),
       task_draws_(deployment.seed, "tasks"),
-      lots_(Stream(deployment.seed, "auction lots").child(index(deployment.self))),
+      lots_(Stream(deployment.seed, "auction lots").child(deployment.roster.random_key(deployment.self))),
       deadlines_(deployment.estimate),
       history_(options.learning()) {}
 

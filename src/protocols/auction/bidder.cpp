@@ -43,7 +43,7 @@ class Bidder final : public Protocol {
   Bidder(const Options& options, const Deployment& deployment)
       : options_(options.traits_of(deployment.group.agents.rank(deployment.self))),
         speed_(options_.speed.value_or(ComputeSpeed{1'000'000'000}).flops),
-        draws_(bidder_draws(deployment.seed, deployment.self)),
+        draws_(bidder_draws(deployment.seed, deployment.roster.random_key(deployment.self))),
         link_(deployment.estimate.of(deployment.group.agents)),
         deadlines_(deployment.estimate),
         strategy_(make_strategy(options.strategy.chosen, deployment)),
@@ -216,7 +216,7 @@ class Bidder final : public Protocol {
     const CallForBids& call = *part.call;
     bool able = false;
     for (std::size_t i = 0; i < call.tasks.size(); i++) {
-      const std::optional<Millionths> cost = ability_.cost(draws_, auctioneer, call.tasks[i]);
+      const std::optional<Millionths> cost = ability_.cost(draws_, view.roster.random_key(auctioneer), call.tasks[i]);
       able = able || cost;
       if (cost && part.promised[i]) offer(view, auctioneer, part, i, *cost, out);
     }

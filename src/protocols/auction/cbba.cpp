@@ -256,7 +256,7 @@ class Cbba final : public Protocol {
 
   /// What each task is worth to this agent; nothing if it cannot do it.
   static std::vector<Millionths> scores(const Options& options, const Deployment& deployment) {
-    const Stream draws = Stream(deployment.seed, "bundle costs").child(index(deployment.self));
+    const Stream draws = Stream(deployment.seed, "bundle costs").child(deployment.roster.random_key(deployment.self));
     const KnownCosts known = costs_of(options.costs, deployment.group.agents.rank(deployment.self));
     const std::uint64_t least = options.cost_least.millionths, most = options.cost_most.millionths;
     std::vector<Millionths> scores;
@@ -281,7 +281,7 @@ class Cbba final : public Protocol {
     const std::uint32_t own = deployment.group.agents.rank(deployment.self);
     std::optional<Place> known;
     if (own < options.members.size()) known = place_at(options.members[own].x, options.members[own].y);
-    journey.home = known.value_or(drawn(draws.child(0).child(index(deployment.self))));
+    journey.home = known.value_or(drawn(draws.child(0).child(deployment.roster.random_key(deployment.self))));
     for (std::uint32_t task = 0; task < options.tasks.count; task++) {
       const bool listed = task < options.tasks.list.size();
       known = listed ? place_at(options.tasks.list[task].x, options.tasks.list[task].y) : std::nullopt;

@@ -163,7 +163,7 @@ class Traffic final : public Protocol {
     TrafficItem item;
     item.life = life_;
     item.number = ++number_;
-    item.content = content_.child(index(view.self)).child(life_).at(number_);
+    item.content = content_.child(view.roster.random_key(view.self)).child(life_).at(number_);
     item.conversation = static_cast<std::uint32_t>((number_ - 1) % options_.conversations);
     item.key = static_cast<std::uint32_t>((number_ - 1) % options_.keys);
     item.generation = generation;

@@ -50,7 +50,9 @@ bool is_notice_about_gossip(const Record& message) {
 Dissemination::Dissemination(const DisseminationOptions& options, const Deployment& deployment)
     : seen_(options.seen_ttl),
       peers_(deployment),
-      random_(Stream(deployment.seed, "dissemination").child(index(deployment.self)).child(deployment.instance)),
+      random_(Stream(deployment.seed, "dissemination")
+                  .child(deployment.roster.random_key(deployment.self))
+                  .child(deployment.instance)),
       sign_(options.sign) {}
 
 void Dissemination::on_input(const View& view, const Input& input, Outbox& out) {

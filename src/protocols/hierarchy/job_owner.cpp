@@ -46,7 +46,7 @@ class JobOwner final : public Protocol {
       : retry_(options.retry),
         pace_(options.pace),
         section_(options.job),
-        draws_(Stream(deployment.seed, "job").child(index(deployment.self))) {
+        draws_(Stream(deployment.seed, "job").child(deployment.roster.random_key(deployment.self))) {
     const AgentRange members = deployment.roster.find(options.members)->agents;
     for (std::uint32_t i = 0; i < std::min(options.electors, members.count); i++) electors_.push_back(members[i]);
   }

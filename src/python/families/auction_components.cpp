@@ -68,7 +68,9 @@ class HostedStrategy final : public BiddingStrategy {
       : instance_(configuration, deployment.self, deployment.group.agents),
         roster_(deployment.roster),
         self_(deployment.self),
-        random_(Stream(deployment.seed, "python strategy").child(index(self_)).child(deployment.instance)) {}
+        random_(Stream(deployment.seed, "python strategy")
+                    .child(deployment.roster.random_key(self_))
+                    .child(deployment.instance)) {}
 
   std::optional<Millionths> price(const AuctionTerms& terms, const BidRequest& request, Random&) override {
     std::optional<Millionths> asked;

@@ -43,7 +43,9 @@ class HostedScheduler final : public Scheduler {
       : instance_(configuration, deployment.self, deployment.group.agents),
         roster_(deployment.roster),
         self_(deployment.self),
-        random_(Stream(deployment.seed, "python scheduler").child(index(self_)).child(deployment.instance)),
+        random_(Stream(deployment.seed, "python scheduler")
+                    .child(deployment.roster.random_key(self_))
+                    .child(deployment.instance)),
         chooses_(instance_.entry().described["chooses"].as<bool>()) {}
 
   JobSchedule plan(const SchedulingProblem& problem) override {

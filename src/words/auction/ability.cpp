@@ -14,20 +14,20 @@ std::optional<Millionths> KnownCosts::of(const std::string& name, std::uint64_t 
   return named == tasks.end() ? std::nullopt : costs[static_cast<std::size_t>(named - tasks.begin())];
 }
 
-std::optional<Millionths> BidderAbility::cost(const Stream& draws, AgentId auctioneer, const AuctionTask& task) const {
+std::optional<Millionths> BidderAbility::cost(const Stream& draws, std::uint64_t auctioneer_key,
+                                              const AuctionTask& task) const {
   const auto range = static_cast<std::uint64_t>(cost_most - cost_least);
-  std::optional<Millionths> own =
-      known.any()
-          ? known.of(task.name, task.number)
-          : cost_least +
-                static_cast<Millionths>(draw_below(draws.child(1).child(index(auctioneer)).at(task.number), range));
+  std::optional<Millionths> own = known.any()
+                                      ? known.of(task.name, task.number)
+                                      : cost_least + static_cast<Millionths>(draw_below(
+                                                         draws.child(1).child(auctioneer_key).at(task.number), range));
   if (own && place && task.place)
     *own += static_cast<Millionths>(Place::distance(*place, *task.place) * static_cast<double>(way_cost));
   return own;
 }
 
-Stream bidder_draws(std::uint64_t seed, AgentId bidder) {
-  return Stream(seed, "bidder types").child(index(bidder));
+Stream bidder_draws(std::uint64_t seed, std::uint64_t bidder_key) {
+  return Stream(seed, "bidder types").child(bidder_key);
 }
 
 DoneSo best_done(const AuctionTerms& terms, Millionths cost, Millionths quality) {

@@ -46,12 +46,20 @@ struct BidderAbility : RecordOf<BidderAbility> {
     field("quality", self.quality);
     field("performance", self.performance);
   }
-  /// What a task of that auctioneer costs it; nothing if it cannot do it.
-  std::optional<Millionths> cost(const Stream& draws, AgentId auctioneer, const AuctionTask& task) const;
+  /// What a task of that auctioneer costs it; nothing if it cannot do it. The key is its Roster::random_key().
+  std::optional<Millionths> cost(const Stream& draws, std::uint64_t auctioneer_key, const AuctionTask& task) const;
+  /// Ignores `random_streams: by_name`.
+  std::optional<Millionths> cost(const Stream& draws, AgentId auctioneer, const AuctionTask& task) const {
+    return cost(draws, index(auctioneer), task);
+  }
 };
 
-/// What a bidder draws its costs and its quality from.
-Stream bidder_draws(std::uint64_t seed, AgentId bidder);
+/// What a bidder draws its costs and its quality from. The key is its Roster::random_key().
+Stream bidder_draws(std::uint64_t seed, std::uint64_t bidder_key);
+/// Ignores `random_streams: by_name`.
+inline Stream bidder_draws(std::uint64_t seed, AgentId bidder) {
+  return bidder_draws(seed, index(bidder));
+}
 
 /// How well a task is done, and what that costs.
 struct DoneSo {

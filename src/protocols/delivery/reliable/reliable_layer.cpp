@@ -43,7 +43,9 @@ ReliableLayer::ReliableLayer(std::string_view name, const ReliableOptions& optio
     : options_(options),
       repeats_(repeats),
       patience_(patience_of(options, repeats == Repeats::suppressed)),
-      draws_(Stream(deployment.seed, name).child(index(deployment.self)).child(deployment.instance)),
+      draws_(Stream(deployment.seed, name)
+                 .child(deployment.roster.random_key(deployment.self))
+                 .child(deployment.instance)),
       initial_credit_(name, options, deployment),
       departures_(deployment),
       ledger_(options.remember),

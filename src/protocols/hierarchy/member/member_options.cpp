@@ -154,7 +154,7 @@ std::vector<std::uint32_t> needs_of(const MemberOptions& options) {
 Profile own_profile(const MemberOptions& options, const Deployment& deployment) {
   Profile own = profile_of(deployment.group.agents.rank(deployment.self), options.profiles, options.ability_low,
                            roles_of(options).size() + 1, options.resources,
-                           Stream(deployment.seed, "profile").child(index(deployment.self)));
+                           Stream(deployment.seed, "profile").child(deployment.roster.random_key(deployment.self)));
   if (const auto& machine = options.machine)
     own.machine = {machine->number, machine->cores, machine->speed.flops, machine->site,
                    machine->bandwidth ? machine->bandwidth->bits_per_second : 0};
