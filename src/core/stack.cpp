@@ -43,7 +43,8 @@ std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vecto
 }  // namespace
 
 StackPlan with_behaviours(const StackPlan& honest, const std::vector<std::string>& stack,
-                          const std::vector<const BehaviourCatalog::Chosen*>& behaviours, const MakeLayer& disk) {
+                          const std::vector<const BehaviourCatalog::Chosen*>& behaviours,
+                          const std::function<std::unique_ptr<Layer>(const Deployment&)>& disk) {
   StackPlan plan{.protocol = honest.protocol, .layers = {}};
   for (std::size_t inside = 0; inside <= honest.layers.size(); inside++) {
     if (disk && inside == honest.layers.size()) {
