@@ -11,6 +11,9 @@
 
 namespace conclave {
 
+class ResultDetail;
+class WorkAccount;
+
 /// Units of work of one kind, each counted once from the moment the workload offers it.
 struct WorkCount {
   std::string kind;  ///< in the plural, and a key in the results: `requests`
@@ -29,11 +32,23 @@ class Outcome : public Observer {
   virtual nlohmann::ordered_json value(const RunEnd& end) const = 0;
   /// A few lines for the console; empty likewise.
   virtual std::string summary(const RunEnd& end) const = 0;
-  /// The family's work. A run warns about work that failed or is still open.
+  /// The built-in families' entries in the run's work ledger (observe/work_account.hpp). They live as long as it does.
+  virtual std::vector<const WorkAccount*> work_accounts() const { return {}; }
+  /// Work of which only the counts are known. A run warns about work that failed or is still open.
   virtual std::vector<WorkCount> work(const RunEnd&) const { return {}; }
   /// Evidence of why work is undone or late, one clause each, with the option concerned: "160 of 199 bids arrived after
   /// `bid_window`". Asked for if any family has undone work or a check fails. Empty if there is no such evidence.
   virtual std::vector<std::string> causes(const RunEnd&) const { return {}; }
+
+  /// Called by the run before the first event. Borrows the argument.
+  void set_result_detail(const ResultDetail& wanted) { result_detail_ = &wanted; }
+
+ protected:
+  /// Which lists must be complete (core/result_detail.hpp).
+  const ResultDetail& result_detail() const;
+
+ private:
+  const ResultDetail* result_detail_ = nullptr;
 };
 
 }  // namespace conclave

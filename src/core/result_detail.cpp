@@ -1,0 +1,34 @@
+#include "core/result_detail.hpp"
+
+#include <limits>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "core/outcome.hpp"
+
+namespace conclave {
+
+void ResultDetail::cover(std::string_view path) {
+  for (std::size_t open = path.find('['); open != std::string_view::npos; open = path.find('[', open + 1)) {
+    const std::string_view before = path.substr(0, open);
+    covered_.emplace(before.substr(before.find_last_of(".(") + 1));
+  }
+}
+
+std::size_t ResultDetail::entries_most(std::string_view key, std::size_t usual) const {
+  return all_ || covered_.contains(key) ? std::numeric_limits<std::size_t>::max() : usual;
+}
+
+void put_list(nlohmann::ordered_json& object, const std::string& key, nlohmann::ordered_json list,
+              std::uint64_t total) {
+  const std::size_t listed = list.size();
+  if (listed < total) object[std::string(kShortenedKey)][key] = {{"listed", listed}, {"total", total}};
+  object[key] = std::move(list);
+}
+
+const ResultDetail& Outcome::result_detail() const {
+  static const ResultDetail usual;
+  return result_detail_ ? *result_detail_ : usual;
+}
+
+}  // namespace conclave

@@ -1,0 +1,38 @@
+// How much detail the results of a run have. Long lists are shortened for display, unless something reads all of them.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <nlohmann/json_fwd.hpp>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace conclave {
+
+/// The member of an object that names its shortened lists: `"shortened": {"rounds": {"listed": 1000, "total": 3001}}`.
+inline constexpr std::string_view kShortenedKey = "shortened";
+
+class ResultDetail {
+ public:
+  /// Makes every list complete.
+  void cover_all() { all_ = true; }
+  /// Makes the lists complete that a path into the results names, as `rounds` in
+  /// `p99(outcome.consensus.rounds[].view)`.
+  void cover(std::string_view path);
+  /// The most entries that the list with this key may have; `usual` unless it must be complete.
+  std::size_t entries_most(std::string_view key, std::size_t usual) const;
+
+  /// The run needs the auxiliary kinds of work (observe/work_account.hpp), for a time series or a table.
+  bool auxiliary_work = false;
+
+ private:
+  bool all_ = false;
+  std::set<std::string, std::less<>> covered_;
+};
+
+/// Sets `object[key]` to a list that should have `total` entries, and marks it if it has fewer.
+void put_list(nlohmann::ordered_json& object, const std::string& key, nlohmann::ordered_json list, std::uint64_t total);
+
+}  // namespace conclave
