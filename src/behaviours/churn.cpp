@@ -6,8 +6,8 @@
 #include <set>
 #include <utility>
 
-#include "behaviours/period_distribution.hpp"
 #include "core/behaviour.hpp"
+#include "core/random_duration.hpp"
 
 namespace conclave {
 namespace {
@@ -27,8 +27,8 @@ namespace {
 class Churn final : public Behaviour {
  public:
   struct Options : WindowOptions {
-    PeriodDistribution up;
-    PeriodDistribution down;
+    RandomDuration up;
+    RandomDuration down;
     StateAfterChurn state = StateAfterChurn::kept;
     static const ParamTable& params() {
       static const auto table =
@@ -52,6 +52,16 @@ class Churn final : public Behaviour {
         change_at_(options.from),
         keeps_state_(options.state == StateAfterChurn::kept) {
     plan_period();
+  }
+
+  static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
+    constexpr Duration kShortestMean = std::chrono::milliseconds(1);
+    for (const auto& [key, period] : {std::pair{"up", options.up.keys()}, std::pair{"down", options.down.keys()}}) {
+      const Duration mean = std::min(period.mean, period.cap.value_or(period.mean));
+      if (mean > Duration::zero() && mean < kShortestMean)
+        diagnostics.error(written.find(key)->at, "`" + std::string(key) + "` is too short: " + text(mean),
+                          "expected 1ms or more");
+    }
   }
 
  protected:
@@ -135,8 +145,8 @@ class Churn final : public Behaviour {
     forward(view, resumes ? Input(Restarted{}) : Input(Start{}), out);
   }
 
-  const PeriodDistribution up_;
-  const PeriodDistribution down_;
+  const RandomDuration up_;
+  const RandomDuration down_;
   const Stream periods_;
   std::uint64_t period_ = 0;  ///< the agent is up in even periods
   Time change_at_;            ///< the end of the current period

@@ -16,6 +16,8 @@
 
 namespace conclave {
 
+class FaultRecorder;
+
 /// What a checker or an outcome may know before the run.
 struct RunFacts {
   const Roster& roster;
@@ -24,6 +26,8 @@ struct RunFacts {
   Time stop_at;  ///< the run ends here at the latest
   SignatureScheme signatures = SignatureScheme::ed25519;  ///< with the seed they give the public keys
   const NetworkEstimate& estimate = ideal_network();      ///< see core/estimate.hpp
+  /// Records the run's faults for all observers (observe/fault_timeline.hpp). Without it, each records them itself.
+  FaultRecorder* faults = nullptr;
 };
 
 /// How the run came to its end.
@@ -62,6 +66,10 @@ class Checker : public Observer {
  public:
   EventKinds interests() const override { return {EventKind::emitted}; }
   virtual Verdict conclude(const RunEnd& end) = 0;
+  /// Valid after conclude(). A run prints each warning after the checker's name, if the verdict holds.
+  virtual std::vector<std::string> warnings() const { return {}; }
+  /// The same for advice that does not fail `--strict`. It is printed whatever the verdict is.
+  virtual std::vector<std::string> notes() const { return {}; }
 };
 
 }  // namespace conclave

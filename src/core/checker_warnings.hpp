@@ -1,4 +1,4 @@
-// A checker that also derives from CheckerWarnings can qualify a verdict that holds.
+// Kept for checkers written against earlier releases. Their warnings() also overrides that of Checker.
 #pragma once
 
 #include <string>
@@ -11,8 +11,6 @@ class CheckerWarnings {
   virtual ~CheckerWarnings() = default;
   /// Valid after conclude(). A run prints each warning after the checker's name, if the verdict holds.
   virtual std::vector<std::string> warnings() const = 0;
-  /// The same for advice that does not fail `--strict`. It is printed whatever the verdict is.
-  virtual std::vector<std::string> notes() const { return {}; }
 };
 
 }  // namespace conclave

@@ -1,6 +1,7 @@
 #include "core/delay_distribution.hpp"
 
-#include <fmt/core.h>
+#include <algorithm>
+#include <cstdint>
 
 namespace conclave {
 
@@ -9,44 +10,38 @@ namespace {
 /// The default of `cap`.
 constexpr std::int64_t kCapInMeans = 20;
 
+DurationOptions duration_options(const DelayOptions& delay) {
+  return {.mean = delay.mean,
+          .distribution = delay.distribution,
+          .shape = delay.shape,
+          .alpha = delay.alpha,
+          .deviation = delay.deviation,
+          .cap = delay.cap.value_or(std::min(delay.mean, kLongestDuration / kCapInMeans) * kCapInMeans)};
+}
+
 }  // namespace
 
 const ParamTable& DelayOptions::params() {
   static const auto table =
-      Params<DelayOptions>()
-          .add("distribution", &DelayOptions::distribution, "distribution of the extra delay")
-          .require("mean", &DelayOptions::mean, "mean of the extra delay, before `cap` is applied",
-                   {.least = Duration(1)})
-          .add("deviation", &DelayOptions::deviation, "standard deviation for `normal`; 25% of the mean if not given")
-          .add("alpha", &DelayOptions::alpha, "tail index for `pareto`, more than 1; 2.5 if not given")
+      with_shape_params(Params<DelayOptions>()
+                            .add("distribution", &DelayOptions::distribution, "distribution of the extra delay")
+                            .require("mean", &DelayOptions::mean, "mean of the extra delay, before `cap` is applied",
+                                     {.least = Duration(1)}))
           .add("cap", &DelayOptions::cap, "maximum extra delay; 20 times the mean if not given",
                {.least = Duration(1)});
   return table;
 }
 
 void DelayOptions::check(const Value& written, Diagnostics& diagnostics) const {
-  const auto refuse = [&](std::string_view key, std::string_view shape) {
-    diagnostics.error(written.find(key)->at, fmt::format("`{}` has no effect here", key),
-                      fmt::format("it belongs to `distribution: {}`", shape));
-  };
-  if (deviation && distribution != JitterShape::normal) refuse("deviation", "normal");
-  if (alpha && distribution != JitterShape::pareto) refuse("alpha", "pareto");
-  if (alpha && alpha->millionths <= Factor::kOne)
-    diagnostics.error(written.find("alpha")->at, fmt::format("a tail of index {} has no mean", text(*alpha)),
-                      "expected more than 1");
+  duration_options(*this).check(written, diagnostics);
 }
 
-DelayDistribution::DelayDistribution(const DelayOptions& options)
-    : shape_(options.distribution),
-      mean_(static_cast<double>(options.mean.count())),
-      twice_mean_ns_(static_cast<std::uint64_t>(2 * mean_)),
-      deviation_(options.deviation ? static_cast<double>(options.deviation->count()) : mean_ / 4),
-      alpha_(options.alpha.value_or(Factor::of(2.5)).value()),
-      cap_(options.cap.value_or(std::min(options.mean, kLongestDuration / kCapInMeans) * kCapInMeans)) {}
+DelayDistribution::DelayDistribution(const DelayOptions& options) : delay_(duration_options(options)) {}
 
 std::optional<Duration> DelayDistribution::uniform_up_to() const {
-  if (shape_ != JitterShape::uniform || twice_mean_ns_ > static_cast<std::uint64_t>(cap_.count())) return std::nullopt;
-  return Duration(static_cast<std::int64_t>(twice_mean_ns_));
+  const DurationOptions& keys = delay_.keys();
+  if (keys.distribution != DurationLaw::uniform || 2 * keys.mean > keys.cap) return std::nullopt;
+  return 2 * keys.mean;
 }
 
 }  // namespace conclave

@@ -10,6 +10,8 @@ struct Downtime {
   Cause cause;
   TimeWindow window;        ///< `until` is kNever while the end is not known
   bool state_lost = false;  ///< the agent restarted without its state at `window.until`
+  /// When the cause began. A pause can begin before `window`, which starts at the first input that it holds back.
+  Time began = window.from;
 };
 
 }  // namespace conclave

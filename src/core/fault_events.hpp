@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "core/ids.hpp"
 #include "core/record.hpp"
@@ -26,5 +27,34 @@ struct FaultInjected : RecordOf<FaultInjected> {
     field("count", self.count);
   }
 };
+
+struct Event;
+
+/// What a fault has just done to an agent's process.
+enum class FaultEffect : std::uint8_t {
+  none,  ///< the event is no fault
+  host_off,
+  host_on,
+  crashed,
+  restarted_with_state,
+  restarted_from_disk,
+  restarted_without_state,
+  paused,
+  slowed,       ///< one step took longer
+  cut_off,      ///< it exchanges no messages with some agents from now on
+  reconnected,  ///< the end of `cut_off`
+  other,
+};
+
+FaultEffect fault_effect(const Event& event);
+/// The effect that a FaultInjected with this `what` reports.
+FaultEffect effect_of(std::string_view what);
+/// The `what` that reports the effect; empty for the effects that have no text of their own.
+std::string_view effect_text(FaultEffect effect);
+
+constexpr bool is_process_restart(FaultEffect effect) {
+  return effect == FaultEffect::restarted_with_state || effect == FaultEffect::restarted_from_disk ||
+         effect == FaultEffect::restarted_without_state;
+}
 
 }  // namespace conclave

@@ -87,9 +87,26 @@ struct CheckerTraits {
   std::string_view timely_search_options{};
 };
 
+/// What a benign behaviour does to its agent.
+enum class BenignFault : std::uint8_t {
+  undeclared,
+  stop,       ///< ends the process for good
+  restart,    ///< ends the process and starts it again
+  pause,      ///< holds all inputs back
+  slowness,   ///< makes steps take longer
+  isolation,  ///< drops messages as a partition does
+  storage,    ///< delays the syncs of its disk
+  clock,      ///< changes its clocks by the options `rate` and `by`
+};
+
 /// Of a behaviour or a link rule.
 struct FaultTraits {
   bool loses_messages = false;  ///< a link rule whose purpose is to drop messages
+  BenignFault kind = BenignFault::undeclared;
+  bool controls_disk = false;       ///< it needs a disk, and is placed directly around it
+  bool stops_clock = false;         ///< a clock fault with the rate 0
+  std::string_view state_option{};  ///< the option of a restart that says `kept`, `lost` or `disk`
+  std::string_view factors{};       ///< an option whose value is a factor that a swarm may draw from a range
 };
 
 struct Traits {

@@ -6,6 +6,7 @@
 #include "core/hash.hpp"
 #include "core/overlay.hpp"
 #include "core/own_statement.hpp"
+#include "observe/fault_recorder.hpp"
 #include "run/checker_set.hpp"
 #include "run/fault_coverage.hpp"
 #include "scenario/honest_faults.hpp"
@@ -379,9 +380,11 @@ Execution ScheduleRunner::execute(const Scenario& timed, Observer* observer) {
   if (!variant_.suspects.empty())
     options.observers.push_back(&triggers.emplace(variant_, changing.emplace(variant_.roster)));
   const Roster& roster = changing ? *changing : variant_.roster;
+  FaultRecorder recorder(roster);
+  options.observers.insert(options.observers.begin(), &recorder);
   const RunFacts facts{
-      roster,         variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
-      run_.estimate()};
+      roster,          variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
+      run_.estimate(), &recorder};
   CoverageObserver coverage(roster, agents_with_layers(scenario_), agents_with_disks(scenario_));
   options.observers.push_back(&coverage);
   if (observer) options.observers.push_back(observer);

@@ -2,33 +2,36 @@
 
 #include <algorithm>
 
-#include "core/fault_events.hpp"
+#include "core/checker.hpp"
+#include "observe/fault_recorder.hpp"
 
 namespace conclave {
 
+FaultTimeline::FaultTimeline(const RunFacts& facts)
+    : roster_(&facts.roster), shared_(facts.faults ? &facts.faults->timeline() : nullptr) {}
+
 bool FaultTimeline::observe(const Event& event) {
   using Cause = Downtime::Cause;
-  if (event.kind == EventKind::stopped) {
-    downtimes_[event.agent].push_back({Cause::host_off, {event.time, kNever}});
-    return true;
-  }
-  if (event.kind == EventKind::restarted) {
-    end(event.agent, Cause::host_off, event.time, false);
-    return true;
-  }
-  const auto* fault = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
-  if (!fault) return false;
-  if (fault->what == "crashed") {
-    downtimes_[event.agent].push_back({Cause::crash, {event.time, kNever}});
-  } else if (fault->what.starts_with("recovered")) {
-    end(event.agent, Cause::crash, event.time, loses_state(event));
-  } else if (fault->what == "paused") {
-    // No event marks the end of a pause.
-    for (const PlannedFault& planned : roster_->planned_faults(event.agent))
-      if (planned.behaviour == fault->behaviour && planned.window.contains(event.time))
-        downtimes_[event.agent].push_back({Cause::pause, {event.time, planned.window.until}});
-  }
+  const FaultEffect effect = fault_effect(event);
+  if (effect == FaultEffect::none) return false;
+  if (shared_) return true;
+  if (effect == FaultEffect::host_off) downtimes_[event.agent].push_back({Cause::host_off, {event.time, kNever}});
+  if (effect == FaultEffect::host_on) end(event.agent, Cause::host_off, event.time, false);
+  if (effect == FaultEffect::crashed) downtimes_[event.agent].push_back({Cause::crash, {event.time, kNever}});
+  if (is_process_restart(effect)) end(event.agent, Cause::crash, event.time, loses_state(event));
+  if (effect == FaultEffect::paused) begin_pause(event);
   return true;
+}
+
+// No event marks the start or the end of a pause. The plan alone does not show who pauses, because a fault for the
+// leader is planned for its whole group.
+void FaultTimeline::begin_pause(const Event& event) {
+  const std::string& behaviour = event.record->as<FaultInjected>()->behaviour;
+  for (const PlannedFault& planned : roster_->planned_faults(event.agent)) {
+    if (planned.behaviour != behaviour || !planned.window.contains(event.time)) continue;
+    downtimes_[event.agent].push_back(
+        {.cause = Downtime::Cause::pause, .window = {event.time, planned.window.until}, .began = planned.window.from});
+  }
 }
 
 void FaultTimeline::end(AgentId id, Downtime::Cause cause, Time at, bool state_lost) {
@@ -42,6 +45,7 @@ void FaultTimeline::end(AgentId id, Downtime::Cause cause, Time at, bool state_l
 }
 
 std::span<const Downtime> FaultTimeline::downtimes(AgentId id) const {
+  if (shared_) return shared_->downtimes(id);
   const auto found = downtimes_.find(id);
   return found == downtimes_.end() ? std::span<const Downtime>() : found->second;
 }
@@ -67,8 +71,7 @@ bool FaultTimeline::lost_state(AgentId id, TimeWindow during) const {
 }
 
 bool FaultTimeline::loses_state(const Event& event) {
-  const auto* fault = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
-  return fault && fault->what == "recovered, state lost";
+  return fault_effect(event) == FaultEffect::restarted_without_state;
 }
 
 }  // namespace conclave

@@ -4,6 +4,9 @@
 //   liveness   every truthful agent, except while it is down
 //
 // An agent is down while it is crashed or paused, or while its host is off. A slow agent is not down.
+//
+// A run has one timeline, which its FaultRecorder writes. Each observer reads it through a FaultTimeline that it has
+// constructed from the RunFacts.
 #pragma once
 
 #include <map>
@@ -12,10 +15,13 @@
 
 #include "core/downtime.hpp"
 #include "core/event.hpp"
+#include "core/fault_events.hpp"
 #include "core/roster.hpp"
 #include "core/time_window.hpp"
 
 namespace conclave {
+
+struct RunFacts;
 
 /// Queries see the events observed so far, so they are exact up to the time of the latest one.
 class FaultTimeline {
@@ -23,7 +29,9 @@ class FaultTimeline {
   /// The events that an observer must pass to observe().
   static constexpr EventKinds kInterests{EventKind::emitted, EventKind::stopped, EventKind::restarted};
 
-  /// Borrows the roster.
+  /// A view of the run's timeline, or a separate timeline if `facts` has none. Borrows what `facts` refers to.
+  explicit FaultTimeline(const RunFacts& facts);
+  /// A separate timeline. Borrows the roster.
   explicit FaultTimeline(const Roster& roster) : roster_(&roster) {}
 
   /// Returns true if the event is a host going down or up, or an injected fault. Other events are ignored.
@@ -44,9 +52,11 @@ class FaultTimeline {
   static bool loses_state(const Event& event);
 
  private:
+  void begin_pause(const Event& event);
   void end(AgentId id, Downtime::Cause cause, Time at, bool state_lost);
 
   const Roster* roster_;
+  const FaultTimeline* shared_ = nullptr;  ///< the run's timeline, if this is a view
   std::map<AgentId, std::vector<Downtime>> downtimes_;
 };
 

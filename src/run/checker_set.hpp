@@ -52,6 +52,8 @@ class CheckerSet {
   void replay(std::span<const Event> events);
   /// In the order of the checks. Call it once.
   std::vector<CheckResult> conclude(const RunEnd& end);
+  /// In the order of the checks.
+  const Checker& operator[](std::size_t check) const { return *checkers_[check]; }
 
  private:
   Vacuity vacuity_of(const std::string& name) const;

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "core/checker.hpp"
-#include "core/checker_warnings.hpp"
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/reporting.hpp"
+#include "observe/fault_recorder.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
 #include "run/long_timers.hpp"
@@ -40,15 +40,11 @@ CheckResult strict_check(const Report& report) {
 
 /// Requires the report's checks.
 void add_checker_warnings(const CheckerSet& checkers, Report& report) {
-  std::vector<Observer*> in_order;
-  checkers.subscribe(in_order);
-  for (std::size_t i = 0; i < in_order.size(); i++) {
-    const auto* source = dynamic_cast<const CheckerWarnings*>(in_order[i]);
-    if (!source) continue;
-    for (const std::string& note : source->notes())
+  for (std::size_t i = 0; i < report.checks.size(); i++) {
+    for (const std::string& note : checkers[i].notes())
       report.notes.push_back(fmt::format("`{}`: {}", report.checks[i].name, note));
     if (!report.checks[i].verdict.holds) continue;
-    for (const std::string& warning : source->warnings())
+    for (const std::string& warning : checkers[i].warnings())
       report.warnings.push_back(fmt::format("`{}`: {}", report.checks[i].name, warning));
   }
 }
@@ -69,9 +65,11 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   Roster roster = scenario.roster;
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty()) options.observers.push_back(&strikes);
+  FaultRecorder recorder(roster);
+  options.observers.insert(options.observers.begin(), &recorder);
   const RunFacts facts{
-      roster,        scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
-      run.estimate()};
+      roster,         scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
+      run.estimate(), &recorder};
   CheckerSet checkers(scenario, facts);
   std::vector<std::pair<std::string, std::unique_ptr<Outcome>>> outcomes;
   for (const std::string& name : OutcomeCatalog::names()) {

@@ -8,11 +8,11 @@
 #include <algorithm>
 #include <tuple>
 
-#include "checkers/auction/stall_timeline.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "observe/stall_timeline.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/missed.hpp"
 

@@ -11,11 +11,11 @@
 #include <set>
 #include <vector>
 
-#include "checkers/auction/stall_timeline.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "observe/stall_timeline.hpp"
 
 namespace conclave {
 namespace {

@@ -106,7 +106,7 @@ class Churn(PythonTest):
         self.assertEqual(result["outcome"]["delivery"]["sent"], result["outcome"]["delivery"]["delivered"])
 
     def test_errors(self):
-        for options, error in (("up: 1s", "missing key `down`"), ("up: 0s, down: 1s", "1ms"),
+        for options, error in (("up: 1s", "missing key `down`"), ("up: 10us, down: 1s", "1ms"),
                                ("up: [1s], down: 1s", "a mean such as `10min`"),
                                ("up: { mean: 1s, distribution: weibul }, down: 1s", "did you mean `weibull`?"),
                                ("up: { mean: 1s, distribution: weibull }, down: 1s", "needs a `shape`"),

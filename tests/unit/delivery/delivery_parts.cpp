@@ -6,7 +6,7 @@
 #include <deque>
 #include <set>
 
-#include "protocols/delivery/backoff.hpp"
+#include "core/backoff.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/dedup_window.hpp"
 #include "protocols/delivery/gone_numbers.hpp"

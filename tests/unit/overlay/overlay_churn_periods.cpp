@@ -3,24 +3,24 @@
 #include <cmath>
 #include <numbers>
 
-#include "behaviours/period_distribution.hpp"
+#include "core/random_duration.hpp"
 
 namespace conclave {
 
 TEST_CASE("churn periods: each distribution has the given mean and its own probability of exceeding it") {
   struct Case {
-    PeriodLaw law;
+    DurationLaw law;
     double shape;
     double above_mean;
   };
   constexpr std::uint64_t kSamples = 100'000;
   const Duration mean = std::chrono::seconds(10);
-  for (const Case& each :
-       {Case{PeriodLaw::fixed, 0, 0}, Case{PeriodLaw::uniform, 0, 0.5}, Case{PeriodLaw::exponential, 0, std::exp(-1)},
-        Case{PeriodLaw::pareto, 3, 8.0 / 27}, Case{PeriodLaw::weibull, 0.5, std::exp(-std::numbers::sqrt2)},
-        Case{PeriodLaw::weibull, 2, std::exp(-std::numbers::pi / 4)},
-        Case{PeriodLaw::lognormal, 1, std::erfc(0.5 / std::numbers::sqrt2) / 2}}) {
-    const PeriodDistribution period({mean, each.law, Factor::of(each.shape)});
+  for (const Case& each : {Case{DurationLaw::fixed, 0, 0}, Case{DurationLaw::uniform, 0, 0.5},
+                           Case{DurationLaw::exponential, 0, std::exp(-1)}, Case{DurationLaw::pareto, 3, 8.0 / 27},
+                           Case{DurationLaw::weibull, 0.5, std::exp(-std::numbers::sqrt2)},
+                           Case{DurationLaw::weibull, 2, std::exp(-std::numbers::pi / 4)},
+                           Case{DurationLaw::lognormal, 1, std::erfc(0.5 / std::numbers::sqrt2) / 2}}) {
+    const RandomDuration period({mean, each.law, Factor::of(each.shape)});
     Duration sum{};
     double above = 0;
     for (std::uint64_t i = 0; i < kSamples; i++) {

@@ -40,8 +40,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/backoff.hpp"
 #include "core/catalog.hpp"
-#include "protocols/delivery/backoff.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/dedup_window.hpp"
 #include "protocols/delivery/departures.hpp"

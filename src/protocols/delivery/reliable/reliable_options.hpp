@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/backoff.hpp"
 #include "core/derivation.hpp"
-#include "protocols/delivery/backoff.hpp"
 
 namespace conclave {
 

@@ -11,11 +11,18 @@
 #pragma once
 
 #include <algorithm>
+#include <cstdint>
 
 #include "core/distribution.hpp"
 #include "core/params.hpp"
 
 namespace conclave {
+
+/// `base` doubled for each attempt, at most `doublings_max` times, and at most kLongestDuration. Requires base >= 0.
+constexpr Duration backed_off(Duration base, std::uint64_t attempts, std::uint64_t doublings_max = 62) {
+  const std::int64_t factor = std::int64_t{1} << std::min({attempts, doublings_max, std::uint64_t{62}});
+  return base > kLongestDuration / factor ? kLongestDuration : base * factor;
+}
 
 enum class BackoffJitter { none, equal, full, decorrelated };
 template <>
