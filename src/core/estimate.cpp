@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/tcp.hpp"
+
 namespace conclave {
 
 namespace {
@@ -14,10 +16,17 @@ Duration time_on_link(Bandwidth bandwidth, std::uint64_t bytes) {
   return ns < static_cast<Wide>(kLongestDuration.count()) ? Duration(static_cast<std::int64_t>(ns)) : kLongestDuration;
 }
 
+Duration window_delay(const PathEstimate& path, std::uint64_t bytes) {
+  if (path.initial_window == 0) return {};
+  const Duration per_segment = time_on_link(path.bandwidth, with_segment_headers(kSegmentBytes));
+  return slow_start_delay(bytes, path.initial_window, repeated(path.worst + per_segment, 2), per_segment);
+}
+
 /// The time until the last message is processed, when each sender sends `out` copies and each receiver gets `in`.
 /// Links and the receiver's processor work in parallel, so only the slowest of them counts for all messages but one.
 Duration exchange_time(const PathEstimate& path, MessageEstimate sent, std::uint64_t out, std::uint64_t in) {
-  const std::uint64_t bytes = sent.bytes + path.header_bytes;
+  const std::uint64_t bytes =
+      path.initial_window > 0 ? with_segment_headers(sent.bytes) : sent.bytes + path.header_bytes;
   const Duration sending = path.senders.handling + (sent.signatures > 0 ? path.senders.sign : Duration::zero());
   const Duration processing = path.receivers.handling + repeated(path.receivers.verify, sent.signatures);
   const Duration crossing = time_on_link(path.bandwidth, bytes);
@@ -28,7 +37,8 @@ Duration exchange_time(const PathEstimate& path, MessageEstimate sent, std::uint
   const Duration receiving = download.bits_per_second == 0 ? downlink : time_on_link(download, bytes);
   const auto all_but_one = [](Duration each, std::uint64_t count) { return repeated(each, count > 0 ? count - 1 : 0); };
   const Duration queueing = all_but_one(uplink, out) + all_but_one(std::max(receiving, processing), in);
-  return std::min(sending + path.worst + crossing + processing + queueing, kLongestDuration);
+  const Duration unlimited = std::min(sending + path.worst + crossing + processing + queueing, kLongestDuration);
+  return std::min(unlimited + window_delay(path, sent.bytes), kLongestDuration);
 }
 
 }  // namespace
@@ -61,6 +71,10 @@ Duration PathEstimate::fan_in(MessageEstimate sent, std::optional<std::uint64_t>
 
 Duration PathEstimate::all_to_all(MessageEstimate sent) const {
   return exchange_time(*this, sent, receivers.count, senders.count);
+}
+
+Duration PathEstimate::repair() const {
+  return initial_window > 0 ? std::min(repeated(worst, 2) + kRetransmissionMarginMin, kLongestDuration) : Duration();
 }
 
 PathEstimate PathEstimate::reversed() const {

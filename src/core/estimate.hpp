@@ -50,6 +50,8 @@ struct PathEstimate {
   Duration typical{};      ///< the mean one-way latency
   Bandwidth bandwidth{0};  ///< of the slowest link on any route, access links included; 0 means unlimited
   std::uint64_t header_bytes = 0;
+  /// TCP's initial window in segments; 0 without TCP. With it, all times include slow start on a cold connection.
+  std::uint64_t initial_window = 0;
 
   /// One message from one sender to one receiver.
   Duration message(MessageEstimate sent = {}) const;
@@ -61,6 +63,8 @@ struct PathEstimate {
   Duration fan_in(MessageEstimate sent = {}, std::optional<std::uint64_t> messages = {}) const;
   /// Every sender broadcasts at the same time, and every receiver processes all the messages.
   Duration all_to_all(MessageEstimate sent = {}) const;
+  /// The time that TCP adds to a message if it loses one segment: a retransmission timeout. 0 without TCP.
+  Duration repair() const;
   /// The same path with senders and receivers exchanged.
   PathEstimate reversed() const;
 };

@@ -51,6 +51,19 @@ struct Restarted {};
 /// In the order in which inputs of the same instant are handled.
 using Input = std::variant<Start, Restarted, Message, TimerFired, Request, WorkFinished>;
 
+/// The send buffers of an agent's TCP connections, as its earlier steps have left them.
+class ConnectionsView {
+ public:
+  /// Bytes that wait for the congestion window or for their retransmission.
+  virtual std::uint64_t unsent_bytes(AgentId peer) const = 0;
+  /// An estimate of how long they will wait; zero if there are none.
+  virtual Duration window_wait(AgentId peer) const = 0;
+
+ protected:
+  ConnectionsView() = default;
+  ~ConnectionsView() = default;
+};
+
 /// All that an agent may know of the world during one step; borrowed.
 struct View {
   AgentId self;
@@ -64,9 +77,17 @@ struct View {
   Time sent_until{};
   const DiskView* disk = nullptr;    ///< null if the agent has no disk; see core/disk.hpp
   const ClockView* clock = nullptr;  ///< null if the agent's clock is perfect; see core/clock.hpp
+  /// Null unless the scenario has `network.transport: tcp`.
+  const ConnectionsView* connections = nullptr;
 
   /// The content of the send buffer, as the time that the link needs for it.
   Duration backlog() const { return sent_until > now ? sent_until - now : Duration::zero(); }
+  bool has_connections() const { return connections != nullptr; }
+  /// The same for the messages to one peer, which under TCP also wait for their connection.
+  Duration backlog_to(AgentId peer) const {
+    return connections ? backlog() + connections->window_wait(peer) : backlog();
+  }
+  std::uint64_t unsent_bytes(AgentId peer) const { return connections ? connections->unsent_bytes(peer) : 0; }
 };
 
 class Protocol {

@@ -79,6 +79,7 @@ struct RecordType {
   RecordMaker make;                             ///< a copy, or a new one when there is nothing to copy
   Meaning (*meaning)(const Record&);
   const Record* (*enclosed)(const Record&) = nullptr;  ///< set for envelopes; see Record::enclosed()
+  bool datagram = false;                               ///< see is_datagram()
 };
 
 /// Base of every record. Not polymorphic: the type pointer stands in for a virtual table, which leaves derived records
@@ -182,11 +183,19 @@ constexpr bool is_decision() {
   return false;
 }
 
+/// Whether the kind says `static constexpr bool kDatagram = true;`. With `network.transport: tcp` such a message, and
+/// any envelope around it, bypasses the connection: it is sent at once, and can be lost, doubled and overtaken.
+template <class Kind>
+constexpr bool is_datagram() {
+  if constexpr (requires { Kind::kDatagram; }) return Kind::kDatagram;
+  return false;
+}
+
 /// The one RecordType of a kind.
 template <class Kind>
 inline constexpr RecordType kRecordType{
-    Kind::kName,        kRecordTag<Kind>,   is_decision<Kind>(),   &codec::write<Kind>,
-    &codec::show<Kind>, &codec::make<Kind>, &codec::meaning<Kind>, codec::enclosed<Kind>(),
+    Kind::kName,        kRecordTag<Kind>,      is_decision<Kind>(),     &codec::write<Kind>, &codec::show<Kind>,
+    &codec::make<Kind>, &codec::meaning<Kind>, codec::enclosed<Kind>(), is_datagram<Kind>(),
 };
 
 /// Derive records from RecordOf<Self>.

@@ -84,6 +84,8 @@ using Platform = std::variant<PlatformFile, StarPlatform, RegionsPlatform, Clust
 
 enum class NetworkModel { message, flow };
 enum class FluidModel { CM02, LV08 };
+enum class NetworkTransport { none, tcp };
+enum class QueueDiscipline { fifo, fair };
 enum class ExecutorChoice { automatic, exact, windowed };
 enum class ProcessorSharing { own, shared };
 
@@ -93,6 +95,13 @@ struct NetworkSection {
   std::optional<ByteCount> flow_above;
   ByteCount header{40};
   Duration loopback = std::chrono::microseconds(10);
+  NetworkTransport transport = NetworkTransport::none;
+  QueueDiscipline queue = QueueDiscipline::fifo;
+  bool idle_restart = true;
+  std::uint32_t initial_window = 10;  ///< segments
+  Duration max_rto = std::chrono::seconds(120);
+  Duration user_timeout = std::chrono::milliseconds(924'600);
+  bool tcp() const { return transport == NetworkTransport::tcp; }
   static const ParamTable& params();
 };
 

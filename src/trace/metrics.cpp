@@ -44,6 +44,7 @@ void Metrics::merge(const Metrics& other) {
   transfers += other.transfers;
   sent_by_kind.merge(other.sent_by_kind);
   latency.merge(other.latency);
+  if (other.tcp) (tcp ? *tcp : tcp.emplace()).merge(*other.tcp);
 }
 
 nlohmann::ordered_json Metrics::value() const {

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -13,6 +14,7 @@
 #include "core/event.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"
+#include "trace/tcp_metrics.hpp"
 #include "trace/usage.hpp"
 
 namespace conclave {
@@ -62,6 +64,8 @@ struct Metrics {
   std::uint64_t transfers = 0;
   KindCounts sent_by_kind;
   DurationHistogram latency;  ///< from leaving the sender's protocol to being taken up by the receiver's
+  /// Only with `network.transport: tcp`.
+  std::optional<TcpMetrics> tcp;
 
   // Known when the run is over.
   Duration waited_to_leave{};       ///< a message, for its sender's access link

@@ -1,0 +1,31 @@
+// Counters of `network.transport: tcp`.
+#pragma once
+
+#include <cstdint>
+#include <nlohmann/json_fwd.hpp>
+
+#include "core/time.hpp"
+
+namespace conclave {
+
+struct TcpMetrics {
+  std::uint64_t messages = 0;  ///< copies that were written to connections
+  std::uint64_t segments = 0;  ///< of these, retransmissions included
+  std::uint64_t lost_segments = 0;
+  std::uint64_t timeouts = 0;  ///< retransmission timeouts, without tail loss probes
+  std::uint64_t broken = 0;    ///< connections that reached `user_timeout`
+  std::uint64_t reset = 0;     ///< connections that an outage of a host ended with messages in them
+
+  // Sums over messages, in microseconds so that long stalls cannot overflow.
+  std::uint64_t window_wait_us = 0;  ///< from the write until the window lets the last byte go
+  std::uint64_t repair_wait_us = 0;  ///< from then until all bytes up to the last have been sent without loss
+  std::uint64_t core_wait_us = 0;    ///< in the queues of core links
+
+  Duration mean(std::uint64_t sum_us) const {
+    return std::chrono::microseconds(static_cast<std::int64_t>(messages == 0 ? 0 : sum_us / messages));
+  }
+  void merge(const TcpMetrics& other);
+  nlohmann::ordered_json value() const;
+};
+
+}  // namespace conclave
