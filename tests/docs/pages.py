@@ -21,6 +21,7 @@ from marked_blocks import PageError, Shell, execute_page, has_markers
 PROJECT = pathlib.Path(__file__).resolve().parents[2]
 LINKED_FOLDERS = ("analysis", "docs", "platforms", "scenarios", "tests")
 TUTORIAL = PROJECT / "docs/tutorial.md"
+ALLOCATION_TUTORIAL = PROJECT / "docs/tutorial-allocation.md"
 PROTOCOL_TUTORIAL = PROJECT / "docs/tutorial-protocol.md"  # compiles against the installed library
 
 
@@ -59,7 +60,7 @@ def current_text(page: pathlib.Path, program: pathlib.Path, slow: bool = False) 
         scratch = pathlib.Path(name).resolve()
         folder = scratch / "work"
         folder.mkdir()
-        if page not in (TUTORIAL, PROTOCOL_TUTORIAL):
+        if page not in (TUTORIAL, ALLOCATION_TUTORIAL, PROTOCOL_TUTORIAL):
             for linked in LINKED_FOLDERS:
                 (folder / linked).symlink_to(PROJECT / linked)
         return execute_page(page.read_text(encoding="utf-8"), Shell(folder, environment_for(program, scratch)), slow)

@@ -11,7 +11,7 @@ sys.path.insert(0, str(PROJECT / "tests/docs"))
 from pages import all_pages  # noqa: E402
 
 # Files that the reader is told to create.
-EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "plot.py"}
+EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "plot.py", "assessment.py"}
 
 
 def prose(page):
@@ -45,6 +45,12 @@ class Manual(unittest.TestCase):
     def test_readme_lists_every_page(self):
         listed = {file for file, _ in links(PROJECT / "README.md")}
         self.assertEqual([], [page.name for page in PROJECT.glob("docs/*.md") if page not in listed])
+
+    def test_indexes_list_every_page_of_their_folder(self):
+        for folder in (PROJECT / "docs/reference", PROJECT / "docs/decisions"):
+            index = folder / "README.md"
+            listed = {index, *(file for file, _ in links(index))}
+            self.assertEqual([], [page.name for page in folder.glob("*.md") if page not in listed])
 
     def test_named_source_files_exist(self):
         files = [str(file) for folder in ("src", "tests", "analysis", "docs") for file in (PROJECT / folder).rglob("*.*")]

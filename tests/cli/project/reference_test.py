@@ -22,6 +22,13 @@ class Reference(CliTest):
                     self.assertCountEqual([each["name"] for each in components if each["family"] == family],
                                           re.findall(r"^### (\w+)$", part, re.MULTILINE))
 
+    def test_every_checker_is_in_a_table_of_the_guide(self):
+        rows = [line for page in PROJECT.glob("docs/*.md") for line in page.read_text(encoding="utf-8").splitlines()
+                if line.startswith("| ") and page.name not in ("scenarios.md", "validation.md", "performance.md")]
+        named = {name for row in rows for cell in row.split("|")[1:3] for name in re.findall(r"`(\w+)`", cell)}
+        components = json.loads(self.expect(OK, self.conclave("list", "--json")).stdout)
+        self.assertEqual([], [each["name"] for each in components if each["kind"] == "checker" and each["name"] not in named])
+
     def test_nested_sections_are_described(self):
         self.assertIn("### platform.star\n", self.conclave("explain", "--reference", "scenario").stdout)
         self.assertIn("### job_owner.job.graph\n", self.conclave("explain", "--reference", "hierarchy").stdout)
