@@ -12,21 +12,34 @@
 
 namespace conclave {
 
-/// The workload of one agent. Requests are numbered from 1.
+/// The workload of one agent; the agents of a group can differ. Requests are numbered from 1, and several can have the
+/// same time. It borrows from the estimate that made it.
 struct OfferSchedule {
   Time start{};
   Duration every{};
+  /// If `times` lists them, only the first of the requests after the end of the run is counted.
   std::uint64_t requests = 0;
+  std::uint32_t payload = 0;               ///< in bytes, of the requests that `sizes` does not list
+  std::span<const Time> times{};           ///< of all requests; empty if they follow from `start` and `every`
+  std::span<const std::uint32_t> sizes{};  ///< in bytes
 
-  Time at(std::uint64_t number) const { return start + repeated(every, number - 1); }
+  Time at(std::uint64_t number) const {
+    if (times.empty()) return start + repeated(every, number - 1);
+    return number - 1 < times.size() ? times[number - 1] : kFarFuture;
+  }
+  std::uint32_t payload_bytes(std::uint64_t number) const {
+    return number - 1 < sizes.size() ? sizes[number - 1] : payload;
+  }
   /// The number of requests that are offered before this time.
   std::uint64_t before(Time time) const {
+    if (!times.empty())
+      return static_cast<std::uint64_t>(std::lower_bound(times.begin(), times.end(), time) - times.begin());
     if (time <= start) return 0;
     if (every == Duration::zero()) return requests;
     return std::min(requests, static_cast<std::uint64_t>((time - start - Duration(1)) / every) + 1);
   }
   /// A burst means "as fast as the agent can", so the wait for the agent is not part of a request's latency.
-  bool burst() const { return requests > 1 && every <= std::chrono::microseconds(1); }
+  bool burst() const { return times.empty() && requests > 1 && every <= std::chrono::microseconds(1); }
   /// The start of the latency of a request that the agent took up at this time.
   Time counts_from(std::uint64_t number, Time taken_up) const {
     return burst() || number == 0 || number > requests ? taken_up : std::min(taken_up, at(number));
@@ -44,17 +57,38 @@ struct OfferSchedule {
   }
 };
 
+/// The workload of a whole group, for deriving options. Only last_offer() depends on the seed. Thread-safe.
+class OfferedLoad {
+ public:
+  virtual ~OfferedLoad() = default;
+  /// The most requests that the group is offered in any window of this length. For random arrivals it is the mean plus
+  /// three standard deviations.
+  virtual std::uint64_t most_within(Duration window) const = 0;
+  virtual std::uint64_t mean_payload_bytes() const = 0;
+  virtual Time last_offer() const = 0;
+  /// True if the workload models arrival times, so that a client should issue each request as it arrives.
+  virtual bool open_loop() const = 0;
+};
+
 /// The engine's NetworkEstimate also implements this interface.
 class OfferSchedules {
  public:
   virtual ~OfferSchedules() = default;
   virtual OfferSchedule offers(AgentId id) const = 0;
+  /// Of the agent's group; null if it has no requests.
+  virtual const OfferedLoad* load(AgentId /*id*/) const { return nullptr; }
 };
 
 /// Has no requests if the agent has no workload, or if the estimate is not the engine's.
 inline OfferSchedule offer_schedule(const NetworkEstimate& estimate, AgentId id) {
   const auto* schedules = dynamic_cast<const OfferSchedules*>(&estimate);
   return schedules ? schedules->offers(id) : OfferSchedule{};
+}
+
+/// Of a whole group. Null if it has no requests, or if the estimate is not the engine's.
+inline const OfferedLoad* offered_load(const NetworkEstimate& estimate, AgentRange group) {
+  const auto* schedules = dynamic_cast<const OfferSchedules*>(&estimate);
+  return schedules && group.count > 0 ? schedules->load(group.first) : nullptr;
 }
 
 }  // namespace conclave

@@ -53,6 +53,7 @@ class RelayedEstimate final : public NetworkEstimate, public OfferSchedules {
     return direct_->options(group, component);
   }
   OfferSchedule offers(AgentId id) const override { return offer_schedule(*direct_, id); }
+  const OfferedLoad* load(AgentId id) const override { return offered_load(*direct_, {id, 1}); }
 
   PathEstimate between(AgentRange senders, AgentRange receivers) const override {
     const PathEstimate path = direct_->between(senders, receivers);

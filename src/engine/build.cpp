@@ -307,8 +307,9 @@ void derive_options(const std::vector<sg::Host*>& hosts, const std::vector<std::
     };
   }
   const auto options = std::make_shared<DerivedOptions>(simulation.scenario);
+  simulation.workloads = std::make_shared<const Workloads>(simulation.scenario);
   simulation.estimate = std::make_shared<const PlatformEstimate>(
-      simulation.scenario, simulation.routes, std::move(machines), placed, std::move(sample),
+      simulation.scenario, simulation.workloads, simulation.routes, std::move(machines), placed, std::move(sample),
       [options](std::string_view group, std::string_view component) { return options->find(group, component); });
   simulation.estimate = with_relays(simulation.estimate, simulation.scenario.roster);
   options->derive(*simulation.estimate);
@@ -424,6 +425,7 @@ std::unique_ptr<Simulation> rebuild_simulation(const Simulation& built, const Sc
   simulation->route_rate = built.route_rate;
   simulation->estimate = built.estimate;
   simulation->options = built.options;
+  simulation->workloads = built.workloads;
   simulation->processors = built.processors;
   simulation->slow_times = built.slow_times;
   judge_links(names, placed, *simulation);

@@ -128,11 +128,9 @@ void Mechanics<Derived>::prepare(Agent& agent) {
   if (!outages.empty()) {
     derived().schedule({.time = outages.front().from, .agent = agent.id, .what = Occurrence::outage_begins});
   }
-  const GroupSection& group = simulation_.scenario.groups[agent.group];
-  if (group.workload && group.workload->requests > 0) {
-    derived().schedule(
-        {.time = Time(group.workload->start), .agent = agent.id, .what = Occurrence::request, .number = 1});
-  }
+  const OfferSchedule offers = simulation_.workloads->schedule(agent.group, agent.id);
+  if (offers.requests > 0)
+    derived().schedule({.time = offers.at(1), .agent = agent.id, .what = Occurrence::request, .number = 1});
 }
 
 template <class Derived>
@@ -252,17 +250,15 @@ void Mechanics<Derived>::on_timer(const QueueEntry& entry) {
 template <class Derived>
 void Mechanics<Derived>::on_request(const QueueEntry& entry) {
   Agent& asked = agent(entry.agent);
-  const WorkloadSection& workload = *simulation_.scenario.groups[asked.group].workload;
-  if (entry.number < workload.requests) {
+  const OfferSchedule offers = simulation_.workloads->schedule(asked.group, asked.id);
+  if (entry.number < offers.requests) {
     QueueEntry next = entry;
-    next.time += workload.every;
-    next.number++;
+    next.time = offers.at(++next.number);
     derived().schedule(next);
   }
   if (!asked.running) return;  // nobody is there to be asked
-  offer(asked, {.kind = WaitingInput::Kind::request,
-                .payload = static_cast<std::uint32_t>(workload.payload.bytes),
-                .of = entry.number});
+  offer(asked,
+        {.kind = WaitingInput::Kind::request, .payload = offers.payload_bytes(entry.number), .of = entry.number});
 }
 
 template <class Derived>

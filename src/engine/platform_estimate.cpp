@@ -37,19 +37,13 @@ Amount least_known(Amount a, Amount b) {
   return a == Amount{} || (b != Amount{} && b < a) ? b : a;
 }
 
-/// A replica stores the payloads of other groups.
-std::uint64_t largest_payload(const Scenario& scenario) {
-  std::uint64_t bytes = 0;
-  for (const GroupSection& group : scenario.groups)
-    if (group.workload) bytes = std::max(bytes, group.workload->payload.bytes);
-  return bytes;
-}
-
 }  // namespace
 
-PlatformEstimate::PlatformEstimate(const Scenario& scenario, const RouteTable& routes, std::vector<Host> hosts,
-                                   std::vector<std::uint32_t> placed, RouteSampler sample, OptionsFinder find_options)
+PlatformEstimate::PlatformEstimate(const Scenario& scenario, std::shared_ptr<const Workloads> workloads,
+                                   const RouteTable& routes, std::vector<Host> hosts, std::vector<std::uint32_t> placed,
+                                   RouteSampler sample, OptionsFinder find_options)
     : scenario_(scenario),
+      workloads_(std::move(workloads)),
       perfect_clocks_(has_perfect_clocks(scenario)),
       routes_(routes),
       hosts_(std::move(hosts)),
@@ -85,8 +79,11 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
 }
 
 OfferSchedule PlatformEstimate::offers(AgentId id) const {
-  const auto& workload = scenario_.groups[span_of({id, 1}).first].workload;
-  return workload ? OfferSchedule{Time(workload->start), workload->every, workload->requests} : OfferSchedule{};
+  return workloads_->schedule(span_of({id, 1}).first, id);
+}
+
+const OfferedLoad* PlatformEstimate::load(AgentId id) const {
+  return workloads_->of(span_of({id, 1}).first);
 }
 
 ClockBounds PlatformEstimate::clock_bounds(AgentId id) const {
@@ -113,13 +110,14 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
   std::map<std::uint32_t, ZoneShare> zones;
   for (std::size_t position = span.first; position < span.second; position++) {
     const GroupSection& group = scenario_.groups[position];
-    if (group.workload && group.workload->requests > 0) {
-      made.costs.payload_bytes = std::max(made.costs.payload_bytes, group.workload->payload.bytes);
-      const Duration every = group.workload->every;
+    if (const GroupWorkload* workload = workloads_->of(position)) {
+      made.costs.payload_bytes = std::max(made.costs.payload_bytes, workload->largest_payload_bytes());
+      const Duration every = workload->peak_interval();
       made.costs.every = made.costs.requests == 0 ? every : std::min(made.costs.every, every);
       made.costs.requests += group.workload->requests * group.count;
     }
-    if (group.disk) made.costs.sync = std::max(made.costs.sync, group.disk->slow_sync_time(largest_payload(scenario_)));
+    if (group.disk)  // a replica stores the payloads of other groups
+      made.costs.sync = std::max(made.costs.sync, group.disk->slow_sync_time(workloads_->largest_payload_bytes()));
     for (const AgentId id : scenario_.roster.groups()[position].agents) {
       const std::uint32_t host = placed_[index(id)];
       add_costs(group, host, made.costs);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "core/estimate.hpp"
 #include "core/offers.hpp"
 #include "engine/platform/route_table.hpp"
+#include "engine/workload/workloads.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -30,8 +32,9 @@ class PlatformEstimate final : public NetworkEstimate, public OfferSchedules, pu
 
   /// `placed` gives each agent's host. `sample` is used only if routes are looked up on demand. References are
   /// borrowed.
-  PlatformEstimate(const Scenario& scenario, const RouteTable& routes, std::vector<Host> hosts,
-                   std::vector<std::uint32_t> placed, RouteSampler sample, OptionsFinder find_options);
+  PlatformEstimate(const Scenario& scenario, std::shared_ptr<const Workloads> workloads, const RouteTable& routes,
+                   std::vector<Host> hosts, std::vector<std::uint32_t> placed, RouteSampler sample,
+                   OptionsFinder find_options);
 
   AgentsEstimate of(AgentRange agents) const override;
   PathEstimate between(AgentRange senders, AgentRange receivers) const override;
@@ -39,6 +42,7 @@ class PlatformEstimate final : public NetworkEstimate, public OfferSchedules, pu
     return find_options_(group, component);
   }
   OfferSchedule offers(AgentId id) const override;
+  const OfferedLoad* load(AgentId id) const override;
   ClockBounds clock_bounds(AgentId id) const override;
   bool perfect_clocks() const override { return perfect_clocks_; }
 
@@ -75,6 +79,7 @@ class PlatformEstimate final : public NetworkEstimate, public OfferSchedules, pu
   std::optional<RouteTable::Core> route_between(const ZoneShare& from, const ZoneShare& to) const;
 
   const Scenario& scenario_;
+  const std::shared_ptr<const Workloads> workloads_;
   const bool perfect_clocks_;
   const RouteTable& routes_;
   const std::vector<Host> hosts_;

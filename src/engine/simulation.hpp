@@ -19,6 +19,7 @@
 #include "engine/network/outages.hpp"
 #include "engine/network/routes.hpp"
 #include "engine/processors.hpp"
+#include "engine/workload/workloads.hpp"
 #include "scenario/scenario.hpp"
 #include "trace/event_stream.hpp"
 #include "trace/metrics.hpp"
@@ -73,6 +74,8 @@ struct Simulation {
   /// These two do not depend on faults or the seed, so all variants of a scenario share them.
   std::shared_ptr<const NetworkEstimate> estimate;
   std::shared_ptr<const DerivedOptions> options;
+  /// Variants share these too, so a scenario whose variants have other seeds must not have a random workload.
+  std::shared_ptr<const Workloads> workloads;
   ChangingLinks changing_links;
   std::map<std::uint32_t, std::vector<BandwidthCut>> slow_times;  ///< by host, of its access link, against its best
   OutageSchedule outages;

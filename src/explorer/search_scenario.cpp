@@ -120,8 +120,9 @@ void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector
     const bool in_turn = stale_reads && issues_reads(group);
     auto requests = std::min<std::uint64_t>(group.workload->requests, most);
     if (in_turn) requests = std::min<std::uint64_t>(group.workload->requests, requests * kReaderRequestsFactor);
-    set.push_back(fmt::format("agents.{}.workload.requests={}", group.name, requests));
-    set.push_back(fmt::format("agents.{}.workload.every=1us", group.name));  // so that they compete
+    // The requests come at once, so that they compete. Nothing random is left, because executions differ in seed.
+    set.push_back(fmt::format("agents.{}.workload={{requests: {}, every: 1us, start: {}, payload: {}}}", group.name,
+                              requests, text(group.workload->start), text(group.workload->payload)));
     if (!in_turn && group.protocol.options.find("outstanding"))
       set.push_back(fmt::format("agents.{}.{}.outstanding={}", group.name, group.protocol.name, requests));
   }

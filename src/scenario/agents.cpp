@@ -13,6 +13,7 @@
 #include "scenario/draft.hpp"
 #include "scenario/import/job_file.hpp"
 #include "scenario/program_group.hpp"
+#include "scenario/workload/section.hpp"
 
 namespace conclave {
 
@@ -162,6 +163,7 @@ bool enrol(const Value& entry, const GroupSection& group, Draft& draft) {
 
 Value resolved(const GroupSection& group) {
   Value map = GroupSection::params().write(&group);
+  if (group.workload) map.set("workload", resolved_workload(*group.workload));
   for (const LayerCatalog::Chosen& layer : group.layers) set_options(map, layer);
   set_options(map, group.protocol);
   return map;
@@ -176,6 +178,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   const Value entry = with_electors(
       with_tasks_of_file(in_full(written, draft.files.folder(written.at), draft.diagnostics), draft), draft.document);
   GroupSection group = read_keys(entry, draft.diagnostics);
+  complete_workload(entry, group, draft);
   read_stack(entry, group, draft);
   check_disk(group, entry, draft.diagnostics);
   if (group.clock) check_may_have_clock(group.protocol.name, place_of(entry, "clock"), draft.diagnostics);

@@ -112,11 +112,34 @@ struct CryptoSection {
   static const ParamTable& params();
 };
 
+enum class ArrivalPattern : std::uint8_t { periodic, poisson };
+enum class ArrivalPhase : std::uint8_t { zero, random };
+
+/// One step of a workload's `profile`. Its factors multiply the rate that `every` gives.
+struct RateStep {
+  Duration length{};
+  Factor factor{Factor::kOne};
+  std::optional<Factor> ramp_to;
+  static const ParamTable& params();
+};
+
+struct SizeSection;
+struct ReplaySection;
+
+/// The times and sizes of single requests come from core/offers.hpp, never from these members.
 struct WorkloadSection {
-  std::uint64_t requests = 0;
+  std::uint64_t requests = 0;  ///< of each agent; the expected number if it is random or differs between agents
   Duration every = std::chrono::milliseconds(100);
   Duration start{};
   ByteCount payload{0};
+  std::optional<std::uint64_t> requests_max;  ///< the key `requests`
+  std::optional<Duration> duration;
+  std::optional<ArrivalPattern> arrivals;
+  std::optional<ArrivalPhase> phase;
+  std::optional<std::uint32_t> burst;
+  std::optional<std::vector<RateStep>> profile;
+  std::shared_ptr<const SizeSection> sizes;
+  std::shared_ptr<const ReplaySection> replay;
   static const ParamTable& params();
 };
 

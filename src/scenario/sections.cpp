@@ -12,10 +12,6 @@ namespace conclave {
 
 namespace {
 
-/// Requests of one agent at most.
-constexpr std::uint64_t kRequestsMax = 1'000'000'000;
-/// Largest request: a payload is counted in 32 bits.
-constexpr ByteCount kPayloadMax{std::uint64_t{1} << 30};
 constexpr ByteCount kHeaderMax{std::uint64_t{1} << 20};
 constexpr std::uint32_t kCoresMax = 4096;
 constexpr std::uint32_t kRacksMax = 100'000;
@@ -136,16 +132,6 @@ const ParamTable& CryptoSection::params() {
                                      "simulated cost, which are faster to simulate")
                                 .add("sign", &CryptoSection::sign, "simulated time to create one signature")
                                 .add("verify", &CryptoSection::verify, "simulated time to verify one signature");
-  return table;
-}
-
-const ParamTable& WorkloadSection::params() {
-  static const auto table =
-      Params<WorkloadSection>()
-          .require("requests", &WorkloadSection::requests, "requests per agent", {.most = kRequestsMax})
-          .add("every", &WorkloadSection::every, "interval between requests", {.least = Duration(1)})
-          .add("start", &WorkloadSection::start, "time of the first request")
-          .add("payload", &WorkloadSection::payload, "payload size of each request", {.most = kPayloadMax});
   return table;
 }
 

@@ -83,8 +83,7 @@ std::optional<Time> last_planned_publication(const Deployment& deployment) {
     const auto plan = PublishingPlan::of(deployment.roster.group_of(group.first), deployment.estimate);
     if (!plan) return std::nullopt;
     if (plan->messages > 0) last = std::max(last, plan->due(plan->messages - 1));
-    const OfferSchedule workload = offer_schedule(deployment.estimate, group.first);
-    if (workload.requests > 0) last = std::max(last, workload.at(workload.requests));
+    if (const OfferedLoad* load = offered_load(deployment.estimate, group)) last = std::max(last, load->last_offer());
   }
   return last;
 }

@@ -1,0 +1,132 @@
+#include "engine/workload/group_workload.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/distribution.hpp"
+#include "scenario/workload/rate_profile.hpp"
+#include "scenario/workload/section.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The nominal time between two arrivals of one agent, in nanoseconds. Each arrival is a burst.
+double arrival_interval(const WorkloadSection& workload) {
+  return static_cast<double>(workload.every.count()) * workload.burst.value_or(1);
+}
+
+/// Ends with the first request at or after `stop_at`, so that the run does not end early for lack of events.
+std::vector<Time> generated_times(const WorkloadSection& workload, const RateProfile& profile, const Stream& draws,
+                                  Time stop_at) {
+  const bool poisson = workload.arrivals == ArrivalPattern::poisson;
+  const double interval = arrival_interval(workload);
+  const double phase = workload.phase == ArrivalPhase::random ? unit_interval(draws.at(0)) : 0;
+  const auto end = static_cast<double>(workload.duration.value_or(2 * kLongestDuration).count());
+  const std::uint64_t requests = workload.requests_max.value_or(UINT64_MAX);
+  std::vector<Time> times;
+  double intervals = 0;
+  for (std::uint64_t arrival = 0; times.size() < requests && (times.empty() || times.back() < stop_at); arrival++) {
+    intervals = poisson ? intervals + draw_exponential(draws.at(arrival)) : phase + static_cast<double>(arrival);
+    const double elapsed = std::round(profile.time_of(intervals * interval));
+    if (elapsed >= end) break;
+    const Time time(workload.start + Duration(static_cast<std::int64_t>(elapsed)));
+    const std::uint64_t together = std::min<std::uint64_t>(workload.burst.value_or(1), requests - times.size());
+    times.insert(times.end(), together, times.empty() ? time : std::max(time, times.back()));
+  }
+  return times;
+}
+
+std::vector<std::uint32_t> sampled_sizes(const WorkloadSection& workload, const Stream& draws, std::uint64_t count) {
+  const SizeSection& section = *workload.sizes;
+  const DurationLaw law = section.distribution;
+  const double shape = section.shape ? section.shape->value() : law == DurationLaw::normal ? 0.25 : 2.5;
+  const double scale = static_cast<double>(workload.payload.bytes) / standard_mean(law, shape);
+  std::vector<std::uint32_t> sizes(count);
+  for (std::uint64_t i = 0; i < count; i++) {
+    const Stream own = draws.child(i);
+    const double bytes = std::round(scale * standard_variate(law, shape, own.at(0), own));
+    sizes[i] = static_cast<std::uint32_t>(std::min(bytes, static_cast<double>(section.cap.bytes)));
+  }
+  return sizes;
+}
+
+std::uint64_t most_rows_within(const std::vector<Duration>& times, Duration window) {
+  std::size_t most = 0;
+  for (std::size_t first = 0; first + most < times.size(); first++)
+    while (first + most < times.size() && times[first + most] - times[first] <= window) most++;
+  return most;
+}
+
+std::uint64_t most_generated_within(const WorkloadSection& workload, std::uint32_t agents, Duration window) {
+  const auto length = static_cast<double>(std::min(window, workload.duration.value_or(window)).count());
+  const double each = RateProfile(workload.profile).most_nominal_within(length) / arrival_interval(workload);
+  const double in_step = (std::floor(each) + 1) * agents;
+  const double independent = std::ceil(each * agents + 3 * std::sqrt(each * agents)) + 1;
+  const double arrivals = workload.arrivals == ArrivalPattern::poisson ? independent
+                          : workload.phase == ArrivalPhase::random     ? std::min(in_step, independent)
+                                                                       : in_step;
+  const auto all = static_cast<double>(workload.requests * agents);
+  return static_cast<std::uint64_t>(std::min(arrivals * workload.burst.value_or(1), all));
+}
+
+}  // namespace
+
+GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time stop_at)
+    : section_(*group.workload),
+      count_(group.count),
+      lists_times_(has_listed_times(section_)),
+      periodic_{Time(section_.start), section_.every, section_.requests,
+                static_cast<std::uint32_t>(section_.payload.bytes)},
+      agents_(lists_times_ || section_.sizes ? count_ : 0),
+      largest_payload_bytes_(section_.payload.bytes),
+      last_offer_(lists_times_ ? periodic_.start : periodic_.at(periodic_.requests)) {
+  if (section_.replay) {
+    deal_rows();
+  } else if (lists_times_) {
+    const RateProfile profile(section_.profile);
+    const Stream draws(seed, "arrivals of " + group.name);
+    for (std::uint32_t rank = 0; rank < count_; rank++)
+      agents_[rank].times = generated_times(section_, profile, draws.child(rank), stop_at);
+  }
+  if (section_.sizes) sample_sizes(Stream(seed, "sizes of " + group.name), stop_at);
+  for (const Listed& agent : agents_)
+    if (!agent.times.empty()) last_offer_ = std::max(last_offer_, agent.times.back());
+}
+
+void GroupWorkload::deal_rows() {
+  const ArrivalTable& table = section_.replay->table;
+  for (std::size_t row = 0; row < table.times.size(); row++) {
+    Listed& agent = agents_[row % count_];
+    agent.times.push_back(periodic_.start + table.times[row]);
+    if (!table.sizes.empty()) agent.sizes.push_back(table.sizes[row]);
+  }
+  if (!table.sizes.empty()) largest_payload_bytes_ = std::ranges::max(table.sizes);
+}
+
+void GroupWorkload::sample_sizes(const Stream& draws, Time stop_at) {
+  constexpr std::uint64_t kSampleMax = 1000;
+  for (std::uint32_t rank = 0; rank < count_; rank++)
+    agents_[rank].sizes = sampled_sizes(section_, draws.child(rank), schedule(rank).before(stop_at + Duration(1)));
+  const std::uint64_t sample = std::min(section_.requests * count_, kSampleMax);
+  largest_payload_bytes_ =
+      std::max<std::uint64_t>(std::min(section_.payload, section_.sizes->cap).bytes,
+                              std::ranges::max(sampled_sizes(section_, Stream(0, "largest size"), sample)));
+}
+
+Duration GroupWorkload::peak_interval() const {
+  const double interval = static_cast<double>(section_.every.count()) / RateProfile(section_.profile).peak_factor();
+  const auto longest = static_cast<double>(kLongestDuration.count());
+  return section_.profile ? Duration(std::llround(std::clamp(interval, 1.0, longest))) : section_.every;
+}
+
+std::uint64_t GroupWorkload::most_within(Duration window) const {
+  const std::scoped_lock lock(mutex_);
+  const auto [known, fresh] = most_within_.try_emplace(window);
+  if (fresh)
+    known->second = section_.replay ? most_rows_within(section_.replay->table.times, window)
+                                    : most_generated_within(section_, count_, window);
+  return known->second;
+}
+
+}  // namespace conclave

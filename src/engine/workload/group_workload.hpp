@@ -1,0 +1,61 @@
+// The requests of one group: when each is offered to which agent, and its size.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <vector>
+
+#include "core/offers.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+/// Random times and sizes are sampled in advance, from streams that are keyed by the group's name and the agent's rank.
+/// So they depend on no other group, and raising `count` leaves those of the first agents as they were.
+class GroupWorkload final : public OfferedLoad {
+ public:
+  /// Borrows the group, which must have a workload with requests.
+  GroupWorkload(const GroupSection& group, std::uint64_t seed, Time stop_at);
+
+  OfferSchedule schedule(std::uint32_t rank) const {
+    if (agents_.empty()) return periodic_;
+    const Listed& own = agents_[rank];
+    OfferSchedule schedule = periodic_;
+    if (lists_times_) schedule.requests = own.times.size();
+    schedule.times = own.times;
+    schedule.sizes = own.sizes;
+    return schedule;
+  }
+  /// For random sizes, the largest of a sample of up to 1,000 that does not depend on the seed.
+  std::uint64_t largest_payload_bytes() const { return largest_payload_bytes_; }
+  /// The mean time between two requests of one agent while the rate is highest.
+  Duration peak_interval() const;
+
+  std::uint64_t most_within(Duration window) const override;
+  std::uint64_t mean_payload_bytes() const override { return periodic_.payload; }
+  Time last_offer() const override { return last_offer_; }
+  bool open_loop() const override { return lists_times_; }
+
+ private:
+  struct Listed {
+    std::vector<Time> times;
+    std::vector<std::uint32_t> sizes;
+  };
+
+  void deal_rows();
+  void sample_sizes(const Stream& draws, Time stop_at);
+
+  const WorkloadSection& section_;
+  const std::uint32_t count_;
+  const bool lists_times_;
+  const OfferSchedule periodic_;
+  std::vector<Listed> agents_;  ///< by rank; empty if all follow `periodic_`
+  std::uint64_t largest_payload_bytes_;
+  Time last_offer_;
+
+  mutable std::mutex mutex_;
+  mutable std::map<Duration, std::uint64_t> most_within_;  ///< every agent's constructor asks for the same windows
+};
+
+}  // namespace conclave

@@ -1,0 +1,37 @@
+// Reads a recording of requests: one row for each, with its time and optionally its size.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/units.hpp"
+#include "scenario/import/table_options.hpp"
+
+namespace conclave {
+
+/// The largest request: a payload is counted in 32 bits.
+inline constexpr ByteCount kPayloadMax{std::uint64_t{1} << 30};
+
+/// The titles of the columns, and the value of the number 1 in each. They are looked for if they are absent.
+struct ArrivalColumns {
+  std::optional<std::string> time;
+  std::optional<Duration> time_unit;
+  std::optional<std::string> payload;
+  std::optional<ByteCount> payload_unit;
+};
+
+struct ArrivalTable {
+  /// In ascending order. Dates, times of day and Unix times count from the earliest row.
+  std::vector<Duration> times;
+  std::vector<std::uint32_t> sizes;  ///< in bytes; empty if the table has none
+};
+
+/// Looks for a column of sizes only if `find_sizes` is true. Reports a bad cell in `messages` and then returns no rows.
+/// Throws TableError for a problem of the whole table.
+ArrivalTable read_arrival_table(std::string_view text, const ArrivalColumns& columns, bool find_sizes,
+                                const TableMessages& messages);
+
+}  // namespace conclave

@@ -1,0 +1,53 @@
+// Reads the points in time of one column. Its unit, the order of day and month and its origin follow from all cells.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/time.hpp"
+#include "scenario/import/sheet_numbers.hpp"
+#include "scenario/import/timestamp.hpp"
+
+namespace conclave {
+
+/// Nanoseconds. 64 bits do not hold every date.
+__extension__ using WideCount = __int128;
+
+/// The number in a cell times its unit, rounded to a whole count of nanoseconds or bytes. `unit` applies if the cell
+/// has none. Returns nothing if neither has one. Throws TableError, without a position, for a bad cell.
+std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, QuantityKind kind,
+                                     std::optional<std::uint64_t> unit, SheetNumbers& numbers);
+
+/// The nanoseconds or bytes in a unit as people spell it; nothing if it is no unit of this kind.
+std::optional<std::uint64_t> unit_value(QuantityKind kind, std::string_view written);
+
+class TimeColumn {
+ public:
+  /// `unit` is the nanoseconds of the number 1, if it is known. Borrows `numbers`.
+  TimeColumn(std::optional<std::uint64_t> unit, SheetNumbers& numbers) : unit_(unit), numbers_(numbers) {}
+
+  /// Must be called for all cells before the first call of read().
+  void learn(const std::string& cell, std::size_t line);
+  /// Must be called in the order of the rows. Throws TableError, without a position.
+  WideCount read(const std::string& cell, std::size_t line);
+  /// Whether the values count from an origin outside the recording, such as 1970 or midnight.
+  bool absolute(WideCount earliest) const;
+
+ private:
+  enum class Form { number, elapsed, time_of_day, local_date, zoned_date };
+
+  WideCount read_number(const std::string& cell, std::size_t line);
+  std::int64_t days_of(const WrittenDate& date, const std::string& cell) const;
+
+  std::optional<std::uint64_t> unit_;
+  SheetNumbers& numbers_;
+  std::optional<Form> form_;
+  std::string first_cell_;
+  std::optional<WideCount> previous_;
+  std::optional<std::uint64_t> unix_unit_;
+  std::optional<WrittenDate> unordered_date_;
+  bool several_dates_ = false, day_first_ = false, month_first_ = false;
+};
+
+}  // namespace conclave

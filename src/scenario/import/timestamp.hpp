@@ -1,0 +1,36 @@
+// Dates and times of day, as logs, spreadsheets and data frames write them.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "core/time.hpp"
+
+namespace conclave {
+
+struct WrittenDate {
+  int year = 0;
+  unsigned month = 0, day = 0;
+  /// As in `03/04/2024`, where only other dates can show the order. `month` is then the first number.
+  bool order_unknown = false;
+
+  WrittenDate swapped() const { return {year, day, month, order_unknown}; }
+  /// Days since 1970-01-01; nothing if there is no such date.
+  std::optional<std::int64_t> days() const;
+  bool operator==(const WrittenDate&) const = default;
+};
+
+struct WrittenTimestamp {
+  std::optional<WrittenDate> date;
+  Duration time{};               ///< since midnight
+  std::optional<Duration> zone;  ///< ahead of UTC
+  bool elapsed = false;          ///< a duration as pandas writes it: `0 days 00:00:01.5`
+};
+
+/// Reads `2024-03-04T10:00:00.25Z`, `2024/03/04 10:00`, `4.3.2024 10:00:00,25`, `3/4/2024 10:00:00 AM`,
+/// `04/Mar/2024:10:00:00 +0100`, `Mon, 4 Mar 2024 10:00:00 GMT`, `March 4, 2024`, `10:00:00.25` and their mixtures.
+/// Does not check that the date exists.
+std::optional<WrittenTimestamp> scan_timestamp(std::string_view cell);
+
+}  // namespace conclave

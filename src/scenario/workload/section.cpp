@@ -1,0 +1,282 @@
+#include "scenario/workload/section.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <utility>
+
+#include "scenario/draft.hpp"
+#include "scenario/named_file.hpp"
+#include "scenario/workload/rate_profile.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Requests of one agent at most.
+constexpr std::uint64_t kRequestsMax = 1'000'000'000;
+constexpr std::uint32_t kBurstMax = 1'000'000;
+constexpr std::size_t kRateStepsMax = 10'000;
+
+/// Reads a section whose short form is the value of its key `main_key`.
+template <class Keys>
+std::optional<Keys> read_short_or_long(const Value& value, const std::string& main_key, Diagnostics& diagnostics) {
+  Value written = value.is_scalar() ? Value::map(value.at) : value;
+  if (value.is_scalar()) written.set(main_key, value);
+  const std::size_t errors = diagnostics.count();
+  std::optional<Keys> keys = ParamType<Keys>::read(written, diagnostics);
+  return diagnostics.count() == errors ? keys : std::nullopt;
+}
+
+/// The requests of one agent in this much time, on average; with `phase: zero` exactly.
+double requests_within(const WorkloadSection& workload, Duration time) {
+  const double burst = workload.burst.value_or(1);
+  if (!has_listed_times(workload)) return static_cast<double>((time + workload.every - Duration(1)) / workload.every);
+  const double nominal = RateProfile(workload.profile).nominal_at(static_cast<double>(time.count()));
+  return std::ceil(nominal / (static_cast<double>(workload.every.count()) * burst)) * burst;
+}
+
+void check_profile(const std::vector<RateStep>& steps, Location at, Diagnostics& diagnostics) {
+  const auto offers = [](const RateStep& step) {
+    return std::max(step.factor, step.ramp_to.value_or(Factor{})) > Factor{};
+  };
+  if (std::ranges::none_of(steps, offers))
+    diagnostics.error(at, "the profile offers no requests", "expected a step whose `factor` or `ramp_to` is above 0");
+  if (steps.size() > kRateStepsMax)
+    diagnostics.error(at, fmt::format("the profile has more than {} steps", kRateStepsMax),
+                      "use `replay` for a recording");
+}
+
+void check_generated(const WorkloadSection& workload, const Value& written, Diagnostics& diagnostics) {
+  if (!written.find("requests") && !written.find("duration"))
+    diagnostics.error(written.at, "the workload has no end", "expected `requests`, `duration` or `replay`");
+  if (workload.phase && workload.arrivals == ArrivalPattern::poisson)
+    diagnostics.error(place_of(written, "phase"), "Poisson arrivals have no phase",
+                      "remove `phase`, or set `arrivals: periodic`");
+  if (workload.profile) check_profile(*workload.profile, place_of(written, "profile"), diagnostics);
+}
+
+/// Sets `requests` for a workload without a table.
+void count_generated(WorkloadSection& workload, const Value& written, std::uint32_t agents, Draft& draft) {
+  auto requests = static_cast<double>(workload.requests_max.value_or(kRequestsMax + 1));
+  if (workload.duration) requests = std::min(requests, requests_within(workload, *workload.duration));
+  if (requests > kRequestsMax)
+    return draft.diagnostics.error(place_of(written, "duration"),
+                                   fmt::format("each agent would get more than {} requests", kRequestsMax),
+                                   "shorten `duration`, or raise `every`");
+  workload.requests = static_cast<std::uint64_t>(requests);
+  if (!has_listed_times(workload) && !workload.sizes) return;
+  const Duration run = std::max(draft.section.stop_at - workload.start, Duration::zero());
+  if (std::min(requests, requests_within(workload, run)) * agents > kListedRequestsMax)
+    draft.diagnostics.error(written.at,
+                            fmt::format("the group would get more than {} generated requests", kListedRequestsMax),
+                            "lower `requests`, `duration` or `stop_at`, or raise `every`");
+}
+
+/// Applies `speed`, `duration` and `requests` to the rows.
+void select_rows(ReplaySection& replay, const WorkloadSection& workload, std::uint32_t agents) {
+  __extension__ using Wide = __int128;
+  std::vector<Duration>& times = replay.table.times;
+  for (Duration& time : times)
+    time = Duration(static_cast<std::int64_t>(
+        std::min(Wide{time.count()} * Factor::kOne / replay.speed.millionths, Wide{kLongestDuration.count()})));
+  if (workload.duration) times.erase(std::ranges::lower_bound(times, *workload.duration), times.end());
+  if (workload.requests_max) times.resize(std::min<std::uint64_t>(times.size(), *workload.requests_max * agents));
+  if (!replay.table.sizes.empty()) replay.table.sizes.resize(times.size());
+}
+
+/// Returns false after an error.
+bool read_replay_file(ReplaySection& replay, Location at, bool find_sizes, Draft& draft) {
+  const std::filesystem::path path = find_named_file(draft.files.folder(at), replay.file, at, draft.diagnostics);
+  const auto lines_before = path.empty() ? std::nullopt : draft.files.add(replay.file, path, at, draft.diagnostics);
+  if (!lines_before) return false;
+  std::vector<std::string> found;
+  try {
+    replay.table =
+        read_arrival_table(text_of_file(path), replay, find_sizes, {draft.diagnostics, found, *lines_before});
+  } catch (const TableError& error) {
+    draft.diagnostics.error(at, fmt::format("{}: {}", replay.file, error.what()));
+  }
+  add_file_warnings(replay.file, found, draft.scenario.warnings);
+  replay.file = path.string();
+  return !replay.table.times.empty();
+}
+
+void complete_replay(WorkloadSection& workload, const Value& written, std::uint32_t agents, Draft& draft) {
+  for (const std::string_view key : {"every", "arrivals", "phase", "burst", "profile"})
+    if (written.find(key))
+      draft.diagnostics.error(place_of(written, key), fmt::format("`{}` has no effect with `replay`", key),
+                              "remove it; `replay.speed` changes the rate");
+  ReplaySection replay = *workload.replay;
+  const bool own_sizes = written.find("payload") != nullptr;
+  if (own_sizes && (replay.payload || replay.payload_unit))
+    draft.diagnostics.error(place_of(written, "payload"), "the sizes are given both here and by the table",
+                            "remove `payload` here, or the options for it in `replay`");
+  const Value& section = *written.find("replay");
+  if (!read_replay_file(replay, section.is_map() ? place_of(section, "file") : section.at, !own_sizes, draft)) return;
+  select_rows(replay, workload, agents);
+  const ArrivalTable& table = replay.table;
+  workload.requests = (table.times.size() + agents - 1) / agents;
+  if (workload.requests > 1)
+    workload.every = std::max(
+        (table.times.back() - table.times.front()) / static_cast<std::int64_t>(workload.requests - 1), Duration(1));
+  if (!table.sizes.empty())
+    workload.payload.bytes =
+        std::accumulate(table.sizes.begin(), table.sizes.end(), std::uint64_t{0}) / table.sizes.size();
+  workload.replay = std::make_shared<const ReplaySection>(std::move(replay));
+}
+
+}  // namespace
+
+template <>
+struct Choices<ArrivalPattern> {
+  static constexpr std::pair<ArrivalPattern, std::string_view> kNames[] = {{ArrivalPattern::periodic, "periodic"},
+                                                                           {ArrivalPattern::poisson, "poisson"}};
+};
+
+template <>
+struct Choices<ArrivalPhase> {
+  static constexpr std::pair<ArrivalPhase, std::string_view> kNames[] = {{ArrivalPhase::zero, "zero"},
+                                                                         {ArrivalPhase::random, "random"}};
+};
+
+template <>
+struct ParamType<std::shared_ptr<const SizeSection>> {
+  static std::string name() { return "distribution, or section"; }
+  static std::string schema() {
+    return fmt::format(R"({{"anyOf":[{},{}]}})", ParamType<DurationLaw>::schema(), SizeSection::params().schema());
+  }
+  static std::optional<std::shared_ptr<const SizeSection>> read(const Value& value, Diagnostics& diagnostics) {
+    const auto sizes = read_short_or_long<SizeSection>(value, "distribution", diagnostics);
+    if (!sizes) return std::nullopt;
+    if (sizes->distribution != DurationLaw::normal)  // whose `shape` is its deviation here
+      DurationOptions{.distribution = sizes->distribution, .shape = sizes->shape}.check(value, diagnostics);
+    return std::make_shared<const SizeSection>(*sizes);
+  }
+  static Value write(const std::shared_ptr<const SizeSection>& sizes) {
+    return sizes ? SizeSection::params().write(sizes.get()) : Value();
+  }
+};
+template <>
+struct SectionOf<std::shared_ptr<const SizeSection>> : SectionOf<SizeSection> {};
+
+template <>
+struct ParamType<std::shared_ptr<const ReplaySection>> {
+  static std::string name() { return "file, or section"; }
+  static std::string schema() {
+    return fmt::format(R"({{"anyOf":[{{"type":"string"}},{}]}})", ReplaySection::params().schema());
+  }
+  static std::optional<std::shared_ptr<const ReplaySection>> read(const Value& value, Diagnostics& diagnostics) {
+    const auto replay = read_short_or_long<ReplaySection>(value, "file", diagnostics);
+    return replay ? std::optional(std::make_shared<const ReplaySection>(*replay)) : std::nullopt;
+  }
+  static Value write(const std::shared_ptr<const ReplaySection>& replay) {
+    return replay ? ReplaySection::params().write(replay.get()) : Value();
+  }
+};
+template <>
+struct SectionOf<std::shared_ptr<const ReplaySection>> : SectionOf<ReplaySection> {};
+
+const ParamTable& RateStep::params() {
+  constexpr Limits<Factor> kFactors{.most = Factor::of(10'000)};
+  static const auto table =
+      Params<RateStep>()
+          .require("for", &RateStep::length, "length of the step", {.least = Duration(1)})
+          .add("factor", &RateStep::factor, "multiple of the rate that `every` gives; 0 is a pause", kFactors)
+          .add("ramp_to", &RateStep::ramp_to, "factor at the end of the step, which is approached linearly",
+               {.most = kFactors.most});
+  return table;
+}
+
+const ParamTable& SizeSection::params() {
+  static const auto table =
+      Params<SizeSection>()
+          .require("distribution", &SizeSection::distribution, "distribution; uniform is from 0 to 2 × `payload`")
+          .add("shape", &SizeSection::shape,
+               "tail index for `pareto` (2.5 if not given), k for `weibull`, deviation of the logarithm for "
+               "`lognormal`, or deviation divided by the mean for `normal` (0.25 if not given)",
+               {.least = Factor::of(0.1), .most = Factor::of(100)})
+          .add("cap", &SizeSection::cap, "maximum size; larger samples are reduced to it, which lowers the mean",
+               {.most = kPayloadMax});
+  return table;
+}
+
+const ParamTable& ReplaySection::params() {
+  static const auto table =
+      Params<ReplaySection>()
+          .require("file", &ReplaySection::file, "table with one row per request; the agents take the rows in turn")
+          .add("time", &ReplaySection::time,
+               "title of the column of arrival times; by default one such as `time`, `timestamp` or `arrival`")
+          .add("time_unit", &ReplaySection::time_unit, "duration of the number 1 in that column, if it gives no unit",
+               {.least = Duration(1)})
+          .add("payload", &ReplaySection::payload,
+               "title of the column of sizes; by default `payload`, `size` or `bytes`, unless the workload sets "
+               "`payload`")
+          .add("payload_unit", &ReplaySection::payload_unit,
+               "size of the number 1 in that column, if it gives no unit; for example 4B for a token",
+               {.least = ByteCount{1}, .most = kPayloadMax})
+          .add("speed", &ReplaySection::speed, "how many times faster than recorded the requests arrive",
+               {.least = Factor{1}});
+  return table;
+}
+
+const ParamTable& WorkloadSection::params() {
+  static const auto table =
+      Params<WorkloadSection>()
+          .add("requests", &WorkloadSection::requests_max,
+               "requests per agent; this, `duration` or `replay` is required, and the first to run out ends the "
+               "workload",
+               {.most = kRequestsMax})
+          .add("duration", &WorkloadSection::duration, "time from `start` during which requests are offered",
+               {.least = Duration(1)})
+          .add("every", &WorkloadSection::every, "mean interval between the requests of one agent",
+               {.least = Duration(1)})
+          .add("start", &WorkloadSection::start, "time at which the workload begins")
+          .add("payload", &WorkloadSection::payload, "payload size of each request; the mean if `sizes` is given",
+               {.most = kPayloadMax})
+          .add("arrivals", &WorkloadSection::arrivals,
+               "`periodic`, the default: equal intervals. `poisson`: independent exponential intervals")
+          .add("phase", &WorkloadSection::phase,
+               "of periodic arrivals. `zero`, the default: all agents begin at `start`. `random`: each begins at a "
+               "uniform time within its first interval")
+          .add("burst", &WorkloadSection::burst,
+               "requests that arrive at the same instant; the mean rate stays that of `every`",
+               {.least = 1, .most = kBurstMax})
+          .add("profile", &WorkloadSection::profile, "steps in which the rate changes over time; they repeat")
+          .add("sizes", &WorkloadSection::sizes, "distribution of the payload size")
+          .add("replay", &WorkloadSection::replay, "recorded arrival times and sizes for the whole group");
+  return table;
+}
+
+bool has_listed_times(const WorkloadSection& workload) {
+  return workload.arrivals || workload.phase || workload.burst || workload.profile || workload.replay;
+}
+
+void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
+  const Value* written = entry.find("workload");
+  if (!group.workload || !written->is_map() || group.count == 0) return;
+  WorkloadSection& workload = *group.workload;
+  workload.requests = workload.requests_max.value_or(0);
+  if (workload.sizes && workload.payload.bytes == 0)
+    draft.diagnostics.error(place_of(*written, "sizes"), "the distribution of sizes has no mean",
+                            "expected a `payload` above 0B");
+  if (written->find("replay")) {
+    if (workload.replay) complete_replay(workload, *written, group.count, draft);
+    return;
+  }
+  check_generated(workload, *written, draft.diagnostics);
+  if (draft.diagnostics.empty()) count_generated(workload, *written, group.count, draft);
+}
+
+Value resolved_workload(const WorkloadSection& workload) {
+  Value map = WorkloadSection::params().write(&workload);
+  if (workload.replay)
+    std::erase_if(map.entries, [&](const Value::Entry& entry) {
+      return entry.key == "every" || (entry.key == "payload" && !workload.replay->table.sizes.empty());
+    });
+  return map;
+}
+
+}  // namespace conclave

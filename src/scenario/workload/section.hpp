@@ -1,0 +1,46 @@
+// The key `workload` of a group: its options, and the rules among them. engine/workload/ turns it into requests.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "core/random_duration.hpp"
+#include "scenario/import/arrival_table.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+struct Draft;
+
+/// The most requests of one group whose times or sizes are random. Each takes 12 bytes of memory.
+inline constexpr std::uint64_t kListedRequestsMax = 100'000'000;
+
+/// The distribution of payload sizes, whose mean is the workload's `payload`.
+struct SizeSection {
+  DurationLaw distribution = DurationLaw::exponential;
+  std::optional<Factor> shape;
+  ByteCount cap = kPayloadMax;
+  static const ParamTable& params();
+};
+
+struct ReplaySection : ArrivalColumns {
+  std::string file;
+  Factor speed{Factor::kOne};
+  /// The rows that the workload's `requests` and `duration` leave, with their times divided by `speed`.
+  ArrivalTable table;
+  static const ParamTable& params();
+};
+
+/// Whether the requests have other times than `start`, `start` + `every`, and so on.
+bool has_listed_times(const WorkloadSection& workload);
+
+/// Checks the options of the group's workload against each other, reads its table, and sets `requests`. For a table it
+/// also sets `every` and `payload` to their means. `entry` is the group as written.
+void complete_workload(const Value& entry, GroupSection& group, Draft& draft);
+
+/// The workload as one could have written it, without the options that its table replaces.
+Value resolved_workload(const WorkloadSection& workload);
+
+}  // namespace conclave
