@@ -1,6 +1,6 @@
 # Raft must write its log to disk before it answers. Here all replicas come back with an empty one and fill slots again
-# that were decided before. Nobody lies: that is what losing memory breaks, and agreement sees it.
-title: Raft, everybody loses their memory
+# that were decided before. No replica is Byzantine, but the loss of state violates agreement.
+title: Raft, all replicas restart without state
 seed: 5
 platform: { star: { hosts: 6, latency: 1ms } }
 agents:
@@ -12,5 +12,5 @@ stop_at: 10s
 checks: [agreement]
 expect:
   verdict: fail
-  because: nobody remembers what was decided
+  because: no replica keeps its decisions
   checks: { agreement: fail }

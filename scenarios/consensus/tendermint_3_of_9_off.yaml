@@ -1,4 +1,4 @@
-# Nine replicas bear two that fail. With three off there are six left, and Tendermint needs seven votes: n - f, more than
+# Nine replicas tolerate two faults. With three down there are six left, and Tendermint needs seven votes: n - f, more than
 # two thirds. Nothing may be decided, although six are enough for any two quorums to share an honest replica.
 title: Tendermint, 3 of 9 replicas off
 seed: 11

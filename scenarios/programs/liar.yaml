@@ -1,6 +1,6 @@
-# The same programs, unchanged, but what one of them writes to the others is changed on its way for half of them: they come
-# to believe elements that nobody has added.
-title: a liar around an honest program
+# The same programs, unchanged, but the messages of one are altered for half of their receivers. These then
+# return elements that no client has added.
+title: a program that equivocates
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

@@ -1,4 +1,4 @@
-# A lock that a later polka must release. Height 1; replicas 1, 2 and 3 propose in rounds 0, 1 and 2; replica 0 lies and stops.
+# A lock that a later polka must release. Height 1; replicas 1, 2 and 3 propose in rounds 0, 1 and 2; Byzantine replica 0 then stops.
 #
 #   round 0   replica 3 misses the proposal, and of the prevote of replica 1 only replica 0 hears: these two see a polka and are
 #             locked on the first value, the others precommit nil
