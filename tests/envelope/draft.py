@@ -21,6 +21,11 @@ def duration(seconds: float) -> str:
     return f"{math.ceil(seconds * 1e6)}us"
 
 
+def microseconds(written: str) -> int:
+    """Reads what `duration` wrote."""
+    return int(written.removesuffix("us"))
+
+
 def expect(done: int, wanted: int, what: str) -> Iterator[str]:
     if done != wanted:
         yield f"{done} of {wanted} {what}"

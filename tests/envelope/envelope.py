@@ -16,6 +16,7 @@ import sys
 
 import families
 import judge
+import totals
 from known_defects import known_defect
 
 
@@ -42,6 +43,9 @@ def parse_arguments() -> argparse.Namespace:
                         help="reproduce this scenario; may be repeated")
     parser.add_argument("--keep", type=pathlib.Path, metavar="DIR",
                         help="save the failing scenarios, or all those of --only, as DIR/FAMILY_SEED.yaml")
+    parser.add_argument("--totals", type=pathlib.Path, metavar="FILE",
+                        help="fail if a family's traffic or latency differs by 25%% from this record of the same scenarios")
+    parser.add_argument("--record", type=pathlib.Path, metavar="FILE", help="write the record for --totals")
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
     arguments = parser.parse_args()
     if not (arguments.program.is_file() and os.access(arguments.program, os.X_OK)):
@@ -63,9 +67,12 @@ def main() -> int:
     passed: collections.Counter[str] = collections.Counter()
     known: dict[str, list[str]] = collections.defaultdict(list)
     failed = 0
+    measured = totals.Totals()
     pool = concurrent.futures.ThreadPoolExecutor(arguments.jobs)
     try:
         for (family, _), result in zip(names, pool.map(lambda name: judge.run(program, families.generate(*name)), names)):
+            if arguments.totals or arguments.record:
+                measured.add(family, result)
             if arguments.keep and (result.problems or arguments.only):
                 keep(arguments.keep, result)
             if not result.problems:
@@ -79,10 +86,15 @@ def main() -> int:
         pool.shutdown(cancel_futures=True)
     for description, cases in known.items():
         print(f"known defect in {len(cases)} ({', '.join(cases[:5])}{', ...' * (len(cases) > 5)}): {description}")
-    totals = collections.Counter(family for family, _ in names)
-    print(", ".join(f"{family} {passed[family]}/{total}" for family, total in totals.items()))
+    if arguments.record:
+        measured.record(arguments.record)
+    changes = list(totals.differences(json.loads(arguments.totals.read_bytes()), measured.figures())) if arguments.totals else []
+    if changes:
+        print("FAIL totals; if the change is intended, `make golden` records them", *changes, sep="\n    ")
+    counts = collections.Counter(family for family, _ in names)
+    print(", ".join(f"{family} {passed[family]}/{count}" for family, count in counts.items()))
     print(f"{len(names)} scenarios: {passed.total()} passed, {sum(map(len, known.values()))} known defects, {failed} failed")
-    return 1 if failed else 0
+    return 1 if failed or changes else 0
 
 
 if __name__ == "__main__":

@@ -13,6 +13,7 @@ import unittest
 
 import families
 import judge
+import totals
 from draft import Case
 from known_defects import known_defect
 from networks import NETWORKS
@@ -65,6 +66,29 @@ class GeneratorTest(unittest.TestCase):
         result = judge.run(PROGRAM, dataclasses.replace(case, bytes_limit=case.bytes_limit / 50))
         self.assertRegex(" ".join(result.problems), "^traffic: ")
         self.assertIsNone(known_defect(result))
+
+    def test_a_growth_of_25_percent_fails(self) -> None:
+        def differences(measured: int) -> list[str]:
+            return list(totals.differences({"gossip": {"bytes, sum": 100}}, {"gossip": {"bytes, sum": measured}}))
+        self.assertEqual([], differences(124))
+        self.assertRegex(differences(125)[0], "gossip: bytes, sum is 125, which is 1.25 times")
+        self.assertRegex(differences(79)[0], "0.79 times")
+
+    def test_every_membership_case_bounds_false_deaths(self) -> None:
+        for case in CASES:
+            if case.name.startswith("membership:"):
+                n = case.scenario["agents"][0]["count"]
+                result = {"series": [{"down": 1, "listed_dead": 1}], "live_listed_dead_at_end": 0, "false_deaths": 7 * n + 20}
+                self.assertRegex(" ".join(case.oracle({"membership": result})), "false deaths, limit", case.name)
+
+    def test_gossip_during_a_partition_must_reach_a_share(self) -> None:
+        case = next(case for case in CASES if case.name.startswith("gossip:") and "heal_at" in case.scenario
+                    and "k_out" in case.features and "3000000us" not in json.dumps(case.scenario["agents"][0]))
+        result = judge.run(PROGRAM, case)
+        self.assertEqual([], result.problems)
+        for message in result.report["outcome"]["gossip"]["by_message"][:-1]:
+            message["reached"] //= 4
+        self.assertRegex(" ".join(case.oracle(result.report["outcome"])), "receipts on the origin's side")
 
 
 if __name__ == "__main__":

@@ -27,6 +27,22 @@ def copies_per_peer(layer: str, n: int, degree: int) -> int:
             "pull": 2, "push_pull": 2, "gossipsub": min(degree, 12)}[layer]
 
 
+def same_side(faults: list[Json], origin: str) -> int:
+    """The number of peers that no partition separates from the origin."""
+    sides = [{name for name in side if name.startswith("peer[")} for fault in faults for side in fault.get("between", ())
+             if origin in side or origin.partition("[")[0] in side]
+    return len(set.intersection(*sides) - {origin})
+
+
+def share_during_faults(draft: Draft, messages: list[Json]) -> Iterator[str]:
+    """Messages from before the end of the faults reach 70% of their own side. The 3 spare receipts are for tiny sides."""
+    early = [message for message in messages if message["published_ns"] < (draft.healed + 1) * 1e9]
+    sides = [max(0, same_side(draft.faults, message["origin"]) - (draft.agents() - 1 - message["live"])) for message in early]
+    reached = sum(min(message["reached"], side) for message, side in zip(early, sides))
+    if reached < 0.7 * sum(sides) - 3:
+        yield f"{reached} of {sum(sides)} receipts on the origin's side of the partitions"
+
+
 def generate(draft: Draft) -> Case:
     layer = LAYERS[draft.seed % len(LAYERS)]
     n = draft.random.choice([16, 40] if draft.network.file else [16, 40, 150])
@@ -69,7 +85,8 @@ def generate(draft: Draft) -> Case:
     stop_at = recovered + within + 1
     partitioned = any(fault.get("link") == "partition" for fault in draft.faults)
     # Only flooding covers each side of a partition. The other layers spend a limited number of contacts on random peers,
-    # including those on the other side. So their messages are checked from the end of the faults.
+    # including those on the other side. So `coverage` checks their messages from the end of the faults, and the
+    # earlier ones must reach a share.
     checked_after_faults = partitioned and layer != "flood"
     if checked_after_faults and not overlay:
         every = max(every, (recovered - start) / (messages - 4))  # the last 4 messages take the place of the late one
@@ -79,6 +96,8 @@ def generate(draft: Draft) -> Case:
     def oracle(outcome: Json) -> Iterator[str]:
         if not draft.faults and not draft.outages:
             yield from expect(outcome["gossip"]["complete"], messages, "messages reached all peers")
+        if checked_after_faults:
+            yield from share_during_faults(draft, outcome["gossip"]["by_message"])
         if overlay:
             last = outcome["gossip"]["by_message"][-1]
             yield from expect(last["reached"], last["live"], "live peers received the message after the faults")

@@ -1,8 +1,9 @@
-"""SWIM: every crash is detected by all, the group is whole at the end, and there is no false death without a cause."""
+"""SWIM: every crash is detected by all, the group is whole at the end, and false deaths stay within what their causes explain."""
 
+import math
 from typing import Iterator
 
-from draft import Case, Draft, Json, duration
+from draft import Case, Draft, Json, duration, microseconds
 from faults import FaultModel, add_faults
 
 BYZANTINE: tuple[Json, ...] = (
@@ -13,6 +14,36 @@ BYZANTINE: tuple[Json, ...] = (
 )
 BUSY_FOR = 60
 SETTLE_PERIODS = 500  # beyond the checkers' default deadlines
+ACCUSATIONS = 12  # of one `false_suspicion` fault: one every 5 s for 60 s
+FALSE_ALARM = 1e-6  # the probability with which a correct run may exceed the bound on false deaths
+
+
+def poisson_limit(mean: float) -> int:
+    """The smallest count that a Poisson variable exceeds with a probability of at most FALSE_ALARM."""
+    count, term = 0, math.exp(-mean)
+    above = 1 - term
+    while above > FALSE_ALARM:
+        count += 1
+        term *= mean / count
+        above -= term
+    return count
+
+
+def false_deaths_limit(faults: list[Json], n: int) -> int:
+    """Some faults must cause false deaths. Others cause one only if all transmissions of a refutation miss an observer."""
+    certain, expected = 0, 0.0
+    churn = any(fault.get("behaviour") == "churn" for fault in faults)
+    for fault in faults:
+        if fault.get("claim") == "dead":
+            certain += ACCUSATIONS
+        elif fault.get("behaviour") == "false_suspicion":
+            expected += 0.01 * ACCUSATIONS
+        elif fault.get("link") == "partition" and microseconds(fault["until"]) - microseconds(fault["from"]) > 1e6:
+            # Each side declares the other dead, and its suspicions of the next incarnations can expire after the healing.
+            certain += 2 * n
+        elif fault.get("link") == "partition" or fault.get("link") == "loss" and (churn or "agents" in fault):
+            expected += 0.02
+    return certain + poisson_limit(expected)
 
 
 def generate(draft: Draft) -> Case:
@@ -29,10 +60,7 @@ def generate(draft: Draft) -> Case:
     if churn:
         draft.faults.append({"behaviour": "churn", "agents": f"member[0..{n - 2}]", "up": "60s", "down": "15s", "until": "120s",
                              "state": draft.random.choice(["kept", "lost"])})
-    may_kill = "byzantine" in draft.features or any(fault.get("link") == "partition" or "agents" in fault and "link" in fault
-                                                    for fault in draft.faults)
-    # A refutation has a limited number of transmissions. With loss and absent members, they can all miss one observer.
-    may_kill = may_kill or (churn and any(fault.get("link") == "loss" for fault in draft.faults))
+    limit = false_deaths_limit(draft.faults, n)
 
     def oracle(outcome: Json) -> Iterator[str]:
         result = outcome["membership"]
@@ -41,8 +69,8 @@ def generate(draft: Draft) -> Case:
             yield f"{down} members are down at the end, and the others list {listed} as dead"
         if result["live_listed_dead_at_end"]:
             yield f"{result['live_listed_dead_at_end']} live members are listed as dead at the end"
-        if result["false_deaths"] and not may_kill:
-            yield f"{result['false_deaths']} false deaths"
+        if result["false_deaths"] > limit:
+            yield f"{result['false_deaths']} false deaths, limit {limit}"
 
     period = 5 if draft.network.delay > 0.125 else 1  # of the WAN and the LAN profile
     stop_at = max(120, draft.healed) + SETTLE_PERIODS * period
