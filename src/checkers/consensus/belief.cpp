@@ -18,7 +18,6 @@
 #include "core/component.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
-#include "words/consensus/read_events.hpp"
 #include "words/consensus/recovery.hpp"
 
 namespace conclave {

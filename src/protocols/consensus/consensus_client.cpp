@@ -31,7 +31,6 @@
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
-#include "words/consensus/read_events.hpp"
 
 namespace conclave {
 

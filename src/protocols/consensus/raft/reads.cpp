@@ -15,7 +15,7 @@
 
 #include "core/disk.hpp"
 #include "protocols/consensus/raft/replica.hpp"
-#include "words/consensus/read_events.hpp"
+#include "words/consensus/events.hpp"
 
 namespace conclave {
 
