@@ -35,7 +35,7 @@ class Accountability final : public Checker {
       : roster_(facts.roster),
         least_(options.least),
         keys_(facts.signatures, facts.seed, facts.roster.size()),
-        court_(keys_, facts.roster) {}
+        court_(keys_, facts.roster, facts.estimate) {}
 
   void observe(const Event& event) override {
     if (FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);

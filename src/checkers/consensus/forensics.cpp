@@ -32,7 +32,9 @@ namespace {
 class Forensics final : public Checker {
  public:
   Forensics(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), keys_(facts.signatures, facts.seed, facts.roster.size()), court_(keys_, facts.roster) {
+      : roster_(facts.roster),
+        keys_(facts.signatures, facts.seed, facts.roster.size()),
+        court_(keys_, facts.roster, facts.estimate) {
     for (const Group& group : roster_.groups()) {
       std::unique_ptr<Investigation> case_of_group = investigation(group.protocol, court_, group.agents);
       if (case_of_group)

@@ -17,6 +17,7 @@
 
 #include "core/crypto.hpp"
 #include "core/digest.hpp"
+#include "core/ideal_network.hpp"
 #include "core/roster.hpp"
 #include "words/consensus/events.hpp"
 
@@ -34,12 +35,14 @@ struct Pledge {
   }
 };
 
-/// What a third party has: the public keys, and who belongs to which group.
+/// What a third party has: the public keys, who belongs to which group, and the options of each group.
 class Court {
  public:
-  Court(const KeyRing& keys, const Roster& roster) : roster_(roster), crypto_(keys, kNobody, CryptoCost{}) {}
+  Court(const KeyRing& keys, const Roster& roster, const NetworkEstimate& estimate = ideal_network())
+      : roster_(roster), estimate_(estimate), crypto_(keys, kNobody, CryptoCost{}) {}
 
   const Roster& roster() const { return roster_; }
+  const NetworkEstimate& estimate() const { return estimate_; }
   /// Verifies signatures and certificates; signs nothing.
   Crypto& crypto() { return crypto_; }
   /// True if the evidence alone proves the offence of the accused.
@@ -49,6 +52,7 @@ class Court {
 
  private:
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
   Crypto crypto_;
 };
 
