@@ -20,6 +20,7 @@ if(CONCLAVE_CCACHE AND CCACHE_PROGRAM AND PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX
 endif()
 
 option(CONCLAVE_SANITIZE "Build with the address and undefined-behaviour sanitizers" OFF)
+option(CONCLAVE_SANITIZE_THREADS "Build with ThreadSanitizer" OFF)
 option(CONCLAVE_FUZZ "Build the fuzzers, with the sanitizers; clang only" OFF)
 
 find_package(PkgConfig REQUIRED)
@@ -56,6 +57,10 @@ if(CONCLAVE_SANITIZE)
     target_compile_options(conclave_options INTERFACE -Wno-maybe-uninitialized)  # false alarms under sanitizers in GCC 12
   endif()
   target_link_options(conclave_options INTERFACE -fsanitize=address,undefined)
+endif()
+if(CONCLAVE_SANITIZE_THREADS)
+  target_compile_options(conclave_options INTERFACE -fsanitize=thread)
+  target_link_options(conclave_options INTERFACE -fsanitize=thread)
 endif()
 
 include(src/cmake/unity.cmake)
@@ -135,10 +140,10 @@ foreach(target conclave_core conclave_scenario)
   target_precompile_headers(${target} PRIVATE <chrono> <fstream> <set> <sstream> <variant> <fmt/format.h> <nlohmann/json.hpp>)
 endforeach()
 target_precompile_headers(conclave_engine PRIVATE <simgrid/s4u.hpp>)
-foreach(target conclave_trace conclave_explorer conclave_report)
+foreach(target conclave_trace conclave_explorer)
   target_precompile_headers(${target} REUSE_FROM conclave_core)
 endforeach()
-set(CONCLAVE_TOOLS conclave conclave_process conclave_run conclave_regression conclave_sweep)
+set(CONCLAVE_TOOLS conclave conclave_process conclave_run conclave_regression conclave_sweep conclave_report)
 foreach(target ${CONCLAVE_TOOLS})
   target_precompile_headers(${target} REUSE_FROM conclave_scenario)
   target_compile_definitions(${target} PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
@@ -149,7 +154,7 @@ foreach(target conclave_scenario ${CONCLAVE_TOOLS})
     target_compile_options(${target} PRIVATE -Wno-maybe-uninitialized)  # GCC 12 alarms falsely on std::string with -O1
   endif()
 endforeach()
-if(NOT CONCLAVE_SANITIZE)  # its library must be the first
+if(NOT CONCLAVE_SANITIZE AND NOT CONCLAVE_SANITIZE_THREADS)  # its library must be the first
   include(src/cmake/load_order.cmake)
   conclave_order_libraries(conclave)
 endif()

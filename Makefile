@@ -21,6 +21,9 @@ PACKAGES := g++ cmake ninja-build pkg-config libsimgrid-dev libboost-dev libyaml
 # What only analysis/ needs on top: `make figures` draws with it, and `make test` tests it.
 ANALYSIS := python3-pandas python3-matplotlib
 
+# The linker for the test programs.
+LINKER := mold
+
 # What the tests of the Python package need on top.
 PYTHON_TESTS := python3-pip python3-venv python3-wheel git
 
@@ -36,15 +39,16 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package outside outside-tools container test bench peer scaling swarm explore chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package outside outside-tools container test test-slow test-all test-times test-packages races bench peer scaling swarm explore chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
 
-# Installs what is missing of the packages in $(1).
+# Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 define install
 	@missing=""; for p in $(1); do dpkg-query -W -f='$${Status}' $$p 2>/dev/null | grep -q 'ok installed' || missing="$$missing $$p"; done; \
 	if [ -n "$$missing" ]; then \
 	  sudo=""; if [ "$$(id -u)" -ne 0 ]; then sudo=sudo; fi; \
 	  echo "installing:$$missing"; \
-	  $$sudo apt-get update -qq && DEBIAN_FRONTEND=noninteractive $$sudo apt-get install -y -qq --no-install-recommends $$missing >/dev/null; \
+	  { flock 9 && $$sudo apt-get update -qq && \
+	    DEBIAN_FRONTEND=noninteractive $$sudo apt-get install -y -qq --no-install-recommends $$missing >/dev/null; } 9<Makefile; \
 	fi
 endef
 
@@ -58,8 +62,8 @@ tools: packages ## install what check, matrix and fuzz need as well
 	$(call install,$(TOOLS))
 
 build: packages ## configure and build (TYPE=Release, BUILD=build)
-	@mkdir -p $(BUILD); cmake -S . -B $(BUILD) -G Ninja -DCMAKE_BUILD_TYPE=$(TYPE) -DCONCLAVE_BUILD_MUTANTS=$(MUTANTS) $(CMAKE_FLAGS) >$(BUILD)/configure.log 2>&1 || { cat $(BUILD)/configure.log; exit 1; }
-	@cmake --build $(BUILD) -j $(JOBS) $(TARGET)
+	@mkdir -p $(BUILD); flock $(BUILD) cmake -S . -B $(BUILD) -G Ninja -DCMAKE_BUILD_TYPE=$(TYPE) -DCONCLAVE_BUILD_MUTANTS=$(MUTANTS) $(CMAKE_FLAGS) >$(BUILD)/configure.log 2>&1 || { cat $(BUILD)/configure.log; exit 1; }
+	@flock $(BUILD) cmake --build $(BUILD) -j $(JOBS) $(TARGET)
 
 run: TARGET := --target conclave
 run: build ## run a scenario (S=scenarios/consensus/pbft_4.yaml)
@@ -92,16 +96,26 @@ container: ## build on Debian 13 by the recipe for containers, and run the scena
 	@mkdir -p $(BUILD)/debian_13
 	@/usr/bin/python3 tests/installed/container_test.py . $(BUILD)/debian_13
 
-test: MUTANTS := ON
-test: build ## build and run all tests
-	$(call install,$(ANALYSIS) $(BROWSER) $(PYTHON_TESTS))
+CTEST = cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error
+test-packages:
+	$(call install,$(LINKER) $(ANALYSIS) $(BROWSER) $(PYTHON_TESTS))
 	-$(call install,$(CLUSTER))
 	-$(call install,$(GO))
-	@cd $(BUILD) && ctest --output-on-failure -j $(JOBS)
 
-quick: build ## build and run the tests without mutants and without those labelled slow (R=regex selects tests)
-	$(call install,$(ANALYSIS) $(BROWSER) $(PYTHON_TESTS))
-	@cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error $(if $(R),-R '$(value R)',-LE slow)
+test: test-packages build ## build and test every feature, without the mutants and the slow tests (R=regex selects any tests)
+	@$(CTEST) $(if $(R),-R '$(value R)',-LE slow)
+
+quick: test
+
+test-slow test-all: MUTANTS := ON
+test-slow: test-packages build ## only the mutants and the slow tests
+	@$(CTEST) -L slow
+
+test-all: test-packages build ## all tests; prints the slowest build steps and tests
+	@status=0; ($(CTEST)) || status=$$?; /usr/bin/python3 tests/times/slowest.py $(BUILD); exit $$status
+
+test-times: ## label slow tests from the times of the last test runs (tests/times/seconds.txt)
+	@/usr/bin/python3 tests/times/slowest.py $(BUILD) --record
 
 bench: TARGET := --target conclave_bench conclave_unison_consensus
 bench: build ## measure speed and memory (ROWS=realistic/ selects rows by title); writes build/bench.json
@@ -131,7 +145,7 @@ closed-forms: build ## delivery against closed forms (MESSAGES=1000000 of each);
 	@/usr/bin/python3 analysis/closed_forms.py --program $(BUILD)/conclave --messages $(MESSAGES) --out $(BUILD)/closed_forms.json
 
 big: TARGET := --target conclave
-big: build ## one decision among a hundred thousand replicas, and ten million messages on bad links (half an hour, 6 GB)
+big: build ## one decision among a hundred thousand replicas, and ten million messages on bad links (10 minutes, 6 GB)
 	@for scenario in tests/big/*.yaml; do $(BUILD)/conclave run $$scenario --no-trace || exit 1; done
 
 SEEDS ?= 10000
@@ -147,20 +161,19 @@ explore: build ## search for schedules that break the protocols (SCHEDULES=10000
 	$(BUILD)/conclave explore scenarios/consensus/$$file.yaml --schedules $(SCHEDULES) --jobs $(JOBS) --out $(BUILD)/found_$$file.yaml "$$@" || exit 1; done
 
 RUNS ?= 20000
-CHAOS := pbft pbft_with_macs hotstuff hotstuff_with_short_proposals tendermint raft raft_with_its_options \
-  hotstuff_with_snapshots tendermint_with_snapshots raft_with_snapshots bracha delivery
 chaos: TARGET := --target conclave_unit
 chaos: build ## random adversaries against each consensus protocol and the delivery layers (RUNS=20000 of each): no violation
 	@per=$$(( ($(RUNS) + $(JOBS) - 1) / $(JOBS) )); \
-	for protocol in $(CHAOS); do for job in $$(seq 0 $$(( $(JOBS) - 1 ))); do echo $$(( 1 + job * per )) "chaos:?$${protocol//_/?}"; done; done | \
+	campaigns=$$($(BUILD)/tests/conclave_unit --list-test-cases --test-case='chaos: *' | grep '^chaos: ' | tr ' ,' '??') && [ -n "$$campaigns" ] && \
+	set -f && for campaign in $$campaigns; do for job in $$(seq 0 $$(( $(JOBS) - 1 ))); do echo $$(( 1 + job * per )) "$$campaign"; done; done | \
 	xargs -n 2 -P $(JOBS) sh -c 'CHAOS_FIRST=$$0 CHAOS_SEEDS='$$per' nice $(BUILD)/tests/conclave_unit --test-case="$$1" || exit 255'
 
 published: TARGET := --target conclave
-published: build ## the published figures of HotStuff and PBFT beside ours (docs/consensus.md)
+published: build ## the published figures of HotStuff and PBFT beside ours (docs/validation.md)
 	@/usr/bin/python3 analysis/published.py --program $(BUILD)/conclave
 
 check: CMAKE_FLAGS += $(STRICT)
-check: lint test ## lint and test
+check: lint test-all ## lint and run all tests
 
 # Files that are new since the last release; moved and copied ones are not.
 RELEASED := fdddf99
@@ -168,11 +181,12 @@ NEW := /usr/bin/python3 tests/new_files.py $(RELEASED)
 lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new since the last release
 	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so new files cannot be identified: git fetch --unshallow"; exit 1; }
 	@$(NEW) '*.cpp' '*.hpp' | xargs -r clang-format --dry-run --Werror
-	@cmake -S . -B build-tidy -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON -DCONCLAVE_TOGETHER=OFF -DBUILD_TESTING=OFF >/dev/null
-	@/usr/bin/python3 tests/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp')
+	@cmake -S . -B build-tidy -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON -DCONCLAVE_TOGETHER=OFF -DBUILD_TESTING=ON >/dev/null
+	@/usr/bin/python3 tests/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp' 'tests/*.cpp' 'tests/*.hpp')
 	@$(NEW) '*.py' | xargs -r flake8 --max-line-length 132
 	@$(NEW) 'analysis/*.py' | xargs -r mypy --strict --ignore-missing-imports
-	@mypy --strict --ignore-missing-imports src/python/conclave
+	@mypy --strict --ignore-missing-imports src/python/conclave $$($(NEW) 'scenarios/*.py')
+	@for file in $$($(NEW) 'docs/templates/*.py'); do mypy --strict --ignore-missing-imports $$file || exit 1; done
 
 matrix: tools ## the scenarios under gcc and clang, Debug and Release, and on Debian 13 (root only): equal fingerprints
 	@for compiler in g++ clang++; do for type in Debug Release; do \
@@ -182,8 +196,13 @@ matrix: tools ## the scenarios under gcc and clang, Debug and Release, and on De
 	done; done
 	@$(MAKE) --no-print-directory container
 
-sanitize: packages ## all tests under the address and undefined-behaviour sanitizers
-	@$(MAKE) --no-print-directory test BUILD=build-sanitize TYPE=RelWithDebInfo CMAKE_FLAGS=-DCONCLAVE_SANITIZE=ON
+sanitize: races ## the tests under the address and undefined-behaviour sanitizers, and `make races`
+	@$(MAKE) --no-print-directory test-all BUILD=build-sanitize TYPE=RelWithDebInfo CMAKE_FLAGS=-DCONCLAVE_SANITIZE=ON
+
+races: ## the windowed executor on several threads, under ThreadSanitizer
+	@$(MAKE) --no-print-directory build BUILD=build-races TYPE=None TARGET="--target conclave" \
+	  CMAKE_FLAGS="-DCONCLAVE_SANITIZE_THREADS=ON -DCMAKE_CXX_FLAGS=-g1 -DBUILD_TESTING=OFF"
+	@/usr/bin/python3 -B tests/races/races.py build-races/conclave
 
 fuzz: tools ## fuzz the message decoders, the scenario loader and the table and workflow readers (SECONDS=60 for each)
 	@$(MAKE) --no-print-directory build BUILD=build-fuzz TYPE=RelWithDebInfo TARGET="--target conclave_fuzz_messages conclave_fuzz_scenarios conclave_fuzz_imports conclave_fuzz_seeds" \

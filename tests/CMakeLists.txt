@@ -1,6 +1,13 @@
 find_package(doctest REQUIRED)
 include(doctest OPTIONAL)
 
+# There are about 200 test programs, and mold links each in a tenth of the usual time.
+include(CheckLinkerFlag)
+check_linker_flag(CXX -fuse-ld=mold CONCLAVE_HAS_MOLD)
+if(CONCLAVE_HAS_MOLD)
+  add_link_options(-fuse-ld=mold)
+endif()
+
 # Tests are read once and run in seconds: what counts is how fast they compile.
 add_library(conclave_test_options INTERFACE)
 target_compile_options(conclave_test_options INTERFACE $<$<CONFIG:Release>:-O0>)
@@ -42,10 +49,12 @@ add_executable(conclave_unit ${UNIT_SOURCES} ${NOTEBOOK_SOURCES} fuzz/properties
 target_link_libraries(conclave_unit PRIVATE ${CONCLAVE_PARTS} conclave_lab conclave_test_main)
 target_precompile_headers(conclave_unit REUSE_FROM conclave_lab)
 conclave_unity_build(conclave_unit)
-add_test(NAME unit COMMAND conclave_unit)
+file(GLOB UNIT_FOLDERS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/unit CONFIGURE_DEPENDS unit/*)
+foreach(folder ${UNIT_FOLDERS})
+  add_test(NAME "unit: ${folder}" COMMAND conclave_unit --source-file=*/tests/unit/${folder}/*)
+endforeach()
 add_test(NAME "unit: an empty selection fails" COMMAND conclave_unit "--test-case=no such test")
 set_tests_properties("unit: an empty selection fails" PROPERTIES WILL_FAIL ON)
-set_tests_properties(unit PROPERTIES COST 100)  # those that take long begin first: nobody waits for them at the end
 
 # The binary's operator new, which is not part of the library.
 set(ALLOCATOR ${PROJECT_SOURCE_DIR}/src/cli/allocator.cpp)
@@ -81,16 +90,24 @@ endif()
 find_program(CONCLAVE_PYTHON python3 HINTS /usr/bin REQUIRED)
 add_subdirectory(programs)
 add_subdirectory(cli)
-option(CONCLAVE_BUILD_MUTANTS "Build and run the mutants of protocols and of the engine" ON)
+# For a folder whose tests are quick, but whose programs take long to build.
+function(conclave_label_all_slow)
+  get_property(tests DIRECTORY PROPERTY TESTS)
+  set_tests_properties(${tests} PROPERTIES LABELS slow)
+endfunction()
+option(CONCLAVE_BUILD_MUTANTS "Build and run the mutants, and the published protocols with known bugs" ON)
 if(CONCLAVE_BUILD_MUTANTS)
   add_subdirectory(mutants)
   add_subdirectory(engine/mutants)
+  add_subdirectory(bugs)
 endif()
-add_subdirectory(bugs)
 add_subdirectory(installed)
 add_subdirectory(envelope)
 add_subdirectory(recovery)
-add_test(NAME scenarios COMMAND conclave test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+if(NOT CONCLAVE_SANITIZE)  # they would take an hour
+  add_test(NAME "scenarios: thousands" COMMAND conclave test scenarios/thousands --jobs 1 WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+endif()
 add_test(NAME "closed forms of delivery"
          COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/analysis/closed_forms.py --program $<TARGET_FILE:conclave>
                  --messages 20000)
+add_subdirectory(times)  # last: it labels the tests of all other folders

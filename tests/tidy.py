@@ -1,56 +1,67 @@
-"""Runs clang-tidy on C++ files, those of a folder in one go: nearly all of its work is their headers. Where it finds
-something, which may only be a name that two files have, each file is looked at by itself.
+"""Runs clang-tidy on C++ files. The files of a folder form one unit, because nearly all of the work is in their headers.
 
     tidy.py BUILD JOBS FILE...
 
-BUILD has the compile_commands.json of files that are compiled one by one.
+BUILD has the compile_commands.json of files that are compiled one by one. Findings count in all headers of src/, and in
+the headers of tests/ that are among the files.
 """
 
 import collections
 import concurrent.futures
 import json
 import pathlib
+import re
 import subprocess
 import sys
 
+TESTS = pathlib.Path(__file__).resolve().parent
 # What a translation unit of several files needs: each registers its components by a variable of this name.
 INCLUDE = '#define registered registered_{number}\n#include "{file}"  // NOLINT(bugprone-suspicious-include)\n#undef registered\n'
-FILES_MAX = 8
+# Its command serves for the files that this build does not compile, such as the fuzzers.
+ANY_TEST = TESTS / "lab/notebook.cpp"
 
 
-def groups_of(files):
-    """Files that can be compiled together: of one folder, and not so many that a processor is left without any."""
-    folders = collections.defaultdict(list)
-    for file in sorted(files):
-        folders[file.parent].append(file)
-    for folder, inside in folders.items():
-        for first in range(0, len(inside), FILES_MAX):
-            yield f"{folder.name}_{first}", inside[first:first + FILES_MAX]
+class Tidy:
+    def __init__(self, build, files):
+        self.folder = build / "together"
+        self.commands = {pathlib.Path(entry["file"]): entry for entry in json.loads((build / "compile_commands.json").read_text())}
+        self.header_filter = "|".join(["src/.*", *(re.escape(str(file)) for file in files if TESTS in file.parents)])
+
+    def run(self, files):
+        known = files[0] if files[0] in self.commands else ANY_TEST
+        folder = self.folder / str(files[0].relative_to(TESTS.parent)).replace("/", "_")
+        folder.mkdir(parents=True, exist_ok=True)
+        unit = folder / "unit.cpp"
+        unit.write_text("".join(INCLUDE.format(number=number, file=file) for number, file in enumerate(files)))
+        entry = self.commands[known]
+        command = {**entry, "file": str(unit), "command": entry["command"].replace(str(known), str(unit))}
+        (folder / "compile_commands.json").write_text(json.dumps([command]))
+        config = [f"--config-file={TESTS / '.clang-tidy'}"] if TESTS in files[0].parents else []
+        return subprocess.run(["clang-tidy", "--quiet", f"--header-filter={self.header_filter}", *config, "-p", folder, unit],
+                              capture_output=True, text=True)
+
+    def findings(self, files):
+        """A unit that does not compile may only hold a name twice, so the files with errors get another unit."""
+        result = self.run(files)
+        if result.returncode == 0:
+            return ""
+        if len(files) == 1 or "[clang-diagnostic-error]" not in result.stdout:
+            return result.stdout + result.stderr
+        broken = [file for file in files if re.search(rf"{re.escape(str(file))}:.*\[clang-diagnostic-error\]", result.stdout)]
+        if len(broken) in (0, len(files)):
+            broken = files[len(files) // 2:]
+        return self.findings([file for file in files if file not in broken]) + self.findings(broken)
 
 
 def main(build, jobs, names):
-    commands = json.loads((build / "compile_commands.json").read_text())
-    known = {pathlib.Path(entry["file"]): entry for entry in commands}
-    together = build / "together"
-    together.mkdir(exist_ok=True)
-    units = {}
-    for number, (name, files) in enumerate(groups_of(pathlib.Path(name).resolve() for name in names)):
-        unit = together / f"{number}_{name}.cpp"
-        unit.write_text("".join(INCLUDE.format(number=i, file=file) for i, file in enumerate(files)))
-        entry = known[files[0]]
-        commands.append({**entry, "file": str(unit), "command": entry["command"].replace(str(files[0]), str(unit))})
-        units[unit] = files
-    (together / "compile_commands.json").write_text(json.dumps(commands))
-
-    def tidy(file):
-        return subprocess.run(["clang-tidy", "--quiet", "-p", together, file], capture_output=True, text=True)
-
-    with concurrent.futures.ThreadPoolExecutor(jobs) as crew:
-        suspects = [file for unit, result in zip(units, crew.map(tidy, units)) if result.returncode != 0
-                    for file in units[unit]]
-        found = [result for result in crew.map(tidy, suspects) if result.returncode != 0]
-    for result in found:
-        print(result.stdout, result.stderr)
+    files = sorted(pathlib.Path(name).resolve() for name in names)
+    folders = collections.defaultdict(list)
+    for file in files:
+        if file.suffix == ".cpp":
+            folders[file.parent].append(file)
+    with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
+        found = "".join(pool.map(Tidy(build, files).findings, sorted(folders.values(), key=len, reverse=True)))
+    print(found, end="")
     return bool(found)
 
 

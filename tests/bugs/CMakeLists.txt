@@ -9,6 +9,7 @@ list(FILTER BUG_TESTS INCLUDE REGEX "_test\\.cpp$")
 add_library(conclave_bug_protocols OBJECT ${BUGS})
 target_include_directories(conclave_bug_protocols PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(conclave_bug_protocols PUBLIC conclave_options)
+target_compile_options(conclave_bug_protocols PRIVATE $<$<CONFIG:Release>:-O1>)
 
 add_executable(conclave_bugs $<TARGET_OBJECTS:conclave>)
 target_link_libraries(conclave_bugs PRIVATE conclave_bug_protocols ${CONCLAVE_PARTS})
@@ -37,6 +38,8 @@ bug_scenario(chained_hotstuff original repaired)
 
 if(CONCLAVE_PYTHON)
   add_test(NAME "bugs: explore" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/explore_test.py)
-  set_tests_properties("bugs: explore" PROPERTIES COST 80 LABELS slow
+  set_tests_properties("bugs: explore" PROPERTIES
     ENVIRONMENT "CONCLAVE=$<TARGET_FILE:conclave_bugs>;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/cli")
 endif()
+
+conclave_label_all_slow()

@@ -3,11 +3,15 @@ file(GLOB CLI_TESTS CONFIGURE_DEPENDS */*_test.py)
 foreach(file ${CLI_TESTS})
   get_filename_component(name ${file} NAME_WE)
   string(REGEX REPLACE "_test$" "" name ${name})
-  set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR})
+  set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}
+                  CONCLAVE_BASELINE=${CMAKE_CURRENT_BINARY_DIR}/baseline)
   if(CONCLAVE_SANITIZE)
     list(APPEND environment CONCLAVE_SANITIZED=1)
   endif()
   add_test(NAME "cli: ${name}" COMMAND ${CONCLAVE_PYTHON} ${file})
   set_tests_properties("cli: ${name}" PROPERTIES ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77)
 endforeach()
-set_tests_properties("cli: run" "cli: slurm" PROPERTIES COST 60 LABELS slow)
+
+# The first runs every shipped scenario, and the others read its results (shipped.py).
+set_tests_properties("cli: shipped_scenarios" PROPERTIES FIXTURES_SETUP baseline)
+set_tests_properties("cli: resolved_scenarios" "cli: late_crash" PROPERTIES FIXTURES_REQUIRED baseline)

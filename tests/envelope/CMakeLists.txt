@@ -8,4 +8,3 @@ endif()
 add_test(NAME "envelope: scenarios"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count ${count} --jobs 1)
 set_tests_properties("envelope: generator" "envelope: scenarios" PROPERTIES ENVIRONMENT "${environment}")
-set_tests_properties("envelope: scenarios" PROPERTIES COST 60)

@@ -1,17 +1,19 @@
 # What `cmake --install` leaves, used from other folders. Nobody installs a library with sanitizers.
 if(NOT CONCLAVE_SANITIZE)
-  add_test(NAME installed COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/installed_test.py ${CMAKE_COMMAND}
-                                  ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})
-  set_tests_properties(installed PROPERTIES COST 80)
+  foreach(part Installed Outside Begun)
+    string(TOLOWER ${part} name)
+    add_test(NAME "installed: ${name}" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/installed_test.py ${CMAKE_COMMAND}
+                                               ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${part})
+  endforeach()
   add_test(NAME "installed: tutorials"
            COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/tutorial_test.py ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR})
-  set_tests_properties(installed "installed: tutorials" PROPERTIES LABELS slow)
 endif()
 
 # The projects that `conclave new` gives to people, as parts of this one.
 foreach(family auction consensus delivery hierarchy)
   set(template ${PROJECT_SOURCE_DIR}/docs/templates/${family})
   conclave_program(conclave_unison_${family} ${template}/unison.cpp)
+  target_compile_options(conclave_unison_${family} PRIVATE $<$<NOT:$<STREQUAL:${family},consensus>>:-O0>)  # `make bench` times one
   add_test(NAME "template: ${family}" COMMAND conclave_unison_${family} test ${template}/scenarios)
 endforeach()
 
@@ -20,8 +22,10 @@ add_test(NAME "template: Python equals C++"
 set_tests_properties("template: Python equals C++" PROPERTIES ENVIRONMENT CONCLAVE=$<TARGET_FILE:conclave>)
 add_test(NAME "template: Python in a program of one's own" COMMAND conclave_unison_consensus test ${PROJECT_SOURCE_DIR}/scenarios/python)
 
-# The API as a part of this project; installed_test.py builds the same program against the installed files.
-add_executable(conclave_api_test api/api_test.cpp)
-target_link_libraries(conclave_api_test PRIVATE conclave_test_options)
-conclave_link_library(conclave_api_test)
-add_test(NAME api COMMAND conclave_api_test)
+# Without sanitizers, installed_test.py builds this program against the installed files.
+if(CONCLAVE_SANITIZE)
+  add_executable(conclave_api_test api/api_test.cpp)
+  target_link_libraries(conclave_api_test PRIVATE conclave_test_options)
+  conclave_link_library(conclave_api_test)
+  add_test(NAME api COMMAND conclave_api_test)
+endif()

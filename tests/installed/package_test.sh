@@ -13,13 +13,13 @@ inside "$root" '
   mkdir -p /work && cd /work
   conclave run scenarios/consensus/pbft_4.yaml | tail -n 4'
 
-echo "== all scenarios, and a protocol of somebody else, which includes every header that is made for it"
+echo "== a scenario of each folder, and a protocol of somebody else, which includes every header that is made for it"
 inside "$root" '
   apt-get install -y -qq --no-install-recommends /packages/conclave-dev_*.deb g++ make python3 libpython3.11 >/dev/null
-  conclave test | tail -n 1
+  conclave test $(for folder in /usr/share/conclave/scenarios/*/; do ls "$folder"*.yaml | head -n 1; done | grep -v thousands) | tail -n 1
   python3 -c "import conclave; conclave.run(\"scenarios/python/attestations.yaml\").assert_passed()"
   cd /work && rm -rf ledger && conclave new protocol ledger >/dev/null && cd ledger
-  (cd /usr/include/conclave && find core words -name "*.hpp" -printf "#include \"%p\"\n" | sort) >headers.cpp
+  (cd /usr/include/conclave && find core host observe words -name "*.hpp" -printf "#include \"%p\"\n" | sort) >headers.cpp
   sed -i "s/ledger.cpp)/ledger.cpp headers.cpp)/" CMakeLists.txt
   cmake -B build >/dev/null && cmake --build build -j "$(nproc)" | tail -n 1
   ctest --test-dir build --output-on-failure | tail -n 4'

@@ -10,13 +10,6 @@
 # in the mutants, and in `conclave_unmutated`, which must pass every scenario that kills a mutant: otherwise the kill
 # would prove nothing.
 
-# Each is linked by itself, for which gold takes a third of the usual linker's time.
-include(CheckLinkerFlag)
-check_linker_flag(CXX -fuse-ld=gold CONCLAVE_HAS_GOLD)
-if(CONCLAVE_HAS_GOLD)
-  add_link_options(-fuse-ld=gold)
-endif()
-
 set(LIBRARIES "")
 foreach(part ${CONCLAVE_PARTS})
   get_target_property(libraries ${part} INTERFACE_LINK_LIBRARIES)
@@ -42,9 +35,10 @@ add_library(conclave_adversaries OBJECT ${ADVERSARIES})
 target_include_directories(conclave_adversaries PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(conclave_adversaries PRIVATE conclave_options)
 # What runs for a moment: what counts is compiling it.
-set(OPTIONS -Og $<TARGET_PROPERTY:conclave_components,COMPILE_OPTIONS>)
+set(OPTIONS -O0 $<TARGET_PROPERTY:conclave_components,COMPILE_OPTIONS>)
 target_compile_options(conclave_adversaries PRIVATE ${OPTIONS})
-target_precompile_headers(conclave_adversaries PRIVATE <algorithm> <deque> <map> <set> <fmt/core.h> [["core/behaviour.hpp"]])
+target_precompile_headers(conclave_adversaries PRIVATE <algorithm> <deque> <map> <set> <fmt/format.h> [["core/behaviour.hpp"]])
+conclave_unity_build(conclave_adversaries)
 
 # The program has one object for each folder, and a mutant must leave out a single file. So the folders that hold mutated
 # files are compiled again here: those files separately, and the others as one unit.
@@ -108,3 +102,5 @@ endforeach()
 list(REMOVE_DUPLICATES CHECKERS)
 add_test(NAME "mutants: every checker kills one"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/coverage_test.py $<TARGET_FILE:conclave> ${CHECKERS})
+
+conclave_label_all_slow()

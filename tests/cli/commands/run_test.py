@@ -293,16 +293,6 @@ class ResolvedScenario(CliTest):
         self.assertIn("../../platforms", scenario.read_text())
         self.repeat(scenario)
 
-    def test_repeats_every_shipped_scenario_of_moderate_size(self):
-        for scenario in sorted((PROJECT / "scenarios").rglob("*.yaml")):
-            if "1000" not in scenario.name:
-                with self.subTest(scenario.name):
-                    first = self.run_json(scenario, "--no-trace", "--out", "first", code=None)
-                    again = self.run_json("first/scenario.yaml", "--no-trace", "--out", "again", code=None)
-                    self.assertEqual(first["fingerprint"], again["fingerprint"])
-                    self.assertEqual((self.folder / "first/scenario.yaml").read_bytes(),
-                                     (self.folder / "again/scenario.yaml").read_bytes())
-
     def expect(self, code, result):
         # The runs repeated here may fail their checks: that is not what is tested.
         if code is None:

@@ -6,9 +6,10 @@ import sys
 import tarfile
 import unittest
 
+import shipped
 from support import PROJECT, CliTest
 
-RELEASES = ("fdddf99", "860f04e")
+RELEASES = ("fdddf99", "860f04e", "c9df2c54")
 SKIPPED = 77
 
 
@@ -29,15 +30,18 @@ class ReleasedScenarios(CliTest):
                     yield expected.parent / name, verdict
 
     def test_verdicts_are_those_of_the_release(self):
-        seen = set()
+        # A file that is still shipped unchanged, with the same verdict, has its own test.
+        seen = {(file.read_bytes(), expected.verdict) for file, expected in shipped.EXPECTED.items()}
+        released = 0
         for release in RELEASES:
             for file, verdict in self.verdicts(release):
+                released += 1
                 if (file.read_bytes(), verdict) in seen:
                     continue
                 seen.add((file.read_bytes(), verdict))
                 with self.subTest(file=str(file.relative_to(self.folder))):
                     self.expect({"pass": 0, "fail": 1}[verdict], self.conclave("run", file, "--no-trace", "--out", "out"))
-        self.assertGreater(len(seen), 200)
+        self.assertGreater(released, 500)
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ import random
 import re
 import unittest
 
+import shipped
 from support import PROJECT, USAGE, CliTest
 
 AGENTS_MAX = 100
@@ -27,8 +28,8 @@ class LateCrash(CliTest):
         return json.loads(result.stdout), crashes
 
     def crashes(self, scenario):
-        """For the last run: the first agent of each group and a random one crash just before the end."""
-        resolved = (self.folder / "out/scenario.yaml").read_text()
+        """The first agent of each group and a random one crash just before the end."""
+        resolved = shipped.resolved(scenario).read_text()
         amount, unit = re.search(r"^stop_at: ([\d.]+)(\w+)", resolved, re.M).groups()
         at = round(float(amount) * NANOSECONDS[unit]) - 1000
         choice = random.Random(scenario.name)
@@ -38,11 +39,11 @@ class LateCrash(CliTest):
 
     def test_no_verdict_changes(self):
         compared = 0
-        for scenario in sorted((PROJECT / "scenarios").rglob("*.yaml")):
+        for scenario in shipped.SCENARIOS:
             if sum(map(int, re.findall(r"\bcount: (\d+)", scenario.read_text()))) > AGENTS_MAX:
                 continue
             with self.subTest(scenario=str(scenario.relative_to(PROJECT))):
-                before, _ = self.run_with(scenario, [])
+                before = shipped.report(scenario)
                 if any(work["open"] for work in before["work"].values()):
                     continue
                 after, crashes = self.run_with(scenario, self.crashes(scenario))

@@ -1,0 +1,42 @@
+"""Prints the slowest build steps and tests of a build folder. With --record, it writes the tests' times to seconds.txt.
+
+    slowest.py BUILD [--record]
+"""
+
+import pathlib
+import sys
+
+SHOWN = 12
+RECORDED_FROM_SECONDS = 5
+HEADER = "# Seconds that each test took on two cores, if at least 5. `make test-times` rewrites this file.\n"
+
+
+def build_steps(build: pathlib.Path) -> dict[str, float]:
+    """Ninja's log has a line of start, end, modification time and output for each step."""
+    rows = (line.split("\t") for line in (build / ".ninja_log").read_text().splitlines()[1:])
+    return {row[3].rpartition("/")[2]: (int(row[1]) - int(row[0])) / 1000 for row in rows}
+
+
+def tests(build: pathlib.Path) -> dict[str, float]:
+    """ctest keeps a line of name, number of runs and mean time for each test, and then lists the failed ones."""
+    lines = (build / "Testing/Temporary/CTestCostData.txt").read_text().partition("---\n")[0].splitlines()
+    return {name: float(seconds) for name, _, seconds in (line.rsplit(" ", 2) for line in lines)}
+
+
+def slowest(times: dict[str, float]) -> list[tuple[str, float]]:
+    return sorted(times.items(), key=lambda item: -item[1])
+
+
+def main(build: pathlib.Path, record: bool) -> None:
+    if record:
+        lines = [f"{round(seconds)} {name}\n" for name, seconds in slowest(tests(build)) if seconds >= RECORDED_FROM_SECONDS]
+        pathlib.Path(__file__).with_name("seconds.txt").write_text(HEADER + "".join(lines))
+        return
+    for title, times in (("build steps", build_steps(build)), ("tests", tests(build))):
+        print(f"\nslowest {title} ({len(times)} took {sum(times.values()):.0f} s in total):")
+        for name, seconds in slowest(times)[:SHOWN]:
+            print(f"{seconds:7.1f} s  {name}")
+
+
+if __name__ == "__main__":
+    main(pathlib.Path(sys.argv[1]), "--record" in sys.argv[2:])
