@@ -28,8 +28,8 @@ class Crash final : public Behaviour {
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
     if (options.at.has_value() == options.when.has_value())
-      diagnostics.error(written.at, "`crash` does not say when",
-                        "expected either `at: 2s` or a moment of the protocol, such as `when: { view: 2 }`");
+      diagnostics.error(written.at, "`crash` needs exactly one of `at` and `when`",
+                        "expected a time, such as `at: 2s`, or a protocol step, such as `when: { view: 2 }`");
   }
 
  protected:
@@ -67,7 +67,8 @@ const bool registered = BehaviourCatalog::add<Crash>(
               " `when` it stops just before it would send a message of that protocol step. Crash-tolerant protocols"
               " tolerate a minority of these. With `agents: GROUP[leader]` and `at`, the agent that leads at that "
               "time crashes. To stop a whole host and lose the messages in flight to it, use `outages`.",
-     .example = "- { behaviour: crash, agents: \"replica[3]\", at: 2s }"});
+     .example = "- { behaviour: crash, agents: \"replica[3]\", at: 2s }",
+     .traits = {.fault = {.kind = BenignFault::stop}}});
 
 }  // namespace
 }  // namespace conclave

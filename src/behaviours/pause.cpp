@@ -90,7 +90,8 @@ const bool registered = BehaviourCatalog::add<Pause>(
          "them in order, each at its usual cost in `handling` and signatures, and new inputs queue behind them. "
          "This models a stopped process, a long garbage collection or a machine that swaps. While it lasts, other "
          "agents cannot tell it from a crash.",
-     .example = "- { behaviour: pause, agents: \"replica[0]\", from: 2s, until: 5s }"});
+     .example = "- { behaviour: pause, agents: \"replica[0]\", from: 2s, until: 5s }",
+     .traits = {.fault = {.kind = BenignFault::pause}}});
 
 }  // namespace
 }  // namespace conclave

@@ -43,7 +43,8 @@ const bool registered = BehaviourCatalog::add<Slow>(
               "meanwhile wait. This models stragglers, which a quorum protocol should not wait for. With a small "
               "`probability` and a large `by` it models garbage-collection pauses. With `kinds` only those messages"
               " are slow; otherwise timers and requests are too.",
-     .example = "- { behaviour: slow, agents: \"replica[3]\", by: 5ms, from: 1s, until: 4s }"});
+     .example = "- { behaviour: slow, agents: \"replica[3]\", by: 5ms, from: 1s, until: 4s }",
+     .traits = {.fault = {.kind = BenignFault::slowness}}});
 
 }  // namespace
 }  // namespace conclave

@@ -27,11 +27,13 @@ class Twins final : public TwoInstances {
  public:
   struct Options {
     TwinSplit split = TwinSplit::alternate;
-    TimeWindow window() const { return {}; }
+    std::optional<Duration> from;
+    std::optional<Duration> until;
+    TimeWindow window() const { return {Time(from.value_or(Duration{})), until ? Time(*until) : kNever}; }
     static const ParamTable& params() {
-      static const auto table =
-          Params<Options>().add("split", &Options::split,
-                                "how peers are split between the two instances: alternating, in halves, or at random");
+      static const auto table = window_params<Options>().add(
+          "split", &Options::split,
+          "how peers are split between the two instances: alternating, in halves, or at random");
       return table;
     }
   };
@@ -42,10 +44,10 @@ class Twins final : public TwoInstances {
 
  private:
   bool hears(const View& view, Instance instance, const Message& message) override {
-    return side(view, message.from) == instance;
+    return !acts(view) || side(view, message.from) == instance;
   }
   bool speaks(const View& view, Instance instance, AgentId to, const Record&) override {
-    return side(view, to) == instance;
+    return instance == (acts(view) ? side(view, to) : Instance::first);
   }
 
   Instance side(const View& view, AgentId other) const {
@@ -69,7 +71,8 @@ const bool registered = BehaviourCatalog::add<Twins>(
      .summary = "runs two instances with one name and one key, each for half of the other agents",
      .about = "Both instances are honest and run the whole stack, but each exchanges messages with only half of the"
               " agents, so together they propose and vote twice. This gives equivocation with valid content in any "
-              "protocol, without protocol-specific code. All twins of a run split the other agents in the same way.",
+              "protocol, without protocol-specific code. All twins of a run split the other agents in the same way. "
+              "Outside `from` and `until`, both instances receive everything and only the first one sends.",
      .example = "- { behaviour: twins, agents: \"replica[0]\", split: halves }"});
 
 }  // namespace

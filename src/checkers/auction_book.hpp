@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/fault_traits.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/auction/events.hpp"
 
@@ -23,7 +24,9 @@ using TaskName = std::pair<AgentId, std::uint64_t>;
 /// Kept for checkers written against earlier releases: it also excuses a planned `slow` that never triggers.
 inline bool bids_in_every_round(const Roster& roster, const FaultTimeline& faults, AgentId agent, TimeWindow period) {
   const auto planned = roster.planned_faults(agent);
-  const auto slows = [&](const PlannedFault& one) { return one.behaviour == "slow" && one.window.overlaps(period); };
+  const auto slows = [&](const PlannedFault& one) {
+    return benign_fault(one.behaviour) == BenignFault::slowness && one.window.overlaps(period);
+  };
   return roster.truthful(agent) && !faults.was_down(agent, period) &&
          std::none_of(planned.begin(), planned.end(), slows);
 }

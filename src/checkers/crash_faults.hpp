@@ -2,12 +2,13 @@
 #pragma once
 
 #include "core/fault_events.hpp"
+#include "core/fault_traits.hpp"
 
 namespace conclave {
 
 inline bool only_crashes(const FaultInjected& fault) {
-  return fault.behaviour == "crash" || fault.behaviour == "crash_recover" || fault.behaviour == "churn" ||
-         fault.behaviour == "process_kill" || fault.behaviour == "power_failure" || fault.behaviour == "disk_stall";
+  const BenignFault kind = benign_fault(fault.behaviour);
+  return kind == BenignFault::stop || kind == BenignFault::restart || kind == BenignFault::storage;
 }
 
 }  // namespace conclave

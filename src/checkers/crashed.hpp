@@ -46,10 +46,7 @@ class Crashed {
   }
 
   /// True if this event is that the agent comes back without its memory.
-  static bool forgets(const Event& event) {
-    const auto* fault = event.record->as<FaultInjected>();
-    return fault && fault->what == "recovered, state lost";
-  }
+  static bool forgets(const Event& event) { return fault_effect(event) == FaultEffect::restarted_without_state; }
 
  private:
   std::map<AgentId, std::vector<Event>> kept_;

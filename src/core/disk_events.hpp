@@ -12,6 +12,8 @@ namespace conclave {
 
 /// The `what` of the `fault_injected` event that precedes the Start of an instance that recovers from its disk.
 inline constexpr std::string_view kRecoveredFromDisk = "recovered from disk";
+/// The `behaviour` under which a host outage reports that restart.
+inline constexpr std::string_view kPowerFailure = "power_failure";
 
 struct DiskWritten : RecordOf<DiskWritten> {
   static constexpr std::string_view kName = "disk_written";

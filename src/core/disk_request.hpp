@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
-#include <string_view>
 #include <vector>
 
 #include "core/ids.hpp"
@@ -24,9 +23,7 @@ struct DiskRequest : RecordOf<DiskRequest> {
   static void fields(auto&, auto&) {}
 };
 
-/// Whether a behaviour controls a disk layer, and so needs one.
-constexpr bool is_disk_fault(std::string_view behaviour) {
-  return behaviour == "process_kill" || behaviour == "power_failure" || behaviour == "disk_stall";
-}
+/// Whether a behaviour controls a disk layer whatever its options are. See also controls_disk().
+bool is_disk_fault(std::string_view behaviour);
 
 }  // namespace conclave

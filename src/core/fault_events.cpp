@@ -11,7 +11,7 @@ namespace conclave {
 namespace {
 
 /// The texts are part of fingerprints.
-constexpr std::array<std::pair<FaultEffect, std::string_view>, 8> kEffectTexts{{
+constexpr std::array<std::pair<FaultEffect, std::string_view>, 7> kEffectTexts{{
     {FaultEffect::crashed, "crashed"},
     {FaultEffect::restarted_with_state, "recovered, state kept"},
     {FaultEffect::restarted_from_disk, kRecoveredFromDisk},
@@ -19,7 +19,6 @@ constexpr std::array<std::pair<FaultEffect, std::string_view>, 8> kEffectTexts{{
     {FaultEffect::paused, "paused"},
     {FaultEffect::slowed, "slowed"},
     {FaultEffect::cut_off, "cut off"},
-    {FaultEffect::reconnected, "reconnected"},
 }};
 
 }  // namespace

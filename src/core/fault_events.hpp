@@ -40,9 +40,8 @@ enum class FaultEffect : std::uint8_t {
   restarted_from_disk,
   restarted_without_state,
   paused,
-  slowed,       ///< one step took longer
-  cut_off,      ///< it exchanges no messages with some agents from now on
-  reconnected,  ///< the end of `cut_off`
+  slowed,   ///< one step took longer
+  cut_off,  ///< a message was dropped, because the agent is isolated
   other,
 };
 

@@ -4,7 +4,7 @@
 #include <stdexcept>
 #include <string_view>
 
-#include "core/disk_request.hpp"
+#include "core/fault_traits.hpp"
 
 namespace conclave {
 
@@ -50,11 +50,10 @@ StackPlan with_behaviours(const StackPlan& honest, const std::vector<std::string
     if (disk && inside == honest.layers.size()) {
       plan.layers.push_back(disk);
       for (const BehaviourCatalog::Chosen* behaviour : behaviours)
-        if (is_disk_fault(behaviour->name)) plan.layers.push_back(behaviour->make);
+        if (controls_disk(*behaviour)) plan.layers.push_back(behaviour->make);
     }
     for (const BehaviourCatalog::Chosen* behaviour : behaviours)
-      if (!is_disk_fault(behaviour->name) && place_of(*behaviour, stack) == inside)
-        plan.layers.push_back(behaviour->make);
+      if (!controls_disk(*behaviour) && place_of(*behaviour, stack) == inside) plan.layers.push_back(behaviour->make);
     if (inside < honest.layers.size()) plan.layers.push_back(honest.layers[inside]);
   }
   return plan;

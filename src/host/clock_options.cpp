@@ -86,13 +86,13 @@ void check_may_have_clock(std::string_view protocol, Location at, Diagnostics& d
 }
 
 bool is_clock_fault(std::string_view behaviour) {
-  return behaviour == "clock_drift" || behaviour == "clock_freeze" || behaviour == "clock_step";
+  return traits_of(BehaviourKind::kName, behaviour).fault.kind == BenignFault::clock;
 }
 
 ClockChange clock_change(const BehaviourCatalog::Chosen& behaviour) {
   ClockChange change{behaviour.window};
   Diagnostics reported_before;
-  if (behaviour.name == "clock_freeze") change.rate = Factor{0};
+  if (traits_of(BehaviourKind::kName, behaviour.name).fault.stops_clock) change.rate = Factor{0};
   if (const Value* rate = behaviour.options.find("rate"))
     change.rate = ParamType<Factor>::read(*rate, reported_before).value_or(change.rate);
   if (const Value* by = behaviour.options.find("by"))

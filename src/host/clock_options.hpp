@@ -74,7 +74,7 @@ struct ClockStepOptions {
 /// Reports an error if the agents of this protocol are part of the test harness, which has only true time.
 void check_may_have_clock(std::string_view protocol, Location at, Diagnostics& diagnostics);
 
-/// True for the names of the clock faults.
+/// True for the behaviours that declare BenignFault::clock.
 bool is_clock_fault(std::string_view behaviour);
 /// Requires is_clock_fault(behaviour.name), and valid options.
 ClockChange clock_change(const BehaviourCatalog::Chosen& behaviour);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cassert>
 #include <deque>
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -13,6 +12,7 @@
 #include "core/fault_events.hpp"
 #include "host/disk_log.hpp"
 #include "host/disk_section.hpp"
+#include "host/process_state.hpp"
 
 namespace conclave {
 
@@ -80,7 +80,7 @@ class DiskLayer final : public Layer, private DiskView {
     std::uint64_t through;
     What what;
   };
-  /// Everything that dies with the process.
+  /// The disk's own state that dies with the process.
   struct Process {
     std::optional<Flush> flush;
     std::optional<Time> requested;  ///< the first request that the flush in progress does not cover
@@ -88,8 +88,6 @@ class DiskLayer final : public Layer, private DiskView {
     std::deque<Waiting<Effect>> held;
     std::deque<Waiting<WorkKey>> syncs;
     RecordPtr unheld;
-    std::set<TimerKey> timers;
-    std::set<WorkKey> work;
   };
 
   std::span<const RecordPtr> recovered() const override { return recovered_; }
@@ -98,11 +96,8 @@ class DiskLayer final : public Layer, private DiskView {
 
   /// Whether the input is for the present instance.
   bool accepts(const Input& input) {
-    if (const auto* fired = std::get_if<TimerFired>(&input)) return process_.timers.erase(fired->key) > 0;
-    if (const auto* finished = std::get_if<WorkFinished>(&input)) {
-      if (orphaned_work_.erase(finished->key) > 0) return false;
-      process_.work.erase(finished->key);
-    }
+    if (const auto* fired = std::get_if<TimerFired>(&input)) return pending_.timer_fired(fired->key);
+    if (const auto* work = std::get_if<WorkFinished>(&input); work && !pending_.work_finished(work->key)) return false;
     return down_ == 0;
   }
 
@@ -139,11 +134,7 @@ class DiskLayer final : public Layer, private DiskView {
   }
 
   void let_out(const Effect& effect, Outbox& out) {
-    std::visit(Overload{[&](const SetTimer& set) { process_.timers.insert(set.key); },
-                        [&](const CancelTimer& cancel) { process_.timers.erase(cancel.key); },
-                        [&](const Compute& compute) { process_.work.insert(compute.key); },
-                        [&](const Transfer& transfer) { process_.work.insert(transfer.key); }, [](const auto&) {}},
-               effect);
+    pending_.track(effect);
     out.put(effect);
   }
 
@@ -152,10 +143,20 @@ class DiskLayer final : public Layer, private DiskView {
     if (!process_.syncs.empty() && process_.syncs.front().through <= log_.synced())
       out.set_timer(timer(kNotify), Duration::zero());
     if (process_.flush || !process_.requested) return;
-    const Duration takes = section_->sync_time(log_.unsynced_bytes(), draws_.child(kSyncTimes).child(flushes_++));
+    const Duration takes =
+        slowed(section_->sync_time(log_.unsynced_bytes(), draws_.child(kSyncTimes).child(flushes_++)));
     process_.flush = Flush{log_.written(), *process_.requested, takes};
     process_.requested.reset();
     start_flush(*process_.flush, out);
+  }
+
+  Duration slowed(Duration takes) const {
+    for (const DiskCommand::Slowdown& slowdown : slowdowns_) {
+      const double ns = static_cast<double>(takes.count()) * slowdown.factor.value();
+      takes = Duration(static_cast<std::int64_t>(std::min(ns, static_cast<double>(kLongestDuration.count()))));
+      takes = std::min(takes + slowdown.by, kLongestDuration);
+    }
+    return takes;
   }
 
   void start_flush(const Flush& flush, Outbox& out) const {
@@ -210,6 +211,11 @@ class DiskLayer final : public Layer, private DiskView {
         assert(down_ > 0);
         if (--down_ == 0) recover(view, out);
         return;
+      case Action::slow_down: slowdowns_.push_back(command.slowdown); return;
+      case Action::speed_up:
+        assert(std::ranges::count(slowdowns_, command.slowdown) > 0);
+        slowdowns_.erase(std::ranges::find(slowdowns_, command.slowdown));
+        return;
       case Action::stall: stalls_++; return;
       case Action::resume:
         assert(stalls_ > 0);
@@ -222,13 +228,12 @@ class DiskLayer final : public Layer, private DiskView {
 
   /// All timers are gone.
   void on_restarted(const View& view, Outbox& out) {
-    process_.timers.clear();
-    process_.work.clear();
-    orphaned_work_.clear();
+    pending_.forget();
     if (rebooted_(view.self, std::exchange(last_boot_, view.now), view.now)) {
       stop(random_prefix(), out);
       if (down_ > 0) return;
-      out.emit(FaultInjected{.behaviour = "power_failure", .what = std::string(kRecoveredFromDisk), .message = {}});
+      out.emit(FaultInjected{
+          .behaviour = std::string(kPowerFailure), .what = std::string(kRecoveredFromDisk), .message = {}});
       return recover(view, out);
     }
     if (process_.flush) start_flush(*process_.flush, out);
@@ -242,10 +247,9 @@ class DiskLayer final : public Layer, private DiskView {
                              .lost = unsynced - std::min(unsynced, keeps.value_or(unsynced)),
                              .held = held_messages(log_.written())});
     if (keeps) log_.lose_power(*keeps);
-    for (const TimerKey key : process_.timers) out.cancel_timer(key);
+    pending_.end(out);
     out.cancel_timer(timer(kFlushed));
     out.cancel_timer(timer(kNotify));
-    orphaned_work_.merge(process_.work);
     process_ = {};
   }
 
@@ -263,8 +267,9 @@ class DiskLayer final : public Layer, private DiskView {
   const Stream draws_;
   DiskLog log_;
   Process process_;
+  ProcessState pending_;
+  std::vector<DiskCommand::Slowdown> slowdowns_;
   std::vector<RecordPtr> recovered_;  ///< during the Start of a recovery
-  std::set<WorkKey> orphaned_work_;   ///< that an earlier instance began
   Time last_boot_;                    ///< the latest Start or Restarted
   std::uint32_t down_ = 0;            ///< faults that keep the process down
   std::uint32_t stalls_ = 0;          ///< faults that stall the disk

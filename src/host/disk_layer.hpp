@@ -21,11 +21,18 @@ struct DiskSection;
 /// Valid only in a Message from kNobody, which no agent can send.
 struct DiskCommand : RecordOf<DiskCommand> {
   static constexpr std::string_view kName = "disk_command";
-  /// Each kill and power_off is followed by one restart, and each stall by one resume.
-  enum class Action : std::uint8_t { kill, power_off, restart, stall, resume };
+  /// Each kill and power_off is followed by one restart, each stall by one resume, and each slow_down by one speed_up.
+  enum class Action : std::uint8_t { kill, power_off, restart, stall, resume, slow_down, speed_up };
+  /// A sync takes `factor` times as long, plus `by`.
+  struct Slowdown {
+    Factor factor;
+    Duration by;
+    bool operator==(const Slowdown&) const = default;
+  };
 
   Action action = Action::kill;
   std::optional<std::uint64_t> keeps;  ///< for power_off: the unsynced writes that survive; random if not set
+  Slowdown slowdown{};                 ///< for slow_down and speed_up
   static void fields(auto&, auto&) {}
 };
 

@@ -14,8 +14,11 @@ class Partition final : public EachCopy<Partition> {
   void befall(const Envelope&, const Stream&, Fate& fate) const { fate.lost = DropReason::partition; }
 };
 
-const bool registered = LinkCatalog::add<Partition>(
-    {.name = "partition", .family = "any", .summary = "agents on different sides cannot reach each other"});
+const bool registered =
+    LinkCatalog::add<Partition>({.name = "partition",
+                                 .family = "any",
+                                 .summary = "agents on different sides cannot reach each other",
+                                 .traits = {.fault = {.loses_messages = true, .kind = BenignFault::isolation}}});
 
 }  // namespace
 }  // namespace conclave

@@ -1,8 +1,10 @@
 #include "observe/fault_timeline.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include "core/checker.hpp"
+#include "core/fault_traits.hpp"
 #include "observe/fault_recorder.hpp"
 
 namespace conclave {
@@ -20,6 +22,8 @@ bool FaultTimeline::observe(const Event& event) {
   if (effect == FaultEffect::crashed) downtimes_[event.agent].push_back({Cause::crash, {event.time, kNever}});
   if (is_process_restart(effect)) end(event.agent, Cause::crash, event.time, loses_state(event));
   if (effect == FaultEffect::paused) begin_pause(event);
+  if (effect == FaultEffect::slowed || effect == FaultEffect::cut_off || effect == FaultEffect::other)
+    note_impairment(event);
   return true;
 }
 
@@ -34,6 +38,21 @@ void FaultTimeline::begin_pause(const Event& event) {
   }
 }
 
+// A fault reports at the end of a step, which can be after the end of its window.
+void FaultTimeline::note_impairment(const Event& event) {
+  const std::string& behaviour = event.record->as<FaultInjected>()->behaviour;
+  const std::span<const PlannedFault> planned = roster_->planned_faults(event.agent);
+  std::optional<std::size_t> latest;
+  for (std::size_t i = 0; i < planned.size(); i++)
+    if (planned[i].behaviour == behaviour && planned[i].window.from <= event.time &&
+        (!latest || planned[i].window.from >= planned[*latest].window.from))
+      latest = i;
+  if (!latest || !noticed_.emplace(event.agent, *latest).second) return;
+  const BenignFault kind = benign_fault(behaviour);
+  if (kind != BenignFault::undeclared && kind != BenignFault::pause)
+    impairments_[event.agent].push_back({kind, planned[*latest].window, event.time});
+}
+
 void FaultTimeline::end(AgentId id, Downtime::Cause cause, Time at, bool state_lost) {
   std::vector<Downtime>& all = downtimes_[id];
   const auto open = std::find_if(all.rbegin(), all.rend(), [cause](const Downtime& downtime) {
@@ -42,12 +61,36 @@ void FaultTimeline::end(AgentId id, Downtime::Cause cause, Time at, bool state_l
   Downtime& ended = open == all.rend() ? all.emplace_back(Downtime{cause, {at, at}}) : *open;
   ended.window.until = at;
   ended.state_lost = state_lost;
+  if (!state_lost) return;
+  // The crashes of behaviours further inside end with their instances. A new instance reports one that still lasts.
+  for (Downtime& inner : all)
+    if (inner.cause == cause && inner.window.until == kNever) inner.window.until = at;
 }
 
 std::span<const Downtime> FaultTimeline::downtimes(AgentId id) const {
   if (shared_) return shared_->downtimes(id);
   const auto found = downtimes_.find(id);
   return found == downtimes_.end() ? std::span<const Downtime>() : found->second;
+}
+
+std::span<const Impairment> FaultTimeline::impairments(AgentId id) const {
+  if (shared_) return shared_->impairments(id);
+  const auto found = impairments_.find(id);
+  return found == impairments_.end() ? std::span<const Impairment>() : found->second;
+}
+
+bool FaultTimeline::lost_inputs(AgentId id, TimeWindow during) const {
+  return std::ranges::any_of(downtimes(id), [&](const Downtime& one) {
+    return one.cause != Downtime::Cause::pause && one.window.overlaps(during);
+  });
+}
+
+Duration FaultTimeline::time_paused(AgentId id, TimeWindow during) const {
+  Duration total{};
+  for (const Downtime& one : downtimes(id))
+    if (one.cause == Downtime::Cause::pause && TimeWindow{one.began, one.window.until}.overlaps(during))
+      total += std::min(one.window.until, during.until) - std::max(one.began, during.from);
+  return total;
 }
 
 bool FaultTimeline::was_down(AgentId id, TimeWindow during) const {

@@ -10,7 +10,9 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "core/downtime.hpp"
@@ -18,10 +20,18 @@
 #include "core/fault_events.hpp"
 #include "core/roster.hpp"
 #include "core/time_window.hpp"
+#include "core/traits.hpp"
 
 namespace conclave {
 
 struct RunFacts;
+
+/// A benign fault under which an agent keeps running: it is slow, isolated, or has a faulty disk or clock.
+struct Impairment {
+  BenignFault kind;
+  TimeWindow window;  ///< as planned
+  Time noticed;       ///< when it first had an effect
+};
 
 /// Queries see the events observed so far, so they are exact up to the time of the latest one.
 class FaultTimeline {
@@ -41,23 +51,33 @@ class FaultTimeline {
   /// Truthful and not down: liveness properties apply.
   bool live(AgentId id, Time at) const { return roster_->truthful(id) && !down(id, at); }
   bool was_down(AgentId id, TimeWindow during) const;
+  /// True if it was down for another cause than a pause, which loses nothing.
+  bool lost_inputs(AgentId id, TimeWindow during) const;
+  /// For how much of the window it was paused.
+  Duration time_paused(AgentId id, TimeWindow during) const;
   /// The start of the uninterrupted period that contains `at`; kNever if the agent is down at that time.
   Time up_since(AgentId id, Time at) const;
   /// True if the agent restarted without its state within the window.
   bool lost_state(AgentId id, TimeWindow during) const;
   /// In the order of their starts. Periods with different causes can overlap.
   std::span<const Downtime> downtimes(AgentId id) const;
+  /// Only those that have had an effect, in that order.
+  std::span<const Impairment> impairments(AgentId id) const;
 
   /// True if the event reports a restart without state.
   static bool loses_state(const Event& event);
 
  private:
   void begin_pause(const Event& event);
+  void note_impairment(const Event& event);
   void end(AgentId id, Downtime::Cause cause, Time at, bool state_lost);
 
   const Roster* roster_;
   const FaultTimeline* shared_ = nullptr;  ///< the run's timeline, if this is a view
   std::map<AgentId, std::vector<Downtime>> downtimes_;
+  std::map<AgentId, std::vector<Impairment>> impairments_;
+  /// The planned faults, by agent and position, that have been considered for `impairments_`.
+  std::set<std::pair<AgentId, std::size_t>> noticed_;
 };
 
 }  // namespace conclave

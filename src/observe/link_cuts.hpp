@@ -20,6 +20,7 @@ class LinkCuts {
   virtual std::uint32_t side(AgentId id) const = 0;
 };
 
+/// For checkers written against earlier releases; those of Conclave read the CutTimeline of RunFacts::faults.
 /// An observer that also derives from LinkCutsReader gets the cuts before the first event, if the run has any.
 class LinkCutsReader {
  public:

@@ -9,6 +9,7 @@
 #include "core/checker.hpp"
 #include "core/estimate.hpp"
 #include "core/fault_events.hpp"
+#include "core/fault_traits.hpp"
 #include "observe/fault_timeline.hpp"
 
 namespace conclave {
@@ -16,11 +17,15 @@ namespace conclave {
 /// A slowed step is reported at its end, so queries are exact only after finish().
 class StallTimeline {
  public:
-  explicit StallTimeline(const RunFacts& facts)
-      : roster_(facts.roster), estimate_(facts.estimate), faults_(facts.roster) {}
+  /// A view of the run's stalls, or a separate timeline if `facts` has no recorder.
+  explicit StallTimeline(const RunFacts& facts);
+  /// A view of `shared`, or a separate timeline if that is null.
+  StallTimeline(const RunFacts& facts, StallTimeline* shared)
+      : roster_(facts.roster), estimate_(facts.estimate), faults_(facts), shared_(shared) {}
 
   /// The events that an observer must pass to observe().
   EventKinds interests() const {
+    if (shared_) return FaultTimeline::kInterests;
     for (const AgentId agent : AgentRange{AgentId{0}, roster_.size()})
       if (roster_.fault_class(agent) == FaultClass::benign)
         return FaultTimeline::kInterests | EventKinds{EventKind::started, EventKind::requested, EventKind::delivered,
@@ -31,6 +36,7 @@ class StallTimeline {
   /// Returns false only for the records that a protocol emits.
   bool observe(const Event& event) {
     const bool fault = faults_.observe(event);
+    if (shared_) return fault || event.kind != EventKind::emitted;
     if (event.kind == EventKind::emitted) {
       on_emitted(event);
       return fault;
@@ -44,6 +50,7 @@ class StallTimeline {
   }
 
   void finish(Time end) {
+    if (shared_) return shared_->finish(end);
     for (const auto& [agent, steps] : agents_) cut_step(agent, end);
   }
 
@@ -51,6 +58,7 @@ class StallTimeline {
 
   /// The duration of the step that emitted the event if it was slowed, and otherwise 0. Requires the latest event.
   Duration slowdown(const Event& event) const {
+    if (shared_) return shared_->slowdown(event);
     const auto steps = agents_.find(event.agent);
     return steps != agents_.end() && steps->second.slowed ? event.time - steps->second.begun : Duration::zero();
   }
@@ -99,6 +107,7 @@ class StallTimeline {
 
   /// The earliest stall or downtime that ends after `at`; it begins at kNever if there is none.
   TimeWindow next_stall(AgentId agent, Time at) const {
+    if (shared_) return shared_->next_stall(agent, at);
     TimeWindow next{kNever, kNever};
     if (const auto steps = agents_.find(agent); steps != agents_.end()) {
       const std::vector<TimeWindow>& stalls = steps->second.stalls;
@@ -128,9 +137,8 @@ class StallTimeline {
     const auto found = agents_.find(event.agent);
     if (found == agents_.end()) return;
     Steps& steps = found->second;
-    const auto* fault = event.record->as<FaultInjected>();
-    const bool slowed = fault && fault->what == "slowed";
-    const bool recovered = fault && fault->what.starts_with("recovered");
+    const FaultEffect effect = fault_effect(event);
+    const bool slowed = effect == FaultEffect::slowed, recovered = is_process_restart(effect);
     if (slowed || recovered || (steps.behind && !steps.ended)) steps.add_stall(steps.begun, event.time);
     steps.slowed = steps.slowed || slowed;
     steps.ended = true;
@@ -143,12 +151,14 @@ class StallTimeline {
     Steps& steps = found->second;
     steps.ended = true;
     for (const PlannedFault& planned : roster_.planned_faults(agent))
-      if (planned.behaviour == "slow" && planned.window.contains(steps.begun)) steps.add_stall(steps.begun, now);
+      if (benign_fault(planned.behaviour) == BenignFault::slowness && planned.window.contains(steps.begun))
+        steps.add_stall(steps.begun, now);
   }
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
   FaultTimeline faults_;
+  StallTimeline* shared_;
   std::map<AgentId, Steps> agents_;
 };
 

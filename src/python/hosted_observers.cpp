@@ -17,7 +17,7 @@ class HostedObserver : public Base {
   HostedObserver(const ConfigurationPtr& configuration, const RunFacts& facts)
       : instance_(configuration),
         roster_(facts.roster),
-        faults_(facts.roster),
+        faults_(facts),
         random_(Stream(facts.seed, configuration->component.name)),
         sees_byzantine_(configuration->component.has_flag("byzantine")) {}
 

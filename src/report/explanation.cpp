@@ -6,6 +6,7 @@
 #include <set>
 #include <string_view>
 
+#include "core/fault_events.hpp"
 #include "report/explanation_faults.hpp"
 #include "report/phrases.hpp"
 #include "trace/line_fields.hpp"
@@ -110,10 +111,11 @@ class Telling {
     std::map<std::uint32_t, std::size_t> down;  // agents that are down when the work begins, and since which row
     for (std::size_t i = 0; i < rows_[beginning].cause; i++) {
       const bool injected = rows_[i].kind == EventKind::emitted && trace_.subject(rows_[i]) == "fault_injected";
-      const std::string_view what = injected ? LineFields::find_text(trace_.text(rows_[i]), "what") : "";
-      if (rows_[i].kind == EventKind::stopped || what == "crashed") down[rows_[i].agent] = i;
-      if (rows_[i].kind == EventKind::restarted || what.starts_with("recovered")) down.erase(rows_[i].agent);
-      if (injected && what != "crashed") raise(i, Relevance::possible);
+      const FaultEffect effect =
+          injected ? effect_of(LineFields::find_text(trace_.text(rows_[i]), "what")) : FaultEffect::none;
+      if (rows_[i].kind == EventKind::stopped || effect == FaultEffect::crashed) down[rows_[i].agent] = i;
+      if (rows_[i].kind == EventKind::restarted || is_process_restart(effect)) down.erase(rows_[i].agent);
+      if (injected && effect != FaultEffect::crashed) raise(i, Relevance::possible);
     }
     for (const auto& [agent, row] : down) raise(row, Relevance::direct);
     for (std::size_t i = rows_[beginning].cause; i < until; i++) {

@@ -9,6 +9,8 @@
 #include <optional>
 #include <set>
 
+#include "core/component.hpp"
+#include "core/fault_events.hpp"
 #include "report/explanation.hpp"
 #include "report/phrases.hpp"
 #include "trace/line_fields.hpp"
@@ -79,13 +81,13 @@ Side side_of(const CausalTrace& trace, std::size_t decided) {
   return side;
 }
 
-/// The last lie of an agent up to a row, by its behaviour; empty if it is honest, or does no worse than to crash.
+/// The last lie of an agent up to a row, by its behaviour; empty if it is honest, or has only benign faults.
 std::string lie_of(const CausalTrace& trace, std::uint32_t agent, std::size_t until) {
   for (std::size_t i = until + 1; i-- > 0;) {
     const CausalTraceRow& row = trace.rows()[i];
     if (row.agent != agent || row.kind != EventKind::emitted || trace.subject(row) != "fault_injected") continue;
     const std::string_view behaviour = LineFields::find_text(trace.text(row), "behaviour");
-    if (!behaviour.starts_with("crash")) return std::string(behaviour);
+    if (fault_class_of(behaviour) == FaultClass::byzantine) return std::string(behaviour);
   }
   return {};
 }
@@ -141,11 +143,12 @@ ExplanationStep step_of_both(const CausalTrace& trace, const Agents& both, const
   for (std::size_t i = earlier; i < later; i++) {
     const CausalTraceRow& row = trace.rows()[i];
     if (!both.contains(row.agent) || row.kind != EventKind::emitted || trace.subject(row) != "fault_injected") continue;
-    if (trace.text(row).find("recovered from disk") != std::string_view::npos)
-      return {i, fmt::format("{}: restarted from a disk without the record of its vote", who),
-              std::string(LineFields::find_text(trace.text(row), "behaviour"))};
-    if (trace.text(row).find("state lost") == std::string_view::npos) continue;
-    return {i, fmt::format("{}: restarted without the record of its vote", who), "crash_recover"};
+    const FaultEffect effect = effect_of(LineFields::find_text(trace.text(row), "what"));
+    if (effect != FaultEffect::restarted_from_disk && effect != FaultEffect::restarted_without_state) continue;
+    return {i,
+            fmt::format("{}: restarted {}without the record of its vote", who,
+                        effect == FaultEffect::restarted_from_disk ? "from a disk " : ""),
+            std::string(LineFields::find_text(trace.text(row), "behaviour"))};
   }
   const std::string lie = lie_of(trace, *both.begin(), later);
   return {later, fmt::format("{} {} voted for both", who, both.size() > 1 ? "have" : "has"), lie};

@@ -9,6 +9,7 @@
 #include <string>
 #include <tuple>
 
+#include "core/disk_events.hpp"
 #include "core/units.hpp"
 #include "report/phrases.hpp"
 #include "trace/line_fields.hpp"
@@ -54,7 +55,7 @@ std::optional<AnomalyKind> anomaly_of(const CausalTrace& trace, const CausalTrac
   if (subject == "fault_injected")
     return AnomalyKind{Anomaly::injected, field("what"), field("message"), field("behaviour")};
   if (subject == "disk_interrupted" && LineFields::find(trace.text(row), "lost") != "0")
-    return AnomalyKind{Anomaly::injected, "lost unsynced writes", "", "power_failure"};
+    return AnomalyKind{Anomaly::injected, "lost unsynced writes", "", std::string(kPowerFailure)};
   if (subject == "phase_timed_out") return AnomalyKind{Anomaly::timed_out, field("phase")};
   if (subject == "dead_lettered") return AnomalyKind{Anomaly::dead_lettered, field("reason"), field("message")};
   if (subject == "proposal_refused") return AnomalyKind{Anomaly::refused, field("reason")};

@@ -6,9 +6,8 @@
 #include <string_view>
 #include <tuple>
 
-#include "core/fault_events.hpp"
+#include "core/fault_traits.hpp"
 #include "core/units.hpp"
-#include "host/clock_options.hpp"
 
 namespace conclave {
 
@@ -27,32 +26,27 @@ std::string_view downtime_text(Downtime::Cause cause) {
 
 }  // namespace
 
-void FaultLog::observe(const Event& event) {
-  if (!timeline_.observe(event) || event.kind != EventKind::emitted) return;
-  const FaultInjected& fault = *event.record->as<FaultInjected>();
-  if (fault.what == "slowed") any_slow_ = true;
-  if (is_clock_fault(fault.behaviour)) clock_faults_.emplace(event.agent, fault.behaviour);
+bool FaultLog::any_slow() const {
+  for (const AgentId id : AgentRange{agent(0), roster_->size()})
+    for (const Impairment& impairment : timeline_->impairments(id))
+      if (impairment.kind == BenignFault::slowness) return true;
+  return false;
 }
 
 std::vector<std::string> FaultLog::causes(Time end) const {
   std::map<std::tuple<Time, Time, std::string_view>, std::vector<AgentId>> periods;
   for (const AgentId id : AgentRange{agent(0), roster_->size()}) {
     if (!roster_->truthful(id)) continue;
-    for (const Downtime& down : timeline_.downtimes(id)) {
-      Time from = down.window.from;
-      // The timeline sees a pause only at the agent's next input.
-      for (const PlannedFault& fault : roster_->planned_faults(id))
-        if (down.cause == Downtime::Cause::pause && fault.behaviour == "pause" && fault.window.contains(from))
-          from = fault.window.from;
-      periods[{from, down.window.until, downtime_text(down.cause)}].push_back(id);
-    }
+    for (const Downtime& down : timeline_->downtimes(id))
+      periods[{down.began, down.window.until, downtime_text(down.cause)}].push_back(id);
     // A step that outlasts the run leaves no event, so the planned period is reported.
     for (const PlannedFault& fault : roster_->planned_faults(id))
-      if (fault.behaviour == "slow" && fault.window.from < end)
+      if (fault.window.from < end && benign_fault(fault.behaviour) == BenignFault::slowness)
         periods[{fault.window.from, fault.window.until, "slow"}].push_back(id);
-    for (const PlannedFault& fault : roster_->planned_faults(id))
-      if (clock_faults_.contains({id, fault.behaviour}) && fault.window.from < end)
-        periods[{fault.window.from, fault.window.until, "on a faulty clock"}].push_back(id);
+    for (const auto& [kind, window, noticed] : timeline_->impairments(id)) {
+      if (kind == BenignFault::clock) periods[{window.from, window.until, "on a faulty clock"}].push_back(id);
+      if (kind == BenignFault::isolation) periods[{window.from, window.until, "cut off"}].push_back(id);
+    }
   }
   std::vector<std::string> causes;
   for (const auto& [period, agents] : periods) {

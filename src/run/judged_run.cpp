@@ -79,8 +79,7 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   }
   checkers.subscribe(options.observers);
   for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
-  FaultLog faults(roster, !scenario.faults.empty());
-  options.observers.push_back(&faults);
+  const FaultLog faults(roster, recorder.timeline());
 
   std::vector<std::unique_ptr<WarningSource>> sources;
   for (const WarningSourceInfo& source : warning_sources())

@@ -6,12 +6,13 @@
 #include <optional>
 #include <vector>
 
+#include "core/fault_traits.hpp"
 #include "core/leader_order.hpp"
-#include "host/clock_options.hpp"
-#include "host/disk_layer.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/fault_period.hpp"
 #include "scenario/honest_faults.hpp"
+#include "scenario/leader_partition.hpp"
 #include "scenario/leaders.hpp"
 #include "scenario/link_faults.hpp"
 #include "scenario/selection.hpp"
@@ -174,6 +175,25 @@ void assign_fault(const std::vector<AgentRange>& chosen, const std::optional<Mom
   }
 }
 
+/// Clock faults combine, because rates multiply and steps add up. The disk layer counts overlapping faults.
+bool may_overlap(const BehaviourCatalog::Chosen& behaviour) {
+  const BenignFault kind = benign_fault(behaviour.name);
+  return kind == BenignFault::clock || kind == BenignFault::isolation || controls_disk(behaviour);
+}
+
+/// Like a link rule that loses messages, an isolation ends when the network heals.
+void end_at_healing(const std::string& behaviour, Value& options, Draft& draft) {
+  const Duration heal = draft.section.heal_at;
+  if (benign_fault(behaviour) != BenignFault::isolation || heal == Duration::zero()) return;
+  if (!options.find("until")) options.set("until", Value::scalar(text(heal), false, options.at));
+  Diagnostics reported_later;
+  const std::optional<Duration> until = ParamType<Duration>::read(*options.find("until"), reported_later);
+  if (until > heal)
+    draft.diagnostics.error(place_of(options, "until"),
+                            fmt::format("loses messages until {}, but the network delivers from {} on (`heal_at`)",
+                                        text(*until), text(heal)));
+}
+
 void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_resolved) {
   if (!entry.is_map())
     return params_detail::wrong_type(
@@ -205,9 +225,10 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
     const Roster& roster = draft.scenario.roster;
     for (const AgentId id : firsts) judge(Deployment{roster, roster.group_of(id), id}, draft.diagnostics);
   };
+  end_at_healing(section.behaviour, options, draft);
   BehaviourFault fault;
   fault.behaviour = configure<BehaviourCatalog>(draft, section.behaviour, &options, entry.at, check);
-  if (is_disk_fault(section.behaviour)) require_disks(*named, chosen, draft);
+  if (controls_disk(fault.behaviour)) require_disks(*named, chosen, draft);
   if (draft.diagnostics.count() > errors_before || !check_window(fault.behaviour.window, entry, draft)) return;
   const Location at = place_of(entry, "agents");
   const std::optional<Moment> moment = moment_of(fault.behaviour);
@@ -217,8 +238,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
     return draft.diagnostics.error(at, "no agent is known to lead before the run begins",
                                    "give a later time, or name the agent by its number");
   // The leader is not known yet, so its fault conflicts with no other one. It only counts as a layer.
-  // Clock faults combine, because rates multiply and steps add up. The disk layer counts overlapping faults.
-  const bool combines = leaders || is_clock_fault(section.behaviour) || is_disk_fault(section.behaviour);
+  const bool combines = leaders || may_overlap(fault.behaviour);
   if (combines) claims.push_back({{}, {}, {}, false, chosen, at});
   if (!combines && !claim({section.behaviour, fault.behaviour.window, moment, silences, chosen, at}, claims, draft))
     return;
@@ -235,19 +255,21 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
 }  // namespace
 
 bool stays_honest(const BehaviourCatalog::Chosen& behaviour, const Group& group) {
-  if (is_clock_fault(behaviour.name)) return true;
+  const BenignFault kind = benign_fault(behaviour.name);
+  if (kind == BenignFault::clock || kind == BenignFault::isolation) return true;
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
-  const Value* state = behaviour.options.find("state");
-  const bool restarts = behaviour.name == "crash_recover" || behaviour.name == "churn";
-  const bool keeps_state = (restarts && state && state->text == "kept") || is_disk_fault(behaviour.name);
+  const bool keeps_state = restart_state(behaviour) == RestartState::kept || controls_disk(behaviour);
   return keeps_state && protocol && protocol->family == "consensus";
 }
 
 void read_faults(Draft& draft) {
   Claims claims;
   Value all_resolved = Value::list();
-  for (const Value& written : draft.section.faults.written.items)
-    for (const Value& entry : spread_over_leaders(written, draft)) read_fault(entry, claims, draft, all_resolved);
+  for (const Value& written : draft.section.faults.written.items) {
+    const std::optional<Value> fault = with_isolated_leader(with_declared_period(written, draft.diagnostics), draft);
+    if (!fault) continue;
+    for (const Value& entry : spread_over_leaders(*fault, draft)) read_fault(entry, claims, draft, all_resolved);
+  }
   draft.section.faults.written = std::move(all_resolved);
 }
 

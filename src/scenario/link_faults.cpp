@@ -55,7 +55,7 @@ std::vector<LinkDirection> read_directions(const LinkFaultSection& section, cons
   const bool one_way = section.senders || section.receivers;
   const int ways = section.agents.has_value() + section.between.has_value() + one_way;
   if (ways > 1) {
-    draft.diagnostics.error(entry.at, "this fault says in several ways which links it is about",
+    draft.diagnostics.error(entry.at, "this fault selects its links in more than one way",
                             "expected `agents`, or `between`, or `senders` and `receivers`");
     return {};
   }
@@ -112,7 +112,7 @@ void check_bandwidth(const LinkFaultSection& section, const Value& entry, Draft&
     if (!given) return;
     draft.diagnostics.error(place_of(entry, key),
                             fmt::format("`{}` has no effect on the bandwidth of access links", key),
-                            "say whose links with `agents`");
+                            "select the access links with `agents`");
   };
   refuse("between", section.between.has_value());
   refuse("senders", section.senders.has_value());

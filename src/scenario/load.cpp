@@ -5,6 +5,7 @@
 #include "core/utf8.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/expect.hpp"
+#include "scenario/fault_period.hpp"
 #include "scenario/gossip_stacks.hpp"
 #include "scenario/include.hpp"
 #include "scenario/input_files.hpp"
@@ -51,8 +52,9 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
                   [](const Value::Entry& entry) { return entry.key == "sizes" && entry.value.items.empty(); });
 }
 
-Scenario read_scenario(const Value& document, const std::filesystem::path& file, bool swarm, OtherFiles& files,
+Scenario read_scenario(const Value& written, const std::filesystem::path& file, bool swarm, OtherFiles& files,
                        Diagnostics& diagnostics) {
+  const Value document = with_declared_outage_periods(written, diagnostics);
   Draft draft{.document = document, .files = files, .diagnostics = diagnostics};
   if (!read_python(draft)) return {};  // or else every name that the files declare would be reported as unknown
   ScenarioSection::params().read(document, &draft.section, diagnostics);

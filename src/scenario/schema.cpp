@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/json.hpp"
+#include "scenario/fault_period.hpp"
 #include "scenario/sections.hpp"
 
 namespace conclave {
@@ -56,6 +57,24 @@ Json group_schema() {
   return entry;
 }
 
+/// Adds the keys of a period that the loader translates. A required key is then one of two.
+void add_period_aliases(Json& entry) {
+  std::vector<std::string> declared;
+  for (const auto& property : entry["properties"].items()) declared.push_back(property.key());
+  for (const std::string& alias : period_aliases(declared)) {
+    const std::string key(period_key(alias));
+    entry["properties"][alias] = parse_json<Json>(ParamType<Duration>::schema());
+    entry["properties"][alias]["description"] =
+        alias == "lasts" ? "instead of `until`: how long it lasts" : "another name for `" + key + "`";
+    Json& required = entry["required"];
+    const auto found = std::find(required.begin(), required.end(), key);
+    if (found == required.end()) continue;
+    required.erase(found);
+    entry["allOf"].push_back(Json{{"anyOf", {{{"required", {key}}}, {{"required", {alias}}}}}});
+  }
+  if (entry.contains("required") && entry["required"].empty()) entry.erase("required");
+}
+
 Json fault_schema() {
   Json kinds = Json::array();
   const auto add = [&](const ComponentInfo& component, const std::string& key, const ParamTable& declared) {
@@ -66,6 +85,7 @@ Json fault_schema() {
     entry["properties"].update(options["properties"]);
     if (options.contains("required"))
       entry["required"].insert(entry["required"].end(), options["required"].begin(), options["required"].end());
+    add_period_aliases(entry);
     kinds.push_back(std::move(entry));
   };
   for (const ComponentInfo& behaviour : components_of(BehaviourKind::kName))
@@ -120,6 +140,7 @@ std::string scenario_schema() {
   properties["platform"]["minProperties"] = 1;
   properties["platform"]["maxProperties"] = 1;
   properties["agents"]["minItems"] = 1;
+  add_period_aliases(properties["outages"]["items"]);
   properties["outages"]["items"]["oneOf"] = {{{"required", {"host"}}}, {{"required", {"link"}}}};
   return json_page(schema);
 }

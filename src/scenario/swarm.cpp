@@ -102,7 +102,7 @@ std::string draw_text(const std::string& written, const Point& point) {
 /// True for the real-valued options whose ranges always give fractions. Other options, including those of users' own
 /// behaviours, need a decimal point in the range, because existing files must keep sampling the same integers.
 bool samples_fractions(std::string_view behaviour, std::string_view option) {
-  return (behaviour == "clock_drift" && option == "rate") || (behaviour == "churn" && option == "shape");
+  return !option.empty() && traits_of(BehaviourKind::kName, behaviour).fault.factors == option;
 }
 
 Value draw_value(const Value& written, const Point& point, std::string_view behaviour = {}) {

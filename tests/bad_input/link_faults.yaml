@@ -12,7 +12,7 @@ faults:
   - { link: loss, agents: "host:" }              #! 27: the name of the host is empty
   - { link: loss, agents: "replica[4]" }         #! 27: there is no replica[4]
   - { link: loss, between: [replica] }           #! 28: `between` names 1 sides
-  - { link: loss, agents: replica, senders: replica }   #! 5: this fault says in several ways which links it is about
+  - { link: loss, agents: replica, senders: replica }   #! 5: this fault selects its links in more than one way
   - { link: loss, kinds: [prepair] }             #! 27: unknown kind of message `prepair` => did you mean `prepare`?
   - { link: loss, from: 2s, until: 1s }          #! 36: over at 1s, before it begins at 2s
   - { link: loss, until: 9s }                    #! 26: loses messages until 9s, but the network delivers from 8s on

@@ -101,7 +101,8 @@ const bool registered =
                   "also those that are pending. Afterwards the clocks keep the time that they gained or lost. The "
                   "agent stays honest, so every check applies to it. A slow clock makes a lease last too long for its "
                   "holder, and a fast clock makes timeouts expire early.",
-         .example = "- { behaviour: clock_drift, agents: \"replica[0]\", rate: 0.5, from: 1s, until: 5s }"}) &&
+         .example = "- { behaviour: clock_drift, agents: \"replica[0]\", rate: 0.5, from: 1s, until: 5s }",
+         .traits = {.fault = {.kind = BenignFault::clock, .factors = "rate"}}}) &&
     BehaviourCatalog::add<ClockFreeze>(
         {.name = "clock_freeze",
          .family = "any",
@@ -111,7 +112,8 @@ const bool registered =
                   "messages and requests. Afterwards the clocks continue from where they stopped. The agent stays "
                   "honest, so every check applies to it. Together with `pause` this models a suspended machine, "
                   "which does not notice how long it was away.",
-         .example = "- { behaviour: clock_freeze, agents: \"replica[0]\", from: 1s, until: 3s }"}) &&
+         .example = "- { behaviour: clock_freeze, agents: \"replica[0]\", from: 1s, until: 3s }",
+         .traits = {.fault = {.kind = BenignFault::clock, .stops_clock = true}}}) &&
     BehaviourCatalog::add<ClockStep>(
         {.name = "clock_step",
          .family = "any",
@@ -120,7 +122,8 @@ const bool registered =
          .about = "The agent's wall clock jumps by `by`, as when an operator or NTP sets it. The monotonic clock and "
                   "timers are not affected. The agent stays honest, so every check applies to it. This exposes code "
                   "that orders events by timestamp, or that measures intervals on the wall clock.",
-         .example = "- { behaviour: clock_step, agents: \"replica[0]\", at: 1s, by: -2s }"});
+         .example = "- { behaviour: clock_step, agents: \"replica[0]\", at: 1s, by: -2s }",
+         .traits = {.fault = {.kind = BenignFault::clock}}});
 
 }  // namespace
 }  // namespace conclave

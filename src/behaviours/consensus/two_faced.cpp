@@ -43,10 +43,12 @@ class TwoFaced final : public Behaviour {
   struct Options {
     std::optional<std::uint32_t> first_part;
     bool drawn = false;
-    TimeWindow window() const { return {}; }
+    std::optional<Duration> from;
+    std::optional<Duration> until;
+    TimeWindow window() const { return {Time(from.value_or(Duration{})), until ? Time(*until) : kNever}; }
     static const ParamTable& params() {
       static const auto table =
-          Params<Options>()
+          window_params<Options>()
               .add("first_part", &Options::first_part,
                    "number of honest replicas that see the first instance; by default half, rounded up")
               .add("drawn", &Options::drawn, "choose those replicas at random instead of by rank");
@@ -95,6 +97,7 @@ class TwoFaced final : public Behaviour {
     if (const auto* timer = std::get_if<CancelTimer>(&wanted)) return out.cancel_timer(own_key(timer->key));
     const std::optional<Outgoing> message = outgoing(view, wanted);
     if (!message) return out.put(wanted);
+    if (!acts(view)) return acting_ == 0 ? out.put(wanted) : void();
     std::vector<AgentId> told, accomplices;
     each_receiver(view, wanted, [&](AgentId to) {
       if (is_accomplice(view, to)) {
@@ -123,10 +126,10 @@ class TwoFaced final : public Behaviour {
     if (const auto* wrapped = message.body->as<Collusion>()) {
       if (is_accomplice(view, message.from) && wrapped->face < 2 && wrapped->body)
         give(wrapped->face, view, Message{message.from, wrapped->body}, out);
-    } else if (!group_.contains(message.from)) {
+    } else if (acts(view) && !group_.contains(message.from)) {
       give(0, view, message, out);
       give_in_another_order(view, message, out);
-    } else if (is_accomplice(view, message.from)) {  // one that has no faces
+    } else if (!acts(view) || is_accomplice(view, message.from)) {  // an accomplice that has no faces
       give(0, view, message, out);
       give(1, view, message, out);
     } else {
@@ -170,7 +173,8 @@ const bool registered = BehaviourCatalog::add<TwoFaced>(
      .about =
          "Two honest instances share one identity and receive the clients' requests in different orders. The result is "
          "an equivocating primary or a backup that votes twice. All such replicas collude, instance by instance. Of 3f "
-         "+ 1 replicas, f can stall a view and f + 1 can violate agreement. Use at least two clients.",
+         "+ 1 replicas, f can stall a view and f + 1 can violate agreement. Use at least two clients. Outside `from` "
+         "and `until`, both instances receive everything and only the first one sends.",
      .example = "- { behaviour: two_faced, agents: \"replica[0..1]\", first_part: 2 }"});
 
 }  // namespace

@@ -5,15 +5,23 @@
 #include <utility>
 
 #include "core/disk_events.hpp"
+#include "core/fault_events.hpp"
 
 namespace conclave {
 
 namespace {
 
+/// The action that undoes one that begins a fault. Other actions are returned unchanged.
+DiskCommand::Action ending_of(DiskCommand::Action action) {
+  using Action = DiskCommand::Action;
+  if (action == Action::kill || action == Action::power_off) return Action::restart;
+  return action == Action::stall ? Action::resume : action == Action::slow_down ? Action::speed_up : action;
+}
+
 bool begins_other_fault(const Input& input) {
   const auto* message = std::get_if<Message>(&input);
   const auto* sent = message && message->from == kNobody ? message->body->as<DiskCommand>() : nullptr;
-  return sent && sent->action != DiskCommand::Action::restart && sent->action != DiskCommand::Action::resume;
+  return sent && ending_of(sent->action) != sent->action;
 }
 
 }  // namespace
@@ -89,7 +97,8 @@ void DiskFault::set_alarms(const View& view, Outbox& out) const {
 void DiskFault::begin_if_due(const View& view, Outbox& out) {
   if (phase_ >= Phase::active || view.now < period_.from) return;
   phase_ = Phase::active;
-  inject(out, stops_process() ? "crashed" : "stalled");
+  const bool stalls = begin_.action == DiskCommand::Action::stall;
+  inject(out, stops_process() ? effect_text(FaultEffect::crashed) : stalls ? "stalled" : "disk slowed");
   command(view, begin_, out);
 }
 
@@ -97,9 +106,9 @@ void DiskFault::advance(const View& view, Outbox& out) {
   begin_if_due(view, out);
   if (phase_ == Phase::active && view.now >= period_.until) {
     phase_ = Phase::over;
-    inject(out, stops_process() ? kRecoveredFromDisk : "resumed");
-    DiskCommand end;
-    end.action = stops_process() ? DiskCommand::Action::restart : DiskCommand::Action::resume;
+    inject(out, stops_process() ? effect_text(FaultEffect::restarted_from_disk) : "resumed");
+    DiskCommand end = begin_;
+    end.action = ending_of(begin_.action);
     command(view, end, out);
   }
 }

@@ -48,7 +48,9 @@ class DiskFault : public Behaviour {
   enum class Phase { before, triggered, active, over };
   enum Alarm : std::uint32_t { kBegin, kEnd };
 
-  bool stops_process() const { return begin_.action != DiskCommand::Action::stall; }
+  bool stops_process() const {
+    return begin_.action == DiskCommand::Action::kill || begin_.action == DiskCommand::Action::power_off;
+  }
   bool triggers(const View& view, const Effect& wanted);
   void set_alarms(const View& view, Outbox& out) const;
   void begin_if_due(const View& view, Outbox& out);

@@ -29,7 +29,8 @@ const bool registered = BehaviourCatalog::add<DiskStall>(
      .about = "No sync finishes until the fault ends, or ever if it has no end. The agent still receives messages, "
               "runs its timers, and sends the messages that wait for no sync. So its peers may take it for healthy. "
               "The group needs a `disk`.",
-     .example = "- { behaviour: disk_stall, agents: \"replica[0]\", at: 1s, lasts: 2s }"});
+     .example = "- { behaviour: disk_stall, agents: \"replica[0]\", at: 1s, lasts: 2s }",
+     .traits = {.fault = {.kind = BenignFault::storage, .controls_disk = true}}});
 
 }  // namespace
 }  // namespace conclave

@@ -64,7 +64,8 @@ const bool registered = BehaviourCatalog::add<PowerFailure>(
               "writes and a random prefix of the others. When the fault ends, a new instance recovers from these "
               "records alone. A protocol that syncs before it answers stays safe even if all replicas fail at once. "
               "The group needs a `disk`.",
-     .example = "- { behaviour: power_failure, agents: \"replica[0]\", at: 1s, lasts: 500ms, keeps: 0 }"});
+     .example = "- { behaviour: power_failure, agents: \"replica[0]\", at: 1s, lasts: 500ms, keeps: 0 }",
+     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}}});
 
 }  // namespace
 }  // namespace conclave

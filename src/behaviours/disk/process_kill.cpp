@@ -29,7 +29,8 @@ const bool registered = BehaviourCatalog::add<ProcessKill>(
      .about = "The agent loses its memory, its timers and the messages that wait for a sync. When the fault ends, a "
               "new instance recovers from all written records. Those that were not synced are still not durable, so a "
               "later power failure can lose them. The group needs a `disk`.",
-     .example = "- { behaviour: process_kill, agents: \"replica[0]\", at: 1s, lasts: 500ms }"});
+     .example = "- { behaviour: process_kill, agents: \"replica[0]\", at: 1s, lasts: 500ms }",
+     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}}});
 
 }  // namespace
 }  // namespace conclave

@@ -36,7 +36,7 @@ class AuctionProgress final : public Checker {
     }
   };
   AuctionProgress(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), options_(options), faults_(facts.roster), offered_(facts), backlog_(facts) {}
+      : roster_(facts.roster), options_(options), faults_(facts), offered_(facts), backlog_(facts) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests | OfferedTasks::kInterests; }
 

@@ -27,7 +27,7 @@ namespace {
 
 class AuctionTrust final : public Checker {
  public:
-  AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+  AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts) {}
 
   EventKinds interests() const override {
     return FaultTimeline::kInterests | EventKinds{EventKind::sent, EventKind::delivered};

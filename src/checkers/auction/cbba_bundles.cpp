@@ -31,7 +31,7 @@ namespace {
 
 class CbbaBundles final : public Checker {
  public:
-  CbbaBundles(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+  CbbaBundles(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::dropped}; }
 

@@ -41,7 +41,7 @@ class Deadlock final : public Checker {
         heal_at_(facts.heal_at),
         stop_at_(facts.stop_at),
         quiet_(options.quiet.value_or(default_quiet(facts))),
-        timeline_(facts.roster),
+        timeline_(facts),
         layered_(facts.roster.size()) {
     for (const Group& group : roster_.groups())
       for (const ComponentInfo& layer : all_components())

@@ -27,7 +27,6 @@
 #include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
-#include "core/checker_warnings.hpp"
 #include "core/component.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
@@ -36,9 +35,9 @@
 namespace conclave {
 namespace {
 
-class Durability final : public Checker, public CheckerWarnings {
+class Durability final : public Checker {
  public:
-  Durability(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), timeline_(facts.roster) {}
+  Durability(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), timeline_(facts) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 

@@ -21,6 +21,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/fault_events.hpp"
+#include "core/fault_traits.hpp"
 #include "core/quorum.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
@@ -60,7 +61,8 @@ class Forensics final : public Checker {
       if (recovers_from_disk(event)) group.recovered.insert(event.agent);
       if (FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
       const auto* fault = event.record->as<FaultInjected>();
-      if (fault && fault->behaviour == "crash" && roster_.truthful(event.agent)) group.stopped.push_back(event.agent);
+      if (fault && benign_fault(fault->behaviour) == BenignFault::stop && roster_.truthful(event.agent))
+        group.stopped.push_back(event.agent);
     } else {
       receive(event, group);
     }

@@ -15,6 +15,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/fault_traits.hpp"
 #include "observe/consensus/request_ledger.hpp"
 #include "observe/offer_schedule.hpp"
 
@@ -103,7 +104,7 @@ class Progress final : public Checker {
   bool is_slow(AgentId id, TimeWindow during) const {
     const auto faults = roster_.planned_faults(id);
     return std::any_of(faults.begin(), faults.end(), [&](const PlannedFault& fault) {
-      return fault.behaviour == "slow" && fault.window.from < during.until;
+      return fault.window.from < during.until && benign_fault(fault.behaviour) == BenignFault::slowness;
     });
   }
 

@@ -42,7 +42,7 @@ class ReliableBroadcast final : public Checker {
   };
 
   ReliableBroadcast(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), heal_at_(facts.heal_at), within_(options.within), timeline_(facts.roster) {}
+      : roster_(facts.roster), heal_at_(facts.heal_at), within_(options.within), timeline_(facts) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 

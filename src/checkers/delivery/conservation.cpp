@@ -38,7 +38,7 @@ class Conservation final : public DeliveryChecker {
         complete_(options.complete),
         excuses_(!options.faulty),
         heal_at_(facts.heal_at),
-        timeline_(facts.roster),
+        timeline_(facts),
         offers_(facts) {}
 
   EventKinds interests() const override { return TrafficOffers::kInterests; }

@@ -26,7 +26,7 @@ class GossipActivity {
 
   static constexpr EventKinds kInterests{EventKind::sent, EventKind::dropped};
 
-  explicit GossipActivity(std::uint32_t agents) : envelopes_(agents) {}
+  explicit GossipActivity(std::uint32_t agents) : envelopes_(agents), acquired_(agents, kNever) {}
 
   /// Requires an event of kInterests.
   void observe(const Event& event) {
@@ -45,9 +45,14 @@ class GossipActivity {
     }
   }
 
+  /// The agent has published a message, or received one for the first time.
+  void note_acquired(const Event& event) { acquired_[index(event.agent)] = event.time; }
+
   const Message& of(const GossipId& id) { return messages_[id]; }
   /// True if the layer has sent control messages. It then needs both directions of a link.
   bool has_control() const { return has_control_; }
+  /// False if the layer has only sent copies, each in the step in which its agent acquired a message.
+  bool has_timers() const { return has_control_ || sends_later_; }
 
  private:
   /// A `dropped` event has no body, so the number of the sender's message identifies the publication.
@@ -59,6 +64,7 @@ class GossipActivity {
   void note_copy(const Event& event, const GossipId& id) {
     Message& message = messages_[id];
     message.last = event.time;
+    sends_later_ = sends_later_ || event.time != acquired_[index(event.agent)];
     message.bytes = event.amount;
     message.sent += std::uint64_t{event.copy} + 1;
     envelopes_[index(event.agent)].push_back({event.message, &message});
@@ -78,7 +84,9 @@ class GossipActivity {
 
   std::map<GossipId, Message> messages_;
   std::vector<std::vector<SentEnvelope>> envelopes_;  ///< by sender, in ascending order
+  std::vector<Time> acquired_;                        ///< by agent: the latest time
   bool has_control_ = false;
+  bool sends_later_ = false;
 };
 
 }  // namespace conclave

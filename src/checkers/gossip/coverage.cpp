@@ -1,6 +1,6 @@
 // Coverage: each message of a truthful origin reaches a share of its live truthful receivers within a bound.
 //
-// A receiver is excused if it was down, or if faults separated it from all holders of the message (separation.hpp).
+// A receiver is excused if it was down, or if faults separated it from all holders of the message (excuses.hpp).
 // Faults count only within the bound, and only while the message can still spread.
 //
 // Random loss, Byzantine neighbours and a disconnected overlay excuse nobody: tolerating them is the purpose of gossip.
@@ -8,20 +8,18 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
 #include <map>
-#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "checkers/gossip/activity.hpp"
-#include "checkers/gossip/separation.hpp"
+#include "checkers/gossip/excuses.hpp"
 #include "checkers/violation.hpp"
-#include "core/checker_warnings.hpp"
 #include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/units.hpp"
+#include "observe/fault_recorder.hpp"
 #include "observe/gossip/coverage_ledger.hpp"
 
 namespace conclave {
@@ -31,7 +29,7 @@ constexpr std::size_t kMissedNamed = 3;
 /// A message whose bound ends after the run is judged only after at least this time without activity.
 constexpr Duration kShortestSilence = std::chrono::seconds(10);
 
-class CoverageChecker final : public Checker, public CheckerWarnings, public LinkCutsReader {
+class CoverageChecker final : public Checker {
  public:
   struct Options {
     Duration within = std::chrono::seconds(10);
@@ -43,7 +41,7 @@ class CoverageChecker final : public Checker, public CheckerWarnings, public Lin
           Params<Options>()
               .add("within", &Options::within, "time in which a message must arrive, from its publication",
                    {.least = Duration(1)})
-              .add("share", &Options::share, "share of the live truthful receivers that each message must reach")
+              .add("share", &Options::share, "share of the live honest receivers that each message must reach")
               .add("catch_up", &Options::catch_up,
                    "also check messages published before `heal_at`; their bound starts at `heal_at`")
               .add("ignore_heal_at", &Options::ignore_heal_at,
@@ -57,13 +55,16 @@ class CoverageChecker final : public Checker, public CheckerWarnings, public Lin
         roster_(facts.roster),
         estimate_(facts.estimate),
         heal_at_(options.ignore_heal_at ? kStartOfRun : facts.heal_at),
-        ledger_(facts.roster),
-        activity_(facts.roster.size()) {}
+        ledger_(facts),
+        activity_(facts.roster.size()),
+        cuts_(facts) {}
 
   EventKinds interests() const override { return CoverageLedger::kInterests | GossipActivity::kInterests; }
-  void set_link_cuts(std::shared_ptr<const LinkCuts> cuts) override { cuts_ = std::move(cuts); }
 
   void observe(const Event& event) override {
+    cuts_.observe(event);
+    if (event.kind == EventKind::emitted && (event.record->as<GossipReceived>() || event.record->as<GossipPublished>()))
+      activity_.note_acquired(event);
     if (!GossipActivity::kInterests.contains(event.kind)) return ledger_.observe(event);
     activity_.observe(event);
     if (event.kind == EventKind::dropped && static_cast<DropReason>(event.amount) == DropReason::loss)
@@ -128,9 +129,12 @@ class CoverageChecker final : public Checker, public CheckerWarnings, public Lin
     const Time received = std::max(start, publication.receipts.empty() ? start : publication.receipts.back().time);
     const Duration expected =
         estimate_.between({id.origin, 1}, publication.audience).broadcast({.bytes = activity.bytes, .signatures = 1});
+    const bool in_transit = activity.sent > activity.dropped + publication.receipts.size() + publication.duplicates;
+    // A layer without timers is done when its last copy has arrived. One that lost a copy might have retransmitted it.
+    const bool done = activity.sent > 0 && activity.dropped == 0 && !in_transit && !activity_.has_timers();
     return {.last = std::max({received, publication.last_duplicate, activity.last}),
-            .margin = std::max(expected, received - start),
-            .in_transit = activity.sent > activity.dropped + publication.receipts.size() + publication.duplicates};
+            .margin = done ? Duration::zero() : std::max(expected, received - start),
+            .in_transit = in_transit};
   }
 
   void judge(const Entry& entry, const RunEnd& end) {
@@ -143,18 +147,18 @@ class CoverageChecker final : public Checker, public CheckerWarnings, public Lin
     const CoverageLedger::Coverage coverage = ledger_.coverage(entry, period, due);
     // A copy that was dropped before `heal_at` does not excuse a peer from catching up.
     const auto* blocked = published < heal_at_ ? nullptr : &activity_.of(entry.first).blocked;
-    const std::vector<AgentId> separated =
-        separated_receivers(roster_, entry.second, coverage.missed,
-                            {ledger_.timeline(), cuts_.get(), blocked, activity_.has_control(), period});
-    const std::size_t live = coverage.live() - separated.size();
+    const Excuses excuses =
+        find_excuses(roster_, {entry.second, coverage, due, end.at, activity_.has_timers()},
+                     {ledger_.timeline(), &*cuts_, blocked, activity_.has_control(), period}, *cuts_);
+    const std::size_t live = coverage.reached.size() + excuses.missed.size();
 
     const bool holds = coverage.reached.size() >= required(live);
     // A copy to a crashed peer leaves no event, so it looks like one in transit.
     const bool stopped = spreading.last + std::max(spreading.margin, kShortestSilence) <= end.at &&
                          (!spreading.in_transit || coverage.down > 0);
     if (!holds && due > end.at && !stopped) return void(too_late_++);
-    down_ += coverage.down;
-    cut_off_ += separated.size();
+    down_ += coverage.caught_up + excuses.down;
+    cut_off_ += excuses.cut_off;
     if (live == 0) return;
     judged_++;
     reached_ += coverage.reached.size();
@@ -162,14 +166,12 @@ class CoverageChecker final : public Checker, public CheckerWarnings, public Lin
     if (holds) return;
     failed_++;
     if (violation_) return;
-    std::vector<AgentId> missed;
-    std::ranges::set_difference(coverage.missed, separated, std::back_inserter(missed));
     const std::string note =
         due > end.at
             ? fmt::format(". The run ended within the bound, but the message had stopped spreading at {:.6f} s",
                           seconds(spreading.last))
             : "";
-    report(entry, {start, due + Duration(1)}, coverage.reached.size(), missed, note);
+    report(entry, {start, due + Duration(1)}, coverage.reached.size(), excuses.missed, note);
   }
 
   /// A Probability is rounded to 2^-32, which must not make 90% of 100 receivers 91.
@@ -252,7 +254,7 @@ class CoverageChecker final : public Checker, public CheckerWarnings, public Lin
   const Time heal_at_;
   CoverageLedger ledger_;
   GossipActivity activity_;
-  std::shared_ptr<const LinkCuts> cuts_;
+  CutsView cuts_;
   TimesByAgent lost_at_;  ///< drops by loss, at the receiver
   std::uint64_t judged_ = 0;
   std::uint64_t failed_ = 0;
@@ -269,10 +271,11 @@ class CoverageChecker final : public Checker, public CheckerWarnings, public Lin
 const bool registered = CheckerCatalog::add<CoverageChecker>(
     {.name = "coverage",
      .family = "gossip",
-     .summary = "each gossip message reaches a share of the live truthful peers within a bound",
+     .summary = "each gossip message reaches a share of the live honest peers within a bound",
      .about =
-         "Checks every message that a truthful agent publishes through a dissemination layer. A peer is excused if it "
-         "was down, or if faults separated it from all holders of the message while that could still spread. Random "
+         "Checks every message that an honest agent publishes through a dissemination layer. A peer is excused if it "
+         "was down, or if faults separated it from all holders of the message while that could still spread. A fault "
+         "excuses only the delay that it can have caused. Random "
          "loss, Byzantine neighbours and a disconnected overlay excuse nobody. A failure names the peers that were "
          "missed, and the reason for the first.",
      .example = "checks: [{ coverage: { within: 2s, share: 99% } }]"});

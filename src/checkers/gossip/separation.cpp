@@ -55,7 +55,11 @@ class PathSearch {
     }
   }
 
-  bool stays_up(AgentId id, TimeWindow period) const { return !faults_ || !faults_->timeline.was_down(id, period); }
+  bool stays_up(AgentId id, TimeWindow period) const {
+    if (!faults_) return true;
+    return !(faults_->counts_pauses ? faults_->timeline.was_down(id, period)
+                                    : faults_->timeline.lost_inputs(id, period));
+  }
 
   bool is_cut(AgentId from, AgentId to, TimeWindow period) const {
     if (!faults_ || !faults_->cuts) return false;

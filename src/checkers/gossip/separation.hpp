@@ -21,6 +21,7 @@ struct GossipFaults {
   const std::set<std::pair<AgentId, AgentId>>* blocked;  ///< further directions that count as cut; may be null
   bool both_directions;                                  ///< a link is cut if either of its directions is
   TimeWindow period;
+  bool counts_pauses = true;  ///< a paused agent is not up
 };
 
 /// Those of `missed` that are separated. Receipts after the period do not count. Both lists ascend.

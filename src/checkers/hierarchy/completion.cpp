@@ -37,7 +37,7 @@ class Completion final : public Checker {
 
   Completion(const Options& options, const RunFacts& facts)
       : roster_(facts.roster),
-        faults_(facts.roster),
+        faults_(facts),
         backlog_(facts),
         heal_at_(facts.heal_at),
         within_(options.within),

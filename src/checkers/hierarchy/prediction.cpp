@@ -38,7 +38,7 @@ class Prediction final : public Checker {
   };
 
   Prediction(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), faults_(facts.roster), error_(options.error) {}
+      : roster_(facts.roster), faults_(facts), error_(options.error) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 

@@ -49,7 +49,7 @@ class Tree final : public Checker {
   Tree(const Options& options, const RunFacts& facts)
       : roster_(facts.roster),
         estimate_(facts.estimate),
-        faults_(facts.roster),
+        faults_(facts),
         heal_at_(facts.heal_at),
         orphaned_(options.orphaned),
         outside_most_(options.outside) {}

@@ -9,7 +9,7 @@ namespace {
 
 class Echoes final : public HistoryChecker {
  public:
-  Echoes(const NoOptions&, const RunFacts& facts) : HistoryChecker(facts.roster) {}
+  Echoes(const NoOptions&, const RunFacts& facts) : HistoryChecker(facts) {}
 
  protected:
   Verdict judge(const std::vector<HistoryOperation>& operations) override {

@@ -37,6 +37,7 @@ class HistoryChecker : public Checker {
  public:
   HistoryChecker() = default;
   /// For a checker of liveness: sets HistoryOperation::excused.
+  explicit HistoryChecker(const RunFacts& facts) : faults_(facts) {}
   explicit HistoryChecker(const Roster& roster) : faults_(roster) {}
 
   EventKinds interests() const override { return faults_ ? OperationFaults::kInterests : Checker::interests(); }

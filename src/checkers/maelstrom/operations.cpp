@@ -19,7 +19,7 @@ class Operations final : public HistoryChecker {
     }
   };
   Operations(const Options& options, const RunFacts& facts)
-      : HistoryChecker(facts.roster), available_(options.available) {}
+      : HistoryChecker(facts), available_(options.available) {}
 
  protected:
   struct Count {

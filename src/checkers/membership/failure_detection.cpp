@@ -142,11 +142,13 @@ class FailureDetection final : public MembershipChecker {
     const Crash& crash = crashes_.at(member);
     if (now <= crash.since + bound(cluster, false)) return;
     Origin origin{crash.since, "that"};
-    origin.postpone({up_since(observer), "the observer's restart"});
+    origin.postpone({recovered_at(observer), "the observer's restart"});
     wait_for_network(origin, last_cut(observer));
     if (has_default_bound()) origin.postpone({crash.refuted_at, "a late refutation", true});
-    const Duration allowed = bound(cluster, origin.time > crash.since);
-    if (now <= origin.time + allowed) return note_extension(observer, member, origin);
+    if (now > origin.time + bound(cluster, origin.time > crash.since)) wait_for_end_of_cut(origin, observer, now);
+    const Duration allowed = bound(cluster, origin.time > crash.since) + time_paused(observer, {origin.time, now});
+    if (now <= origin.time + allowed)
+      return origin.time > crash.since ? note_extension(observer, member, origin) : void();
 
     Subject subject{.agents = {observer, member}, .things = {}, .events = {crash.event}};
     for (const auto& event : {crash.first_suspicion, crash.first_declaration})

@@ -133,13 +133,16 @@ class MembershipAccuracy final : public MembershipChecker {
     if (!lists_dead(observer, member)) return;
     const Declaration& declared = declarations_.at(member).by_observer[cluster.agents.rank(observer)];
     Origin origin{declared.time, "the declaration"};
-    origin.postpone({up_since(member), "the member's restart"});
-    origin.postpone({up_since(observer), "the observer's restart"});
-    const Duration allowed = bound(cluster, true);
+    origin.postpone({recovered_at(member), "the member's restart"});
+    origin.postpone({recovered_at(observer), "the observer's restart"});
+    const TimeWindow waited{origin.time, now};
+    const Duration allowed = bound(cluster, true) + time_paused(member, waited) + time_paused(observer, waited);
     longest_ = std::max(longest_, now - origin.time);
     if (now <= origin.time + allowed) return;
     const Time cut = std::max(last_cut(observer), last_cut(member));
     wait_for_network(origin, cut);
+    for (const AgentId end : {observer, member})
+      if (now > origin.time + allowed) wait_for_end_of_cut(origin, end, now);
     if (now <= origin.time + allowed) return note_extension(observer, member, origin);
 
     Subject subject{.agents = {observer, member},

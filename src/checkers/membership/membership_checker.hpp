@@ -1,9 +1,8 @@
 // What the two membership checkers share. Each has deadlines for pairs of an observer and a member. A pair is judged
 // when its obligation ends: the observer's list changes, one of the two goes down or comes up, or the run ends.
 //
-// No deadline counts from before `heal_at`. A default deadline also waits for the last message of the agents concerned
-// that a partition or a link outage dropped, because no event reports the end of a partition. A given `within` does
-// not.
+// No deadline counts from before `heal_at`. A default deadline also waits for the partitions and link outages that have
+// dropped a message of the agents concerned. A given `within` does not. A short pause moves a deadline by its length.
 #pragma once
 
 #include <fmt/core.h>
@@ -18,31 +17,38 @@
 #include <vector>
 
 #include "checkers/violation.hpp"
-#include "core/checker_warnings.hpp"
 #include "core/component.hpp"
+#include "observe/fault_recorder.hpp"
 #include "observe/membership/model.hpp"
 #include "words/membership/bounds.hpp"
 
 namespace conclave {
 
-class MembershipChecker : public Checker, public CheckerWarnings, protected MembershipModel {
+class MembershipChecker : public Checker, protected MembershipModel {
  public:
   MembershipChecker(const RunFacts& facts, std::optional<Duration> within)
-      : MembershipModel(facts), heal_at_(facts.heal_at), within_(within), last_cut_(facts.roster.size(), kStartOfRun) {}
+      : MembershipModel(facts),
+        heal_at_(facts.heal_at),
+        within_(within),
+        cuts_(facts),
+        last_cut_(facts.roster.size(), kStartOfRun),
+        cut_until_(facts.roster.size(), kStartOfRun) {}
 
   EventKinds interests() const override { return kInterests | EventKinds{EventKind::dropped}; }
 
   void observe(const Event& event) override {
-    if (event.kind != EventKind::dropped) return apply(event);
-    const auto reason = static_cast<DropReason>(event.amount);
-    if (reason != DropReason::partition && reason != DropReason::link_off) return;
-    if (!is_member(event.agent) || !cluster_of(event.agent).agents.contains(event.peer)) return;
+    cuts_.observe(event);
+    if (event.kind != EventKind::dropped) apply(event);
+    const std::optional<CutTimeline::Drop> drop = CutTimeline::drop_of(event);
+    if (!drop || !is_member(drop->from) || !cluster_of(drop->from).agents.contains(drop->to)) return;
     advance(event.time);
-    if (!drop_matters(event)) return;
-    for (const AgentId end : {event.agent, event.peer}) {
+    if (event.kind == EventKind::dropped && !drop_matters(event)) return;
+    const Time until = cuts_->end_of_cut(*drop).value_or(kStartOfRun);
+    for (const AgentId end : {drop->to, drop->from}) {
       // A cut does not excuse a deadline that has passed. None can have passed since a recent cut.
       if (event.time - last_cut(end) > bound(cluster_of(end), false)) judge_pairs_of(end, event.time);
       last_cut_[index(end)] = event.time;
+      cut_until_[index(end)] = std::max(cut_until_[index(end)], until);
     }
   }
 
@@ -70,6 +76,12 @@ class MembershipChecker : public Checker, public CheckerWarnings, protected Memb
   void wait_for_network(Origin& origin, Time cut) const {
     origin.postpone({heal_at_, "`heal_at`"});
     if (has_default_bound()) origin.postpone({cut, "a message that a partition or link outage dropped", true});
+  }
+
+  /// The last resort for a deadline that has passed: a cut that has dropped a message of this agent lasted longer.
+  void wait_for_end_of_cut(Origin& origin, AgentId id, Time now) const {
+    if (has_default_bound())
+      origin.postpone({std::min(cut_until_[index(id)], now), "the end of a partition or link outage", true});
   }
 
   /// For the text of a violation.
@@ -117,7 +129,9 @@ class MembershipChecker : public Checker, public CheckerWarnings, protected Memb
  private:
   const Time heal_at_;
   const std::optional<Duration> within_;
+  CutsView cuts_;
   std::vector<Time> last_cut_;  ///< by agent: its latest message, sent or due, that a partition or link outage dropped
+  std::vector<Time> cut_until_;  ///< by agent: when the last of the cuts that dropped these messages ends
   std::map<std::tuple<AgentId, std::uint32_t, bool>, Duration> bounds_;
   std::string extension_;
   bool extension_inferred_ = false;

@@ -7,15 +7,17 @@
 #include <vector>
 
 #include "engine/simulation.hpp"
-#include "observe/link_cuts.hpp"
+#include "observe/fault_recorder.hpp"
 
 namespace conclave {
 namespace {
 
-class ScheduledCuts final : public LinkCuts {
+class ScheduledCuts final : public CutSchedule {
  public:
   ScheduledCuts(const Simulation& simulation, std::vector<LinkScope> partitions)
-      : partitions_(std::move(partitions)), outages_(simulation.outages) {
+      : partitions_(std::move(partitions)), outages_(simulation.outages), loopback_(simulation.routes.loopback) {
+    std::map<std::uint32_t, std::uint32_t> residents;
+    for (const Agent& placed : simulation.agents) residents[placed.host]++;
     std::map<std::vector<std::uint32_t>, std::uint32_t> sides;
     for (const Agent& placed : simulation.agents) {
       const std::uint32_t host = placed.host, zone = simulation.routes.zone[host];
@@ -24,25 +26,49 @@ class ScheduledCuts final : public LinkCuts {
       for (const LinkScope& partition : partitions_)
         key.insert(key.end(), {partition.directions_from(placed.id), partition.directions_to(placed.id)});
       const auto next = static_cast<std::uint32_t>(sides.size());
-      places_.push_back({host, zone, sides.try_emplace(std::move(key), next).first->second});
+      const auto& access = simulation.routes.access[host];
+      // A profile may lower any latency.
+      const bool fixed = !simulation.changing_links.any();
+      places_.push_back({host, zone, sides.try_emplace(std::move(key), next).first->second, residents[host] > 1,
+                         fixed ? access.up_latency : Duration{}, fixed ? access.down_latency : Duration{}});
+      least_up_ = std::min(least_up_, places_.back().up);
     }
   }
 
-  bool cut(AgentId from, AgentId to, TimeWindow during) const override {
-    const auto separates = [&](const LinkScope& partition) {
-      return during.overlaps({partition.from(), partition.until()}) && partition.covers_link(from, to);
-    };
-    if (std::ranges::any_of(partitions_, separates)) return true;
+  bool cut(AgentId from, AgentId to, TimeWindow during) const override { return !cuts(from, to, during).empty(); }
+
+  std::vector<Cut> cuts(AgentId from, AgentId to, TimeWindow during) const override {
+    std::vector<Cut> found;
+    for (std::uint32_t i = 0; i < partitions_.size(); i++) {
+      const TimeWindow window{partitions_[i].from(), partitions_[i].until()};
+      if (during.overlaps(window) && partitions_[i].covers_link(from, to)) found.push_back({i + 1, window});
+    }
     const Place &sender = places_[index(from)], &receiver = places_[index(to)];
-    const auto off = [&](const auto& lists, const auto& key) {
-      const auto found = lists.find(key);
-      return found != lists.end() && off_during(found->second, during.from, during.until - Duration(1));
+    if (sender.host == receiver.host) return found;
+    const auto add = [&](const auto& lists, const auto& key) {
+      const auto list = lists.find(key);
+      if (list == lists.end()) return;
+      auto next = std::ranges::upper_bound(list->second, during.from, {}, &Outage::until);
+      for (; next != list->second.end() && next->from < during.until; ++next)
+        found.push_back({0, {next->from, next->until}});
     };
-    return sender.host != receiver.host &&
-           (off(outages_.uplinks, sender.host) || off(outages_.downlinks, receiver.host) ||
-            off(outages_.core_links, std::pair(sender.zone, receiver.zone)));
+    add(outages_.uplinks, sender.host);
+    add(outages_.downlinks, receiver.host);
+    add(outages_.core_links, std::pair(sender.zone, receiver.zone));
+    return found;
   }
 
+  Duration least_latency(AgentId from, AgentId to) const override {
+    const Place &sender = places_[index(from)], &receiver = places_[index(to)];
+    return sender.host == receiver.host ? loopback_ : sender.up + receiver.down;
+  }
+
+  Duration least_latency(AgentId to) const override {
+    const Place& receiver = places_[index(to)];
+    return std::min(least_up_ + receiver.down, receiver.shares_host ? loopback_ : kLongestDuration);
+  }
+
+  bool any() const { return !partitions_.empty() || !outages_.links.empty(); }
   std::uint32_t side(AgentId id) const override { return places_[index(id)].side; }
 
  private:
@@ -50,26 +76,31 @@ class ScheduledCuts final : public LinkCuts {
     std::uint32_t host;
     std::uint32_t zone;
     std::uint32_t side;
+    bool shares_host;
+    Duration up;  ///< the latency of its access link
+    Duration down;
   };
 
   const std::vector<LinkScope> partitions_;
   const OutageSchedule outages_;
+  const Duration loopback_;
+  Duration least_up_ = kLongestDuration;
   std::vector<Place> places_;  ///< by agent
 };
 
 }  // namespace
 
 void share_link_cuts(const Simulation& simulation, std::span<Observer* const> observers) {
-  std::shared_ptr<const LinkCuts> cuts;
+  std::shared_ptr<const ScheduledCuts> cuts;
+  const auto schedule = [&] {
+    if (!cuts) cuts = std::make_shared<const ScheduledCuts>(simulation, simulation.link_faults.complete_partitions());
+    return cuts;
+  };
   for (Observer* observer : observers) {
-    auto* reader = dynamic_cast<LinkCutsReader*>(observer);
-    if (!reader) continue;
-    if (!cuts) {
-      std::vector<LinkScope> partitions = simulation.link_faults.complete_partitions();
-      if (partitions.empty() && simulation.outages.links.empty()) return;
-      cuts = std::make_shared<const ScheduledCuts>(simulation, std::move(partitions));
-    }
-    reader->set_link_cuts(cuts);
+    if (auto* recorder = dynamic_cast<FaultRecorder*>(observer); recorder && recorder->records_cuts())
+      recorder->cuts().set_schedule(schedule());
+    if (auto* reader = dynamic_cast<LinkCutsReader*>(observer); reader && schedule()->any())
+      reader->set_link_cuts(cuts);
   }
 }
 

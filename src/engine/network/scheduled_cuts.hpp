@@ -9,7 +9,7 @@ namespace conclave {
 
 struct Simulation;
 
-/// Calls each observer that is a LinkCutsReader. The cuts outlive the simulation.
+/// Gives the cuts to the FaultRecorder among the observers, and to each LinkCutsReader. They outlive the simulation.
 void share_link_cuts(const Simulation& simulation, std::span<Observer* const> observers);
 
 }  // namespace conclave

@@ -52,6 +52,7 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
     if (!awaited[audience.rank(to)]) continue;
     if (timeline_.was_down(to, live_during)) {
       result.down++;
+      result.missed_while_down.push_back(to);
     } else {
       result.missed.push_back(to);
     }

@@ -37,6 +37,7 @@ class CoverageLedger {
     std::vector<AgentId> missed;   ///< the other live receivers, in ascending order
     std::uint32_t down = 0;        ///< receivers that are not live
     std::uint32_t caught_up = 0;   ///< those of `down` that received it all the same
+    std::vector<AgentId> missed_while_down{};  ///< the others of `down`, in ascending order
 
     std::size_t live() const { return reached.size() + missed.size(); }
   };
@@ -44,7 +45,9 @@ class CoverageLedger {
 
   static constexpr EventKinds kInterests = FaultTimeline::kInterests;
 
-  /// Borrows the roster.
+  /// Reads the run's fault timeline. Borrows what `facts` refers to.
+  explicit CoverageLedger(const RunFacts& facts) : roster_(facts.roster), timeline_(facts) {}
+  /// With a separate fault timeline. Borrows the roster.
   explicit CoverageLedger(const Roster& roster) : roster_(roster), timeline_(roster) {}
 
   /// Requires an event of kInterests.

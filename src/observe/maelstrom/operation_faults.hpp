@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "core/checker.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/maelstrom/messages.hpp"
 
@@ -13,7 +14,9 @@ class OperationFaults {
  public:
   static constexpr EventKinds kInterests = FaultTimeline::kInterests | EventKinds{EventKind::sent};
 
-  /// Borrows the roster.
+  /// Reads the run's fault timeline. Borrows what `facts` refers to.
+  explicit OperationFaults(const RunFacts& facts) : roster_(&facts.roster), timeline_(facts) {}
+  /// With a separate fault timeline. Borrows the roster.
   explicit OperationFaults(const Roster& roster) : roster_(&roster), timeline_(roster) {}
 
   void observe(const Event& event) {

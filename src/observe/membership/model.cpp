@@ -7,7 +7,7 @@
 namespace conclave {
 
 MembershipModel::MembershipModel(const RunFacts& facts)
-    : roster_(facts.roster), timeline_(facts.roster), members_(facts.roster.size()) {
+    : roster_(facts.roster), timeline_(facts), members_(facts.roster.size()) {
   for (const Group& group : roster_.groups()) {
     const std::optional<SwimOptions> options = swim_options_of(facts.estimate, group);
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
@@ -69,34 +69,39 @@ void MembershipModel::update_liveness(AgentId id, Time now, const Event* event) 
   if (!down) {
     on_up(id, now, event);
     member.up_since = now;
+    note_return(id, now);
     cluster.down--;
   } else {
-    if (event) on_down(*event, down_since(*event));
+    member.down_since = event ? std::max(timeline_.downtimes(id).back().began, member.up_since) : now;
+    if (event) on_down(*event, member.down_since);
     cluster.most_down = std::max(cluster.most_down, ++cluster.down);
-    for (auto& [incarnation, is_false] : false_accusations_[id]) is_false = false;
   }
   member.down = down;
 }
 
-// The plan alone does not show who pauses: a fault for the leader is planned for its whole group.
-Time MembershipModel::down_since(const Event& event) const {
-  if (timeline_.downtimes(event.agent).back().cause != Downtime::Cause::pause) return event.time;
-  Time since = event.time;
-  for (const PlannedFault& planned : roster_.planned_faults(event.agent))
-    if (planned.behaviour == "pause" && planned.window.contains(event.time))
-      since = std::min(since, planned.window.from);
-  return std::max(since, up_since(event.agent));
+// After a restart, a probe that began before it may still fail. After a pause the member answers all probes, so only
+// those fail whose answers the pause has made late.
+void MembershipModel::note_return(AgentId id, Time now) {
+  Member& member = members_[index(id)];
+  const SwimOptions& options = cluster_of(id).options;
+  const Duration length = now - member.down_since;
+  const bool restarted = timeline_.lost_inputs(id, {member.down_since - Duration(1), now});
+  if (restarted || length >= options.probe_interval) member.recovered_at = now;
+  const Duration grace = restarted ? repeated(options.probe_interval, options.health_max_multiplier + 1)
+                                   : std::min(length, options.probe_timeout);
+  member.excused_until = std::max(member.excused_until, now + grace);
 }
 
 void MembershipModel::note_accusation(AgentId member, std::uint32_t incarnation, Time now) {
-  const SwimOptions& options = cluster_of(member).options;
-  const Duration longest_probe = repeated(options.probe_interval, options.health_max_multiplier + 1);
-  const bool just_restarted = up_since(member) > kStartOfRun && now - up_since(member) <= longest_probe;
-  false_accusations_[member].try_emplace(incarnation, !is_down(member) && !just_restarted);
+  const bool excused =
+      is_down(member) || (up_since(member) > kStartOfRun && now <= members_[index(member)].excused_until);
+  accusations_[member].try_emplace(incarnation, excused ? kNever : now);
 }
 
 bool MembershipModel::falsely_accused(AgentId member, std::uint32_t incarnation) const {
-  return false_accusations_.at(member).at(incarnation);
+  const Time accused = accusations_.at(member).at(incarnation);
+  if (accused == kNever || is_down(member) || recovered_at(member) > accused) return false;
+  return time_paused(member, {accused, up_since(member)}) < cluster_of(member).options.probe_interval;
 }
 
 bool MembershipModel::lists_dead(AgentId observer, AgentId member) const {

@@ -55,15 +55,19 @@ class MembershipModel {
   bool is_down(AgentId id) const { return members_[index(id)].down; }
   bool is_live(AgentId id) const { return !is_down(id) && roster_.truthful(id); }
   Time up_since(AgentId id) const { return members_[index(id)].up_since; }
+  /// The end of the latest downtime, not counting pauses that are shorter than a probe interval. These only delay.
+  Time recovered_at(AgentId id) const { return members_[index(id)].recovered_at; }
+  Duration time_paused(AgentId id, TimeWindow during) const {
+    return during.from < during.until ? timeline_.time_paused(id, during) : Duration::zero();
+  }
   /// Requires that both are of one cluster.
   bool lists_dead(AgentId observer, AgentId member) const;
   /// The number of members that the observer lists as dead.
   std::uint32_t dead_in_list(AgentId observer) const { return members_[index(observer)].dead_in_list; }
   /// The members that at least one observer lists as dead, in ascending order.
   std::vector<AgentId> listed_dead() const;
-  /// True if this incarnation was first accused while the member was up, and the member has not been down since. A
-  /// probe that began before a restart may fail after it, so accusations just after a restart are not false. Requires
-  /// that the accusation has been reported: valid from on_suspected() and on_dead() on.
+  /// True if no downtime of the member explains the first accusation of this incarnation, or a late refutation of it.
+  /// Requires that the accusation has been reported: valid from on_suspected() and on_dead() on.
   bool falsely_accused(AgentId member, std::uint32_t incarnation) const;
 
  private:
@@ -73,6 +77,9 @@ class MembershipModel {
     std::uint32_t dead_in_list = 0;
     bool down = false;
     Time up_since = kStartOfRun;
+    Time down_since = kStartOfRun;  ///< of the latest downtime
+    Time recovered_at = kStartOfRun;
+    Time excused_until = kStartOfRun;  ///< a downtime can have caused the accusations up to this time
   };
   struct Listings {
     std::vector<bool> by_observer;  ///< by rank
@@ -81,7 +88,7 @@ class MembershipModel {
 
   void apply_report(const Event& event);
   void update_liveness(AgentId id, Time now, const Event* event);
-  Time down_since(const Event& event) const;
+  void note_return(AgentId id, Time now);
   void note_accusation(AgentId member, std::uint32_t incarnation, Time now);
   void list(AgentId observer, AgentId member);
   void unlist(AgentId observer, AgentId member, Time now);
@@ -91,7 +98,8 @@ class MembershipModel {
   std::vector<Cluster> clusters_;
   std::vector<Member> members_;
   std::map<AgentId, Listings> listings_;
-  std::map<AgentId, std::map<std::uint32_t, bool>> false_accusations_;  ///< by member and incarnation
+  /// By member and incarnation: the time of the first accusation; kNever if a downtime explains it.
+  std::map<AgentId, std::map<std::uint32_t, Time>> accusations_;
   std::multimap<Time, AgentId> pause_ends_;
 };
 

@@ -24,8 +24,7 @@ struct LogRecovered : RecordOf<LogRecovered> {
 
 /// True if the event reports a restart from disk.
 inline bool recovers_from_disk(const Event& event) {
-  const auto* fault = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
-  return fault && fault->what == kRecoveredFromDisk;
+  return fault_effect(event) == FaultEffect::restarted_from_disk;
 }
 
 }  // namespace conclave

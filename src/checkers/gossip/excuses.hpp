@@ -1,0 +1,33 @@
+// Decides which receivers of a late message the faults excuse. A fault excuses only the delay that it can have caused:
+//
+//   a crash or an outage of the receiver       always
+//   faults that separate it (separation.hpp)   if a copy from a faulty link or agent could have reached it in time
+//   pauses alone                               if it is no later than the pauses and their backlog explain
+#pragma once
+
+#include <vector>
+
+#include "checkers/gossip/separation.hpp"
+#include "observe/cut_timeline.hpp"
+
+namespace conclave {
+
+struct LateMessage {
+  const CoverageLedger::Publication& publication;
+  const CoverageLedger::Coverage& coverage;
+  Time due;
+  Time run_end;
+  /// The layer acts on timers, so it may give up on a peer that is merely late.
+  bool has_timers;
+};
+
+struct Excuses {
+  std::uint32_t down = 0;       ///< of the receivers that did not have the message in time
+  std::uint32_t cut_off = 0;    ///< likewise
+  std::vector<AgentId> missed;  ///< the others, in ascending order
+};
+
+Excuses find_excuses(const Roster& roster, const LateMessage& message, const GossipFaults& faults,
+                     const CutTimeline& cuts);
+
+}  // namespace conclave

@@ -1,0 +1,29 @@
+// What generic code asks about a behaviour. The answers come from the behaviour's FaultTraits and its options.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "core/component.hpp"
+
+namespace conclave {
+
+/// What a process has when it starts again.
+enum class RestartState : std::uint8_t { kept, lost, disk };
+
+template <>
+struct Choices<RestartState> {
+  static constexpr std::pair<RestartState, std::string_view> kNames[] = {
+      {RestartState::kept, "kept"}, {RestartState::lost, "lost"}, {RestartState::disk, "disk"}};
+};
+
+/// BenignFault::undeclared for a Byzantine or unknown behaviour.
+BenignFault benign_fault(std::string_view behaviour);
+/// Nothing unless the behaviour restarts its agent.
+std::optional<RestartState> restart_state(const BehaviourCatalog::Chosen& behaviour);
+/// True if the behaviour sends commands to a disk layer, and so needs one.
+bool controls_disk(const BehaviourCatalog::Chosen& behaviour);
+
+}  // namespace conclave

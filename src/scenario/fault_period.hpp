@@ -1,0 +1,26 @@
+// Every fault and outage begins `at` or `from` a time, and ends `until` a time or `lasts` for a duration. A fault
+// declares only some of these keys, and the loader translates the others.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/diagnostics.hpp"
+#include "core/value.hpp"
+
+namespace conclave {
+
+/// An entry of `faults`, in the keys that its behaviour or link rule declares.
+Value with_declared_period(const Value& fault, Diagnostics& diagnostics);
+/// The document, with each of its `outages` in the declared keys.
+Value with_declared_outage_periods(const Value& document, Diagnostics& diagnostics);
+
+/// The keys of a period that are accepted besides the declared ones.
+std::vector<std::string> period_aliases(const std::vector<std::string>& declared);
+/// The key into which the loader translates one of these.
+constexpr std::string_view period_key(std::string_view alias) {
+  return alias == "lasts" ? "until" : alias == "at" ? "from" : "at";
+}
+
+}  // namespace conclave
