@@ -46,7 +46,7 @@ NodeLogs::NodeLogs(const Scenario& scenario, const std::filesystem::path& run_fo
                    bool echo)
     : folder_(run_folder / "node-logs"), inputs_(inputs), echo_(echo) {
   for (const GroupSection& section : scenario.groups) {
-    if (section.protocol.name != "maelstrom") continue;
+    if (!traits_of(ProtocolKind::kName, section.protocol.name).external) continue;
     const NodeNames names = node_names_of(section, scenario.roster);
     for (const AgentId node : scenario.roster.find(section.name)->agents) {
       logs_[node] = {names.of(node)};

@@ -34,7 +34,11 @@ void note_component(const ComponentInfo& info) {
     fmt::print(stderr, "internal error: two components are the {} \"{}\"\n", info.kind, info.name);
     std::abort();
   }
-  all.insert(at, info);
+  ComponentInfo& added = *all.insert(at, info);
+  // Facts that can be declared in two ways.
+  added.crash_faults_only = info.crash_faults_only || info.traits.replica.quorum == QuorumRule::majority;
+  if (info.kind == LayerKind::kName && info.family == "gossip" && info.traits.stack.role == StackRole::undeclared)
+    added.traits.stack.role = StackRole::dissemination;
 }
 
 void note_declared_component(const ComponentInfo& info, bool taken) {

@@ -1,9 +1,8 @@
 // What a component declares about itself, so that the loader, the diagnoses and the explorer need not know its name.
 //
-//   ProtocolCatalog::add<Paxos>({.name = "paxos", .family = "consensus", .summary = "…",
-//                                .traits = {.reads = "nothing",
-//                                           .replica = {.quorum = QuorumRule::majority, .leader_timeout =
-//                                           "timeout"}}});
+//   ProtocolCatalog::add<Paxos>(
+//       {.name = "paxos", .family = "consensus", .summary = "…",
+//        .traits = {.reads = "nothing", .replica = {.quorum = QuorumRule::majority, .leader_timeout = "timeout"}}});
 //
 // Every trait is optional. Texts must live as long as the process. core/setting_scope.hpp defines conditions.
 #pragma once
@@ -123,6 +122,8 @@ struct Traits {
   bool client = false;          ///< a protocol that only issues requests to another group
   bool true_time = false;       ///< a protocol of the test harness, which cannot have a clock of its own
   bool external = false;        ///< a protocol that runs a process for each agent
+  /// A protocol with the options `job`, `members` and `electors` of a job owner. The loader reads the job's `file`.
+  bool submits_jobs = false;
   ReplicaTraits replica{};
   StackTraits stack{};
   CheckerTraits checker{};

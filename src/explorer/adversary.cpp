@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "core/quorum.hpp"
+#include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {
@@ -32,7 +33,7 @@ std::optional<std::uint32_t> tolerated_by(const GroupSection& group) {
 bool is_transient(const BehaviourCatalog::Chosen& behaviour, Time heal_at) {
   if (fault_class_of(behaviour.name) != FaultClass::benign) return false;
   if (const Value* state = behaviour.options.find("state"); state && state->text == "lost") return false;
-  if (behaviour.name == "slow") return true;
+  if (traits_of(BehaviourKind::kName, behaviour.name).fault.kind == BenignFault::slowness) return true;
   const Value* when = behaviour.options.find("when");
   const Value* lasts = behaviour.options.find("lasts");
   const Value* write = behaviour.options.find("after_write");
@@ -62,18 +63,19 @@ void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adve
     if ((known & only(id)) == 0) adversary.candidates.push_back(id);
 }
 
-/// What the specifications of the shipped protocols assume. For other protocols the user states it.
+template <class Chosen>
+LinkAssumption links_needed_by(std::string_view kind, const Chosen& chosen) {
+  const Traits& traits = traits_of(kind, chosen.name);
+  return SettingScope(chosen.options).holds(traits.links_if) ? traits.links : LinkAssumption::lossy;
+}
+
+/// The strongest assumption that a component of the scenario declares.
 LinkAssumption assumed_links(const Scenario& scenario) {
   if (needs_timely_gossip(scenario)) return LinkAssumption::timely;
   LinkAssumption links = needs_reliable_links(scenario) ? LinkAssumption::reliable : LinkAssumption::lossy;
   for (const GroupSection& group : scenario.groups) {
-    const auto has = [&group](std::string_view option, std::string_view text) {
-      const Value* value = group.protocol.options.find(option);
-      return value && value->text == text;
-    };
-    // Both take silence for agreement, so they cannot tell a late message from none.
-    if (group.protocol.name == "cbba" || has("mechanism", "bertsekas")) return LinkAssumption::timely;
-    if (group.protocol.name == "bracha" && group.layers.empty()) links = LinkAssumption::reliable;  // never retransmits
+    const LinkAssumption needed = links_needed_by(ProtocolKind::kName, group.protocol);
+    if (needed != LinkAssumption::reliable || group.layers.empty()) links = std::max(links, needed);
   }
   return links;
 }
@@ -95,27 +97,37 @@ AgentSet agents_with_disks(const Scenario& scenario) {
   return agents;
 }
 
-bool needs_reliable_links(const Scenario& scenario) {
-  return std::ranges::any_of(scenario.groups, [&scenario](const GroupSection& group) {
-    const auto has = [&group](std::string_view name) {
-      return std::ranges::any_of(group.layers, [name](const auto& layer) { return layer.name == name; });
-    };
-    const auto conserves = [&group](const CheckerCatalog::Chosen& check) {
+std::optional<std::string> needs_reliable_links(const Scenario& scenario) {
+  const auto retransmits = [](const LayerCatalog::Chosen& layer) {
+    return traits_of(LayerKind::kName, layer.name).stack.role == StackRole::reliability;
+  };
+  const auto needs_links = [](const LayerCatalog::Chosen& layer) {
+    return links_needed_by(LayerKind::kName, layer) != LinkAssumption::lossy;
+  };
+  for (const GroupSection& group : scenario.groups) {
+    const auto layer = std::ranges::find_if(group.layers, needs_links);
+    if (layer == group.layers.end() || std::ranges::any_of(group.layers, retransmits)) continue;
+    for (const CheckerCatalog::Chosen& check : scenario.checks) {
       const Value* checked = check.options.find("group");
-      return check.name == "conservation" && (!checked || !checked->is_scalar() || checked->text == group.name);
-    };
-    return (has("fifo") || has("per_key")) && !has("at_least_once") && !has("exactly_once") &&
-           std::ranges::any_of(scenario.checks, conserves);
-  });
+      if (links_needed_by(CheckerKind::kName, check) == LinkAssumption::reliable &&
+          (!checked || !checked->is_scalar() || checked->text == group.name))
+        return fmt::format("`{}` needs reliable links for `{}` without a reliable layer", check.name, layer->name);
+    }
+  }
+  return std::nullopt;
 }
 
-bool needs_timely_gossip(const Scenario& scenario) {
-  const auto publishes = [](const GroupSection& group) { return group.protocol.name == "gossip_peer"; };
-  const auto without_catch_up = [](const CheckerCatalog::Chosen& check) {
-    const Value* catch_up = check.options.find("catch_up");
-    return check.name == "coverage" && (!catch_up || catch_up->text != "true");
+std::optional<std::string> needs_timely_gossip(const Scenario& scenario) {
+  const auto publishes = [](const GroupSection& group) {
+    return protocol_info(group).traits.stack.needs_dissemination;
   };
-  return std::ranges::any_of(scenario.groups, publishes) && std::ranges::any_of(scenario.checks, without_catch_up);
+  if (std::ranges::none_of(scenario.groups, publishes)) return std::nullopt;
+  for (const CheckerCatalog::Chosen& check : scenario.checks) {
+    if (links_needed_by(CheckerKind::kName, check) != LinkAssumption::timely) continue;
+    const std::string mode = condition_text(traits_of(CheckerKind::kName, check.name).links_if);
+    return fmt::format("`{}` excuses them before `heal_at`{}{}", check.name, mode.empty() ? "" : " if ", mode);
+  }
+  return std::nullopt;
 }
 
 bool Adversary::is_candidate(AgentId id) const {
@@ -150,7 +162,7 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
 const GroupSection& attacked_group(const Scenario& scenario, const std::string& name) {
   if (name.empty()) {
     return *std::ranges::max_element(scenario.groups, {}, [](const GroupSection& group) {
-      const bool serves = !group.protocol.name.ends_with("client");
+      const bool serves = !protocol_info(group).traits.client && !group.protocol.name.ends_with("client");
       return std::tuple(serves, !group.workload && tolerated_by(group), !group.workload, group.count);
     });
   }

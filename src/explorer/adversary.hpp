@@ -37,13 +37,13 @@ struct Adversary {
 
 AgentSet agents_with_disks(const Scenario& scenario);
 
-/// Whether `conservation` checks a group that repairs losses by negative acknowledgements alone. Such a group cannot
-/// notice the loss of its last message, so the check holds only over reliable links.
-bool needs_reliable_links(const Scenario& scenario);
+/// Set, with the reason, if a checker demands complete delivery of a group whose layers cannot notice the loss of its
+/// last message, such as those that repair by negative acknowledgements alone.
+std::optional<std::string> needs_reliable_links(const Scenario& scenario);
 
-/// Whether `coverage` without `catch_up` checks the messages of `gossip_peer`. A dissemination layer repeats a message
-/// only for a limited time, so the check holds only over timely links.
-bool needs_timely_gossip(const Scenario& scenario);
+/// Set, with the reason why losses cannot be searched, if a checker demands that published gossip arrives. A
+/// dissemination layer repeats a message only for a limited time, so the check holds only over timely links.
+std::optional<std::string> needs_timely_gossip(const Scenario& scenario);
 
 /// The group with that name. Without a name: servers before clients, consensus before other families, then the largest.
 /// Throws UserError if there is no such group.

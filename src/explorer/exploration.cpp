@@ -184,9 +184,7 @@ std::string run_search(const Exploration& exploration, const SearchOptions& opti
   if (searched.losses_removed)
     report["warnings"].push_back(
         fmt::format("the scenario's `loss` and `partition` faults were left out, because {}; --lossy keeps them",
-                    needs_timely_gossip(searched.quick)
-                        ? "`coverage` without `catch_up` excuses them before `heal_at`"
-                        : "`conservation` needs reliable links for `fifo` or `per_key` without a reliable layer"));
+                    needs_timely_gossip(searched.quick).value_or(needs_reliable_links(searched.quick).value_or(""))));
   if (result.found) report["found"] = describe(exploration, runner, *result.found);
   return json_line(report);
 }

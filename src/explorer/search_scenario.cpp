@@ -24,20 +24,6 @@ constexpr std::uint64_t kReaderRequestsFactor = 4;
 /// Options of checks that bound a time. The search only asks whether the work completes.
 constexpr std::string_view kTimeBounds[] = {"within", "orphaned"};
 
-/// Options that state a target for the scenario's own workload and faults, not a guarantee of the protocol.
-struct TargetOption {
-  std::string_view check;
-  std::string_view option;
-  std::string_view lenient;
-};
-constexpr TargetOption kTargets[] = {{"auction_progress", "done", "0%"},
-                                     {"membership_accuracy", "mode", "eventual"},
-                                     {"reorganisations", "most", "1000000"},
-                                     {"accountability", "least", "0"}};
-
-/// A prediction assumes that nothing fails, so no bound on its error holds under arbitrary faults.
-constexpr std::string_view kUnsearchedCheck = "prediction";
-
 Scenario loaded_with(const std::string& file, const std::vector<std::string>& set) {
   Loaded loaded = load_scenario(file, {.set = set});
   if (!loaded.scenario) throw InvalidScenario(loaded.errors);
@@ -74,11 +60,12 @@ Duration default_heal_at(const Scenario& scenario) {
   return std::min(heal, kLongestDuration / 5);
 }
 
-/// Adds an override without that check, if the scenario has it and others. Returns whether it did.
+/// Adds an override without the checks that are not searched, if the scenario has those and others. Returns whether it
+/// did.
 bool leave_out_unsearched(const Scenario& scenario, std::vector<std::string>& set) {
   Value checks = *scenario.resolved.find("checks");
   const auto unsearched = [](const Value& check) {
-    return check.is_map() ? check.find(kUnsearchedCheck) != nullptr : check.text == kUnsearchedCheck;
+    return !traits_of(CheckerKind::kName, check.is_map() ? check.entries.front().key : check.text).checker.searched;
   };
   if (std::erase_if(checks.items, unsearched) == 0 || checks.items.empty()) return false;
   set.push_back("checks=" + flow_text(checks));
@@ -92,7 +79,7 @@ bool leave_out_losses(const Scenario& scenario, std::vector<std::string>& set) {
   Value faults = *written;
   const auto loses = [](const Value& fault) {
     const Value* link = fault.find("link");
-    return link && (link->text == "loss" || link->text == "partition");
+    return link && traits_of(LinkKind::kName, link->text).fault.loses_messages;
   };
   if (std::erase_if(faults.items, loses) == 0) return false;
   set.push_back("faults=" + flow_text(faults));
@@ -128,6 +115,16 @@ void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector
   }
 }
 
+/// Sets the options of a text such as "done: 0%, least: 0". Returns whether there are any.
+bool replace_options(Value& options, std::string_view replacements) {
+  Diagnostics errors;
+  const std::optional<Value> given = parse_yaml(fmt::format("{{{}}}", replacements), errors);
+  if (!given || !errors.empty())
+    throw UserError(fmt::format("found the search options `{}`, expected a text such as `least: 0`", replacements));
+  for (const Value::Entry& option : given->entries) options.set(option.key, option.value);
+  return !given->entries.empty();
+}
+
 /// `set`, followed by the overrides for a run that ends at `end`.
 std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Duration end,
                                    std::vector<std::string> set) {
@@ -137,14 +134,10 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
   for (std::size_t i = 0; i < scenario.checks.size(); i++) {
     const CheckerCatalog::Chosen& check = scenario.checks[i];
     Value options = check.options;
-    bool changed = false;
-    for (const TargetOption& target : kTargets) {
-      if (check.name != target.check) continue;
-      options.set(std::string(target.option), Value::scalar(std::string(target.lenient)));
-      changed = true;
-    }
+    const CheckerTraits& traits = traits_of(CheckerKind::kName, check.name).checker;
+    bool changed = replace_options(options, traits.search_options);
     // The search moves `heal_at` behind the publications, which would leave none to check.
-    if (check.name == "coverage" && needs_timely_gossip(scenario)) options.set("ignore_heal_at", Value::scalar("true"));
+    if (needs_timely_gossip(scenario)) changed = replace_options(options, traits.timely_search_options) || changed;
     for (const std::string_view bound : kTimeBounds) {
       if (!options.find(bound)) continue;
       options.set(std::string(bound), Value::scalar(text((end - heal) / 10 * 9)));

@@ -22,7 +22,8 @@ const ParamTable& ClockSection::params() {
                "each agent's clocks run fast or slow by a constant amount, sampled uniformly up to this bound",
                {.most = Drift{500'000}})
           .add("offset", &ClockSection::offset,
-               "each agent's wall clock starts ahead or behind by an amount sampled uniformly up to this bound");
+               "each agent's wall clock starts ahead or behind by an amount sampled uniformly up to this bound")
+          .only_if("stack reads wall_clock");
   return table;
 }
 
@@ -80,8 +81,8 @@ const ParamTable& ClockStepOptions::params() {
 }
 
 void check_may_have_clock(std::string_view protocol, Location at, Diagnostics& diagnostics) {
-  if (protocol == "maelstrom_client")
-    diagnostics.error(at, "`maelstrom_client` is part of the test harness, which runs in true time",
+  if (traits_of(ProtocolKind::kName, protocol).true_time)
+    diagnostics.error(at, fmt::format("`{}` is part of the test harness, which runs in true time", protocol),
                       "give clocks and clock faults to the group of the programs");
 }
 

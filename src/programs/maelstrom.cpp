@@ -393,7 +393,8 @@ const bool registered = ProtocolCatalog::add<MaelstromNode>(
     {.name = "maelstrom",
      .family = "maelstrom",
      .summary = "runs an external program that speaks Maelstrom's JSON protocol on standard input and output",
-     .uses_host = true});
+     .uses_host = true,
+     .traits = {.reads = "wall_clock, overlay if maelstrom_client.topology is overlay", .external = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -45,6 +45,7 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
   for (std::size_t i = 0; i < checkers_.size(); i++) {
     CheckResult& result = results.emplace_back(CheckResult{names_[i], checkers_[i]->conclude(end)});
     Verdict& verdict = result.verdict;
+    if (!verdict.judged && verdict.holds && has_no_subject(result.name)) verdict.judged = 0;
     if (verdict.judged != 0 || result.violated()) continue;
     if (!verdict.holds) {  // the checker itself fails when it is vacuous, and only `expect` overrides that
       verdict.holds = scenario_ && vacuity_of(result.name) == Vacuity::expected;
@@ -56,6 +57,14 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
     if (scenario_ && !verdict.detail.starts_with("nothing")) verdict.detail = "nothing was judged: " + verdict.detail;
   }
   return results;
+}
+
+bool CheckerSet::has_no_subject(const std::string& name) const {
+  const auto of_any_family = [](const GroupSection& group) {
+    return find_component(ProtocolKind::kName, group.protocol.name)->family == "any";
+  };
+  return scenario_ && vacuity_of(name) == Vacuity::family_absent &&
+         std::ranges::none_of(scenario_->groups, of_any_family);
 }
 
 Vacuity CheckerSet::vacuity_of(const std::string& name) const {

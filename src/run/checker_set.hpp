@@ -56,6 +56,8 @@ class CheckerSet {
   const Checker& operator[](std::size_t check) const { return *checkers_[check]; }
 
  private:
+  /// Whether no agent can have emitted an event for this checker, even if it does not count its cases.
+  bool has_no_subject(const std::string& name) const;
   Vacuity vacuity_of(const std::string& name) const;
 
   const Scenario* scenario_ = nullptr;

@@ -190,8 +190,9 @@ std::optional<MemoryEstimate> estimate_memory(const GivenScenario& given, const 
 }
 
 bool runs_programs(const Scenario& scenario) {
-  return std::any_of(scenario.groups.begin(), scenario.groups.end(),
-                     [](const GroupSection& group) { return group.protocol.name == "maelstrom"; });
+  return std::any_of(scenario.groups.begin(), scenario.groups.end(), [](const GroupSection& group) {
+    return traits_of(ProtocolKind::kName, group.protocol.name).external;
+  });
 }
 
 }  // namespace conclave

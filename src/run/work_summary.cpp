@@ -73,8 +73,9 @@ void add_disk_causes(const DiskUse& disk, std::span<const CheckResult> checks, b
   bool late = open, unsafe = false, write_lost = false;
   for (const CheckResult& check : checks) {
     if (check.verdict.holds) continue;
-    (check.name == "progress" || check.name == "deadlock" ? late : unsafe) = true;
-    write_lost = write_lost || check.name == "durability";
+    const PropertyKind property = traits_of(CheckerKind::kName, check.name).checker.property;
+    (property == PropertyKind::liveness ? late : unsafe) = true;
+    write_lost = write_lost || property == PropertyKind::durability;
   }
   const std::vector<std::string> delays = disk.causes(late);
   causes.insert(late && disk.dominates_latency() ? causes.begin() : causes.end(), delays.begin(), delays.end());

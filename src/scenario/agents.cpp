@@ -3,16 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <span>
 
 #include "core/group_rules.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/clock_drift.hpp"
-#include "scenario/delivery_stacks.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/job_file.hpp"
 #include "scenario/program_group.hpp"
+#include "scenario/stack_rules.hpp"
 #include "scenario/workload/section.hpp"
 
 namespace conclave {
@@ -64,46 +63,6 @@ void report_misfit(const std::string& name, Location at, bool last, Diagnostics&
                     suggestion(name, last ? ProtocolCatalog::names() : LayerCatalog::names()));
 }
 
-/// Layers that repeat what is lost, and layers that keep an order among what arrives: the former must be outside.
-constexpr std::string_view kReliable[] = {"exactly_once", "at_least_once"};
-constexpr std::string_view kOrders[] = {"fifo",      "per_key",         "dag", "causal", "conversations",
-                                        "sequencer", "atomic_broadcast"};
-/// Orders of a group among itself.
-constexpr std::string_view kTotalOrders[] = {"sequencer", "atomic_broadcast"};
-
-bool is_one_of(std::span<const std::string_view> names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
-
-/// Reports elements that are known and cannot work together as they stand.
-void check_order(const Value& entry, const Value& stack, Diagnostics& diagnostics) {
-  std::vector<std::string> order;
-  for (const Value& element : stack.items) order.push_back(element.text);
-  const auto outside =
-      std::find_if(order.begin(), order.end(), [](const auto& name) { return is_one_of(kOrders, name); });
-  const auto inside = std::find_if(outside, order.end(), [](const auto& name) { return is_one_of(kReliable, name); });
-  if (inside != order.end()) {
-    const Location at = stack.items[static_cast<std::size_t>(inside - order.begin())].at;
-    const std::string what =
-        fmt::format("`{}` must come before `{}`, because only messages that arrive can be ordered", *inside, *outside);
-    std::rotate(outside, inside, inside + 1);
-    return diagnostics.error(at, what, fmt::format("reliability outside, order inside: [{}]", fmt::join(order, ", ")));
-  }
-  const Value* traffic = entry.find("traffic");
-  const Value* asks = traffic && traffic->is_map() ? traffic->find("asks") : nullptr;
-  if (asks && std::none_of(order.begin(), order.end(), [](const auto& name) { return is_one_of(kReliable, name); }))
-    diagnostics.error(asks->at, "nobody in this stack knows what becomes of a message",
-                      "put `exactly_once` or `at_least_once` around `traffic`");
-  const Value* to = traffic && traffic->is_map() ? traffic->find("to") : nullptr;
-  const Value* group = entry.find("group");
-  const auto total =
-      std::find_if(order.begin(), order.end(), [](const auto& name) { return is_one_of(kTotalOrders, name); });
-  if (total != order.end() && to && !to->text.empty() && group && to->text != group->text)
-    diagnostics.error(
-        to->at, fmt::format("`{}` orders what the members of `{}` write to each other", *total, group->text),
-        fmt::format("leave `to` out, or write to `{}` in order with [exactly_once, fifo, traffic]", to->text));
-}
-
 /// Configures the elements of the stack; each is later shown its place as the group's first agent sees it.
 void read_stack(const Value& entry, GroupSection& group, Draft& draft) {
   const Value* written = entry.find("stack");
@@ -137,7 +96,7 @@ void read_stack(const Value& entry, GroupSection& group, Draft& draft) {
     }
     seen.push_back(name);
   }
-  check_order(entry, *written, draft.diagnostics);
+  check_stack_order(entry, *written, draft.diagnostics);
 }
 
 /// Adds the group to the roster if it can take part; reports why not.
@@ -223,7 +182,7 @@ void read_agents(Draft& draft) {
   bool complete = true;
   for (const Value& entry : written->items) complete = read_group(entry, draft, all_resolved) && complete;
   draft.roster_complete = complete;
-  if (draft.diagnostics.empty()) check_traffic_receivers(draft.scenario.groups, draft.diagnostics);
+  if (draft.diagnostics.empty()) check_receiver_stacks(draft.scenario.groups, draft.diagnostics);
   draft.section.agents.written = std::move(all_resolved);
 }
 

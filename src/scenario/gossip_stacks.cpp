@@ -8,19 +8,29 @@
 #include <vector>
 
 #include "core/overlay.hpp"
+#include "scenario/stack_rules.hpp"
 
 namespace conclave {
 namespace {
 
-/// The delivery layers that work between two neighbours, whatever the messages are.
-constexpr std::string_view kPerHopLayers[] = {"at_most_once", "at_least_once", "exactly_once", "fifo"};
+const StackTraits& layer_traits(const LayerCatalog::Chosen& layer) {
+  return traits_of(LayerKind::kName, layer.name).stack;
+}
+
+bool disseminates(const LayerCatalog::Chosen& layer) {
+  return layer_traits(layer).role == StackRole::dissemination;
+}
+
+bool publishes(const GroupSection& group) {
+  return traits_of(ProtocolKind::kName, group.protocol.name).stack.needs_dissemination;
+}
 
 bool layer_is_of(const LayerCatalog::Chosen& layer, std::string_view family) {
   return find_component(LayerKind::kName, layer.name)->family == family;
 }
 
 const LayerCatalog::Chosen* dissemination_layer(const GroupSection& group) {
-  const auto found = std::ranges::find_if(group.layers, [](const auto& layer) { return layer_is_of(layer, "gossip"); });
+  const auto found = std::ranges::find_if(group.layers, disseminates);
   return found == group.layers.end() ? nullptr : &*found;
 }
 
@@ -40,15 +50,16 @@ Location stack_place(const Draft& draft, const GroupSection& group, std::string_
 void check_layers_around(Draft& draft, const GroupSection& group, const LayerCatalog::Chosen& gossip) {
   for (const LayerCatalog::Chosen& layer : group.layers) {
     const Location at = stack_place(draft, group, layer.name);
-    if (&layer != &gossip && layer_is_of(layer, "gossip")) {
+    if (&layer != &gossip && disseminates(layer)) {
       draft.diagnostics.error(at, fmt::format("`{}` and `{}` both disseminate broadcasts", gossip.name, layer.name),
                               "expected one dissemination layer in a stack");
     } else if (!layer_is_of(layer, "delivery")) {
       continue;
-    } else if (std::ranges::find(kPerHopLayers, layer.name) == std::end(kPerHopLayers)) {
-      draft.diagnostics.error(at, fmt::format("`{}` cannot order messages that `{}` relays", layer.name, gossip.name),
-                              fmt::format("expected only these delivery layers, before `{}`: {}", gossip.name,
-                                          fmt::join(kPerHopLayers, ", ")));
+    } else if (!layer_traits(layer).per_hop) {
+      const auto per_hop = layers_with([](const StackTraits& traits) { return traits.per_hop; });
+      draft.diagnostics.error(
+          at, fmt::format("`{}` cannot order messages that `{}` relays", layer.name, gossip.name),
+          fmt::format("expected only these delivery layers, before `{}`: {}", gossip.name, fmt::join(per_hop, ", ")));
     } else if (&layer > &gossip) {
       draft.diagnostics.error(
           at,
@@ -76,7 +87,7 @@ void check_overlay_members(Draft& draft, const Overlay& overlay) {
   for (const GroupSection& group : draft.scenario.groups) {
     if (!overlay.contains(draft.scenario.roster.find(group.name)->agents.first)) continue;
     if (!first) first = &group;
-    if (group.protocol.name == "gossip_peer") publisher = &group;
+    if (publishes(group)) publisher = &group;
     if (gossip_wire_format(group) == gossip_wire_format(*first)) continue;
     draft.diagnostics.error(stack_place(draft, group, {}),
                             fmt::format("`{}` has {}, and `{}` in the same overlay has {}", group.name,
@@ -86,9 +97,10 @@ void check_overlay_members(Draft& draft, const Overlay& overlay) {
   const AgentRange last = overlay.groups().back();
   if (publisher && index(last.first) + last.count - index(overlay.groups().front().first) != overlay.size())
     draft.diagnostics.error(
-        stack_place(draft, *publisher, "gossip_peer"),
+        stack_place(draft, *publisher, publisher->protocol.name),
         fmt::format("another group is listed between the groups of the overlay of `{}`", overlay.name()),
-        "`gossip_peer` addresses one range of agents, so list those groups next to each other");
+        fmt::format("`{}` addresses one range of agents, so list those groups next to each other",
+                    publisher->protocol.name));
 }
 
 }  // namespace
@@ -98,9 +110,10 @@ void check_gossip_stacks(Draft& draft) {
   for (const GroupSection& group : draft.scenario.groups) {
     if (const LayerCatalog::Chosen* gossip = dissemination_layer(group)) {
       check_layers_around(draft, group, *gossip);
-    } else if (group.protocol.name == "gossip_peer") {
-      draft.diagnostics.error(stack_place(draft, group, "gossip_peer"), "`gossip_peer` has no dissemination layer",
-                              "expected a stack such as [flood, gossip_peer]");
+    } else if (publishes(group)) {
+      const std::string& name = group.protocol.name;
+      draft.diagnostics.error(stack_place(draft, group, name), fmt::format("`{}` has no dissemination layer", name),
+                              fmt::format("expected a stack such as [flood, {}]", name));
     }
   }
   const Overlays* overlays = draft.scenario.roster.overlays();

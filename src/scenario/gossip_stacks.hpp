@@ -1,4 +1,4 @@
-// Load-time rules for stacks with a dissemination layer, which is a layer of the family `gossip`.
+// Load-time rules for stacks with a dissemination layer (StackRole::dissemination).
 #pragma once
 
 #include "scenario/draft.hpp"

@@ -15,6 +15,7 @@
 #include "scenario/scenario_text.hpp"
 #include "scenario/shipped.hpp"
 #include "scenario/swarm.hpp"
+#include "scenario/unused_settings.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -75,6 +76,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
     for (const auto& check : draft.checks_of_components) check();
   fill_in(draft, file);
   Scenario& scenario = draft.scenario;
+  if (diagnostics.empty()) report_unused_settings(scenario, diagnostics);
   scenario.warnings.insert(scenario.warnings.end(), diagnostics.warnings().begin(), diagnostics.warnings().end());
   scenario.notes.insert(scenario.notes.end(), diagnostics.notes().begin(), diagnostics.notes().end());
   return std::move(draft.scenario);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/setting_scope.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/choices.hpp"
 #include "scenario/disk_settings.hpp"
@@ -23,6 +24,10 @@ constexpr Limits<std::uint32_t> kSomeHosts{.least = 1, .most = kHostsMax};
 
 constexpr std::string_view kUploadMeaning = "bandwidth of each access link from its host; replaces `bandwidth`";
 constexpr std::string_view kDownloadMeaning = "bandwidth of each access link towards its host; replaces `bandwidth`";
+
+bool has_several_regions(const SettingScope& scope) {
+  return scope.values("names").size() != 1;
+}
 
 /// One name, or a list of names.
 bool is_names(const Value& value) {
@@ -54,10 +59,13 @@ const ParamTable& StarPlatform::params() {
           .add("spread", &StarPlatform::spread,
                "latency added per host: the link of host-i has `latency` + i × `spread`")
           .add("bandwidth", &StarPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
+          .only_if("upload is not given or download is not given")
           .add("upload", &StarPlatform::upload, kUploadMeaning, {.least = Bandwidth{1}})
           .add("download", &StarPlatform::download, kDownloadMeaning, {.least = Bandwidth{1}})
           .add("speed", &StarPlatform::speed, "speed of one core", kSomeSpeed)
-          .add("cores", &StarPlatform::cores, "cores per host", kSomeCores);
+          .only_if("processors is shared or stack reads host")
+          .add("cores", &StarPlatform::cores, "cores per host", kSomeCores)
+          .only_if("processors is shared or stack reads host");
   return table;
 }
 
@@ -71,14 +79,19 @@ const ParamTable& RegionsPlatform::params() {
           .add("round_trips", &RegionsPlatform::round_trips,
                "symmetric matrix of round-trip times; the diagonal is the time within a region")
           .add("hosts", &RegionsPlatform::hosts, "hosts per region", kSomeHosts)
+          .only_if("sizes is not given")
           .add("sizes", &RegionsPlatform::sizes, "hosts of each region, in the order of the names; replaces `hosts`")
           .add("bandwidth", &RegionsPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
+          .only_if("upload is not given or download is not given")
           .add("upload", &RegionsPlatform::upload, kUploadMeaning, {.least = Bandwidth{1}})
           .add("download", &RegionsPlatform::download, kDownloadMeaning, {.least = Bandwidth{1}})
           .add("core_bandwidth", &RegionsPlatform::core_bandwidth, "bandwidth of the link between two regions",
                kSomeBandwidth)
+          .only_if("there are several regions", has_several_regions)
           .add("speed", &RegionsPlatform::speed, "speed of one core", kSomeSpeed)
-          .add("cores", &RegionsPlatform::cores, "cores per host", kSomeCores);
+          .only_if("processors is shared or stack reads host")
+          .add("cores", &RegionsPlatform::cores, "cores per host", kSomeCores)
+          .only_if("processors is shared or stack reads host");
   return table;
 }
 
@@ -89,14 +102,19 @@ const ParamTable& ClusterPlatform::params() {
           .require("hosts", &ClusterPlatform::hosts, "hosts per rack", kSomeHosts)
           .add("latency", &ClusterPlatform::latency, "latency of each access link")
           .add("bandwidth", &ClusterPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
+          .only_if("upload is not given or download is not given")
           .add("upload", &ClusterPlatform::upload, kUploadMeaning, {.least = Bandwidth{1}})
           .add("download", &ClusterPlatform::download, kDownloadMeaning, {.least = Bandwidth{1}})
           .add("uplink_latency", &ClusterPlatform::uplink_latency,
                "latency of the link between a rack and the core switch")
+          .only_if("racks exceeds 1")
           .add("uplink_bandwidth", &ClusterPlatform::uplink_bandwidth,
                "bandwidth of the link between a rack and the core switch", kSomeBandwidth)
+          .only_if("racks exceeds 1")
           .add("speed", &ClusterPlatform::speed, "speed of one core", kSomeSpeed)
-          .add("cores", &ClusterPlatform::cores, "cores per host", kSomeCores);
+          .only_if("processors is shared or stack reads host")
+          .add("cores", &ClusterPlatform::cores, "cores per host", kSomeCores)
+          .only_if("processors is shared or stack reads host");
   return table;
 }
 
@@ -118,6 +136,7 @@ const ParamTable& NetworkSection::params() {
                "message: each message queues at both access links; flow: all messages are flows that share bandwidth "
                "in SimGrid's fluid model")
           .add("fluid", &NetworkSection::fluid, "SimGrid network model used for flows")
+          .only_if("model is flow or flow_above is given or stack reads host")
           .add("flow_above", &NetworkSection::flow_above,
                "with `model: message`, send messages larger than this as flows", {.least = ByteCount{1}})
           .add("header", &NetworkSection::header, "header size added to each message", {.most = kHeaderMax})
@@ -234,6 +253,7 @@ const ParamTable& ScenarioSection::params() {
           .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one of its keys")
           .add("network", &ScenarioSection::network, "network model")
           .add("crypto", &ScenarioSection::crypto, "signature scheme and its simulated cost")
+          .only_if("stack reads crypto")
           .add("processors", &ScenarioSection::processors,
                "own: each agent has its own core for `handling` and signatures; shared: agents share the cores of "
                "their host, and the stated costs apply to a core of 1Gf")

@@ -146,7 +146,8 @@ class AuctionAwards final : public Checker {
 const bool registered =
     CheckerCatalog::add<AuctionAwards>({.name = "auction_awards",
                                         .family = "auction",
-                                        .summary = "the best bid wins and is promised what the mechanism says"});
+                                        .summary = "the best bid wins and is promised what the mechanism says",
+                                        .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

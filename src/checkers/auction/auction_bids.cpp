@@ -112,7 +112,8 @@ class AuctionBids final : public Checker {
 const bool registered =
     CheckerCatalog::add<AuctionBids>({.name = "auction_bids",
                                       .family = "auction",
-                                      .summary = "accepted bids were on time, authentic, and one per bidder"});
+                                      .summary = "accepted bids were on time, authentic, and one per bidder",
+                                      .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

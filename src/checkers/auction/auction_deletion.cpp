@@ -79,8 +79,11 @@ class AuctionDeletion final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<AuctionDeletion>(
-    {.name = "auction_deletion", .family = "auction", .summary = "no losing bid decides who wins"});
+const bool registered =
+    CheckerCatalog::add<AuctionDeletion>({.name = "auction_deletion",
+                                          .family = "auction",
+                                          .summary = "no losing bid decides who wins",
+                                          .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -210,7 +210,8 @@ class AuctionDominance final : public Checker {
 const bool registered = CheckerCatalog::add<AuctionDominance>(
     {.name = "auction_dominance",
      .family = "auction",
-     .summary = "truthfulness: no other price earns a bidder more than its true cost"});
+     .summary = "truthfulness: no other price earns a bidder more than its true cost",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -95,7 +95,8 @@ class AuctionEpsilon final : public Checker {
 const bool registered = CheckerCatalog::add<AuctionEpsilon>(
     {.name = "auction_epsilon",
      .family = "auction",
-     .summary = "at the final prices no bidder could gain more than epsilon with another task"});
+     .summary = "at the final prices no bidder could gain more than epsilon with another task",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

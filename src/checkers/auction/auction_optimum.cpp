@@ -146,7 +146,8 @@ class AuctionOptimum final : public Checker {
 const bool registered = CheckerCatalog::add<AuctionOptimum>(
     {.name = "auction_optimum",
      .family = "auction",
-     .summary = "assignments of several tasks are as near to the best as their mechanism claims; VCG payments"});
+     .summary = "assignments of several tasks are as near to the best as their mechanism claims; VCG payments",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

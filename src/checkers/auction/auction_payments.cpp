@@ -106,7 +106,8 @@ class AuctionPayments final : public Checker {
 const bool registered = CheckerCatalog::add<AuctionPayments>(
     {.name = "auction_payments",
      .family = "auction",
-     .summary = "a fulfilled contract is paid once as awarded, between cost and reserve"});
+     .summary = "a fulfilled contract is paid once as awarded, between cost and reserve",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -69,8 +69,11 @@ class AuctionPermutation final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<AuctionPermutation>(
-    {.name = "auction_permutation", .family = "auction", .summary = "the order of arrival decides nothing"});
+const bool registered =
+    CheckerCatalog::add<AuctionPermutation>({.name = "auction_permutation",
+                                             .family = "auction",
+                                             .summary = "the order of arrival decides nothing",
+                                             .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

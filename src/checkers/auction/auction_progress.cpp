@@ -187,7 +187,10 @@ class AuctionProgress final : public Checker {
 };
 
 const bool registered = CheckerCatalog::add<AuctionProgress>(
-    {.name = "auction_progress", .family = "auction", .summary = "every task is done or reported failed in time"});
+    {.name = "auction_progress",
+     .family = "auction",
+     .summary = "every task is done or reported failed in time",
+     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "done: 0%"}}});
 
 }  // namespace
 }  // namespace conclave

@@ -183,7 +183,8 @@ class AuctionTrust final : public Checker {
 const bool registered = CheckerCatalog::add<AuctionTrust>(
     {.name = "auction_trust",
      .family = "auction",
-     .summary = "every timely bid is considered and paid by the rule; also checks Byzantine auctioneers"});
+     .summary = "every timely bid is considered and paid by the rule; also checks Byzantine auctioneers",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -181,7 +181,8 @@ class CbbaBundles final : public Checker {
 const bool registered = CheckerCatalog::add<CbbaBundles>(
     {.name = "cbba_bundles",
      .family = "auction",
-     .summary = "no task taken twice or forgotten, a promised share of the optimum, within N D rounds"});
+     .summary = "no task taken twice or forgotten, a promised share of the optimum, within N D rounds",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -58,7 +58,7 @@ class Accountability final : public Checker {
   Verdict conclude(const RunEnd&) override {
     std::uint32_t judged = 0, faulty = 0;  // silence is right where there is nobody to accuse
     for (std::uint32_t i = 0; i < roster_.size(); i++) {
-      judged += roster_.truthful(agent(i));
+      judged += roster_.truthful(agent(i)) && may_accuse(agent(i));
       faulty += !roster_.honest(agent(i));
     }
     if (violation_) return violation_.verdict(judged);
@@ -69,6 +69,11 @@ class Accountability final : public Checker {
   }
 
  private:
+  bool may_accuse(AgentId id) const {
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster_.group_of(id).protocol);
+    return accusations_ > 0 || !protocol || protocol->family == "consensus" || protocol->family == "any";
+  }
+
   void fail(const Event& event, const Accused& accused, const std::string& what) {
     violation_.note(roster_, event, what,
                     {{accused.accused}, {{"view", accused.view}, {"slot", accused.sequence}}, {}});
@@ -88,7 +93,8 @@ class Accountability final : public Checker {
 const bool registered = CheckerCatalog::add<Accountability>(
     {.name = "accountability",
      .family = "consensus",
-     .summary = "only faulty agents are accused, and transferable evidence verifies"});
+     .summary = "only faulty agents are accused, and transferable evidence verifies",
+     .traits = {.checker = {.property = PropertyKind::safety, .search_options = "least: 0"}}});
 
 }  // namespace
 }  // namespace conclave

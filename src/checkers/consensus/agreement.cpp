@@ -65,7 +65,8 @@ class Agreement final : public Checker {
 const bool registered =
     CheckerCatalog::add<Agreement>({.name = "agreement",
                                     .family = "consensus",
-                                    .summary = "no two honest replicas decide different values for one slot"});
+                                    .summary = "no two honest replicas decide different values for one slot",
+                                    .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

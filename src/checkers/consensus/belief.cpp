@@ -189,8 +189,10 @@ class Belief final : public Checker {
   std::uint64_t reads_ = 0;
 };
 
-const bool registered = CheckerCatalog::add<Belief>(
-    {.name = "belief", .family = "consensus", .summary = "results that honest clients accept are correct"});
+const bool registered = CheckerCatalog::add<Belief>({.name = "belief",
+                                                     .family = "consensus",
+                                                     .summary = "results that honest clients accept are correct",
+                                                     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

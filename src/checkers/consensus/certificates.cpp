@@ -132,8 +132,8 @@ class Certificates final : public Checker {
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
     const QuorumKind usual = protocol && protocol->crash_faults_only ? QuorumKind::majority : QuorumKind::byzantine;
     if (options_.quorum.value_or(usual) == QuorumKind::majority) return crash_quorum(n);
-    if (group.protocol == "hotstuff") return n - f;
-    if (group.protocol == "tendermint") return 2 * n / 3 + 1;
+    if (replica_traits(group).quorum == QuorumRule::all_but_f) return n - f;
+    if (replica_traits(group).quorum == QuorumRule::two_thirds) return 2 * n / 3 + 1;
     return byzantine_quorum(n, f);
   }
 
@@ -196,7 +196,8 @@ class Certificates final : public Checker {
 const bool registered = CheckerCatalog::add<Certificates>(
     {.name = "certificates",
      .family = "consensus",
-     .summary = "every certificate holds the votes of a quorum, and honest replicas vote once"});
+     .summary = "every certificate holds the votes of a quorum, and honest replicas vote once",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -65,7 +65,8 @@ class Commitment final : public Checker {
 const bool registered =
     CheckerCatalog::add<Commitment>({.name = "commitment",
                                      .family = "consensus",
-                                     .summary = "messages that need agreement are accepted only in the agreed form"});
+                                     .summary = "messages that need agreement are accepted only in the agreed form",
+                                     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -180,8 +180,10 @@ class Deadlock final : public Checker {
   Time silent_since_ = kStartOfRun;
 };
 
-const bool registered = CheckerCatalog::add<Deadlock>(
-    {.name = "deadlock", .family = "consensus", .summary = "replicas stay active while requests are open"});
+const bool registered = CheckerCatalog::add<Deadlock>({.name = "deadlock",
+                                                       .family = "consensus",
+                                                       .summary = "replicas stay active while requests are open",
+                                                       .traits = {.checker = {.property = PropertyKind::liveness}}});
 
 }  // namespace
 }  // namespace conclave

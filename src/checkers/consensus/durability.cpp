@@ -291,7 +291,8 @@ const bool registered = CheckerCatalog::add<Durability>(
      .about = "Fails if an honest replica puts another value into the slot of an acknowledged write, or if all honest "
               "replicas of the group restart without that write, or are down with disks that lack it. It warns if "
               "all replicas that may hold a write are down at the end. A commit index need not be durable.",
-     .example = "checks: [durability]"});
+     .example = "checks: [durability]",
+     .traits = {.checker = {.property = PropertyKind::durability}}});
 
 }  // namespace
 }  // namespace conclave

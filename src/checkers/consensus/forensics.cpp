@@ -187,7 +187,8 @@ const bool registered =
     CheckerCatalog::add<Forensics>({.name = "forensics",
                                     .family = "consensus",
                                     .summary = "after a violation of agreement, the messages of honest replicas "
-                                               "convict only faulty ones, and enough of them"});
+                                               "convict only faulty ones, and enough of them",
+                                    .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

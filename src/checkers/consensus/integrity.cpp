@@ -117,7 +117,8 @@ class Integrity final : public Checker {
 const bool registered =
     CheckerCatalog::add<Integrity>({.name = "integrity",
                                     .family = "consensus",
-                                    .summary = "slots and requests are decided and executed once, as decided"});
+                                    .summary = "slots and requests are decided and executed once, as decided",
+                                    .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -34,6 +34,7 @@ class Progress final : public Checker {
               .add("within", &Options::within,
                    "time in which a request must complete, including its wait in a client that is no closed loop",
                    {.least = std::chrono::nanoseconds(1)})
+              .only_if("deltas is 0")
               .add("delta", &Options::delta,
                    "Δ: upper bound on message delay after `heal_at` (GST), which is also checked")
               .add("deltas", &Options::deltas, "the bound as a multiple of Δ, instead of `within`");
@@ -180,8 +181,10 @@ class Progress final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Progress>(
-    {.name = "progress", .family = "consensus", .summary = "requests of honest clients complete within a bound"});
+const bool registered = CheckerCatalog::add<Progress>({.name = "progress",
+                                                       .family = "consensus",
+                                                       .summary = "requests of honest clients complete within a bound",
+                                                       .traits = {.checker = {.property = PropertyKind::liveness}}});
 
 }  // namespace
 }  // namespace conclave

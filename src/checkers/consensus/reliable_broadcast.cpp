@@ -191,7 +191,8 @@ class ReliableBroadcast final : public Checker {
 const bool registered = CheckerCatalog::add<ReliableBroadcast>(
     {.name = "reliable_broadcast",
      .family = "consensus",
-     .summary = "validity, no duplication, integrity, consistency and totality of broadcasts"});
+     .summary = "validity, no duplication, integrity, consistency and totality of broadcasts",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

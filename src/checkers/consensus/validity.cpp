@@ -78,8 +78,10 @@ class Validity final : public Checker {
   bool faulty_client_ = false;
 };
 
-const bool registered = CheckerCatalog::add<Validity>(
-    {.name = "validity", .family = "consensus", .summary = "every executed request was issued by a client"});
+const bool registered = CheckerCatalog::add<Validity>({.name = "validity",
+                                                       .family = "consensus",
+                                                       .summary = "every executed request was issued by a client",
+                                                       .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

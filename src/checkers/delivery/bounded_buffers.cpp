@@ -46,8 +46,11 @@ class BoundedBuffers final : public DeliveryChecker {
   std::map<std::string, std::uint64_t> highest_;
 };
 
-const bool registered = CheckerCatalog::add<BoundedBuffers>(
-    {.name = "bounded_buffers", .family = "delivery", .summary = "no buffer of a layer exceeds its bound"});
+const bool registered =
+    CheckerCatalog::add<BoundedBuffers>({.name = "bounded_buffers",
+                                         .family = "delivery",
+                                         .summary = "no buffer of a layer exceeds its bound",
+                                         .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

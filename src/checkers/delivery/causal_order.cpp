@@ -133,7 +133,8 @@ class CausalOrder final : public DeliveryChecker {
 const bool registered =
     CheckerCatalog::add<CausalOrder>({.name = "causal_order",
                                       .family = "delivery",
-                                      .summary = "no message is delivered after one that causally depends on it"});
+                                      .summary = "no message is delivered after one that causally depends on it",
+                                      .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -81,7 +81,8 @@ class CommonOrder final : public DeliveryChecker {
 const bool registered =
     CheckerCatalog::add<CommonOrder>({.name = "common_order",
                                       .family = "delivery",
-                                      .summary = "any two agents deliver their common messages in the same order"});
+                                      .summary = "any two agents deliver their common messages in the same order",
+                                      .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

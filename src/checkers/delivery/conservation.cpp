@@ -175,7 +175,8 @@ class Conservation final : public DeliveryChecker {
 const bool registered = CheckerCatalog::add<Conservation>(
     {.name = "conservation",
      .family = "delivery",
-     .summary = "every message is delivered, reported to its sender as given up, or still in flight"});
+     .summary = "every message is delivered, reported to its sender as given up, or still in flight",
+     .traits = {.links = LinkAssumption::reliable, .checker = {.property = PropertyKind::liveness}}});
 
 }  // namespace
 }  // namespace conclave

@@ -61,7 +61,8 @@ class DeliveryIntegrity final : public DeliveryChecker {
 const bool registered = CheckerCatalog::add<DeliveryIntegrity>(
     {.name = "delivery_integrity",
      .family = "delivery",
-     .summary = "every delivered message is unaltered and was addressed to its receiver"});
+     .summary = "every delivered message is unaltered and was addressed to its receiver",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

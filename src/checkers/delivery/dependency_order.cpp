@@ -75,7 +75,8 @@ class DependencyOrder final : public DeliveryChecker {
 const bool registered =
     CheckerCatalog::add<DependencyOrder>({.name = "dependency_order",
                                           .family = "delivery",
-                                          .summary = "messages are delivered after their declared dependencies"});
+                                          .summary = "messages are delivered after their declared dependencies",
+                                          .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

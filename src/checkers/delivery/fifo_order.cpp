@@ -23,7 +23,8 @@ class FifoOrder final : public OrderChecker {
 const bool registered = CheckerCatalog::add<FifoOrder>(
     {.name = "fifo_order",
      .family = "delivery",
-     .summary = "messages of one sender and conversation are delivered in the order in which they were sent"});
+     .summary = "messages of one sender and conversation are delivered in the order in which they were sent",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -22,7 +22,8 @@ class KeyOrder final : public OrderChecker {
 const bool registered = CheckerCatalog::add<KeyOrder>(
     {.name = "key_order",
      .family = "delivery",
-     .summary = "messages of one sender and key are delivered in the order in which they were sent"});
+     .summary = "messages of one sender and key are delivered in the order in which they were sent",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -46,8 +46,10 @@ class NoDuplication final : public DeliveryChecker {
   std::uint64_t received_ = 0;
 };
 
-const bool registered = CheckerCatalog::add<NoDuplication>(
-    {.name = "no_duplication", .family = "delivery", .summary = "no message is delivered twice to one receiver"});
+const bool registered = CheckerCatalog::add<NoDuplication>({.name = "no_duplication",
+                                                            .family = "delivery",
+                                                            .summary = "no message is delivered twice to one receiver",
+                                                            .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

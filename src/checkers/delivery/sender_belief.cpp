@@ -83,7 +83,8 @@ class SenderBelief final : public DeliveryChecker {
 const bool registered = CheckerCatalog::add<SenderBelief>(
     {.name = "sender_belief",
      .family = "delivery",
-     .summary = "confirmed messages were delivered, and each outcome is reported once"});
+     .summary = "confirmed messages were delivered, and each outcome is reported once",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -278,7 +278,10 @@ const bool registered = CheckerCatalog::add<CoverageChecker>(
          "excuses only the delay that it can have caused. Random "
          "loss, Byzantine neighbours and a disconnected overlay excuse nobody. A failure names the peers that were "
          "missed, and the reason for the first.",
-     .example = "checks: [{ coverage: { within: 2s, share: 99% } }]"});
+     .example = "checks: [{ coverage: { within: 2s, share: 99% } }]",
+     .traits = {.links = LinkAssumption::timely,
+                .links_if = "catch_up is false",
+                .checker = {.property = PropertyKind::liveness, .timely_search_options = "ignore_heal_at: true"}}});
 
 }  // namespace
 }  // namespace conclave

@@ -136,7 +136,8 @@ class AssignmentCertificate final : public Checker {
 const bool registered = CheckerCatalog::add<AssignmentCertificate>(
     {.name = "assignment_certificate",
      .family = "hierarchy",
-     .summary = "reported assignment costs are correct, and a dual certificate proves optimality"});
+     .summary = "reported assignment costs are correct, and a dual certificate proves optimality",
+     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

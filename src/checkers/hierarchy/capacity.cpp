@@ -115,8 +115,11 @@ class Capacity final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Capacity>(
-    {.name = "capacity", .family = "hierarchy", .summary = "no member holds more roles or resources than it declared"});
+const bool registered =
+    CheckerCatalog::add<Capacity>({.name = "capacity",
+                                   .family = "hierarchy",
+                                   .summary = "no member holds more roles or resources than it declared",
+                                   .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

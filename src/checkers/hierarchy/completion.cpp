@@ -163,8 +163,11 @@ class Completion final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Completion>(
-    {.name = "completion", .family = "hierarchy", .summary = "every task is completed or reported, once, in time"});
+const bool registered =
+    CheckerCatalog::add<Completion>({.name = "completion",
+                                     .family = "hierarchy",
+                                     .summary = "every task is completed or reported, once, in time",
+                                     .traits = {.checker = {.property = PropertyKind::liveness}}});
 
 }  // namespace
 }  // namespace conclave

@@ -128,8 +128,11 @@ class Prediction final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Prediction>(
-    {.name = "prediction", .family = "hierarchy", .summary = "a job's makespan is predicted before it starts"});
+const bool registered =
+    CheckerCatalog::add<Prediction>({.name = "prediction",
+                                     .family = "hierarchy",
+                                     .summary = "a job's makespan is predicted before it starts",
+                                     .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}}});
 
 }  // namespace
 }  // namespace conclave

@@ -82,7 +82,8 @@ class Reorganisations final : public Checker {
 const bool registered = CheckerCatalog::add<Reorganisations>(
     {.name = "reorganisations",
      .family = "hierarchy",
-     .summary = "voluntary reorganisations are worth their cost, and their rate is bounded"});
+     .summary = "voluntary reorganisations are worth their cost, and their rate is bounded",
+     .traits = {.checker = {.property = PropertyKind::safety, .search_options = "most: 1000000"}}});
 
 }  // namespace
 }  // namespace conclave

@@ -130,7 +130,8 @@ class RoleHolder final : public Checker {
 const bool registered =
     CheckerCatalog::add<RoleHolder>({.name = "role_holder",
                                      .family = "hierarchy",
-                                     .summary = "one holder of a role in an epoch, fenced at every effect"});
+                                     .summary = "one holder of a role in an epoch, fenced at every effect",
+                                     .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -124,8 +124,11 @@ class SupervisionJudge final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<SupervisionJudge>(
-    {.name = "supervision", .family = "hierarchy", .summary = "restart intensity, and the order in which work stops"});
+const bool registered =
+    CheckerCatalog::add<SupervisionJudge>({.name = "supervision",
+                                           .family = "hierarchy",
+                                           .summary = "restart intensity, and the order in which work stops",
+                                           .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

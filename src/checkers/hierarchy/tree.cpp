@@ -266,7 +266,8 @@ class Tree final : public Checker {
 const bool registered = CheckerCatalog::add<Tree>(
     {.name = "tree",
      .family = "hierarchy",
-     .summary = "all live members form one tree within its span, and orphans get a new manager"});
+     .summary = "all live members form one tree within its span, and orphans get a new manager",
+     .traits = {.checker = {.property = PropertyKind::liveness}}});
 
 }  // namespace
 }  // namespace conclave

@@ -15,6 +15,7 @@ class Echoes final : public HistoryChecker {
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
     std::size_t echoes = 0;
     for (const HistoryOperation& operation : operations) {
+      if (operation.function != "echo") continue;
       echoes += operation.ok();
       if (operation.ok() ? operation.answered == operation.asked : operation.excused) continue;
       const std::string result = operation.ok()              ? "was answered by " + exact_json_line(operation.answered)
@@ -24,7 +25,7 @@ class Echoes final : public HistoryChecker {
           fmt::format("{} at {:.6f} s {}", exact_json_line(operation.asked), seconds(operation.begun), result),
           {&operation});
     }
-    return {true, fmt::format("{} echoes, each as it was said", echoes)};
+    return {true, fmt::format("{} echoes, each as it was said", echoes), echoes};
   }
 };
 
@@ -36,7 +37,7 @@ class UniqueIds final : public HistoryChecker {
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
     std::map<std::string, const HistoryOperation*> seen;
     for (const HistoryOperation& operation : operations) {
-      if (!operation.ok()) continue;
+      if (operation.function != "generate" || !operation.ok()) continue;
       const auto [first, fresh] = seen.emplace(exact_json_line(operation.answered), &operation);
       if (!fresh)
         return violated(fmt::format("the id {} was given twice, at {:.6f} s and {:.6f} s", first->first,
@@ -44,14 +45,21 @@ class UniqueIds final : public HistoryChecker {
                                     seconds(std::max(first->second->ended, operation.ended))),
                         {first->second, &operation});
     }
-    return {true, fmt::format("{} ids, none twice", seen.size())};
+    return {true, fmt::format("{} ids, none twice", seen.size()), seen.size()};
   }
 };
 
 const bool registered =
-    CheckerCatalog::add<Echoes>(
-        {.name = "echoes", .family = "maelstrom", .summary = "every reply echoes its request"}) &&
-    CheckerCatalog::add<UniqueIds>({.name = "unique_ids", .family = "maelstrom", .summary = "no ID is issued twice"});
+    CheckerCatalog::add<Echoes>({.name = "echoes",
+                                 .family = "maelstrom",
+                                 .summary = "every reply echoes its request",
+                                 .traits = {.applies_if = "maelstrom_client.workload is echo",
+                                            .checker = {.property = PropertyKind::safety}}}) &&
+    CheckerCatalog::add<UniqueIds>({.name = "unique_ids",
+                                    .family = "maelstrom",
+                                    .summary = "no ID is issued twice",
+                                    .traits = {.applies_if = "maelstrom_client.workload is unique-ids",
+                                               .checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -46,8 +46,12 @@ class Counter final : public HistoryChecker {
   }
 };
 
-const bool registered = CheckerCatalog::add<Counter>(
-    {.name = "counter", .family = "maelstrom", .summary = "every final read returns the sum of all additions"});
+const bool registered =
+    CheckerCatalog::add<Counter>({.name = "counter",
+                                  .family = "maelstrom",
+                                  .summary = "every final read returns the sum of all additions",
+                                  .traits = {.applies_if = "maelstrom_client.workload is g-counter|pn-counter",
+                                             .checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -13,6 +13,17 @@ class Linearizable final : public HistoryChecker {
  public:
   Linearizable(const NoOptions&, const RunFacts&) {}
 
+  /// Without a history the verdict could only be "unknown".
+  static void check(const NoOptions&, const RunFacts& facts, const Value& written, Diagnostics& diagnostics) {
+    const auto may_record_history = [](const Group& group) {
+      const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+      return !protocol || protocol->family == "maelstrom" || protocol->family == "any";
+    };
+    if (std::ranges::none_of(facts.roster.groups(), may_record_history))
+      diagnostics.error(written.at, "`linearizable` needs the operations of a Maelstrom workload, and no group has one",
+                        "for a consensus protocol use `belief`, which also finds stale reads");
+  }
+
  protected:
   /// The history of one key; values are numbered in the order in which they are met.
   struct Key {
@@ -85,7 +96,8 @@ class Linearizable final : public HistoryChecker {
 const bool registered = CheckerCatalog::add<Linearizable>(
     {.name = "linearizable",
      .family = "maelstrom",
-     .summary = "the reads, writes and compare-and-sets of each key are linearizable"});
+     .summary = "the reads, writes and compare-and-sets of each key are linearizable",
+     .traits = {.applies_if = "maelstrom_client.workload is lin-kv", .checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -67,7 +67,8 @@ class Operations final : public HistoryChecker {
 const bool registered = CheckerCatalog::add<Operations>(
     {.name = "operations",
      .family = "maelstrom",
-     .summary = "every kind of operation succeeds at least once; optionally checks availability"});
+     .summary = "every kind of operation succeeds at least once; optionally checks availability",
+     .traits = {.checker = {.property = PropertyKind::liveness}}});
 
 }  // namespace
 }  // namespace conclave

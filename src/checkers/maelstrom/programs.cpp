@@ -43,8 +43,10 @@ class Programs final : public Checker {
   std::string real_time_;  ///< why, if they lived in it
 };
 
-const bool registered = CheckerCatalog::add<Programs>(
-    {.name = "programs", .family = "maelstrom", .summary = "no program exits early or writes an invalid message"});
+const bool registered = CheckerCatalog::add<Programs>({.name = "programs",
+                                                       .family = "maelstrom",
+                                                       .summary = "no program exits early or writes an invalid message",
+                                                       .traits = {.checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -50,8 +50,12 @@ class SetFull final : public Checker {
   FinalReads final_reads_;
 };
 
-const bool registered = CheckerCatalog::add<SetFull>(
-    {.name = "set_full", .family = "maelstrom", .summary = "every added element is eventually read at every node"});
+const bool registered =
+    CheckerCatalog::add<SetFull>({.name = "set_full",
+                                  .family = "maelstrom",
+                                  .summary = "every added element is eventually read at every node",
+                                  .traits = {.applies_if = "maelstrom_client.workload is broadcast|g-set",
+                                             .checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -365,7 +365,9 @@ class Transactions final : public HistoryChecker {
 const bool registered = CheckerCatalog::add<Transactions>(
     {.name = "transactions",
      .family = "maelstrom",
-     .summary = "transactions on lists or registers satisfy the given isolation level"});
+     .summary = "transactions on lists or registers satisfy the given isolation level",
+     .traits = {.applies_if = "maelstrom_client.workload is txn-list-append|txn-rw-register",
+                .checker = {.property = PropertyKind::safety}}});
 
 }  // namespace
 }  // namespace conclave

@@ -186,7 +186,8 @@ const bool registered = CheckerCatalog::add<FailureDetection>(
               "from the latest of the crash, the observer's own restart and `heal_at`. Without `within`, a partition "
               "that cuts the observer's messages also extends it, with a warning. The check is vacuous if no failure "
               "is either detected or overdue.",
-     .example = "checks: [{ failure_detection: { within: 30s } }]"});
+     .example = "checks: [{ failure_detection: { within: 30s } }]",
+     .traits = {.checker = {.property = PropertyKind::liveness}}});
 
 }  // namespace
 }  // namespace conclave

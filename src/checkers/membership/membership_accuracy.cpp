@@ -180,7 +180,8 @@ const bool registered = CheckerCatalog::add<MembershipAccuracy>(
               "Without `within`, a partition that cuts the messages of either also extends it, with a warning. "
               "`strict` fits runs with crashes and light loss. A long partition or a "
               "Byzantine member can break it.",
-     .example = "checks: [{ membership_accuracy: { mode: strict } }]"});
+     .example = "checks: [{ membership_accuracy: { mode: strict } }]",
+     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "mode: eventual"}}});
 
 }  // namespace
 }  // namespace conclave

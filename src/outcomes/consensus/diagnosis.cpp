@@ -16,8 +16,8 @@ namespace conclave {
 ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline)
     : roster_(facts.roster), estimate_(facts.estimate), timeline_(timeline), reached_(facts.roster.size()) {
   for (const Group& group : roster_.groups())
-    for (const std::string_view protocol : {"pbft", "hotstuff", "tendermint", "raft"})
-      if (group.protocol == protocol && group.agents.count > 0) groups_.try_emplace(group.agents.first);
+    if (replica_traits(group).quorum != QuorumRule::undeclared && group.agents.count > 0)
+      groups_.try_emplace(group.agents.first);
 }
 
 void ConsensusDiagnosis::observe(const Event& event) {
@@ -41,7 +41,7 @@ void ConsensusDiagnosis::observe(const Event& event) {
           },
           [&](const Checkpointed& checkpointed) { reached = std::max(reached, checkpointed.sequence); },
           [&](const PhaseTimedOut& timeout) {
-            const bool rounds_per_slot = roster_.group_of(event.agent).protocol == "tendermint";
+            const bool rounds_per_slot = replica_traits(roster_.group_of(event.agent)).rounds_per_slot;
             if (timeout.phase != "fetch")
               replicas_of(event.agent).timed_out.emplace(timeout.view, rounds_per_slot ? timeout.sequence : 0);
           },
@@ -122,8 +122,8 @@ void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& 
   if (replicas.elections.empty()) {
     if (const std::size_t views = replicas.timed_out.size(); views > 0)
       causes.push_back(fmt::format("{} {}{} of `{}` timed out (`{}`)", views,
-                                   group.protocol == "tendermint" ? "round" : "view", views == 1 ? "" : "s", group.name,
-                                   option));
+                                   replica_traits(group).rounds_per_slot ? "round" : "view", views == 1 ? "" : "s",
+                                   group.name, option));
     return;
   }
   std::size_t split = 0, unanswered = 0, won = 0;
@@ -134,7 +134,8 @@ void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& 
       causes.push_back(
           fmt::format("{} election{} of `{}` {} (`{}`)", count, count == 1 ? "" : "s", group.name, evidence, named));
   };
-  add(split, "ended with split votes", "election_spread");
+  const std::string_view spread = replica_traits(group).leader_timeout_spread;
+  add(split, "ended with split votes", spread.empty() ? option : spread);
   add(unanswered, "had one candidate but no majority", option);
   add(won > 0 ? won - 1 : 0, "replaced a leader", option);
 }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/distribution.hpp"
+#include "core/setting_scope.hpp"
 #include "protocols/auction/price_rounds.hpp"
 
 namespace conclave {
@@ -14,6 +15,27 @@ namespace {
 constexpr Duration kWindowMost = std::chrono::hours(1);
 /// An auction that may last longer is a mistake, and the end of time is near.
 constexpr Duration kAuctionMost = std::chrono::hours(24 * 365 * 100);
+
+/// The rule that an option of the auctioneer names.
+template <class Names>
+std::unique_ptr<typename Names::Product> rule_in(const SettingScope& scope, std::string_view option) {
+  Diagnostics already_checked;
+  return make_by_name<Names>(
+      ParamType<NameIn<Names>>::read(*scope.values(option).front(), already_checked)->published());
+}
+
+bool chooses_by_score(const SettingScope& scope) {
+  return rule_in<MechanismCatalog>(scope, "mechanism")->by_score();
+}
+
+bool bids_in_rounds(const SettingScope& scope) {
+  return rule_in<MechanismCatalog>(scope, "mechanism")->in_rounds();
+}
+
+bool weighs_criteria(const SettingScope& scope) {
+  return chooses_by_score(scope) && !rule_in<ScoringCatalog>(scope, "scoring")->quasi_linear();
+}
+
 }  // namespace
 
 std::optional<MeasureChoice> ParamType<MeasureChoice>::read(const Value& value, Diagnostics& diagnostics) {
@@ -50,9 +72,13 @@ const ParamTable& CriterionOptions::params() {
           .add("least", &CriterionOptions::least, "lower bound; a bid outside the bounds is not considered")
           .add("most", &CriterionOptions::most, "upper bound; for cost it is at least the highest reserve")
           .add("ideal", &CriterionOptions::ideal, "for spotis: the best value; by default the better bound")
+          .only_if("scoring is spotis")
           .require("weight", &CriterionOptions::weight, "weight in the score; all weights must add up to 1")
+          .only_if("the mechanism chooses by score and the scoring rule is not quasi-linear", weighs_criteria)
           .add("worth", &CriterionOptions::worth, "for quasi_linear: money per unit of the measure, or of its root")
+          .only_if("scoring is quasi_linear")
           .add("curve", &CriterionOptions::curve, "for quasi_linear: how the worth grows with the measure")
+          .only_if("scoring is quasi_linear")
           .add("missing", &CriterionOptions::missing,
                "whether a bid without this measure is rejected or scored with the worst value");
   return table;
@@ -79,6 +105,7 @@ const ParamTable& TaskOptions::params() {
           .add("name", &TaskOptions::name, "name in reports, and of the task's column in `costs`")
           .add("operations", &TaskOptions::operations, "work computed on the winner's host, for example `2Gf`")
           .add("spread", &TaskOptions::spread, "`operations` is sampled for each task within this share to both sides")
+          .only_if("operations is not 0f")
           .add("input", &TaskOptions::input, "data sent to the winner before the work starts")
           .add("result", &TaskOptions::result, "data that the winner sends back")
           .add("reserve", &TaskOptions::reserve, "the maximum payment")
@@ -128,6 +155,7 @@ const ParamTable& AuctioneerOptions::params() {
           .add("bidders", &Self::bidders, "the group that is asked for bids, or a list of groups")
           .add("mechanism", &Self::mechanism, "the rule that chooses winners and payments")
           .add("scoring", &Self::scoring, "the rule that combines a bid's measures into one score")
+          .only_if("the mechanism chooses by score", chooses_by_score)
           .add("criteria", &Self::criteria, "the measures that are scored, with their bounds and weights")
           .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
           .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
@@ -158,17 +186,22 @@ const ParamTable& AuctioneerOptions::params() {
                "delay, including queueing behind another auction")
           .add("tolerance", &Self::tolerance, "amount by which delivered quality may be below the promised quality")
           .add("risk_aversion", &Self::risk_aversion, "score that is subtracted for a certain total loss")
+          .only_if("the mechanism chooses by score", chooses_by_score)
           .add("must_buy", &Self::must_buy,
                "accept the best bid even if it costs more than it is worth; false needs scores in money")
           .add("epsilon", &Self::epsilon, "for bertsekas: the minimum price decrement", {.least = Factor{1}})
+          .only_if("the mechanism bids in rounds, as `bertsekas` does", bids_in_rounds)
           .add("round", &Self::round,
                "for bertsekas: duration of a round. By default at least twice the time that a price quote and all "
                "bids take",
                {.least = Duration(1)})
+          .only_if("the mechanism bids in rounds, as `bertsekas` does", bids_in_rounds)
           .add("pace", &Self::pace,
                "for bertsekas: a round starts when its price quote has left the link; false lets quotes pile up")
+          .only_if("the mechanism bids in rounds, as `bertsekas` does", bids_in_rounds)
           .add("compare", &Self::compare,
                "show winning bids to the other auctioneers of the group, to detect bidders that claim different speeds")
+          .only_if("count exceeds 1")
           .add("newcomer_trust", &Self::newcomer_trust, "share of a new bidder's promises that is believed",
                {.most = Factor::of(1)})
           .add("prior_strength", &Self::prior_strength, "weight of `newcomer_trust`, as a number of contracts")

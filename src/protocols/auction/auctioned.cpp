@@ -143,7 +143,8 @@ const bool registered = LayerCatalog::add<Auctioned>(
      .about = "An embedded auctioneer sells each computation that the protocol inside starts. The computation ends "
               "when its task is closed. See docs/pipeline.md.",
      .example = "- { group: lead, count: 7, stack: [auctioned, hierarchy_member], auctioned: { auctioneer: { bidders: "
-                "contractor } } }"});
+                "contractor } } }",
+     .traits = {.reads = "crypto, wall_clock"}});
 
 }  // namespace
 }  // namespace conclave

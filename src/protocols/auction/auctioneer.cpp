@@ -361,7 +361,10 @@ const bool registered =
     ProtocolCatalog::add<Auctioneer>({.name = "auctioneer",
                                       .family = "auction",
                                       .summary = "calls for bids on every request, awards, supervises and pays",
-                                      .uses_host = true});
+                                      .uses_host = true,
+                                      .traits = {.reads = "workload, crypto, wall_clock",
+                                                 .links = LinkAssumption::timely,
+                                                 .links_if = "mechanism is bertsekas"}});
 
 }  // namespace
 }  // namespace conclave

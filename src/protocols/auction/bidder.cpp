@@ -613,7 +613,8 @@ class Bidder final : public Protocol {
 const bool registered = ProtocolCatalog::add<Bidder>({.name = "bidder",
                                                       .family = "auction",
                                                       .summary = "bids for tasks and does what it is awarded",
-                                                      .uses_host = true});
+                                                      .uses_host = true,
+                                                      .traits = {.reads = "crypto, wall_clock"}});
 
 }  // namespace
 }  // namespace conclave

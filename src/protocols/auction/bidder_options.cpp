@@ -18,7 +18,9 @@ const ParamTable& BidderMember::params() {
           .add("capacity", &BidderMember::capacity, "auctions and contracts that it serves at once", {.least = 1})
           .add("cost", &BidderMember::cost, "its cost for every task")
           .add("cost_least", &BidderMember::cost_least, "minimum of its cost, if that is sampled for each task")
+          .only_if("costs is not given")
           .add("cost_most", &BidderMember::cost_most, "maximum of its cost, if that is sampled for each task")
+          .only_if("costs is not given")
           .add("quality", &BidderMember::quality, "the quality that it delivers")
           .add("speed", &BidderMember::speed, "the speed that it assumes for its host", {.least = ComputeSpeed{1}})
           .add("x", &BidderMember::x, "its x coordinate; the distance to a task costs `way_cost` per unit")
@@ -31,13 +33,16 @@ const ParamTable& BidderOptions::params() {
       Params<BidderOptions>()
           .add("capacity", &BidderOptions::capacity, "auctions and contracts that it serves at once", {.least = 1})
           .add("cost_least", &BidderOptions::cost_least, "minimum of its cost, which is sampled for each task")
+          .only_if("costs is not given")
           .add("cost_most", &BidderOptions::cost_most, "maximum of its cost")
+          .only_if("costs is not given")
           .add("quality_least", &BidderOptions::quality_least, "minimum of its quality, which is sampled once")
           .add("quality_most", &BidderOptions::quality_most, "maximum of its quality")
           .add("members", &BidderOptions::members, "individual properties: one row for each agent of the group")
           .add("costs", &BidderOptions::costs, std::string(kCostsMeaning))
           .add("way_cost", &BidderOptions::way_cost,
                "additional cost per unit of distance, if both bidder and task have a location")
+          .only_if("members.x is given or members.y is given")
           .add("speed", &BidderOptions::speed,
                "the speed per computation that its promises assume; by default the speed that its host guarantees",
                {.least = ComputeSpeed{1}})

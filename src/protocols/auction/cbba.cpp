@@ -69,7 +69,9 @@ struct BundleTask {
                                   .add("value", &BundleTask::value, "the value of the task")
                                   .add("operations", &BundleTask::operations, "work computed on its agent's host")
                                   .add("x", &BundleTask::x, "its x coordinate; random if neither coordinate is given")
-                                  .add("y", &BundleTask::y, "its y coordinate");
+                                  .only_if("travel is not none")
+                                  .add("y", &BundleTask::y, "its y coordinate")
+                                  .only_if("travel is not none");
     return table;
   }
 };
@@ -115,7 +117,9 @@ struct BundleMember {
     static const auto table = Params<BundleMember>()
                                   .add("capacity", &BundleMember::capacity, "maximum number of its tasks", {.least = 1})
                                   .add("x", &BundleMember::x, "x coordinate of its home; random if neither is given")
-                                  .add("y", &BundleMember::y, "y coordinate of its home");
+                                  .only_if("travel is not none")
+                                  .add("y", &BundleMember::y, "y coordinate of its home")
+                                  .only_if("travel is not none");
     return table;
   }
 };
@@ -151,7 +155,9 @@ class Cbba final : public Protocol {
               .add("capacity", &Options::capacity, "maximum number of tasks for one agent", {.least = 1})
               .add("value", &Options::value, "the value of a task")
               .add("cost_least", &Options::cost_least, "minimum of a task's cost, which is sampled for each agent")
+              .only_if("costs is not given")
               .add("cost_most", &Options::cost_most, "maximum of a task's cost")
+              .only_if("costs is not given")
               .add("members", &Options::members, "individual properties: one row for each agent of the group")
               .add("costs", &Options::costs, std::string(kCostsMeaning))
               .add("operations", &Options::operations, "work of a task on its agent's host, for example `2Gf`")
@@ -159,8 +165,10 @@ class Cbba final : public Protocol {
                    "none: no travel; shuttle: return home after each task; tour: travel from task to task")
               .add("crossing", &Options::crossing,
                    "travel time per unit of distance; random homes and tasks lie in the unit square")
+              .only_if("travel is not none")
               .add("half_life", &Options::half_life, "a task that is reached this much later is worth half",
                    {.least = Duration(1)})
+              .only_if("travel is not none")
               .add("neighbours", &Options::neighbours,
                    "communication graph: all to all, or each agent with its two neighbours in a ring")
               .add("round", &Options::round,
@@ -619,7 +627,8 @@ class Cbba final : public Protocol {
 const bool registered = ProtocolCatalog::add<Cbba>({.name = "cbba",
                                                     .family = "auction",
                                                     .summary = "agents share out tasks without an auctioneer",
-                                                    .uses_host = true});
+                                                    .uses_host = true,
+                                                    .traits = {.reads = "nothing", .links = LinkAssumption::timely}});
 
 }  // namespace
 }  // namespace conclave

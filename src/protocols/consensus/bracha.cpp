@@ -206,8 +206,12 @@ class Bracha final : public Protocol {
   std::map<AgentId, Origin> origins_;
 };
 
-const bool registered = ProtocolCatalog::add<Bracha>(
-    {.name = "bracha", .family = "consensus", .summary = "reliable broadcast of every request (Bracha 1987)"});
+const bool registered = ProtocolCatalog::add<Bracha>({.name = "bracha",
+                                                      .family = "consensus",
+                                                      .summary = "reliable broadcast of every request (Bracha 1987)",
+                                                      .traits = {.reads = "workload, workload.payload",
+                                                                 .links = LinkAssumption::reliable,
+                                                                 .replica = {.executes_requests = false}}});
 
 }  // namespace
 }  // namespace conclave

@@ -197,7 +197,8 @@ const bool registered = LayerCatalog::add<Committed>(
      .about = "The sender submits the digest of such a message to the replicas, then sends the message with their "
               "signed replies. The receiver rejects it without them. Both need the layer. See docs/pipeline.md.",
      .example = "- { group: lead, count: 7, stack: [committed, auctioned, hierarchy_member], committed: { messages: "
-                "[award], consensus_client: { replicas: board } } }"});
+                "[award], consensus_client: { replicas: board } } }",
+     .traits = {.reads = "crypto"}});
 
 }  // namespace
 }  // namespace conclave

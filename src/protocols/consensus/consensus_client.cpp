@@ -50,21 +50,25 @@ struct Choices<ClientReads> {
 
 namespace {
 
-/// Protocols whose leaders change all the time: a request that one replica alone has waits until that one leads.
-constexpr std::string_view kLeadersChange[] = {"hotstuff", "tendermint"};
-
+/// If leaders rotate, a request that one replica alone has waits until that one leads.
 Asked usually_asked(const Group& replicas) {
-  return std::ranges::find(kLeadersChange, replicas.protocol) == std::end(kLeadersChange) ? Asked::leader : Asked::all;
+  return replica_traits(replicas).rotates_leader ? Asked::all : Asked::leader;
 }
 
-/// Protocols that by default order every request, reads included.
-constexpr std::string_view kOrderReads[] = {"hotstuff", "tendermint", "raft"};
+bool only_leader_replies(const Group& replicas) {
+  return replica_traits(replicas).votes == VotePattern::to_leader;
+}
+
+bool executes_requests(const Group& group) {
+  const Traits& traits = traits_of(ProtocolKind::kName, group.protocol);
+  return traits.replica.executes_requests && !traits.client;
+}
 
 /// How a client sends its reads; nothing if it sends them as writes.
 std::optional<ClientReads> reads_with(std::optional<ClientReads> given, const NetworkEstimate& estimate,
                                       const Group& replicas) {
   if (given) return given;
-  if (std::ranges::find(kOrderReads, replicas.protocol) == std::end(kOrderReads)) return ClientReads::unordered;
+  if (!replica_traits(replicas).orders_reads) return ClientReads::unordered;
   const auto served = configured_option<std::string>(estimate, replicas, "reads");
   if (!served) return std::nullopt;
   return *served == "log" ? ClientReads::ordered : ClientReads::unordered;
@@ -72,17 +76,17 @@ std::optional<ClientReads> reads_with(std::optional<ClientReads> given, const Ne
 
 /// True if reads are answered by a quorum of replicas, each from its own state.
 bool reads_by_quorum(Probability read_only, std::optional<ClientReads> reads, const Group& replicas) {
-  return read_only != Probability() && reads == ClientReads::unordered && replicas.protocol != "raft";
+  return read_only != Probability() && reads == ClientReads::unordered && !only_leader_replies(replicas);
 }
 
 /// The time that a request waits for disks. Each sync on its way can wait for one that is in progress.
 Duration disk_latency(const Deployment& deployment, const Group& replicas) {
-  const std::uint64_t syncs = replicas.protocol == "raft" ? 1 : replicas.protocol == "hotstuff" ? 8 : 4;
+  const std::uint64_t syncs = replica_traits(replicas).syncs;
   return repeated(deployment.estimate.of(replicas.agents).sync, 2 * syncs);
 }
 
-/// The fault-free time from a request to its result, if every session has a request ahead of it. A protocol of another
-/// name is assumed to vote twice among all replicas, as PBFT does.
+/// The fault-free time from a request to its result, if every session has a request ahead of it. A protocol without
+/// traits is assumed to vote twice among all replicas, as PBFT does.
 Duration request_latency(const Deployment& deployment, const Group& replicas, std::uint32_t outstanding) {
   constexpr std::uint64_t kVoteBytes = 140;
   const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
@@ -91,10 +95,12 @@ Duration request_latency(const Deployment& deployment, const Group& replicas, st
   const MessageEstimate vote{.bytes = kVoteBytes, .signatures = 1};
   const MessageEstimate request{.bytes = load.request_bytes, .signatures = 1};
   const Duration proposals = peers.broadcast(request, load.sessions * replicas.agents.count) + load.burst;
-  if (replicas.protocol == "raft") return 2 * back.message(request) + proposals + peers.fan_in({.bytes = kVoteBytes});
+  if (only_leader_replies(replicas)) return 2 * back.message(request) + proposals + peers.fan_in({.bytes = kVoteBytes});
   const std::uint64_t replies = std::min<std::uint64_t>(outstanding, load.sessions) * replicas.agents.count;
-  const Duration voting = replicas.protocol == "hotstuff" ? repeated(peers.fan_in(vote) + peers.broadcast(vote), 3)
-                                                          : repeated(peers.all_to_all(vote), 2);
+  const ReplicaTraits& traits = replica_traits(replicas);
+  const Duration voting = repeated(
+      traits.votes == VotePattern::through_leader ? peers.fan_in(vote) + peers.broadcast(vote) : peers.all_to_all(vote),
+      traits.phases);
   return back.reversed().broadcast(request) + proposals + voting + back.fan_in(vote, replies);
 }
 
@@ -143,6 +149,7 @@ class ConsensusClient final : public Protocol {
               .add("reads", &Options::reads,
                    "`ordered`: reads go through the log, and results count them apart from writes. `unordered`: "
                    "replicas answer them from their state. By default as the replicas' protocol serves them")
+              .only_if("read_only is not 0%")
               .add("quorum_replies", &Options::quorum_replies,
                    "accept a result after a quorum of equal replies instead of f + 1; if any client reads, all clients "
                    "need this");
@@ -174,17 +181,18 @@ class ConsensusClient final : public Protocol {
       for (const Group& known : deployment.roster.groups()) names.push_back(known.name);
       diagnostics.error(key ? key->at : written.at, fmt::format("there is no group `{}` of replicas", options.replicas),
                         suggestion(options.replicas, names));
-    } else if (group->protocol == "bracha" || group->protocol == "consensus_client") {
+    } else if (!executes_requests(*group)) {
       diagnostics.error(
           key ? key->at : written.at,
           fmt::format("the group `{}` runs `{}`, which executes no requests", group->name, group->protocol),
           "expected a group with `pbft`, `hotstuff`, `tendermint` or `raft`");
-    } else if (group->protocol == "raft" && group->agents.count > 1 && (options.quorum_replies || options.f > 0U)) {
+    } else if (only_leader_replies(*group) && group->agents.count > 1 && (options.quorum_replies || options.f > 0U)) {
       const std::string_view option = options.quorum_replies ? "quorum_replies" : "f";
       const Value* given = written.find(option);
-      diagnostics.error(given ? given->at : written.at,
-                        fmt::format("`{}` waits for several replies, but with `raft` only the leader replies", option),
-                        fmt::format("remove `{}`", option));
+      diagnostics.error(
+          given ? given->at : written.at,
+          fmt::format("`{}` waits for several replies, but with `{}` only the leader replies", option, group->protocol),
+          fmt::format("remove `{}`", option));
     } else if (options.reads == ClientReads::unordered && usually_asked(*group) == Asked::all) {
       const Value* given = written.find("reads");
       diagnostics.error(
@@ -380,7 +388,8 @@ class ConsensusClient final : public Protocol {
 const bool registered =
     ProtocolCatalog::add<ConsensusClient>({.name = "consensus_client",
                                            .family = "consensus",
-                                           .summary = "sends the requests of its workload to a group of replicas"});
+                                           .summary = "sends the requests of its workload to a group of replicas",
+                                           .traits = {.reads = "workload, workload.payload, crypto", .client = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -62,6 +62,7 @@ class Traffic final : public Protocol {
               .add("pattern", &Options::pattern,
                    "receivers: each in turn, one at random, the one of the same rank, or all at once")
               .add("burst", &Options::burst, "messages sent for each request of the workload", {.most = kBurstMax})
+              .only_if("workload is given")
               .add("conversations", &Options::conversations, "number of conversations, assigned to messages in turn",
                    {.least = 1})
               .add("keys", &Options::keys, "number of keys, assigned to messages in turn", {.least = 1})
@@ -70,15 +71,18 @@ class Traffic final : public Protocol {
               .add("answers", &Options::answers, "probability that a received message triggers a new one")
               .add("generations", &Options::generations,
                    "maximum length of a chain of answers, the first message included", {.least = 1})
+              .only_if("answers is not 0%")
               .add("poisson", &Options::poisson,
                    "mean interval of messages sent by a Poisson process, independently of the workload",
                    {.least = Duration(1)})
+              .only_if("messages exceeds 0")
               .add("messages", &Options::messages, "number of messages that the Poisson process sends")
               .add("asks", &Options::asks,
                    "delay after which it queries the delivery state of each message; never if not given",
                    {.least = Duration(1)})
               .add("payload", &Options::payload, "size of answers and of the messages of the Poisson process",
-                   {.most = ByteCount{std::uint64_t{1} << 30}});
+                   {.most = ByteCount{std::uint64_t{1} << 30}})
+              .only_if("answers is not 0% or messages exceeds 0");
       return table;
     }
   };
@@ -295,7 +299,8 @@ const bool registered = ProtocolCatalog::add<Traffic>(
      .about = "A source and sink for delivery layers. It sends messages with conversations, keys and dependencies, at "
               "the times of the workload or of a Poisson process, and can answer those that it receives.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, traffic], traffic: { answers: 50% }, workload: { "
-                "requests: 100 } }"});
+                "requests: 100 } }",
+     .traits = {.reads = "workload, workload.payload", .stack = {.receivers = "to", .needs_reliability = "asks"}}});
 
 }  // namespace
 }  // namespace conclave

@@ -86,7 +86,8 @@ const bool registered = LayerCatalog::add<Witness>(
      .about = "Place it innermost, directly around the protocol. It records each message that the protocol sends or "
               "receives under an identity that is independent of other layers. `no_duplication`, `conservation`, "
               "`causal_order` and the other delivery checkers use these records.",
-     .example = "- { group: replica, count: 4, stack: [exactly_once, witness, pbft] }"});
+     .example = "- { group: replica, count: 4, stack: [exactly_once, witness, pbft] }",
+     .traits = {.reads = "nothing"}});
 
 }  // namespace
 }  // namespace conclave

@@ -58,7 +58,8 @@ const bool registered =
              "about n² copies.",
          .example =
              "- { group: peer, count: 100, stack: [flood, gossip_peer], overlay: { random_regular: { degree: 6 } }, "
-             "gossip_peer: { messages: 3 } }"});
+             "gossip_peer: { messages: 3 } }",
+         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
 
 }  // namespace
 }  // namespace conclave

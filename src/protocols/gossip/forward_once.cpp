@@ -59,7 +59,8 @@ const bool registered =
                   "its group if there is no overlay. Nothing is retransmitted. A small fan-out leaves a predictable "
                   "share of the peers without the message.",
          .example = "- { group: peer, count: 1000, stack: [forward_once, gossip_peer], forward_once: { fanout: 4 }, "
-                    "gossip_peer: { messages: 3 } }"});
+                    "gossip_peer: { messages: 3 } }",
+         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
 
 }  // namespace
 }  // namespace conclave

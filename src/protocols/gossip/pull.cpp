@@ -136,7 +136,8 @@ const bool registered =
          .about = "In each round a peer polls one random peer, which advertises the ids of its recent messages. The "
                   "peer requests those that it lacks, so it receives each payload about once. A peer that was down or "
                   "cut off catches up while its neighbours still offer the messages.",
-         .example = "- { group: peer, count: 1000, stack: [pull, gossip_peer], gossip_peer: { messages: 3 } }"}) &&
+         .example = "- { group: peer, count: 1000, stack: [pull, gossip_peer], gossip_peer: { messages: 3 } }",
+         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}}) &&
     LayerCatalog::add<PushPull>(
         {.name = "push_pull",
          .family = "gossip",
@@ -144,7 +145,8 @@ const bool registered =
          .about = "In each round a peer and one random peer advertise the ids of their recent messages to each other, "
                   "and each requests those that it lacks. It needs fewer rounds than push or pull alone, and each "
                   "payload is received about once.",
-         .example = "- { group: peer, count: 1000, stack: [push_pull, gossip_peer], gossip_peer: { messages: 3 } }"});
+         .example = "- { group: peer, count: 1000, stack: [push_pull, gossip_peer], gossip_peer: { messages: 3 } }",
+         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
 
 }  // namespace
 }  // namespace conclave

@@ -55,7 +55,8 @@ const bool registered =
          .about = "A peer that has a message sends it to one random peer in each of the next `rounds` rounds. The "
                   "receiver does not answer. Push tolerates loss without any control traffic, but each peer sends the "
                   "whole payload in every round.",
-         .example = "- { group: peer, count: 1000, stack: [push, gossip_peer], gossip_peer: { messages: 3 } }"});
+         .example = "- { group: peer, count: 1000, stack: [push, gossip_peer], gossip_peer: { messages: 3 } }",
+         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
 
 }  // namespace
 }  // namespace conclave

@@ -146,7 +146,8 @@ const bool registered =
                   "`feedback: false` every contact counts. A small `k` saves traffic and leaves some peers without "
                   "the message.",
          .example = "- { group: peer, count: 1000, stack: [rumour, gossip_peer], rumour: { k: 2 }, "
-                    "gossip_peer: { messages: 3 } }"});
+                    "gossip_peer: { messages: 3 } }",
+         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
 
 }  // namespace
 }  // namespace conclave

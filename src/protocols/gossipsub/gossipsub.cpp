@@ -335,7 +335,8 @@ const bool registered =
                   "with IWANT. IDONTWANT withdraws copies of large messages. A mesh peer that answers no keep-alive "
                   "probe is replaced. There is one topic and no peer scoring.",
          .example = "- { group: peer, count: 1000, stack: [gossipsub, gossip_peer], overlay: { k_out: { k: 10 } }, "
-                    "gossip_peer: { messages: 10, payload: 10kB } }"});
+                    "gossip_peer: { messages: 10, payload: 10kB } }",
+         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
 
 }  // namespace
 }  // namespace conclave

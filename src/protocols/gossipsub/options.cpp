@@ -69,7 +69,9 @@ const ParamTable& GossipSubOptions::params() {
                "minimum number of mesh peers that this peer dialled. If not set, below `d_low` and at most half of `d`",
                {.most = kMeshDegreeMax / 2})
           .add("d_lazy", &Self::d_lazy, "minimum number of peers that get each IHAVE. If not set, `d`, and at least 1")
+          .only_if("mcache_gossip exceeds 0")
           .add("gossip_factor", &Self::gossip_factor, "share of the peers outside the mesh that get each IHAVE")
+          .only_if("mcache_gossip exceeds 0")
           .add("heartbeat", &Self::heartbeat,
                "interval of mesh maintenance and IHAVE. If not set, at least the estimated time to serve an IWANT "
                "behind `d` other copies",
@@ -82,10 +84,12 @@ const ParamTable& GossipSubOptions::params() {
           .add("flood_publish", &Self::flood_publish, "the origin sends to all its neighbours, not only to its mesh")
           .add("idontwant", &Self::idontwant, "send IDONTWANT for large messages, and withdraw unwanted copies")
           .add("idontwant_threshold", &Self::idontwant_threshold, "size from which a message counts as large")
+          .only_if("idontwant is true")
           .add(
               "iwant_timeout", &Self::iwant_timeout,
               "time after which other advertisers are asked. If not set, at least the estimated time to serve an IWANT",
               {.least = std::chrono::milliseconds(1)})
+          .only_if("mcache_gossip exceeds 0")
           .add("validation_delay", &Self::validation_delay,
                "time from the first receipt of a message until it is delivered and forwarded")
           .add("publish_delay", &Self::publish_delay,

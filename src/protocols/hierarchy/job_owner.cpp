@@ -154,8 +154,11 @@ class JobOwner final : public Protocol {
   Epoch known_;
 };
 
-const bool registered = ProtocolCatalog::add<JobOwner>(
-    {.name = "job_owner", .family = "hierarchy", .summary = "submits jobs to a hierarchy and verifies their results"});
+const bool registered =
+    ProtocolCatalog::add<JobOwner>({.name = "job_owner",
+                                    .family = "hierarchy",
+                                    .summary = "submits jobs to a hierarchy and verifies their results",
+                                    .traits = {.reads = "workload", .submits_jobs = true}});
 
 }  // namespace
 }  // namespace conclave

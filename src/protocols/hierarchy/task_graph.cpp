@@ -43,19 +43,29 @@ const ParamTable& JobSection::params() {
           .add("speed", &JobSection::speed,
                "speed of the machine that measured the run times in `file`; by default 4.2Gf for DAX, as in SimGrid, "
                "and 1Gf for WfCommons")
+          .only_if("file is given")
           .add("tasks", &JobSection::tasks, "number of tasks in a job", {.least = 1, .most = kTasksMax})
+          .only_if("graph is not given")
           .add("layers", &JobSection::layers,
                "number of layers; the tasks of a layer need results of the previous layer", {.least = 1})
+          .only_if("graph is not given")
           .add("fan_in", &JobSection::fan_in,
                "number of results that a task needs, if the previous layer has that many")
+          .only_if("layers exceeds 1 and graph is not given")
           .add("kinds", &JobSection::kinds, "number of different skills, which tasks require in turn",
                {.least = 1, .most = 31})
+          .only_if("graph is not given")
           .add("work", &JobSection::work, "floating-point operations of a task",
                {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})
+          .only_if("graph is not given")
           .add("spread", &JobSection::spread, "tasks differ by up to this share of their work")
+          .only_if("graph is not given")
           .add("uncertainty", &JobSection::uncertainty, "the actual work differs from the estimate by up to this share")
+          .only_if("graph is not given")
           .add("bytes", &JobSection::bytes, "size of a result", {.most = kResultMost})
+          .only_if("graph is not given")
           .add("failure_cost", &JobSection::failure_cost, "cost of leaving a task undone")
+          .only_if("graph is not given")
           .add("graph", &JobSection::graph,
                "explicit list of tasks; the options from `tasks` to `failure_cost` are then ignored");
   return table;

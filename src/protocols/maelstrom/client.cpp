@@ -51,12 +51,16 @@ class MaelstromClient final : public Protocol {
               .add("topology", &Options::topology,
                    "topology announced in the broadcast workload: grid, line, tree, tree2, tree3, tree4, total, or "
                    "overlay for the `overlay` of the nodes' group")
+              .only_if("workload is broadcast")
               .add("keys", &Options::keys, "number of keys in use at once, for transactions and logs",
                    {.least = 1u, .most = 1000u})
+              .only_if("workload is kafka|txn-list-append|txn-rw-register")
               .add("operations_most", &Options::operations_most, "maximum number of operations per transaction",
                    {.least = 1u, .most = 1000u})
+              .only_if("workload is txn-list-append|txn-rw-register")
               .add("writes_per_key", &Options::writes_per_key,
-                   "writes to a key or log before it is replaced by a new one", {.least = 1u});
+                   "writes to a key or log before it is replaced by a new one", {.least = 1u})
+              .only_if("workload is kafka|txn-list-append|txn-rw-register");
       return table;
     }
   };
@@ -299,7 +303,8 @@ const bool registered = ProtocolCatalog::add<MaelstromClient>(
     {.name = "maelstrom_client",
      .family = "maelstrom",
      .summary = "runs a Maelstrom workload against programs and records the result of each operation",
-     .uses_host = true});
+     .uses_host = true,
+     .traits = {.reads = "nothing", .client = true, .true_time = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -179,9 +179,12 @@ class TimestampService final : public Protocol {
 const bool registered =
     ProtocolCatalog::add<KeyValueService>({.name = "maelstrom_kv",
                                            .family = "maelstrom",
-                                           .summary = "key-value service for programs: lin-kv, seq-kv or lww-kv"}) &&
-    ProtocolCatalog::add<TimestampService>(
-        {.name = "maelstrom_tso", .family = "maelstrom", .summary = "timestamp oracle for programs: lin-tso"});
+                                           .summary = "key-value service for programs: lin-kv, seq-kv or lww-kv",
+                                           .traits = {.reads = "nothing"}}) &&
+    ProtocolCatalog::add<TimestampService>({.name = "maelstrom_tso",
+                                            .family = "maelstrom",
+                                            .summary = "timestamp oracle for programs: lin-tso",
+                                            .traits = {.reads = "nothing"}});
 
 }  // namespace
 }  // namespace conclave

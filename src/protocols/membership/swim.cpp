@@ -389,7 +389,8 @@ const bool registered = ProtocolCatalog::add<Swim>(
               "not answer is suspected, and is declared dead unless it refutes the suspicion in time. Changes spread "
               "by gossip and by periodic full exchanges. Lifeguard is included. The members are the agents of the "
               "group. `swim_layer` runs the same protocol beside another one.",
-     .example = "- { group: member, count: 50, stack: [swim], swim: { profile: wan } }"});
+     .example = "- { group: member, count: 50, stack: [swim], swim: { profile: wan } }",
+     .traits = {.reads = "nothing"}});
 
 }  // namespace
 

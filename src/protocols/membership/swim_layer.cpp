@@ -61,7 +61,8 @@ const bool registered = LayerCatalog::add<SwimLayer>(
      .about = "The layer runs `swim` among the agents of its group and passes all other messages through. When a "
               "member becomes suspect, dead or alive again, the next element of the stack receives a "
               "`membership_notice` with the fields `member` and `state`, as a message from the agent itself.",
-     .example = "- { group: replica, count: 5, stack: [swim_layer, raft] }"});
+     .example = "- { group: replica, count: 5, stack: [swim_layer, raft] }",
+     .traits = {.reads = "nothing"}});
 
 }  // namespace
 }  // namespace conclave

@@ -17,20 +17,23 @@ namespace conclave {
 
 namespace {
 
-constexpr std::string_view kOwner = "job_owner";
 /// The keys of `job` that may accompany `file`.
 constexpr std::string_view kBesideFile[] = {"file", "speed", "work", "uncertainty", "failure_cost"};
 
-const Value* job_of(const Value& entry) {
-  const Value* owner = entry.find(kOwner);
-  const Value* job = owner && owner->is_map() ? owner->find("job") : nullptr;
-  return job && job->is_map() && job->find("file") ? job : nullptr;
+/// The name of the protocol that the agents of an entry run; empty if there is none.
+std::string protocol_of(const Value& entry) {
+  const Value* stack = entry.find("stack");
+  return stack && stack->is_list() && !stack->items.empty() ? stack->items.back().text : "";
 }
 
-/// Whether the agents of an entry run that protocol.
-bool runs(const Value& entry, std::string_view protocol) {
-  const Value* stack = entry.find("stack");
-  return stack && stack->is_list() && !stack->items.empty() && stack->items.back().text == protocol;
+bool submits_jobs(const Value& entry) {
+  return traits_of(ProtocolKind::kName, protocol_of(entry)).submits_jobs;
+}
+
+const Value* job_of(const Value& entry) {
+  const Value* owner = submits_jobs(entry) ? entry.find(protocol_of(entry)) : nullptr;
+  const Value* job = owner && owner->is_map() ? owner->find("job") : nullptr;
+  return job && job->is_map() && job->find("file") ? job : nullptr;
 }
 
 /// The entry of the hierarchy that executes an owner's jobs, or null. `owner` may be null.
@@ -39,14 +42,16 @@ const Value* members_entry(const Value* owner, const Value& document) {
   const std::string members = named ? named->text : "member";
   for (const Value& group : document.find("agents")->items) {
     const Value* name = group.is_map() ? group.find("group") : nullptr;
-    if (name && name->text == members && runs(group, "hierarchy_member")) return &group;
+    if (!name || name->text != members) continue;
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, protocol_of(group));
+    if (protocol && protocol->family == "hierarchy" && !protocol->traits.submits_jobs) return &group;
   }
   return nullptr;
 }
 
 /// An option that the scenario gives to the members, or null.
 const Value* member_option(const Value* members, std::string_view key) {
-  const Value* options = members ? members->find("hierarchy_member") : nullptr;
+  const Value* options = members ? members->find(protocol_of(*members)) : nullptr;
   return options && options->is_map() ? options->find(key) : nullptr;
 }
 
@@ -105,7 +110,7 @@ std::optional<ComputeSpeed> speed_of(const Value& job, Diagnostics& diagnostics)
 }
 
 void put_job(Value& entry, Value job) {
-  entry.find(kOwner)->set("job", std::move(job));
+  entry.find(protocol_of(entry))->set("job", std::move(job));
 }
 
 }  // namespace
@@ -127,7 +132,7 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
   if (!path.empty()) {
     try {
       Workflow workflow = read_workflow(text_of_file(path), speed);
-      match_roles(workflow, member_option(members_entry(entry.find(kOwner), draft.document), "roles"));
+      match_roles(workflow, member_option(members_entry(entry.find(protocol_of(entry)), draft.document), "roles"));
       add_file_warnings(file.text, workflow.warnings, draft.scenario.warnings);
       tasks.set("graph", graph_of(workflow.tasks, *job, file.at));
     } catch (const WorkflowError& error) {
@@ -145,20 +150,20 @@ Value with_electors(Value entry, const Value& document) {
     if (electors) std::from_chars(electors->text.data(), electors->text.data() + electors->text.size(), number);
     return number;
   };
-  const Value* owner = entry.find(kOwner);
+  const Value* owner = entry.find(protocol_of(entry));
   const Value* asked = owner && owner->is_map() ? owner->find("electors") : nullptr;
-  if (!runs(entry, kOwner) || (owner && !owner->is_map())) return entry;
+  if (!submits_jobs(entry) || (owner && !owner->is_map())) return entry;
   const Value* members = members_entry(owner, document);
   const Value* electors = member_option(members, "electors");
   if (!members || (asked ? count(electors) <= count(asked) : !electors)) return entry;
-  if (!owner) entry.set(std::string(kOwner), Value::map(entry.at));
-  entry.find(kOwner)->set("electors", electors ? *electors : Value::scalar("3", false, entry.at));
+  if (!owner) entry.set(protocol_of(entry), Value::map(entry.at));
+  entry.find(protocol_of(entry))->set("electors", electors ? *electors : Value::scalar("3", false, entry.at));
   return entry;
 }
 
 void name_job_file(const Value& entry, const Draft& draft, Value& resolved) {
   const Value* job = job_of(entry);
-  if (!job || !resolved.find(kOwner)) return;
+  if (!job || !resolved.find(protocol_of(entry))) return;
   Value named = *job;
   std::error_code failed;
   Value& file = *named.find("file");

@@ -214,6 +214,7 @@ const ParamTable& ReplaySection::params() {
           .add("payload", &ReplaySection::payload,
                "title of the column of sizes; by default `payload`, `size` or `bytes`, unless the workload sets "
                "`payload`")
+          .only_if("stack reads workload.payload")
           .add("payload_unit", &ReplaySection::payload_unit,
                "size of the number 1 in that column, if it gives no unit; for example 4B for a token",
                {.least = ByteCount{1}, .most = kPayloadMax})
@@ -236,6 +237,7 @@ const ParamTable& WorkloadSection::params() {
           .add("start", &WorkloadSection::start, "time at which the workload begins")
           .add("payload", &WorkloadSection::payload, "payload size of each request; the mean if `sizes` is given",
                {.most = kPayloadMax})
+          .only_if("stack reads workload.payload")
           .add("arrivals", &WorkloadSection::arrivals,
                "`periodic`, the default: equal intervals. `poisson`: independent exponential intervals")
           .add("phase", &WorkloadSection::phase,
@@ -246,6 +248,7 @@ const ParamTable& WorkloadSection::params() {
                {.least = 1, .most = kBurstMax})
           .add("profile", &WorkloadSection::profile, "steps in which the rate changes over time; they repeat")
           .add("sizes", &WorkloadSection::sizes, "distribution of the payload size")
+          .only_if("stack reads workload.payload")
           .add("replay", &WorkloadSection::replay, "recorded arrival times and sizes for the whole group");
   return table;
 }

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string_view>
 
+#include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/params.hpp"
 #include "core/roster.hpp"
@@ -19,15 +20,21 @@ std::optional<T> configured_option(const NetworkEstimate& estimate, const Group&
   return value && value->is_scalar() ? ParamType<T>::read(*value, already_checked) : std::nullopt;
 }
 
+inline const ReplicaTraits& replica_traits(const Group& group) {
+  return traits_of(ProtocolKind::kName, group.protocol).replica;
+}
+
 /// The option after which the protocol replaces a silent leader.
 inline std::string_view leader_timeout_option(std::string_view protocol) {
-  return protocol == "pbft" ? "view_timeout" : protocol == "raft" ? "election_timeout" : "timeout";
+  const std::string_view declared = traits_of(ProtocolKind::kName, protocol).replica.leader_timeout;
+  return declared.empty() ? "timeout" : declared;
 }
 
 /// The time for which the group waits for a silent leader before any backoff; zero if it is not known.
 inline Duration leader_timeout(const NetworkEstimate& estimate, const Group& group) {
+  const std::string_view spread = replica_traits(group).leader_timeout_spread;
   return configured_option<Duration>(estimate, group, leader_timeout_option(group.protocol)).value_or(Duration{}) +
-         configured_option<Duration>(estimate, group, "election_spread").value_or(Duration{});
+         configured_option<Duration>(estimate, group, spread.empty() ? "election_spread" : spread).value_or(Duration{});
 }
 
 }  // namespace conclave

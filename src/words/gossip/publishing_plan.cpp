@@ -12,10 +12,13 @@ const ParamTable& PublishingPlan::params() {
           .add("publishers", &PublishingPlan::publishers,
                "number of agents that take turns to publish, evenly spaced in the group; one per message if not given",
                {.least = 1})
+          .only_if("messages exceeds 0")
           .add("start", &PublishingPlan::start, "time of the first message")
+          .only_if("messages exceeds 0")
           .add("every", &PublishingPlan::every, "time between two messages")
-          .add("payload", &PublishingPlan::payload, "size of each message",
-               {.most = ByteCount{std::uint64_t{1} << 30}});
+          .only_if("messages exceeds 0")
+          .add("payload", &PublishingPlan::payload, "size of each message", {.most = ByteCount{std::uint64_t{1} << 30}})
+          .only_if("messages exceeds 0");
   return table;
 }
 

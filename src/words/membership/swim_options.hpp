@@ -11,6 +11,7 @@
 #include "core/estimate.hpp"
 #include "core/params.hpp"
 #include "core/roster.hpp"
+#include "core/setting_scope.hpp"
 #include "words/membership/messages.hpp"
 
 namespace conclave {
@@ -62,6 +63,12 @@ struct SwimOptions {
   std::uint32_t updates_per_packet() const;
 };
 
+/// The profile `paper` turns them off, unless `gossip_fanout` is set.
+inline bool has_gossip_rounds(const SettingScope& scope) {
+  return scope.holds("gossip_fanout exceeds 0") &&
+         (scope.is_written("gossip_fanout") || !scope.holds("profile is paper"));
+}
+
 /// The table of SwimOptions, for options that derive from them.
 template <class Options>
 Params<Options> swim_params() {
@@ -79,6 +86,7 @@ Params<Options> swim_params() {
       .add("stagger", &Options::stagger, "begin each member's periods at a random phase")
       .add("suspicion_multiplier", &Options::suspicion_multiplier,
            "the shortest suspicion lasts this many periods times max(1, log10 n)", {.least = 1, .most = 1000})
+      .only_if("suspicion_timeout is not given and profile is not paper")
       .add("suspicion_timeout", &Options::suspicion_timeout, "the shortest suspicion, in place of that formula")
       .add("suspicion_max_multiplier", &Options::suspicion_max_multiplier,
            "an unconfirmed suspicion lasts this many times longer; 1 turns confirmations off",
@@ -88,10 +96,13 @@ Params<Options> swim_params() {
            {.least = 1, .most = 1000})
       .add("retransmit_multiplier", &Options::retransmit_multiplier,
            "a member sends each update this many times ceil(log10(n + 1))", {.least = 1, .most = 1000})
+      .only_if("transmissions is not given and profile is not paper")
       .add("transmissions", &Options::transmissions, "how often a member sends each update, in place of that formula")
       .add("gossip_fanout", &Options::gossip_fanout, "receivers of each gossip round; 0 turns gossip rounds off")
       .add("gossip_interval", &Options::gossip_interval, "time between gossip rounds", {.least = kShortest})
+      .only_if("there are gossip rounds", has_gossip_rounds)
       .add("gossip_to_dead", &Options::gossip_to_dead, "how long a dead member still receives gossip")
+      .only_if("there are gossip rounds", has_gossip_rounds)
       .add("exchange_interval", &Options::exchange_interval,
            "time between full exchanges (push/pull), scaled up beyond 32 members; 0s turns them off")
       .add("reconnect_interval", &Options::reconnect_interval,

@@ -365,7 +365,15 @@ class Order final : public LeaderOrder {
 const bool registered = ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
                                                         .family = "consensus",
                                                         .summary = "chained HotStuff with a pacemaker (PODC 2019)",
-                                                        .persists = true});
+                                                        .persists = true,
+                                                        .traits = {.reads = "crypto",
+                                                                   .replica = {.quorum = QuorumRule::all_but_f,
+                                                                               .leader_timeout = "timeout",
+                                                                               .rotates_leader = true,
+                                                                               .orders_reads = true,
+                                                                               .votes = VotePattern::through_leader,
+                                                                               .phases = 3,
+                                                                               .syncs = 8}}});
 const bool leads = declare_leader_order(
     "hotstuff", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const auto options = resolved_options<HotStuffOptions>(written);

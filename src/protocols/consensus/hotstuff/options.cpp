@@ -37,6 +37,7 @@ const ParamTable& HotStuffOptions::params() {
                "maximum size of the requests in a block with `proposals: full`; a larger request is proposed alone. If "
                "not set, the size that the leader can send to all replicas in a quarter of `timeout`",
                {.least = ByteCount{1}})
+          .only_if("proposals is full and batch exceeds 1")
           .add("certificates", &Options::certificates,
                "form of a certificate: one combined signature, or a list with one signature per voter")
           .add("retransmit", &Options::retransmit,

@@ -24,7 +24,9 @@ const ParamTable& Pbft::Options::params() {
                "the primary can send to all replicas in half of `resend` or an eighth of `view_timeout`, whichever is "
                "less",
                {.least = ByteCount{1}})
+          .only_if("batch exceeds 1")
           .add("batch_delay", &Options::batch_delay, "time that the primary waits for a batch to fill")
+          .only_if("batch exceeds 1")
           .add("pipeline", &Options::pipeline,
                "maximum number of proposed slots that are not yet executed; further requests form batches",
                {.least = 1})
@@ -56,7 +58,8 @@ const ParamTable& Pbft::Options::params() {
           .add("state", &Options::state, "size of the service's state in a state transfer", {.most = kLargest})
           .add("reply", &Options::reply, "size of the payload of each reply to a client", {.most = kLargest})
           .add("commits", &Options::commits, "how commits are authenticated: by a signature, or by a MAC per receiver")
-          .add("mac", &Options::mac, "time to create or verify one MAC");
+          .add("mac", &Options::mac, "time to create or verify one MAC")
+          .only_if("commits is macs");
   return table;
 }
 

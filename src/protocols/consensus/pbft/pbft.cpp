@@ -189,10 +189,12 @@ class Order final : public LeaderOrder {
   const PbftGroup group_;
 };
 
-const bool registered = ProtocolCatalog::add<Pbft>({.name = "pbft",
-                                                    .family = "consensus",
-                                                    .summary = "Practical Byzantine Fault Tolerance (OSDI 1999)",
-                                                    .persists = true});
+const bool registered = ProtocolCatalog::add<Pbft>(
+    {.name = "pbft",
+     .family = "consensus",
+     .summary = "Practical Byzantine Fault Tolerance (OSDI 1999)",
+     .persists = true,
+     .traits = {.reads = "crypto", .replica = {.quorum = QuorumRule::byzantine, .leader_timeout = "view_timeout"}}});
 const bool leads = declare_leader_order(
     "pbft", [](const Value&, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<Order>(replicas);

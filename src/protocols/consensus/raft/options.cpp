@@ -61,18 +61,22 @@ const ParamTable& Raft::Options::params() {
           .add("reads", &Options::reads,
                "how the leader answers reads. `log`: it orders them. `read_index`: after a majority has acknowledged a "
                "new heartbeat. `lease`: at once while it holds a lease. If not set, clients send reads as writes")
+          .only_if("consensus_client.read_only is not 0% or reads is lease")
           .add("lease", &Options::lease,
                "duration of a lease on the leader's clock; requires `election_timeout`. By default `election_timeout` "
                "less one `tick`, shortened by `max_drift`",
                {.least = kLeast})
+          .only_if("reads is lease")
           .add("max_drift", &Options::max_drift,
                "bound on clock rates for leases: the leader's clock is slower than a follower's by at most this share",
                {.most = Drift{1'000'000}})
+          .only_if("reads is lease and lease is not given")
           .add("fsync", &Options::fsync,
                "when a replica with a `disk` syncs. `always`: before it acknowledges a write. `periodic` and `never` "
                "do not wait for the disk, so a power failure can lose acknowledged writes")
           .add("fsync_interval", &Options::fsync_interval, "time between two syncs with `fsync: periodic`",
-               {.least = kLeast});
+               {.least = kLeast})
+          .only_if("fsync is periodic");
   return table;
 }
 

@@ -144,7 +144,15 @@ const bool registered = ProtocolCatalog::add<Raft>({.name = "raft",
                                                     .family = "consensus",
                                                     .summary = "Raft: tolerates crashes only (USENIX ATC 2014)",
                                                     .crash_faults_only = true,
-                                                    .persists = true});
+                                                    .persists = true,
+                                                    .traits = {.reads = "crypto",
+                                                               .replica = {.quorum = QuorumRule::majority,
+                                                                           .leader_timeout = "election_timeout",
+                                                                           .leader_timeout_spread = "election_spread",
+                                                                           .orders_reads = true,
+                                                                           .votes = VotePattern::to_leader,
+                                                                           .phases = 1,
+                                                                           .syncs = 1}}});
 
 }  // namespace
 }  // namespace conclave

@@ -41,6 +41,7 @@ const ParamTable& TendermintOptions::params() {
                "maximum size of the requests in a value; a larger request is proposed alone. If not set, the size that "
                "the proposer can send to all replicas in a quarter of `timeout` or half of `gossip`, whichever is less",
                {.least = ByteCount{1}})
+          .only_if("batch exceeds 1")
           .add("history", &Options::history,
                "number of decisions kept for replicas that have fallen behind; one that lacks more gets a snapshot of "
                "the state")

@@ -246,7 +246,13 @@ class Order final : public LeaderOrder {
 const bool registered = ProtocolCatalog::add<Tendermint>({.name = "tendermint",
                                                           .family = "consensus",
                                                           .summary = "Tendermint with full-mesh gossip (2018)",
-                                                          .persists = true});
+                                                          .persists = true,
+                                                          .traits = {.reads = "crypto",
+                                                                     .replica = {.quorum = QuorumRule::two_thirds,
+                                                                                 .leader_timeout = "timeout",
+                                                                                 .rotates_leader = true,
+                                                                                 .rounds_per_slot = true,
+                                                                                 .orders_reads = true}}});
 const bool leads = declare_leader_order(
     "tendermint", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<Order>(resolved_options<TendermintOptions>(written), replicas);

@@ -243,7 +243,8 @@ const bool registered = LayerCatalog::add<CausalLayer>(
               "Broadcasts need a vector clock with one count per sender. Unicasts need one count per pair with "
               "`algorithm: matrix`; with `algorithm: acknowledged` their header is bounded, but a message may wait for "
               "a round trip before it leaves. It does not tolerate loss, so use it inside `exactly_once`.",
-     .example = "- { group: peer, count: 5, stack: [exactly_once, causal, traffic], traffic: { answers: 50% } }"});
+     .example = "- { group: peer, count: 5, stack: [exactly_once, causal, traffic], traffic: { answers: 50% } }",
+     .traits = {.reads = "nothing", .stack = {.role = StackRole::order, .envelope = "causal"}}});
 
 }  // namespace
 }  // namespace conclave

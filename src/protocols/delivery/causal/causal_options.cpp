@@ -1,6 +1,7 @@
 #include "protocols/delivery/causal/causal_options.hpp"
 
 #include "core/roster.hpp"
+#include "core/setting_scope.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 
 namespace conclave {
@@ -8,6 +9,14 @@ namespace {
 
 /// A full matrix among this many agents has 20 kB.
 constexpr std::uint32_t kMatrixAgentsMax = 32;
+
+bool uses_acknowledgements(const SettingScope& scope) {
+  if (scope.holds("algorithm is given")) return scope.holds("algorithm is acknowledged");
+  std::uint64_t agents = 0;
+  for (const Value* group : scope.groups())
+    if (SettingScope(*group).holds("stack is causal|conversations")) agents += std::stoull(group->find("count")->text);
+  return agents > kMatrixAgentsMax;
+}
 
 }  // namespace
 
@@ -30,10 +39,12 @@ const ParamTable& CausalOptions::params() {
                "with `acknowledged`: the longest wait for an acknowledgement; a unicast that takes longer is named in "
                "headers until it is delivered. If not given, it is raised to 8 round trips",
                {.least = Duration(1)})
+          .only_if("the algorithm is `acknowledged`", uses_acknowledgements)
           .add("dependencies", &CausalOptions::dependencies,
                "with `acknowledged`: maximum number of the sender's unacknowledged unicasts that a header lists. If "
                "there are more, a multicast waits, and the receiver of a unicast waits for the permit without a limit",
-               {.most = 65'536});
+               {.most = 65'536})
+          .only_if("the algorithm is `acknowledged`", uses_acknowledgements);
   return table;
 }
 

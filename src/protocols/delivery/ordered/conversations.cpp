@@ -230,7 +230,8 @@ const bool registered = LayerCatalog::add<Conversations>(
          "Sends each message through `fifo`, `causal`, `per_key`, `dag` or none of them, according to the order of its "
          "conversation. Messages without a conversation belong to conversation 0. Use it inside `exactly_once`.",
      .example = "- { group: peer, count: 4, stack: [exactly_once, conversations, traffic], conversations: { orders: "
-                "[strict, causal, none] }, traffic: { conversations: 3 } }"});
+                "[strict, causal, none] }, traffic: { conversations: 3 } }",
+     .traits = {.reads = "nothing", .stack = {.role = StackRole::order, .envelope = "conversations"}}});
 
 }  // namespace
 }  // namespace conclave

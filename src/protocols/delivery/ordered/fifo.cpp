@@ -38,7 +38,10 @@ const bool registered = LayerCatalog::add<Fifo>(
      .about = "Numbers messages per conversation and receiver, and buffers those that arrive early. Without a reliable "
               "layer outside, it requests missing messages by NAK and skips those that the sender no longer has. "
               "Messages without a conversation share one.",
-     .example = "- { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }"});
+     .example = "- { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }",
+     .traits = {.reads = "nothing",
+                .links = LinkAssumption::reliable,
+                .stack = {.role = StackRole::order, .envelope = "sequenced", .per_hop = true}}});
 
 }  // namespace
 }  // namespace conclave

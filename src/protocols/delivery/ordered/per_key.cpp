@@ -30,7 +30,10 @@ const bool registered = LayerCatalog::add<PerKey>(
      .summary = "delivers the messages of each sender and key in the order in which they were sent",
      .about = "Like `fifo`, but orders only messages with the same key. Messages without a key have key 0, so they are "
               "ordered among themselves.",
-     .example = "- { group: peer, count: 4, stack: [exactly_once, per_key, traffic], traffic: { keys: 8 } }"});
+     .example = "- { group: peer, count: 4, stack: [exactly_once, per_key, traffic], traffic: { keys: 8 } }",
+     .traits = {.reads = "nothing",
+                .links = LinkAssumption::reliable,
+                .stack = {.role = StackRole::order, .envelope = "sequenced"}}});
 
 }  // namespace
 }  // namespace conclave

@@ -62,6 +62,7 @@ Params<Options> sequenced_params() {
            "minimum wait for a repair before the NAK is repeated; it doubles with each NAK, up to 32 times, and grows "
            "with the measured repair time. If not given: twice `patience`, or 1.25 round trips if that is longer",
            {.least = Duration(1)})
+      .only_if("naks is not 0")
       .add("naks", &Options::naks,
            "unanswered NAKs after which a receiver skips a gap; unlimited if not given; 0: send no NAKs and wait")
       .add("buffer", &Options::buffer, "maximum number of out-of-order messages that a receiver buffers per sender",

@@ -28,7 +28,9 @@ const bool registered = LayerCatalog::add<AtLeastOnce>(
      .summary = "retransmits messages until they are acknowledged; may deliver duplicates",
      .about = "Like `exactly_once`, but the receiver does not deduplicate. Use it for protocols that tolerate "
               "duplicates, as most consensus protocols do, or to test whether they do.",
-     .example = "- { group: replica, count: 4, stack: [at_least_once, pbft] }"});
+     .example = "- { group: replica, count: 4, stack: [at_least_once, pbft] }",
+     .traits = {.reads = "nothing",
+                .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true}}});
 
 }  // namespace
 }  // namespace conclave

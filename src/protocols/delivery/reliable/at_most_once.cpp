@@ -96,7 +96,9 @@ const bool registered = LayerCatalog::add<AtMostOnce>(
      .summary = "sends each message once and discards duplicates that the network creates",
      .about = "Numbers each message. The receiver discards duplicates and messages too old to check. There are no "
               "acknowledgements and no retransmissions, so a lost message stays lost.",
-     .example = "- { group: replica, count: 4, stack: [at_most_once, pbft] }"});
+     .example = "- { group: replica, count: 4, stack: [at_most_once, pbft] }",
+     .traits = {.reads = "nothing",
+                .stack = {.role = StackRole::deduplication, .envelope = "numbered", .per_hop = true}}});
 
 }  // namespace
 }  // namespace conclave

@@ -41,7 +41,9 @@ const bool registered = LayerCatalog::add<ExactlyOnce>(
          "Wraps any protocol. Each message is numbered, acknowledged, retransmitted with backoff, and deduplicated by "
          "its receiver. An undeliverable message is reported with its reason as `dead_lettered`. Both ends need the "
          "layer. It costs a header of 40 bytes and acknowledgements, each of which may cover several messages.",
-     .example = "- { group: replica, count: 4, stack: [exactly_once, pbft], exactly_once: { timeout: 50ms } }"});
+     .example = "- { group: replica, count: 4, stack: [exactly_once, pbft], exactly_once: { timeout: 50ms } }",
+     .traits = {.reads = "nothing",
+                .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true}}});
 
 }  // namespace
 }  // namespace conclave

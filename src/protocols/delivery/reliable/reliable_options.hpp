@@ -9,6 +9,7 @@
 
 #include "core/backoff.hpp"
 #include "core/derivation.hpp"
+#include "core/setting_scope.hpp"
 
 namespace conclave {
 
@@ -41,6 +42,11 @@ struct ReliableOptions : Backoff {
   bool confirm = false;
 };
 
+/// A `timeout` without `timer` selects the fixed timer.
+inline bool has_adaptive_timer(const SettingScope& scope) {
+  return scope.is_written("timer") ? scope.holds("timer is adaptive") : !scope.is_written("timeout");
+}
+
 /// The options that both layers have.
 template <class Options>
 Params<Options> reliable_params() {
@@ -57,6 +63,7 @@ Params<Options> reliable_params() {
            "minimum of the adaptive timer. If neither this nor `timer` is given, it is raised to 200 ms, or to twice "
            "the round trip behind 4 workload messages if that is longer",
            {.least = Duration(1)})
+      .only_if("the timer is adaptive", has_adaptive_timer)
       .add("factor", &Options::factor, "backoff: each further wait is longer by this factor", {.least = Factor::of(1)})
       .add("cap", &Options::cap,
            "maximum wait, before jitter. If not given, it is raised to a given `timeout` or `least`, or to 4 times a "
@@ -83,6 +90,7 @@ Params<Options> reliable_params() {
            "further messages to a receiver wait while this many bytes are in flight to it. If not given, it is raised "
            "to twice the bandwidth-delay product plus 4 workload messages",
            {.least = ByteCount{1}})
+      .only_if("congestion_control is true")
       .add("buffer", &Options::buffer,
            "maximum number of unacknowledged messages for one receiver; further ones are given up",
            {.least = 1, .most = kMessagesMax})

@@ -277,7 +277,8 @@ const bool registered = LayerCatalog::add<AtomicBroadcast>(
          "may crash, be cut off or lose its state; such members catch up afterwards. Messages to other groups "
          "are not carried. Use it inside `exactly_once` and `fifo`.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, fifo, atomic_broadcast, traffic], traffic: { "
-                "pattern: all } }"});
+                "pattern: all } }",
+     .traits = {.reads = "crypto", .stack = {.role = StackRole::total_order}}});
 
 }  // namespace
 }  // namespace conclave::atomic

@@ -454,7 +454,8 @@ const bool registered = LayerCatalog::add<Sequencer>(
      .about = "Every message within the group goes through the member `rank`, which numbers it. All members deliver in "
               "that order. It is cheap but not fault-tolerant: if the sequencer may fail, use `atomic_broadcast`. "
               "Messages to other groups are not carried. Use it inside `exactly_once`.",
-     .example = "- { group: peer, count: 5, stack: [exactly_once, sequencer, traffic], traffic: { pattern: all } }"});
+     .example = "- { group: peer, count: 5, stack: [exactly_once, sequencer, traffic], traffic: { pattern: all } }",
+     .traits = {.reads = "nothing", .stack = {.role = StackRole::total_order}}});
 
 }  // namespace
 }  // namespace conclave

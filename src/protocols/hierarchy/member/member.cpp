@@ -264,7 +264,8 @@ namespace {
 const bool registered = ProtocolCatalog::add<HierarchyMember>({.name = "hierarchy_member",
                                                                .family = "hierarchy",
                                                                .summary = "a manager or worker of a hierarchy",
-                                                               .uses_host = true});
+                                                               .uses_host = true,
+                                                               .traits = {.reads = "crypto"}});
 
 }  // namespace
 }  // namespace conclave

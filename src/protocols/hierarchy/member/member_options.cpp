@@ -64,16 +64,20 @@ void add_care(Params<MemberOptions>& table) {
            "latency and four times a manager's time for one message per subordinate, but not raised above a quarter "
            "of a given `timeout` or `lease`, and lowered to that quarter if it would exceed them")
       .add("detector", &O::detector, "failure detector: a fixed timeout, or phi accrual")
+      .only_if("heartbeat is not 0s")
       .add("timeout", &O::timeout,
            "silence after which the detector `timeout` suspects a member. By default at least 3.5 heartbeats, and one "
            "heartbeat plus twice the time for a round trip and the root's longest burst",
            {.least = kMoment})
+      .only_if("heartbeat is not 0s")
       .add("phi", &O::phi, "the detector `phi` suspects a member whose silence has a probability below 10^-phi",
            {.least = 1, .most = 100})
+      .only_if("detector is phi and heartbeat is not 0s")
       .add("electors", &O::electors, "number of the group's first agents that may become root",
            {.least = 1, .most = 64})
       .add("election", &O::election, "election algorithm; only `lease` is safe during a partition")
       .add("ring", &O::ring, "order of the electors for `election: ring`: by rank, or random")
+      .only_if("election is ring")
       .add("answer_within", &O::answer_within,
            "timeout for the answer to a message of an election or to a charter. By default at least two round trips",
            {.least = kMoment})
@@ -81,6 +85,7 @@ void add_care(Params<MemberOptions>& table) {
            "a root steps down if no majority of electors has confirmed it for this long. By default at least 4 "
            "heartbeats, and 2 heartbeats plus twice the time for a round trip and the root's longest burst",
            {.least = kMoment})
+      .only_if("election is lease")
       .add("pace", &O::pace,
            "hold back retransmissions, heartbeats and reorganisations while the member's link is congested; false "
            "allows retry storms")
@@ -95,9 +100,11 @@ void add_care(Params<MemberOptions>& table) {
       .add("calm", &O::calm, "minimum time between two voluntary reorganisations")
       .add("overload", &O::overload,
            "the root halves the span if a manager's heartbeats are repeatedly later than this; 0s: never")
+      .only_if("heartbeat is not 0s")
       .add("enforce_deadlines", &O::enforce_deadlines,
            "derive `task_timeout` if it is not given: twice `timeout`, and at least four times a round trip and the "
            "root's longest burst")
+      .only_if("task_timeout is 0s")
       .add("task_timeout", &O::task_timeout,
            "time that a subordinate may keep a task, per level of its branch, or three times the expected work if "
            "that is more. The second violation dismisses it. 0s: no limit")
@@ -248,6 +255,9 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
   }
   const std::size_t skills = roles_of(options).size() + 1;
   for (const ProfileSection& profile : options.profiles) {
+    if (profile.first >= members)
+      diagnostics.note(fmt::format("`agents.{}.{}.profiles` with `first: {}` has no effect: the group has {} members",
+                                   deployment.group.name, deployment.group.protocol, profile.first, members));
     if (profile.abilities.size() != skills)
       complain("profiles", fmt::format("{} abilities where there are {} skills", profile.abilities.size(), skills),
                "expected the ability to lead, then one for each of `roles`");
