@@ -64,6 +64,8 @@ class OfferedLoad {
   /// The most requests that the group is offered in any window of this length. For random arrivals it is the mean plus
   /// three standard deviations.
   virtual std::uint64_t most_within(Duration window) const = 0;
+  /// The same for a single agent.
+  virtual std::uint64_t most_for_one_agent(Duration window) const = 0;
   virtual std::uint64_t mean_payload_bytes() const = 0;
   virtual Time last_offer() const = 0;
   /// True if the workload models arrival times, so that a client should issue each request as it arrives.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/derivation.hpp"
+#include "engine/derived_timers.hpp"
 #include "engine/platform/platform.hpp"
 
 namespace conclave {
@@ -33,6 +34,28 @@ void record_changes(const Chosen& loaded, const Chosen& derived, Value& group) {
   group.set(derived.name, std::move(options));
 }
 
+/// `path` is that of the group.
+template <class Chosen>
+void note_long_timers(const Chosen& loaded, const Chosen& derived, const Deployment& deployment,
+                      const std::string& path, std::vector<std::string>& notes) {
+  const std::string own = path + "." + loaded.name;
+  const std::vector<DerivedTimer> timers = derived_timers(&loaded.options, derived.options, own);
+  const auto derive = [&](const NetworkEstimate& estimate) -> std::vector<DerivedTimer> {
+    const Deployment other{
+        .roster = deployment.roster, .group = deployment.group, .self = deployment.self, .estimate = estimate};
+    std::vector<std::string> ignored;
+    Chosen again = loaded;
+    try {
+      Derivation(other, path, ignored).apply(again.name, again);
+    } catch (const UserError&) {
+      return timers;  // that deployment shows nothing about the cause
+    }
+    return derived_timers(&loaded.options, again.options, own);
+  };
+  if (std::optional<std::string> note = long_timer_note(timers, derive, deployment.estimate, deployment.roster))
+    notes.push_back(std::move(*note));
+}
+
 }  // namespace
 
 void DerivedOptions::derive(const NetworkEstimate& estimate) {
@@ -50,6 +73,9 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
     } catch (const UserError& error) {
       throw PlatformError(error.what());
     }
+    for (std::size_t i = 0; i < stack.layers.size(); i++)
+      note_long_timers(section.layers[i], stack.layers[i], deployment, "agents." + section.name, notes_);
+    note_long_timers(section.protocol, stack.protocol, deployment, "agents." + section.name, notes_);
   }
   stacks_ = std::move(stacks);
 }

@@ -110,7 +110,8 @@ void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector
     // The requests come at once, so that they compete. Nothing random is left, because executions differ in seed.
     set.push_back(fmt::format("agents.{}.workload={{requests: {}, every: 1us, start: {}, payload: {}}}", group.name,
                               requests, text(group.workload->start), text(group.workload->payload)));
-    if (!in_turn && group.protocol.options.find("outstanding"))
+    const std::vector<std::string> options = find_component(ProtocolKind::kName, group.protocol.name)->params->names();
+    if (!in_turn && std::ranges::find(options, "outstanding") != options.end())
       set.push_back(fmt::format("agents.{}.{}.outstanding={}", group.name, group.protocol.name, requests));
   }
 }

@@ -129,4 +129,8 @@ std::uint64_t GroupWorkload::most_within(Duration window) const {
   return known->second;
 }
 
+std::uint64_t GroupWorkload::most_for_one_agent(Duration window) const {
+  return section_.replay ? (most_within(window) + count_ - 1) / count_ : most_generated_within(section_, 1, window);
+}
+
 }  // namespace conclave

@@ -33,6 +33,7 @@ class GroupWorkload final : public OfferedLoad {
   Duration peak_interval() const;
 
   std::uint64_t most_within(Duration window) const override;
+  std::uint64_t most_for_one_agent(Duration window) const override;
   std::uint64_t mean_payload_bytes() const override { return periodic_.payload; }
   Time last_offer() const override { return last_offer_; }
   bool open_loop() const override { return lists_times_; }

@@ -21,7 +21,7 @@ void RequestRelay::hear(const View& view, const Message& message, const Service&
                         const RetransmitPacing& pacing, Outbox& out) {
   if (const auto* notice = message.body->as<RequestNotice>()) {
     if (!service.lacks({notice->client, notice->number})) return;
-    if (sources_.size() > pacing.sessions() + view.peers.count) sources_.clear();  // invented sessions
+    if (sources_.size() > pacing.sessions_max() + view.peers.count) sources_.clear();  // invented sessions
     if (sources_[ClientSession::of(notice->client, notice->number)].follows(view, message.from, notice->number, pacing))
       out.send(message.from, share(RequestFetch{.client = notice->client, .number = notice->number}));
   } else if (const auto* fetch = message.body->as<RequestFetch>()) {

@@ -2,22 +2,135 @@
 
 #include <algorithm>
 #include <limits>
+#include <string_view>
+#include <vector>
 
+#include "core/offers.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "words/consensus/configured.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// The sessions that one agent of the group has with these replicas; 0 if it is not their client.
-std::uint32_t sessions_per_agent(const Deployment& deployment, const Group& group, const Group& replicas) {
-  if (group.name == replicas.name) return 1;
+/// A group of agents that sends requests to the replicas.
+struct Clients {
+  const Group* group;
+  PathEstimate path;           ///< to the replicas
+  const OfferedLoad* offered;  ///< null if the estimate does not know the workload
+  MessageEstimate mean;        ///< a request of the mean size
+  Duration cost;               ///< of such a request, on the leader's link or processor
+  Duration idle_latency;       ///< from a request to its result, if it meets no queue
+  std::optional<std::uint32_t> outstanding;
+  bool open_loop;
+  Duration latency{};          ///< that few requests exceed at the offered load, unless they queue at the leader
+  std::uint64_t sessions = 0;  ///< of the whole group
+
+  /// The requests that can be open if each stays so for this long.
+  std::uint64_t open_within(Duration window) const {
+    return offered ? std::min(sessions, offered->most_within(window)) : sessions;
+  }
+};
+
+Duration idle_latency(const Deployment& deployment, const Group& replicas, const PathEstimate& path) {
+  constexpr MessageEstimate kVote{.bytes = 140, .signatures = 1};
+  const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
+  const MessageEstimate request{.bytes = path.senders.payload_bytes + kRequestOverheadBytes, .signatures = 1};
+  const ReplicaTraits& traits = replica_traits(replicas);
+  const Duration phase =
+      traits.votes == VotePattern::all_to_all ? peers.all_to_all(kVote) : peers.fan_in(kVote) + peers.broadcast(kVote);
+  const Duration voting = traits.votes == VotePattern::to_leader ? peers.fan_in(kVote) : repeated(phase, traits.phases);
+  Duration latency = path.broadcast(request) + peers.broadcast(request) + voting + path.reversed().fan_in(kVote) +
+                     repeated(peers.senders.sync, std::uint64_t{2} * traits.syncs);
+  for (const std::string_view pause : {"batch_delay", "timeout_commit"})
+    latency += configured_option<Duration>(deployment.estimate, replicas, pause).value_or(Duration{});
+  return std::clamp(latency, Duration(1), kLongestDuration);
+}
+
+/// Nothing if the group has no requests for these replicas.
+std::optional<Clients> clients_of(const Deployment& deployment, const Group& group, const Group& replicas) {
   const Value* options = deployment.estimate.options(group.name, "consensus_client");
   const Value* used = options ? options->find("replicas") : nullptr;
-  if (!used || used->text != replicas.name) return 0;
-  const Value* outstanding = options->find("outstanding");
-  Diagnostics already_checked;
-  return outstanding ? ParamType<std::uint32_t>::read(*outstanding, already_checked).value_or(1) : 1;
+  if (group.name != replicas.name && (!used || used->text != replicas.name)) return std::nullopt;
+  const PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
+  if (path.senders.requests == 0) return std::nullopt;
+  const OfferedLoad* offered = offered_load(deployment.estimate, group.agents);
+  const std::uint64_t largest = path.senders.payload_bytes;
+  const std::uint64_t bytes =
+      std::min(offered ? offered->mean_payload_bytes() : largest, largest) + kRequestOverheadBytes;
+  const AgentsEstimate& leader = path.receivers;
+  const std::uint64_t copies = std::max(replicas.agents.count, 2U) - 1;
+  const auto option = [&]<class T>(std::string_view name, T) -> std::optional<T> {
+    const Value* value = options ? options->find(name) : nullptr;
+    Diagnostics already_checked;
+    return value ? ParamType<T>::read(*value, already_checked) : std::nullopt;
+  };
+  return Clients{.group = &group,
+                 .path = path,
+                 .offered = offered,
+                 .mean = {.bytes = bytes, .signatures = 1},
+                 .cost = std::max(leader.handling + leader.verify, leader.transmission(copies * bytes)),
+                 .idle_latency = idle_latency(deployment, replicas, path),
+                 .outstanding = option("outstanding", std::uint32_t{}),
+                 .open_loop = offered && offered->open_loop() && !option("closed_loop", bool{}).value_or(false)};
+}
+
+/// The share of the leader's time that open loops take while their rate is highest, in percent. It is limited, because
+/// no timer suits an overload.
+std::int64_t open_loop_utilisation(const std::vector<Clients>& all) {
+  constexpr std::int64_t kPercentMax = 85;
+  constexpr std::uint64_t kLatencies = 20;  // shorter peaks only queue
+  std::int64_t percent = 0;
+  for (const Clients& clients : all) {
+    if (!clients.open_loop) continue;
+    const Duration window = repeated(clients.idle_latency, kLatencies);
+    percent += std::min(repeated(clients.cost, clients.offered->most_within(window)), window) * 100 / window;
+  }
+  return std::min(percent, kPercentMax);
+}
+
+std::uint32_t sessions_for(const Clients& clients) {
+  constexpr std::uint64_t kSessionsMin = 8;  // few arrivals vary by more than three standard deviations
+  if (!clients.open_loop) return 1;
+  const std::uint64_t needed = std::max(clients.offered->most_for_one_agent(clients.latency), kSessionsMin);
+  // More than keep the leader busy for twice that time would only move the queue from the clients to the leader.
+  const Duration cost_of_all = std::max(repeated(clients.cost, clients.path.senders.count), Duration(1));
+  const auto useful = static_cast<std::uint64_t>(2 * clients.latency / cost_of_all) + 2;
+  return static_cast<std::uint32_t>(std::min<std::uint64_t>({needed, useful, kSessionsMax}));
+}
+
+/// The groups with requests for these replicas.
+std::vector<Clients> all_clients(const Deployment& deployment, const Group& replicas) {
+  constexpr Duration kAllowance = std::chrono::milliseconds(100);  // for short queues and interruptions
+  std::vector<Clients> all;
+  for (const Group& group : deployment.roster.groups())
+    if (const std::optional<Clients> clients = clients_of(deployment, group, replicas)) all.push_back(*clients);
+  // A leader that rotates proposes nothing while the others vote, so rounds grow until their batches carry the load.
+  const std::int64_t busy = replica_traits(replicas).rotates_leader ? open_loop_utilisation(all) : 0;
+  for (Clients& clients : all) {
+    clients.latency = std::min(clients.idle_latency * 200 / (100 - busy) + kAllowance, kLongestDuration);
+    const std::uint64_t each = clients.outstanding ? *clients.outstanding : sessions_for(clients);
+    clients.sessions = std::min(each * clients.group->agents.count, clients.path.senders.requests);
+  }
+  return all;
+}
+
+/// The longest queue at the leader without faults: the most by which the work offered in any window exceeds the window.
+/// Groups that fill all their sessions anyway slow down with the leader, so they add no more than their sessions.
+Duration longest_queue(const std::vector<Clients>& all) {
+  Duration longest{};
+  for (Duration window{}; window <= kLongestDuration; window = std::max(2 * window, Duration(1'000'000))) {
+    Duration work{}, most{};
+    for (const Clients& clients : all) {
+      const bool bounded = clients.open_within(clients.latency) == clients.sessions;
+      const std::uint64_t offered = bounded ? clients.open_within(window) : clients.offered->most_within(window);
+      work = std::min(work + repeated(clients.cost, offered), kLongestDuration);
+      most = std::min(most + repeated(clients.cost, clients.sessions), kLongestDuration);
+    }
+    longest = std::clamp(work - window, longest, most);
+    if (longest == most) break;
+  }
+  return longest;
 }
 
 /// Rounds down to two significant digits, so that a derived size is readable.
@@ -32,25 +145,47 @@ std::uint64_t two_digits_down(std::uint64_t number) {
 MessageEstimate ClientLoad::batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const {
   const std::uint64_t fitting = bytes_max ? std::max<std::uint64_t>(bytes_max->bytes / request_bytes, 1) : 1;
   const std::uint64_t requests = std::min(requests_max, sessions);
-  return {.bytes = std::min(requests, fitting) * request_bytes, .signatures = 1 + requests};
+  const std::uint64_t for_load = bytes_max ? 0 : std::min(requests, per_round) * mean_request_bytes;
+  return {.bytes = std::max(std::min(requests, fitting) * request_bytes, for_load), .signatures = 1 + requests};
 }
 
 ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
-  ClientLoad load{.request_bytes = kRequestOverheadBytes, .sessions = 0};
-  for (const Group& group : deployment.roster.groups()) {
-    const std::uint64_t each = sessions_per_agent(deployment, group, replicas);
-    if (each == 0) continue;
-    const PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
-    const std::uint64_t sessions = std::min(each * group.agents.count, path.senders.requests);
-    if (sessions == 0) continue;
-    const MessageEstimate request{.bytes = path.senders.payload_bytes + kRequestOverheadBytes, .signatures = 1};
-    load.request_bytes = std::max(load.request_bytes, request.bytes);
+  ClientLoad load{.request_bytes = kRequestOverheadBytes, .sessions = 0, .mean_request_bytes = kRequestOverheadBytes};
+  const std::vector<Clients> all = all_clients(deployment, replicas);
+  const Duration queue = longest_queue(all);
+  for (const Clients& clients : all) {
+    const MessageEstimate largest{.bytes = clients.path.senders.payload_bytes + kRequestOverheadBytes, .signatures = 1};
+    const PathEstimate local = without_latency(clients.path);
+    const auto receiving = [&](std::uint64_t requests) {
+      return local.fan_in(clients.mean, requests) + local.message(largest) - local.message(clients.mean);
+    };
+    const std::uint64_t sessions = clients.open_within(clients.latency + queue);
+    load.request_bytes = std::max(load.request_bytes, largest.bytes);
+    load.mean_request_bytes = std::max(load.mean_request_bytes, clients.mean.bytes);
     load.sessions += sessions;
-    load.request_broadcast = std::max(load.request_broadcast, path.broadcast(request));
-    load.burst = std::min(load.burst + without_latency(path).fan_in(request, sessions), kLongestDuration);
+    load.sessions_max += clients.sessions;
+    if (clients.open_loop && replica_traits(replicas).rotates_leader)
+      load.per_round += clients.open_within(clients.latency);
+    load.request_broadcast = std::max(load.request_broadcast, clients.path.broadcast(largest));
+    load.burst = std::min(load.burst + receiving(sessions), kLongestDuration);
+    load.queue = std::min(load.queue + receiving(clients.open_within(queue)), kLongestDuration);
   }
   load.sessions = std::max<std::uint64_t>(load.sessions, 1);
   return load;
+}
+
+ClientLoad load_for_timers(const Deployment& deployment, const Derivation& derivation) {
+  ClientLoad load = client_load(deployment, deployment.group);
+  if (!derivation.given(replica_traits(deployment.group).leader_timeout)) return load;
+  load.burst = load.queue;
+  load.per_round = 0;
+  return load;
+}
+
+std::uint32_t default_sessions(const Deployment& deployment, const Group& replicas) {
+  for (const Clients& clients : all_clients(deployment, replicas))
+    if (clients.group->name == deployment.group.name) return sessions_for(clients);
+  return 1;
 }
 
 PathEstimate without_latency(PathEstimate path) {

@@ -12,17 +12,30 @@ namespace conclave {
 
 struct ClientLoad {
   std::uint64_t request_bytes = 0;  ///< of the largest request
-  std::uint64_t sessions = 1;       ///< requests that can be outstanding at once; at least 1
-  Duration request_broadcast{};     ///< until the slowest client's request has reached every replica
-  Duration burst{};  ///< for one replica to receive and verify a request of every session, latency excluded
+  /// Requests that the offered load keeps outstanding at once, as far as the clients have sessions; at least 1.
+  std::uint64_t sessions = 1;
+  Duration request_broadcast{};  ///< until the slowest client's request has reached every replica
+  Duration burst{};              ///< for one replica to receive and verify a request of every session, latency excluded
+  Duration queue{};              ///< the same for the requests that queue at it without a fault
+  std::uint64_t mean_request_bytes = 0;  ///< of the group with the largest requests
+  std::uint64_t sessions_max = 0;        ///< that the clients can open, for example during a long fault
+  std::uint64_t per_round = 0;           ///< requests that one proposal must carry to keep up with open loops
 
-  /// The largest batch that a leader proposes, given its limits. Without a byte limit this is a single request,
-  /// because the limit is then derived from the timers and not the other way round.
+  /// The largest batch that a leader proposes, given its limits. Without a byte limit this is a single request or
+  /// `per_round` of them, because the limit is then derived from the timers and not the other way round.
   MessageEstimate batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const;
 };
 
 /// Counts the groups of `consensus_client` that use these replicas, and the replicas' own workload.
 ClientLoad client_load(const Deployment& deployment, const Group& replicas);
+
+/// The load from which the deployment's own replicas derive their timers. If the user has set the leader timeout, it
+/// has no margin for faults, so that only a value that fails without faults gets a warning.
+ClientLoad load_for_timers(const Deployment& deployment, const Derivation& derivation);
+
+/// The `outstanding` of the deployment's own clients if it is not set. It is 1 unless their workload is an open loop.
+/// Then it is so large that a request waits for a session only during a fault or an overload.
+std::uint32_t default_sessions(const Deployment& deployment, const Group& replicas);
 
 /// The same path without latency, which leaves the time spent on links and processors.
 PathEstimate without_latency(PathEstimate path);

@@ -94,7 +94,9 @@ Duration request_latency(const Deployment& deployment, const Group& replicas, st
   const ClientLoad load = client_load(deployment, replicas);
   const MessageEstimate vote{.bytes = kVoteBytes, .signatures = 1};
   const MessageEstimate request{.bytes = load.request_bytes, .signatures = 1};
-  const Duration proposals = peers.broadcast(request, load.sessions * replicas.agents.count) + load.burst;
+  const MessageEstimate mean{.bytes = load.mean_request_bytes, .signatures = 1};
+  const Duration proposals =
+      std::max(peers.broadcast(mean, load.sessions * replicas.agents.count), peers.broadcast(request)) + load.burst;
   if (only_leader_replies(replicas)) return 2 * back.message(request) + proposals + peers.fan_in({.bytes = kVoteBytes});
   const std::uint64_t replies = std::min<std::uint64_t>(outstanding, load.sessions) * replicas.agents.count;
   const ReplicaTraits& traits = replica_traits(replicas);
@@ -111,7 +113,7 @@ class ConsensusClient final : public Protocol {
     std::optional<std::uint32_t> f;
     std::optional<Asked> ask;
     Duration retry = std::chrono::seconds(1);
-    std::uint32_t outstanding = 1;
+    std::optional<std::uint32_t> outstanding;
     Probability read_only;
     std::optional<ClientReads> reads;
     bool quorum_replies = false;
@@ -136,7 +138,9 @@ class ConsensusClient final : public Protocol {
                    "10% of a link; for a request above 1,500 bytes it also grows slowly to 8 times. `eager`: retries "
                    "at a fixed rate, which can cause a retry storm")
               .add("outstanding", &Options::outstanding,
-                   "maximum number of concurrent requests; the agent acts as that many clients on one host and link",
+                   "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
+                   "If not set, 1; but as many as the offered load needs if the workload has `arrivals`, `phase`, "
+                   "`burst`, `profile` or `replay`",
                    {.least = 1, .most = kSessionsMax})
               .add("closed_loop", &Options::closed_loop,
                    "whether a request counts as offered only when the client issues it, so that its wait for a free "
@@ -168,8 +172,8 @@ class ConsensusClient final : public Protocol {
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
         retry_(options.retry),
         pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
-        sessions_(options.outstanding) {
-    for (std::uint32_t rank = options.outstanding; rank > 0; rank--) idle_.push_back(rank - 1);
+        sessions_(options.outstanding.value_or(1)) {
+    for (std::uint32_t rank = options.outstanding.value_or(1); rank > 0; rank--) idle_.push_back(rank - 1);
   }
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,
@@ -210,8 +214,9 @@ class ConsensusClient final : public Protocol {
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     // A shorter `retry` costs traffic but still works, so there is no warning.
     const Group& replicas = *deployment.roster.find(options.replicas);
+    if (!options.outstanding) options.outstanding = default_sessions(deployment, replicas);
     const Duration latency =
-        request_latency(deployment, replicas, options.outstanding) + disk_latency(deployment, replicas);
+        request_latency(deployment, replicas, *options.outstanding) + disk_latency(deployment, replicas);
     derivation.at_least("retry", options.retry, latency + latency / 2);
     warn_about_peers(options, deployment, derivation);
   }

@@ -13,9 +13,12 @@ RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const D
       period_(period),
       bandwidth_(paced_ ? deployment.estimate.between(deployment.group.agents, replicas.agents).bandwidth
                         : Bandwidth{0}),
-      sessions_(client_load(deployment, replicas).sessions),
       small_bytes_(bytes_within(bandwidth_, period / 50) / replicas_),
-      answer_bytes_(bytes_within(bandwidth_, period / 2)) {}
+      answer_bytes_(bytes_within(bandwidth_, period / 2)) {
+  const ClientLoad load = client_load(deployment, replicas);
+  sessions_ = load.sessions;
+  sessions_max_ = std::max(load.sessions_max, load.sessions);
+}
 
 void RetransmitPacing::set_timer(TimerKey key, Duration after, Outbox& out) const {
   paced_ ? out.set_timer_after_send(key, after) : out.set_timer(key, after);

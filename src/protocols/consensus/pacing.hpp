@@ -83,8 +83,10 @@ class RetransmitPacing {
   /// Whether this replica passes on a request that all replicas may have. True for all if their copies take at most 10%
   /// of the period; otherwise for a random share of them, at least two on average.
   bool relays(const View& view, std::uint64_t request_bytes) const;
-  /// Requests that the clients of the replicas can have outstanding at once.
+  /// Requests that the offered load keeps outstanding at once.
   std::uint64_t sessions() const { return sessions_; }
+  /// Requests that the clients of the replicas can have outstanding at once.
+  std::uint64_t sessions_max() const { return sessions_max_; }
 
  private:
   static constexpr std::uint64_t kPacketBytes = 1500;
@@ -93,7 +95,8 @@ class RetransmitPacing {
   std::uint32_t replicas_;
   Duration period_;
   Bandwidth bandwidth_;
-  std::uint64_t sessions_;
+  std::uint64_t sessions_ = 1;
+  std::uint64_t sessions_max_ = 1;
   std::uint64_t small_bytes_;
   std::uint64_t answer_bytes_;
 };

@@ -154,7 +154,6 @@ agents:
       replicas: replica
       retry: 1s
       retransmit: paced
-      outstanding: 1
       read_only: 0%
       quorum_replies: false
 faults:

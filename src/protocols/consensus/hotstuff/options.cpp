@@ -68,7 +68,7 @@ void HotStuff::check(const Options& options, const Deployment& deployment, const
 void HotStuff::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const std::uint32_t n = deployment.group.agents.count;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
-  const ClientLoad load = client_load(deployment, deployment.group);
+  const ClientLoad load = load_for_timers(deployment, derivation);
   const std::uint64_t signatures = options.certificates == ProofForm::list ? n - options.f.value_or(most_faulty(n)) : 1;
   const std::uint64_t certificate_bytes = 150 + n / 8 + signatures * sizeof(Signature);
   MessageEstimate block = load.batch(options.batch, options.batch_bytes);

@@ -106,7 +106,7 @@ bool warn_of_slow_view_change(const Pbft::Options& options, const Deployment& de
 
 void Pbft::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
-  const ClientLoad load = client_load(deployment, deployment.group);
+  const ClientLoad load = load_for_timers(deployment, derivation);
   const Duration prepares = peers.all_to_all({.bytes = 120, .signatures = 1});
   const std::uint32_t n = deployment.group.agents.count;
   const Duration commits = options.commits == CommitProof::macs

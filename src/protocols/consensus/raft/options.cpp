@@ -115,7 +115,7 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const AgentRange group = deployment.group.agents;
   const PathEstimate peers = deployment.estimate.between(group, group);
   const PathEstimate local = without_latency(peers);
-  const ClientLoad load = client_load(deployment, deployment.group);
+  const ClientLoad load = load_for_timers(deployment, derivation);
 
   const Duration plain_heartbeat = options.heartbeat;
   const Duration heartbeat_cost =

@@ -63,7 +63,7 @@ void Tendermint::check(const Options& options, const Deployment& deployment, con
 
 void Tendermint::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
-  const ClientLoad load = client_load(deployment, deployment.group);
+  const ClientLoad load = load_for_timers(deployment, derivation);
   const Duration proposal = peers.senders.sync + peers.broadcast(load.batch(options.batch, options.batch_bytes));
   const Duration votes = peers.senders.sync + peers.all_to_all({.bytes = 120, .signatures = 1});
   // A replica's timers start with the request, which the proposer may be the last to receive.
