@@ -80,6 +80,9 @@ void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics)
     if (!known) diagnostics.error(entry.at, fmt::format("unknown key `{}`", entry.key), suggestion(entry.key, names()));
   }
   for (const Param& param : params_) {
+    if (!param.same_as.empty() && map.find(param.name) && map.find(param.same_as))
+      diagnostics.note(
+          fmt::format("`{}` and `{}` set the same option, and the later one applies", param.name, param.same_as));
     if (param.required && !map.find(param.name)) {
       diagnostics.error(map.at, fmt::format("missing key `{}` ({}): {}", param.name, param.type, param.meaning));
     }
@@ -90,6 +93,7 @@ Value ParamTable::write(const void* options) const {
   Value map = Value::map();
   map.entries.reserve(params_.size());  // a workflow has one such map for each of its tasks
   for (const Param& param : params_) {
+    if (!param.same_as.empty()) continue;
     Value value = param.write(options);
     if (value.kind != Value::Kind::null) map.set(param.name, std::move(value));
   }

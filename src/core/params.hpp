@@ -67,6 +67,7 @@ class ParamTable {
     const ParamTable* section = nullptr;  ///< the table of a nested map, or of the items of a list of maps
     std::string condition{};              ///< without which the option has no effect; empty if it always applies
     bool (*applies)(const SettingScope&) = nullptr;  ///< decides instead of `condition`, which is then only a text
+    std::string same_as{};  ///< the key under which resolved options have this value, if that is another one
 
     void read(const Value& value, void* options, Diagnostics& diagnostics) const;
     /// A null value when absent.
@@ -138,6 +139,9 @@ struct ParamKindOf {
   static const ParamKind& get();
 };
 
+template <auto kOn, auto kOff>
+struct ParamSwitch;
+
 template <class Options>
 class Params : public ParamTable {
  public:
@@ -159,6 +163,13 @@ class Params : public ParamTable {
                   Limits<std::type_identity_t<T>> limits = {}) {
     put(name, meaning, ParamKindOf<T>::get(), &defaults(), &(defaults().*member), true, written(limits.least),
         written(limits.most));
+    return *this;
+  }
+  /// A second key for the option that was added last, `member`: true stands for kOn and false for kOff.
+  template <auto kOn, auto kOff, class Owner>
+  Params& add_switch(std::string_view name, decltype(kOn) Owner::*member, std::string_view meaning) {
+    put(name, meaning, ParamSwitch<kOn, kOff>::get(), &defaults(), &(defaults().*member));
+    params_.back().same_as = params_[params_.size() - 2].name;
     return *this;
   }
   /// The option that was added last has an effect only under this condition, such as "commits is macs". A scenario that
@@ -402,6 +413,23 @@ extern template struct ParamKindOf<std::optional<std::string>>;
 extern template struct ParamKindOf<std::optional<Duration>>;
 extern template struct ParamKindOf<std::optional<Bandwidth>>;
 extern template struct ParamKindOf<std::vector<std::string>>;
+
+/// The ParamKind of Params::add_switch().
+template <auto kOn, auto kOff>
+struct ParamSwitch {
+  using Option = decltype(kOn);
+  static bool read(const Value& value, void* target, Diagnostics& diagnostics) {
+    const std::optional<bool> on = ParamType<bool>::read(value, diagnostics);
+    if (on) *static_cast<Option*>(target) = *on ? kOn : kOff;
+    return on.has_value();
+  }
+  static Value write(const void* value) { return ParamType<bool>::write(*static_cast<const Option*>(value) == kOn); }
+  static const ParamKind& get() {
+    static constexpr ParamKind kKind{
+        &ParamType<bool>::name, &ParamType<bool>::schema, &read, &write, nullptr, &SectionOf<bool>::table, false};
+    return kKind;
+  }
+};
 
 /// Options of a component that has none.
 struct NoOptions {
