@@ -52,8 +52,8 @@ struct MessageOptions : WindowOptions {
 template <class Options>
 Params<Options> window_params() {
   return Params<Options>()
-      .add("from", &Options::from, "when the behaviour begins")
-      .add("until", &Options::until, "when the behaviour ends; never if not given");
+      .add("from", &Options::from, "when the behaviour begins; `at` is another name for it")
+      .add("until", &Options::until, "when the behaviour ends, unless `lasts` gives its length; by default never");
 }
 template <class Options>
 Params<Options> message_params() {

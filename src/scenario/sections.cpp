@@ -190,7 +190,8 @@ const ParamTable& LinkFaultSection::params() {
           .require("link", &LinkFaultSection::link, "name of the link rule to inject; set its options as further keys")
           .add("agents", &LinkFaultSection::agents,
                "affect messages to and from these agents: `replica[3]`, `host:tokyo-*`, a list of these, or "
-               "`replica[leader]` if `when` names the views; without `agents`, `between`, `senders` and `receivers`, "
+               "`replica[leader]` if `when` names the views or a partition has a start time; without `agents`, "
+               "`between`, `senders` and `receivers`, "
                "all links are affected")
           .add("between", &LinkFaultSection::between,
                "affect messages between agents in different entries of this list, in both directions")
@@ -200,9 +201,11 @@ const ParamTable& LinkFaultSection::params() {
           .add("when", &LinkFaultSection::when,
                "affect the messages of one protocol step, such as `{ view: 2, phase: prepare }`, regardless of "
                "timeouts and latencies")
-          .add("from", &LinkFaultSection::from, "affect messages that begin to leave at or after this time")
+          .add("from", &LinkFaultSection::from,
+               "affect messages that begin to leave at or after this time; `at` is another name for it")
           .add("until", &LinkFaultSection::until,
-               "end time of the fault; by default `heal_at` for rules that lose messages, and otherwise the end of the "
+               "end time of the fault, unless `lasts` gives its length; by default `heal_at` for rules that lose "
+               "messages, and otherwise the end of the "
                "run")
           .add("probability", &LinkFaultSection::probability,
                "probability that a selected message is affected, sampled independently");
@@ -222,11 +225,13 @@ const ParamTable& SwarmSection::params() {
 }
 
 const ParamTable& OutageSection::params() {
-  static const auto table = Params<OutageSection>()
-                                .add("host", &OutageSection::host, "host that goes down; give either `host` or `link`")
-                                .add("link", &OutageSection::link, "link that goes down")
-                                .require("at", &OutageSection::at, "start time of the outage")
-                                .add("until", &OutageSection::until, "end time of the outage; permanent by default");
+  static const auto table =
+      Params<OutageSection>()
+          .add("host", &OutageSection::host, "host that goes down; give either `host` or `link`")
+          .add("link", &OutageSection::link, "link that goes down")
+          .require("at", &OutageSection::at, "start time of the outage; `from` is another name for it")
+          .add("until", &OutageSection::until,
+               "end time of the outage, unless `lasts` gives its length; permanent by default");
   return table;
 }
 

@@ -137,6 +137,8 @@ class ConsensusClient final : public Protocol {
                    "`paced`: `retry` starts when the request has left the link, and doubles until retries take at most "
                    "10% of a link; for a request above 1,500 bytes it also grows slowly to 8 times. `eager`: retries "
                    "at a fixed rate, which can cause a retry storm")
+              .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
+                                                                        "false is the same as `retransmit: eager`")
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                    "If not set, 1; but as many as the offered load needs if the workload has `arrivals`, `phase`, "

@@ -43,6 +43,8 @@ const ParamTable& HotStuffOptions::params() {
           .add("retransmit", &Options::retransmit,
                "`paced`: few replicas attach a large request to their timeouts, answers to fetches have a byte limit, "
                "and a congested replica sends no blocks. `eager`: no such limits, which can cause a retry storm")
+          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
+                                                                    "false is the same as `retransmit: eager`")
           .add("history", &Options::history,
                "number of committed blocks kept for replicas that have fallen behind; one that lacks more gets a "
                "snapshot of the state")

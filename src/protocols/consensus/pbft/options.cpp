@@ -49,6 +49,8 @@ const ParamTable& Pbft::Options::params() {
                "`paced`: `resend` starts when the link is idle, only the primary and one other replica repeat a large "
                "message, and a congested replica neither answers nor proposes. `eager`: f + 1 replicas repeat every "
                "message, which can cause a retry storm")
+          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
+                                                                    "false is the same as `retransmit: eager`")
           .add("certificates", &Options::certificates,
                "form of a prepared certificate or checkpoint proof: a list with one signature per voter, or one "
                "combined signature")

@@ -46,6 +46,8 @@ const ParamTable& Raft::Options::params() {
                "`paced`: a silent follower gets empty probes unless the entries are small, and entries wait while the "
                "leader's link is congested. `eager`: every heartbeat repeats unacknowledged entries, which can cause a "
                "retry storm")
+          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
+                                                                    "false is the same as `retransmit: eager`")
           .add("pre_vote", &Options::pre_vote,
                "PreVote: a replica starts an election only if a majority would grant it")
           .add("check_quorum", &Options::check_quorum,

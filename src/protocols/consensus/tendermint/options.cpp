@@ -33,6 +33,8 @@ const ParamTable& TendermintOptions::params() {
                "`paced`: `gossip` starts when the link is idle and doubles until gossip takes at most 10% of it; "
                "answers have a byte limit, and a congested replica gives none. `eager`: gossip at a fixed rate, which "
                "can cause a retry storm")
+          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
+                                                                    "false is the same as `retransmit: eager`")
           .add("leaders", &Options::leaders,
                "ranks of the proposers of rounds 0, 1 and so on of each height, repeated cyclically. By default the "
                "proposer is height + round modulo n")

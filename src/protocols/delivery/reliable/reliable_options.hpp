@@ -84,6 +84,7 @@ Params<Options> reliable_params() {
            "true: timers start when a message has left the link, `window_bytes` applies, and a silent receiver gets "
            "only "
            "probes; false: every message is retransmitted on its own timer, which can cause a retry storm")
+      .template add_switch<true, false>("pace", &Options::congestion_control, "the same as `congestion_control`")
       .add("window", &Options::window, "maximum number of messages in flight to one receiver; further ones wait",
            {.least = 1, .most = 65'536})
       .add("window_bytes", &Options::window_bytes,
