@@ -1,4 +1,4 @@
-"""Runs clang-tidy on C++ files. The files of a folder form one unit, because nearly all of the work is in their headers.
+"""Runs clang-tidy on C++ files. Many files form one unit, because nearly all of the work is in their headers.
 
     tidy.py BUILD JOBS FILE...
 
@@ -6,61 +6,82 @@ BUILD has the compile_commands.json of files that are compiled one by one. Findi
 the headers of tests/ that are among the files.
 """
 
-import collections
 import concurrent.futures
 import json
 import pathlib
 import re
+import shlex
 import subprocess
 import sys
 
 TESTS = pathlib.Path(__file__).resolve().parent
 # What a translation unit of several files needs: each registers its components by a variable of this name.
 INCLUDE = '#define registered registered_{number}\n#include "{file}"  // NOLINT(bugprone-suspicious-include)\n#undef registered\n'
-# Its command serves for the files that this build does not compile, such as the fuzzers.
+# Its flags serve for the files that this build does not compile, such as the fuzzers.
 ANY_TEST = TESTS / "lab/notebook.cpp"
+FILES_MAX = 40
+DEFINITION = re.compile(r"^(?:(?:struct|class|enum class|enum|using) |(?!namespace|template)\w[^(={\n]*[ &*])"
+                        r"(\w+)(?=[ ({\[])(?! *::)", re.MULTILINE)
+COMPILER_ERROR = re.compile(r"^(\S+?):\d+:\d+: error: .*\[clang-diagnostic-error\]$", re.MULTILINE)
+
+
+def units_of(files):
+    """Groups files so that no two of a group appear to define the same name."""
+    units = []
+    for file in files:
+        names = set(DEFINITION.findall(file.read_text())) - {"registered", "namespace", "final"}
+        unit = next((unit for unit in units if len(unit[0]) < FILES_MAX and not unit[1] & names), None)
+        if unit is None:
+            units.append(unit := ([], set()))
+        unit[0].append(file)
+        unit[1].update(names)
+    return [unit[0] for unit in units]
 
 
 class Tidy:
     def __init__(self, build, files):
         self.folder = build / "together"
-        self.commands = {pathlib.Path(entry["file"]): entry for entry in json.loads((build / "compile_commands.json").read_text())}
+        self.folder.mkdir(exist_ok=True)
+        self.commands = {pathlib.Path(entry["file"]): entry["command"]
+                         for entry in json.loads((build / "compile_commands.json").read_text())}
         self.header_filter = "|".join(["src/.*", *(re.escape(str(file)) for file in files if TESTS in file.parents)])
 
+    def flags(self, files):
+        """The include folders and definitions of all the files."""
+        commands = (self.commands.get(file, self.commands[ANY_TEST]).replace("-isystem ", "-isystem") for file in files)
+        words = [word for command in commands for word in shlex.split(command) if word.startswith(("-I", "-isystem", "-D"))]
+        return ["-std=c++20", "-ferror-limit=0", "-Wreserved-identifier", *dict.fromkeys(words)]
+
     def run(self, files):
-        known = files[0] if files[0] in self.commands else ANY_TEST
-        folder = self.folder / str(files[0].relative_to(TESTS.parent)).replace("/", "_")
-        folder.mkdir(parents=True, exist_ok=True)
-        unit = folder / "unit.cpp"
+        unit = self.folder / str(files[0].relative_to(TESTS.parent)).replace("/", "_")
         unit.write_text("".join(INCLUDE.format(number=number, file=file) for number, file in enumerate(files)))
-        entry = self.commands[known]
-        command = {**entry, "file": str(unit), "command": entry["command"].replace(str(known), str(unit))}
-        (folder / "compile_commands.json").write_text(json.dumps([command]))
-        config = [f"--config-file={TESTS / '.clang-tidy'}"] if TESTS in files[0].parents else []
-        return subprocess.run(["clang-tidy", "--quiet", f"--header-filter={self.header_filter}", *config, "-p", folder, unit],
-                              capture_output=True, text=True)
+        config = TESTS / ".clang-tidy" if TESTS in files[0].parents else TESTS.parent / ".clang-tidy"
+        return subprocess.run(["clang-tidy", "--quiet", f"--header-filter={self.header_filter}", f"--config-file={config}", unit,
+                               "--", *self.flags(files)], capture_output=True, text=True)
 
     def findings(self, files):
-        """A unit that does not compile may only hold a name twice, so the files with errors get another unit."""
+        """Compiler errors may only mean that two files clash, so the files with errors get units of their own."""
         result = self.run(files)
         if result.returncode == 0:
             return ""
-        if len(files) == 1 or "[clang-diagnostic-error]" not in result.stdout:
+        errors = [pathlib.Path(name) for name in COMPILER_ERROR.findall(result.stdout)]
+        if len(files) == 1 or not errors:
             return result.stdout + result.stderr
-        broken = [file for file in files if re.search(rf"{re.escape(str(file))}:.*\[clang-diagnostic-error\]", result.stdout)]
-        if len(broken) in (0, len(files)):
+        broken = [file for file in files if file in errors]
+        if not set(errors) < set(files):
             broken = files[len(files) // 2:]
+        elif len(errors) == result.stdout.count(": error: "):
+            return self.findings(broken)  # the checks have passed the other files
         return self.findings([file for file in files if file not in broken]) + self.findings(broken)
 
 
 def main(build, jobs, names):
     files = sorted(pathlib.Path(name).resolve() for name in names)
-    folders = collections.defaultdict(list)
-    for file in files:
-        if file.suffix == ".cpp":
-            folders[file.parent].append(file)
+    sources = [file for file in files if file.suffix == ".cpp"]
+    tests = [file for file in sources if TESTS in file.parents]
+    units = units_of(file for file in sources if file not in tests) + units_of(tests)
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-        found = "".join(pool.map(Tidy(build, files).findings, sorted(folders.values(), key=len, reverse=True)))
+        found = "".join(pool.map(Tidy(build, files).findings, sorted(units, key=len, reverse=True)))
     print(found, end="")
     return bool(found)
 

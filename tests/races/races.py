@@ -31,7 +31,7 @@ CASES = {
     "vote batching": consensus("pbft"),
     "signatures": consensus("tendermint", crypto={"signatures": "ed25519"}),
     "link faults": consensus("pbft", faults=LOSSY),
-    "behaviours": consensus("hotstuff", faults=[{"behaviour": "equivocate", "agents": "replica[0..9]"},
+    "behaviours": consensus("hotstuff", faults=[{"behaviour": "equivocate", "agents": "replica[30..39]"},
                                                 {"behaviour": "corrupt_bytes", "agents": "replica[10..19]", "probability": "30%"}]),
     "layers": peers(60, ["exactly_once", "causal", "traffic"], workload={"requests": 2, "every": "5ms"}) | {"faults": LOSSY},
     "gossip": GOSSIP,

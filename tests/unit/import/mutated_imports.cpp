@@ -6,6 +6,8 @@
 #include <fstream>
 #include <iterator>
 #include <set>
+#include <string>
+#include <vector>
 
 #include "core/random.hpp"
 #include "fuzz/import_properties.hpp"
