@@ -153,6 +153,12 @@ bool can_trickle(const Simulation& simulation, const std::vector<std::uint32_t>&
   });
 }
 
+ZoneRegularity regularity_of(const Platform& platform) {
+  const auto* file = std::get_if<PlatformFile>(&platform);
+  if (!file) return ZoneRegularity::known;
+  return file->graph ? ZoneRegularity::none : ZoneRegularity::unknown;
+}
+
 bool uses_host(const GroupSection& group) {
   const ComponentInfo* info = find_component(ProtocolKind::kName, group.protocol.name);
   return info && info->uses_host;
@@ -377,9 +383,7 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   for (const auto* changes : {&profiles.rates, &profiles.latencies})
     for (const auto& [link, values] : *changes) uses.try_emplace(link);
   simulation->changing_links = ChangingLinks(profiles);
-  const bool generated = !std::holds_alternative<PlatformFile>(scenario.platform);
-  simulation->routes = read_routes(hosts, used, simulation->changing_links, uses,
-                                   generated ? ZoneRegularity::known : ZoneRegularity::unknown);
+  simulation->routes = read_routes(hosts, used, simulation->changing_links, uses, regularity_of(scenario.platform));
   refuse_wireless(*simulation);
   if (simulation->routes.on_demand()) look_up_routes_later(*simulation, hosts, uses);
   take_in_changes(uses, *simulation);

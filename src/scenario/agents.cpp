@@ -7,6 +7,7 @@
 #include "core/group_rules.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/clock_drift.hpp"
+#include "scenario/component_hint.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/job_file.hpp"
@@ -60,7 +61,7 @@ void report_misfit(const std::string& name, Location at, bool last, Diagnostics&
                              "a stack is layers, outermost first, and then one protocol");
   const std::string kind(last ? ProtocolKind::kName : LayerKind::kName);
   diagnostics.error(at, fmt::format("unknown {} `{}`", kind, name),
-                    suggestion(name, last ? ProtocolCatalog::names() : LayerCatalog::names()));
+                    component_hint(kind, name, last ? ProtocolCatalog::names() : LayerCatalog::names()));
 }
 
 /// Configures the elements of the stack; each is later shown its place as the group's first agent sees it.
@@ -135,7 +136,9 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
     return false;
   }
   const Value entry = with_electors(
-      with_tasks_of_file(in_full(written, draft.files.folder(written.at), draft.diagnostics), draft), draft.document);
+      with_tasks_of_file(
+          in_full(with_count_of_graph(written, draft), draft.files.folder(written.at), draft.diagnostics), draft),
+      draft.document);
   GroupSection group = read_keys(entry, draft.diagnostics);
   complete_workload(entry, group, draft);
   read_stack(entry, group, draft);

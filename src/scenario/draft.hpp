@@ -11,6 +11,7 @@
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "core/value.hpp"
+#include "scenario/graph_files.hpp"
 #include "scenario/import/option_tables.hpp"
 #include "scenario/scenario.hpp"
 #include "scenario/sections.hpp"
@@ -24,6 +25,7 @@ struct Draft {
   ScenarioSection section;  ///< the keys as read; agents, faults and checks become their resolved selves
   Scenario scenario;
   OptionTables tables{files, scenario.warnings};
+  GraphFiles graphs{};
   bool roster_complete = false;  ///< every group is well-formed: what depends on who takes part can be judged
   std::vector<std::function<void()>> checks_of_components;  ///< to be made once the roster is complete
 };

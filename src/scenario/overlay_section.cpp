@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "scenario/draft.hpp"
+#include "scenario/import/edge_columns.hpp"
 #include "scenario/import/edge_list.hpp"
-#include "scenario/named_file.hpp"
 #include "scenario/overlay_generators.hpp"
 
 namespace conclave {
@@ -18,7 +18,7 @@ constexpr std::string_view kOverlayKinds = "random_regular, k_out, small_world, 
 void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
   const Value::Entry* kind = nullptr;
   for (const Value::Entry& entry : written.entries) {
-    if (entry.key == "seed") continue;
+    if (entry.key == "seed" || entry.key == "columns") continue;
     if (kind)
       return diagnostics.error(entry.at, fmt::format("`{}` beside `{}`", entry.key, kind->key),
                                fmt::format("an overlay is exactly one of: {}", kOverlayKinds));
@@ -28,6 +28,13 @@ void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
     return diagnostics.error(written.at, "no overlay is given", fmt::format("expected one of: {}", kOverlayKinds));
   if (const Value* seed = written.find("seed"); seed && (kind->key == "file" || kind->key == "join"))
     diagnostics.error(seed->at, fmt::format("`seed` beside `{}`", kind->key), "only a generated graph has a seed");
+  const Value* columns = written.find("columns");
+  if (columns && kind->key != "file")
+    diagnostics.error(columns->at, fmt::format("`columns` beside `{}`", kind->key), "only a file has columns");
+  for (const char* key : {"latency", "bandwidth"})
+    if (const Value* column = columns ? columns->find(key) : nullptr)
+      diagnostics.error(column->at, fmt::format("an overlay has no {}", key),
+                        "name this column in `platform: { graph: { file: FILE, columns: … } }`");
 }
 
 /// Builds the overlay that one group declares.
@@ -98,20 +105,37 @@ class OverlayBuilder {
 
   std::shared_ptr<const Overlay> read_file() {
     const Value& name = *section_.written.find("file");
-    Diagnostics& diagnostics = draft_.diagnostics;
-    const std::filesystem::path path = find_named_file(draft_.files.folder(name.at), name.text, name.at, diagnostics);
-    if (path.empty()) return nullptr;
+    const NamedGraph* file = draft_.graphs.read(name, section_.columns.value_or(GraphColumnsSection{}), draft_);
+    if (!file) return nullptr;
     // The resolved scenario must be usable from any folder.
     const auto position = static_cast<std::size_t>(&owner_ - draft_.scenario.groups.data());
-    draft_.section.agents.written.items[position].find("overlay")->set("file", Value::scalar(path.string(), true));
+    draft_.section.agents.written.items[position].find("overlay")->set("file",
+                                                                       Value::scalar(file->path.string(), true));
     try {
-      const EdgeList list = read_edge_list(text_of_file(path), draft_.scenario.roster, groups_);
+      const EdgeList list = overlay_edges(file->graph, draft_.scenario.roster, groups_);
       add_file_warnings(name.text, list.warnings, draft_.scenario.warnings);
-      return std::make_shared<const Overlay>(owner_.name, groups_, list.edges);
+      auto overlay = std::make_shared<const Overlay>(owner_.name, groups_, list.edges);
+      const bool placed = draft_.graphs.place_members(file->graph, list, *overlay);
+      add_notes(name.text, file->graph, list.renumbered ? overlay.get() : nullptr, placed);
+      return overlay;
     } catch (const TableError& error) {
-      diagnostics.error(name.at, fmt::format("{}: {}", name.text, error.what()));
+      draft_.diagnostics.error(name.at, fmt::format("{}: {}", name.text, error.what()));
       return nullptr;
     }
+  }
+
+  void add_notes(const std::string& name, const GraphFile& graph, const Overlay* renumbered, bool placed) {
+    const Roster& roster = draft_.scenario.roster;
+    if (renumbered)
+      draft_.diagnostics.note(fmt::format("{}: the nodes become agents in sorted order, from `{}` as {} to `{}` as {}",
+                                          name, graph.nodes.front().label, roster.name(renumbered->member(0)),
+                                          graph.nodes.back().label, roster.name(renumbered->member(members_ - 1))));
+    std::vector<EdgeColumn> unused = time_columns(graph.table);
+    if (unused.empty()) unused = bandwidth_columns(graph.table);
+    if (!placed && !unused.empty())
+      draft_.diagnostics.note(
+          fmt::format("{0}: an overlay does not use the column `{1}`; `platform: {{ graph: {{ file: {0} }} }}` does",
+                      name, unused.front().title));
   }
 
   Draft& draft_;
@@ -190,7 +214,9 @@ const ParamTable& OverlaySection::params() {
           .add("k_out", &OverlaySection::k_out, "each member connects to k random others")
           .add("small_world", &OverlaySection::small_world, "Watts-Strogatz graph: a ring with random shortcuts")
           .add("scale_free", &OverlaySection::scale_free, "Barabási-Albert graph: preferential attachment creates hubs")
-          .add("file", &OverlaySection::file, "edge list: a table with two agents per row, relative to the scenario")
+          .add("file", &OverlaySection::file,
+               "edge list, Matrix Market or GraphML file, relative to the scenario; the group's `count` may be omitted")
+          .add("columns", &OverlaySection::columns, "the columns of `file` to read, if their titles are not recognised")
           .add("join", &OverlaySection::join, "group whose overlay also includes the agents of this group")
           .add("seed", &OverlaySection::seed, "seed of a generated graph; the seed of the run by default");
   return table;

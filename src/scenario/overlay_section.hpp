@@ -8,6 +8,7 @@
 
 #include "core/params.hpp"
 #include "core/random.hpp"
+#include "scenario/platform_graph.hpp"
 
 namespace conclave {
 
@@ -37,13 +38,14 @@ struct ScaleFreeSection {
   static const ParamTable& params();
 };
 
-/// Exactly one of the members other than `seed` is set.
+/// Exactly one of the members other than `seed` and `columns` is set.
 struct OverlaySection {
   std::optional<RandomRegularSection> random_regular;
   std::optional<KOutSection> k_out;
   std::optional<SmallWorldSection> small_world;
   std::optional<ScaleFreeSection> scale_free;
   std::optional<std::string> file;
+  std::optional<GraphColumnsSection> columns;
   std::optional<std::string> join;
   std::optional<std::uint64_t> seed;
   Value written;  ///< for the positions of errors; null if the keys are malformed

@@ -156,15 +156,16 @@ void read_platform(Draft& draft) {
   const bool misspelt = written->entries.size() > given.size();  // already reported
   if (given.empty() && !misspelt)
     return draft.diagnostics.error(written->at, "no platform is given",
-                                   "expected one of: file, star, regions, cluster");
+                                   "expected one of: file, star, regions, cluster, graph");
   if (given.size() > 1)
     return draft.diagnostics.error(given[1]->at, fmt::format("`{}` beside `{}`", given[1]->key, given[0]->key),
-                                   "a platform is exactly one of: file, star, regions, cluster");
+                                   "a platform is exactly one of: file, star, regions, cluster, graph");
   if (given.empty()) return;
 
   PlatformSection& platform = draft.section.platform;
   const Value& kind = given[0]->value;
   if (platform.file) read_file(draft, *platform.file, kind.at);
+  if (platform.graph) draft.graphs.read_platform(*platform.graph, kind, draft);
   if (platform.star) {
     check_spread(*platform.star, kind, draft.diagnostics);
     draft.scenario.platform = *platform.star;

@@ -125,7 +125,8 @@ const ParamTable& PlatformSection::params() {
                "SimGrid platform file: a path relative to the scenario, or a shipped platform")
           .add("star", &PlatformSection::star, "generated topology: hosts around one switch")
           .add("regions", &PlatformSection::regions, "generated topology: regions with given round-trip times")
-          .add("cluster", &PlatformSection::cluster, "generated topology: racks of hosts around a core switch");
+          .add("cluster", &PlatformSection::cluster, "generated topology: racks of hosts around a core switch")
+          .add("graph", &PlatformSection::graph, "a host for each node of a graph file, and a link for each edge");
   return table;
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/params.hpp"
+#include "scenario/platform_graph.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -17,6 +18,7 @@ struct PlatformSection {
   std::optional<StarPlatform> star;
   std::optional<RegionsPlatform> regions;
   std::optional<ClusterPlatform> cluster;
+  std::optional<GraphSection> graph;
   static const ParamTable& params();
 };
 

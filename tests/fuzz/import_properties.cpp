@@ -8,9 +8,12 @@
 #include <stdexcept>
 
 #include "scenario/import/edge_list.hpp"
+#include "scenario/import/graph_links.hpp"
+#include "scenario/import/gzip.hpp"
 #include "scenario/import/round_trip_table.hpp"
 #include "scenario/import/table_options.hpp"
 #include "scenario/import/workflow.hpp"
+#include "scenario/natural_order.hpp"
 
 namespace conclave::fuzz {
 
@@ -101,11 +104,39 @@ std::string meaning_as_edges(std::string_view text) {
   const AgentRange peers = roster.add("peer", 8, "");
   roster.add("client", 2, "");
   const std::vector<AgentRange> members{peers, roster.add("relay", 2, "")};
-  const EdgeList list = read_edge_list(text, roster, members);
+  const EdgeList list = overlay_edges(read_graph(text), roster, members);
   std::string meaning = "edges";
   for (const OverlayEdge edge : list.edges) {
     require_import(edge.from < 10 && edge.to < 10 && edge.from != edge.to, "an edge joins two distinct members");
     meaning += fmt::format(" {}-{}", edge.from, edge.to);
+  }
+  return meaning;
+}
+
+std::string meaning_as_graph(std::string_view text) {
+  const GraphFile graph = read_graph(text);
+  require_import(!graph.edges.empty() && graph.edges.size() == graph.table.rows.size(), "each row is an edge");
+  std::string meaning;
+  for (std::size_t i = 0; i < graph.nodes.size(); i++) {
+    const std::string& label = graph.nodes[i].label;
+    require_import(!label.empty() && (i == 0 || natural_before(graph.nodes[i - 1].label, label)),
+                   "labels are distinct and sorted");
+    meaning += label + ";";
+  }
+  for (const OverlayEdge edge : graph.edges)
+    require_import(edge.from < graph.nodes.size() && edge.to < graph.nodes.size(), "an edge joins two nodes");
+  const GraphLinks links = graph_links(graph, {}, {std::chrono::milliseconds(1), Bandwidth{1000}});
+  for (std::size_t i = 0; i < links.links.size(); i++) {
+    const GraphLink& link = links.links[i];
+    require_import(link.nodes[0] < link.nodes[1] && (i == 0 || links.links[i - 1].nodes < link.nodes),
+                   "links are distinct and sorted");
+    for (const GraphLink::Direction& direction : link.directions) {
+      require_import(direction.latency >= Duration() && direction.latency <= kLongestDuration &&
+                         direction.bandwidth.bits_per_second > 0,
+                     "a link can carry messages");
+      meaning += fmt::format(" {}-{}:{}:{}", link.nodes[0], link.nodes[1], direction.latency.count(),
+                             direction.bandwidth.bits_per_second);
+    }
   }
   return meaning;
 }
@@ -120,6 +151,7 @@ bool accepted_as_table(std::string_view text, std::string (*meaning)(std::string
   };
   const std::string result = read(text);
   if (result.empty() || text.starts_with("\xef\xbb\xbf") || text.find('\r') != text.npos) return !result.empty();
+  if (is_gzip(text)) return true;
   std::string windows = "\xef\xbb\xbf";
   for (const char c : text) windows += c == '\n' ? "\r\n" : std::string(1, c);
   require_import(read(windows) == result, "a table saved on Windows means the same");
@@ -155,7 +187,8 @@ ImportResult check_imports(std::string_view text) {
   ImportResult result;
   try {
     result.accepted += accepted_as_workflow(text);
-    for (const auto meaning : {meaning_as_round_trips, meaning_as_costs, meaning_as_records, meaning_as_edges})
+    for (const auto meaning :
+         {meaning_as_round_trips, meaning_as_costs, meaning_as_records, meaning_as_edges, meaning_as_graph})
       result.accepted += accepted_as_table(text, meaning);
   } catch (const ImportViolation& violation) {
     result.violation = fmt::format("violated: {}", violation.what());

@@ -4,6 +4,7 @@
 
 #include "core/diagnostics.hpp"
 #include "engine/platform/platform.hpp"
+#include "scenario/platform_graph.hpp"
 
 namespace conclave {
 
@@ -33,8 +34,7 @@ std::vector<std::uint32_t> hosts_called(std::string_view pattern, const std::vec
   for (std::uint32_t host = 0; host < hosts.size(); host++)
     if (matches(pattern, hosts[host])) chosen.push_back(host);
   if (!chosen.empty()) return chosen;
-  std::string hint = suggestion(pattern, hosts);
-  if (hint.empty()) hint = fmt::format("its first host is `{}`", hosts.front());
+  const std::string hint = suggestion(pattern, hosts);
   throw PlatformError(fmt::format("{}: no host of the platform is called `{}`; {}", who_asks, pattern, hint));
 }
 
@@ -42,6 +42,8 @@ std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vec
   std::vector<std::uint32_t> placed;
   placed.reserve(scenario.roster.size());
   std::uint32_t next = 0;
+  const auto* file = std::get_if<PlatformFile>(&scenario.platform);
+  const PlatformGraph* graph = file ? file->graph.get() : nullptr;
   for (const GroupSection& group : scenario.groups) {
     std::vector<std::uint32_t> own;
     for (const std::string& pattern : group.hosts) {
@@ -50,6 +52,9 @@ std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vec
     }
     for (std::uint32_t i = 0; i < group.count; i++) {
       placed.push_back(own.empty() ? next++ % static_cast<std::uint32_t>(hosts.size()) : own[i % own.size()]);
+      if (!graph || !own.empty()) continue;
+      const auto node = graph->host_of_agent.find(agent(placed.size() - 1));
+      if (node != graph->host_of_agent.end()) placed.back() = node->second;
     }
   }
   return placed;

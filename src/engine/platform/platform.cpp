@@ -9,8 +9,10 @@
 #include <simgrid/s4u.hpp>
 #include <xbt/config.hpp>
 
+#include "engine/platform/graph_platform.hpp"
 #include "engine/platform/zones.hpp"
 #include "scenario/input_files.hpp"
+#include "scenario/natural_order.hpp"
 
 namespace conclave {
 
@@ -95,28 +97,6 @@ void build(sg::NetZone* outside, const ClusterPlatform& cluster) {
   core->seal();
 }
 
-/// True if `a` comes before `b` when runs of digits count as numbers.
-bool natural_before(const std::string& a, const std::string& b) {
-  const auto digit = [](char c) { return c >= '0' && c <= '9'; };
-  std::size_t i = 0, j = 0;
-  while (i < a.size() && j < b.size()) {
-    if (!digit(a[i]) || !digit(b[j])) {
-      if (a[i] != b[j]) return a[i] < b[j];
-      i++, j++;
-      continue;
-    }
-    while (i < a.size() && a[i] == '0') i++;
-    while (j < b.size() && b[j] == '0') j++;
-    const std::size_t first_i = i, first_j = j;
-    while (i < a.size() && digit(a[i])) i++;
-    while (j < b.size() && digit(b[j])) j++;
-    if (i - first_i != j - first_j) return i - first_i < j - first_j;
-    if (const int order = a.compare(first_i, i - first_i, b, first_j, j - first_j); order != 0) return order < 0;
-  }
-  if ((i < a.size()) != (j < b.size())) return j < b.size();
-  return a < b;
-}
-
 /// A setting of a file's `<config>` that says how its machines behave. Which models compute that, and where traces go,
 /// is for us to say; what SimGrid does not know belongs to other programs.
 bool is_about_machines(const std::string& setting) {
@@ -186,18 +166,21 @@ void attach_stations(const sg::Engine& engine) {
 }  // namespace
 
 ProfileKinds profiles_of(const PlatformFile& platform) {
-  return read_with_all_profiles(platform).profiled;
+  return platform.graph ? ProfileKinds{} : read_with_all_profiles(platform).profiled;
 }
 
 void record_platform_files(const Platform& platform) {
-  if (const auto* file = std::get_if<PlatformFile>(&platform)) read_with_all_profiles(*file);
+  if (const auto* file = std::get_if<PlatformFile>(&platform); file && !file->graph) read_with_all_profiles(*file);
 }
 
 std::vector<std::string> build_platform(sg::Engine& engine, const Platform& platform, KeptProfiles profiles,
                                         RegionLinks between) {
   try {
     std::vector<std::string> notes;
-    std::visit(Overload{[&](const PlatformFile& file) { notes = load(engine, file.path, profiles); },
+    std::visit(Overload{[&](const PlatformFile& file) {
+                          if (file.graph) return build_graph_platform(engine, file.graph);
+                          notes = load(engine, file.path, profiles);
+                        },
                         [&](const RegionsPlatform& regions) { build(zones::outside(engine), regions, between); },
                         [&](const auto& generated) { build(zones::outside(engine), generated); }},
                platform);

@@ -11,6 +11,7 @@
 #include <simgrid/s4u.hpp>
 
 #include "core/random.hpp"
+#include "engine/platform/graph_platform.hpp"
 
 namespace conclave {
 
@@ -70,7 +71,7 @@ class RouteReader {
   Route route(const sg::Host* from, const sg::Host* to) const {
     Route found;
     double latency = 0;
-    from->route_to(to, found.links, &latency);
+    find_route(*from, *to, found.links, latency);
     double longer = 0;
     for (const sg::Link* link : found.links) longer += link->get_latency() - latency_of(*link);
     found.latency = to_duration(longer > 0 ? std::max(0.0, latency - longer) : latency);
@@ -97,7 +98,10 @@ class Builder {
  public:
   Builder(const std::vector<sg::Host*>& hosts, const std::vector<char>& used, const ChangingLinks& changing,
           ZoneRegularity regularity)
-      : hosts_(hosts), reader_(changing), checks_hosts_(regularity == ZoneRegularity::unknown) {
+      : hosts_(hosts),
+        reader_(changing),
+        checks_hosts_(regularity == ZoneRegularity::unknown),
+        zone_per_host_(regularity == ZoneRegularity::none) {
     for (std::uint32_t host = 0; host < hosts.size(); host++)
       if (used[host]) used_.push_back(host);
     table_.access.resize(hosts.size());
@@ -136,9 +140,11 @@ class Builder {
   };
 
   void group_by_zone() {
+    if (zone_per_host_ && used_.size() > kIrregularMax) throw NoTable();
     std::map<std::string, std::uint32_t> names;
     for (const std::uint32_t host : used_) {
-      const std::string& name = hosts_[host]->get_englobing_zone()->get_name();
+      const std::string& name =
+          zone_per_host_ ? hosts_[host]->get_name() : hosts_[host]->get_englobing_zone()->get_name();
       const auto [zone, fresh] = names.try_emplace(name, static_cast<std::uint32_t>(zones_.size()));
       if (fresh) zones_.emplace_back();
       zones_[zone->second].hosts.push_back(host);
@@ -359,6 +365,7 @@ class Builder {
   const std::vector<sg::Host*>& hosts_;
   const RouteReader reader_;
   const bool checks_hosts_;
+  const bool zone_per_host_;
   std::vector<std::uint32_t> used_;
   std::vector<Zone> zones_;
   std::vector<sg::Link*> up_;

@@ -22,8 +22,9 @@ struct LinkUse {
 };
 
 /// Whether the hosts of a zone are known to differ only in their access links, as on a generated platform. If not, the
-/// table is checked against several routes of each host, which takes most of the time.
-enum class ZoneRegularity : std::uint8_t { unknown, known };
+/// table is checked against several routes of each host, which takes most of the time. With `none`, as in a
+/// graph, each host has an access link and is a zone of its own.
+enum class ZoneRegularity : std::uint8_t { unknown, known, none };
 
 /// The table for the hosts that are used (by index), with links that change at their best. Fills in what the links
 /// named in `uses` carry. Throws PlatformError when a link has no bandwidth.

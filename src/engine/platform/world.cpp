@@ -8,6 +8,7 @@
 #include <simgrid/s4u.hpp>
 
 #include "engine/platform/flow_links.hpp"
+#include "engine/platform/graph_platform.hpp"
 #include "engine/platform/platform.hpp"
 
 namespace conclave {
@@ -106,6 +107,7 @@ class World {
   static std::vector<sg::Link*> route(const sg::Host* from, const sg::Host* to) {
     std::vector<sg::Link*> links;
     double latency = 0;
+    prepare_flow(*from, *to);
     from->route_to(to, links, &latency);
     if (links.empty() && !(latency > 0)) {
       throw PlatformError(

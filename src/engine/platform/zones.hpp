@@ -43,6 +43,9 @@ template <class Place>
 void add_route(sg::NetZone* zone, const Place* from, const Place* to, const Links& links) {
   zone->add_route(from, to, links, true);
 }
+inline void add_one_way_route(sg::NetZone* zone, const sg::Host* from, const sg::Host* to, const Links& links) {
+  zone->add_route(from, to, links, false);
+}
 
 #else
 
@@ -81,6 +84,9 @@ template <class Place>
 void add_route(sg::NetZone* zone, Place* from, Place* to, const Links& links) {
   zone->add_route(from->get_netpoint(), to ? to->get_netpoint() : nullptr, gateway_of(from), gateway_of(to), links,
                   true);
+}
+inline void add_one_way_route(sg::NetZone* zone, const sg::Host* from, const sg::Host* to, const Links& links) {
+  zone->add_route(from->get_netpoint(), to->get_netpoint(), nullptr, nullptr, links, false);
 }
 
 #endif

@@ -10,6 +10,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/units.hpp"
+#include "scenario/import/edge_table.hpp"
 #include "scenario/import/sheet_caption.hpp"
 #include "scenario/import/sheet_matrix.hpp"
 #include "scenario/import/sheet_numbers.hpp"
@@ -49,7 +50,7 @@ class RoundTripReader {
     read_names();
     times_.resize(out_.names.size());
     for (std::size_t i = 0; i < matrix_.rows.size(); i++) read_row(matrix_.rows[i], region_of_row(i));
-    for (std::size_t from = 0; from < out_.names.size(); from++) out_.round_trips.push_back(round_trips_from(from));
+    complete_round_trips(times_, out_);
     return std::move(out_);
   }
 
@@ -203,29 +204,6 @@ class RoundTripReader {
         fmt::format("line {}: round-trip time from `{}` to `{}`: {}", line, out_.names[from], out_.names[to], problem));
   }
 
-  Time given(std::size_t from, std::size_t to) const { return to < times_[from].size() ? times_[from][to] : Time(); }
-
-  /// A zero means "not measured" wherever there is another value to use: half tables are often filled with zeros.
-  std::vector<Duration> round_trips_from(std::size_t from) {
-    std::vector<Duration> times(out_.names.size());
-    Duration nearest = kRoundTripWithin;
-    for (std::size_t to = 0; to < times.size(); to++) {
-      if (to == from) continue;
-      if (!given(from, to) && !given(to, from))
-        throw TableError(
-            fmt::format("there is no round-trip time between `{}` and `{}`", out_.names[from], out_.names[to]));
-      const Duration there = given(from, to).value_or(Duration()), back = given(to, from).value_or(Duration());
-      times[to] = std::min(there, back) > Duration() ? (there + back) / 2 : std::max(there, back);
-      if (times[to] == Duration())
-        warn_once("zero",
-                  fmt::format("the round-trip time between `{}` and `{}` is 0", out_.names[from], out_.names[to]));
-      nearest = std::min(nearest, times[to]);
-    }
-    const Duration within = given(from, from).value_or(Duration());
-    times[from] = within > Duration() ? within : nearest;
-    return times;
-  }
-
   void warn_once(std::string_view topic, std::string message) {
     if (warned_.insert(topic).second) out_.warnings.push_back(std::move(message));
   }
@@ -244,8 +222,34 @@ class RoundTripReader {
 
 }  // namespace
 
+// A zero means "not measured" wherever there is another value to use: half tables are often filled with zeros.
+void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& table) {
+  const std::vector<std::string>& names = table.names;
+  const auto given = [&](std::size_t from, std::size_t to) {
+    return to < measured[from].size() ? measured[from][to] : std::nullopt;
+  };
+  bool warned = false;
+  for (std::size_t from = 0; from < names.size(); from++) {
+    std::vector<Duration>& times = table.round_trips.emplace_back(names.size());
+    Duration nearest = kRoundTripWithin;
+    for (std::size_t to = 0; to < times.size(); to++) {
+      if (to == from) continue;
+      if (!given(from, to) && !given(to, from))
+        throw TableError(fmt::format("there is no round-trip time between `{}` and `{}`", names[from], names[to]));
+      const Duration there = given(from, to).value_or(Duration()), back = given(to, from).value_or(Duration());
+      times[to] = std::min(there, back) > Duration() ? (there + back) / 2 : std::max(there, back);
+      if (times[to] == Duration() && !std::exchange(warned, true))
+        table.warnings.push_back(fmt::format("the round-trip time between `{}` and `{}` is 0", names[from], names[to]));
+      nearest = std::min(nearest, times[to]);
+    }
+    const Duration within = given(from, from).value_or(Duration());
+    times[from] = within > Duration() ? within : nearest;
+  }
+}
+
 RoundTripTable read_round_trips(std::string_view text) {
-  return RoundTripReader(read_sheet(text)).read();
+  Sheet sheet = read_sheet(text);
+  return has_edge_titles(sheet) ? read_round_trip_rows(std::move(sheet)) : RoundTripReader(std::move(sheet)).read();
 }
 
 }  // namespace conclave

@@ -1,6 +1,7 @@
-// Tables of round-trip times between regions: a row and a column for each region.
+// Tables of round-trip times between regions: a row and a column for each region, or a row for each pair.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,5 +23,14 @@ inline constexpr Duration kRoundTripWithin = std::chrono::milliseconds(1);
 /// Numbers are milliseconds unless a cell or a title gives a unit. One direction of each pair is enough; two are
 /// averaged. Throws TableError.
 RoundTripTable read_round_trips(std::string_view text);
+
+/// The layout with columns for source, destination and time. Several rows of one direction are averaged, and a pair
+/// without a row takes the shortest path through other regions. Throws TableError.
+RoundTripTable read_round_trip_rows(Sheet sheet);
+
+/// [from][to]; a row may be short.
+using MeasuredRoundTrips = std::vector<std::vector<std::optional<Duration>>>;
+/// Fills in the symmetric times of a table that has its names. Throws TableError if a pair has none.
+void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& table);
 
 }  // namespace conclave

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/utf8.hpp"
+#include "scenario/import/gzip.hpp"
 #include "scenario/import/sheet_cell.hpp"
 
 namespace conclave {
@@ -140,8 +141,14 @@ class RowSplitter {
   std::size_t at_ = 0, line_ = 1, cells_ = 0;
 };
 
-/// The text without a byte-order mark, and with `\n` as its only line end.
-std::string decoded_sheet(std::string_view text) {
+}  // namespace
+
+std::string decoded_text(std::string_view text) {
+  const std::string inflated = is_gzip(text) ? gunzip(text) : std::string();
+  if (is_gzip(text)) text = inflated;
+  if (text.starts_with("BZh91AY") || text.starts_with("\xfd\x37zXZ") || text.starts_with("\x28\xb5\x2f\xfd") ||
+      (text.size() > 262 && text.substr(256, 6) == std::string_view("\0ustar", 6)))
+    throw TableError("the file is an archive, or compressed with another method than gzip; unpack it");
   if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
     throw TableError("the file is encoded in UTF-16; save it as CSV in UTF-8");
   if (text.starts_with("PK\x03\x04") || text.starts_with("\xd0\xcf\x11\xe0"))
@@ -161,8 +168,6 @@ std::string decoded_sheet(std::string_view text) {
   if (byte < 0x80) throw TableError(fmt::format("line {}: found the control character 0x{:02x}", line, byte));
   throw TableError(fmt::format("line {}: the text is not valid UTF-8; save the file as CSV in UTF-8", line));
 }
-
-}  // namespace
 
 const std::string& SheetRow::cell(std::size_t column) const {
   static const std::string kEmpty;
@@ -191,7 +196,7 @@ SheetRow Sheet::uncommented(SheetRow row) const {
 }
 
 Sheet read_sheet(std::string_view text) {
-  const std::string plain = decoded_sheet(text);
+  const std::string plain = decoded_text(text);
   if (static_cast<std::size_t>(std::count(plain.begin(), plain.end(), '\n')) > kSheetLinesMax)
     throw TableError(fmt::format("the table has more than {} lines", kSheetLinesMax));
   std::string_view rest = plain;

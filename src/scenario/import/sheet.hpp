@@ -40,6 +40,10 @@ struct TableError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// The text of a file: decompressed if it is gzip, without a byte-order mark, and with `\n` as its only line end.
+/// Throws TableError if it is not UTF-8.
+std::string decoded_text(std::string_view text);
+
 /// Detects the separator and trims each cell. Throws TableError if the text is not UTF-8, has an unclosed quote or
 /// exceeds a limit.
 Sheet read_sheet(std::string_view text);

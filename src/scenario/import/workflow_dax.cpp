@@ -1,84 +1,16 @@
-// Pegasus DAX. The XML parser is the RapidXML that Boost.PropertyTree is built on. It is used directly because it
-// parses in place, which gives every element a position. It expands only the standard entities and opens no files.
+// Pegasus DAX.
 
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <boost/property_tree/detail/rapidxml.hpp>
 
 #include "scenario/import/sheet.hpp"
 #include "scenario/import/workflow_graph.hpp"
+#include "scenario/import/xml.hpp"
 
 namespace conclave {
 
 namespace {
-
-namespace rapidxml = boost::property_tree::detail::rapidxml;
-using XmlNode = rapidxml::xml_node<char>;
-
-std::string_view name_of(const XmlNode& node) {
-  return {node.name(), node.name_size()};
-}
-
-std::string attribute_of(const XmlNode& element, const char* name) {
-  const auto* found = element.first_attribute(name);
-  return found ? std::string(found->value(), found->value_size()) : std::string();
-}
-
-/// The offset behind the first `end` at or after `at`; the size of the text if there is none.
-std::size_t behind(std::string_view text, std::string_view end, std::size_t at) {
-  const std::size_t found = text.find(end, at);
-  return found == text.npos ? text.size() : found + end.size();
-}
-
-/// The offset behind the start tag at `at`. A quote opens an attribute's value only after `=`.
-std::size_t behind_start_tag(std::string_view text, std::size_t at) {
-  at = text.find_first_of(" \t\r\n/>", at);  // the end of the name
-  while ((at = text.find_first_of("=>", at)) != text.npos && text[at] == '=') {
-    at = std::min(text.find_first_not_of(" \t\r\n", at + 1), text.size());
-    const std::string_view quote = text.substr(at, 1);
-    if (quote == "\"" || quote == "'") at = behind(text, quote, at + 1);
-  }
-  return at == text.npos ? text.size() : at + 1;
-}
-
-/// The offset behind `<!...>`. Only a document type has brackets, which may enclose `>`.
-std::size_t behind_declaration(std::string_view text, std::size_t at) {
-  const std::string_view start = text.substr(at, 10);
-  if (start.size() < 10 || !start.starts_with("<!DOCTYPE") || std::string_view(" \t\r\n").find(start[9]) == start.npos)
-    return behind(text, ">", at);
-  for (std::size_t depth = 0; at < text.size() && (depth > 0 || text[at] != '>'); at++) {
-    if (text[at] == '[') depth++;
-    if (text[at] == ']' && depth > 0) depth--;
-  }
-  return at;
-}
-
-/// The parser is recursive, so deep nesting would overflow the stack.
-void check_xml_depth(const WorkflowSource& source) {
-  constexpr std::size_t kDepthMax = 1000;
-  const std::string_view text = source.text();
-  std::size_t depth = 0;
-  for (std::size_t at = text.find('<'); at != text.npos; at = text.find('<', at)) {
-    const std::string_view rest = text.substr(at);
-    if (rest.starts_with("<!--")) {
-      at = behind(text, "-->", at + 4);
-    } else if (rest.starts_with("<![CDATA[")) {
-      at = behind(text, "]]>", at);
-    } else if (rest.starts_with("<?")) {
-      at = behind(text, "?>", at + 2);
-    } else if (rest.starts_with("<!")) {
-      at = behind_declaration(text, at);
-    } else if (rest.starts_with("</")) {
-      depth -= depth > 0;
-      at = behind(text, ">", at);
-    } else {
-      at = behind_start_tag(text, at);
-      depth += !text.substr(0, at).ends_with("/>");
-    }
-    if (depth > kDepthMax) source.fail(at, {}, fmt::format("elements are nested more than {} deep", kDepthMax));
-  }
-}
 
 class DaxReader {
  public:
@@ -100,7 +32,8 @@ class DaxReader {
 
  private:
   const XmlNode& parse() {
-    check_xml_depth(graph_.source());
+    if (const std::optional<std::size_t> at = find_deep_nesting(graph_.source().text()))
+      graph_.source().fail(at, {}, fmt::format("elements are nested more than {} deep", kXmlDepthMax));
     try {
       document_.parse<rapidxml::parse_normalize_whitespace | rapidxml::parse_trim_whitespace>(buffer_.data());
     } catch (const rapidxml::parse_error& error) {

@@ -13,7 +13,7 @@ std::string edge_list_text(std::string_view table) {
   roster.add("client", 2, "");
   const std::vector<AgentRange> members{peers, roster.add("relay", 2, "")};
   try {
-    const EdgeList list = read_edge_list(table, roster, members);
+    const EdgeList list = overlay_edges(read_graph(table), roster, members);
     std::string text;
     for (const OverlayEdge edge : list.edges) text += fmt::format("{}>{} ", edge.from, edge.to);
     for (const std::string& warning : list.warnings) text += warning;
@@ -56,14 +56,17 @@ TEST_CASE("edge list: rows and cells that are not read give one warning") {
 
 TEST_CASE("edge list: errors give line and column") {
   CHECK(edge_list_text("1,2\n5,6\n") ==
+        "the graph has 4 nodes, from `1` to `6`, but the overlay has 6 members; omit the group's `count` to take it "
+        "from the file");
+  CHECK(edge_list_text("peer[1],2\n5,6\n") ==
         "line 2, column 2: unknown agent `6`; the overlay's members are numbered from 0 to 5");
   CHECK(edge_list_text("peer[4],0\n") == "line 1, column 1: unknown agent `peer[4]`; expected `peer[0]` to `peer[3]`");
   CHECK(edge_list_text("0,per[1]\n") ==
         "line 1, column 2: unknown agent `per[1]`: there is no group `per`; did you mean `peer`?");
   CHECK(edge_list_text("0,client[1]\n").starts_with("line 1, column 2: `client[1]` is not a member of this overlay"));
   CHECK(edge_list_text("0,alice\n1,2\n").starts_with("line 1, column 2: found `alice`"));
-  CHECK(edge_list_text("alice,bob\nbob,carol\n").starts_with("line 1, column 1: found `alice`"));
-  CHECK(edge_list_text("0,1\n2\n").starts_with("line 2, column 2: an agent is missing"));
+  CHECK(edge_list_text("alice,bob\nbob,carol\n").starts_with("the graph has 3 nodes, from `alice` to `carol`"));
+  CHECK(edge_list_text("0,1\n2\n").starts_with("line 2, column 2: a node is missing"));
   for (const std::string cell : {"1.5", "1.000", "-1", "1e-1"})
     CHECK(edge_list_text("0;1\n2;" + cell + "\n").starts_with("line 2, column 2: found `" + cell));
   CHECK(edge_list_text("from,to\n").starts_with("there is no edge"));

@@ -1,0 +1,26 @@
+// Builds the hosts and links of `platform.graph` in SimGrid. SimGrid's own routing counts hops or stores all pairs, so
+// the routes are computed here when they are needed.
+#pragma once
+
+#include <simgrid/forward.h>
+
+#include <memory>
+#include <vector>
+
+#include "scenario/platform_graph.hpp"
+
+namespace conclave {
+
+/// Nodes of a graph on which flows and transfers are possible: SimGrid needs a table of all pairs for them.
+inline constexpr std::size_t kGraphFlowHostsMax = 2048;
+
+void build_graph_platform(simgrid::s4u::Engine& engine, std::shared_ptr<const PlatformGraph> graph);
+
+/// Host::route_to(), also for the hosts of a graph.
+void find_route(const simgrid::s4u::Host& from, const simgrid::s4u::Host& to, std::vector<simgrid::s4u::Link*>& links,
+                double& latency);
+
+/// Must precede a flow between two hosts: gives SimGrid their routes if they belong to a graph. Throws PlatformError.
+void prepare_flow(const simgrid::s4u::Host& from, const simgrid::s4u::Host& to);
+
+}  // namespace conclave

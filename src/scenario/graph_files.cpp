@@ -1,0 +1,128 @@
+#include "scenario/graph_files.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "scenario/draft.hpp"
+#include "scenario/named_file.hpp"
+#include "scenario/natural_order.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The agents of the groups that join the overlay of `group`.
+std::uint64_t joining_agents(const Value& groups, const std::string& group) {
+  std::uint64_t agents = 0;
+  for (const Value& other : groups.items) {
+    const Value* overlay = other.find("overlay");
+    const Value* join = overlay ? overlay->find("join") : nullptr;
+    const Value* count = other.find("count");
+    Diagnostics reported_later;
+    if (join && join->text == group && count)
+      agents += ParamType<std::uint32_t>::read(*count, reported_later).value_or(0);
+  }
+  return agents;
+}
+
+}  // namespace
+
+const ParamTable& GraphColumnsSection::params() {
+  static const auto table =
+      Params<GraphColumnsSection>()
+          .add("from", &GraphColumnsSection::from, "column of an edge's first node: its title, or its number from 1")
+          .add("to", &GraphColumnsSection::to, "column of an edge's second node")
+          .add("latency", &GraphColumnsSection::latency,
+               "column of a platform's latencies; a unit may follow in brackets, as in `weight (us)`")
+          .add("bandwidth", &GraphColumnsSection::bandwidth, "column of a platform's bandwidths, as in `4 (Mbps)`");
+  return table;
+}
+
+const ParamTable& GraphSection::params() {
+  static const auto table =
+      Params<GraphSection>()
+          .require("file", &GraphSection::file, "edge list, Matrix Market or GraphML file, relative to the scenario")
+          .add("columns", &GraphSection::columns, "the columns to read, if their titles are not recognised")
+          .add("latency", &GraphSection::latency, "one-way latency of edges that have none in the file")
+          .add("edge_bandwidth", &GraphSection::edge_bandwidth,
+               "bandwidth of edges that have none in the file, in each direction", {.least = Bandwidth{8}})
+          .add("bandwidth", &GraphSection::bandwidth, "bandwidth of each host's access link, which all its edges share",
+               {.least = Bandwidth{8}})
+          .only_if("upload is not given or download is not given")
+          .add("upload", &GraphSection::upload, "replaces `bandwidth` from a host", {.least = Bandwidth{8}})
+          .add("download", &GraphSection::download, "replaces `bandwidth` towards a host", {.least = Bandwidth{8}})
+          .add("speed", &GraphSection::speed, "speed of one core", {.least = ComputeSpeed{1}})
+          .add("cores", &GraphSection::cores, "cores per host", {.least = 1, .most = 4096});
+  return table;
+}
+
+const NamedGraph* GraphFiles::read(const Value& name, const GraphColumns& columns, Draft& draft) {
+  const std::filesystem::path path =
+      find_named_file(draft.files.folder(name.at), name.text, name.at, draft.diagnostics);
+  if (path.empty()) return nullptr;
+  const std::string key = fmt::format("{}\n{}\n{}", path.string(), columns.from.value_or(""), columns.to.value_or(""));
+  if (const auto known = graphs_.find(key); known != graphs_.end()) return &known->second;
+  try {
+    return &graphs_.emplace(key, NamedGraph{path, read_graph(text_of_file(path), columns)}).first->second;
+  } catch (const TableError& error) {
+    draft.diagnostics.error(name.at, fmt::format("{}: {}", name.text, error.what()));
+    return nullptr;
+  }
+}
+
+void GraphFiles::read_platform(GraphSection& section, const Value& written, Draft& draft) {
+  const Value* name = written.find("file");
+  const GraphColumns columns = section.columns.value_or(GraphColumnsSection{});
+  const NamedGraph* file = name && name->is_scalar() ? read(*name, columns, draft) : nullptr;
+  if (!file) return;
+  try {
+    if (file->graph.nodes.size() > kHostsMax)
+      throw TableError(fmt::format("the graph has more than {} nodes, the limit for a platform", kHostsMax));
+    GraphLinks links = graph_links(file->graph, columns, {section.latency, section.edge_bandwidth});
+    add_file_warnings(name->text, links.warnings, draft.scenario.warnings);
+    for (const std::string& note : links.notes) draft.diagnostics.note(fmt::format("{}: {}", name->text, note));
+    section.file = file->path.string();
+    platform_ = std::make_shared<PlatformGraph>(PlatformGraph{section, {}, std::move(links.links)});
+    for (const GraphNode& node : file->graph.nodes) platform_->hosts.push_back(node.label);
+    draft.scenario.platform = PlatformFile{file->path, platform_};
+  } catch (const TableError& error) {
+    draft.diagnostics.error(name->at, fmt::format("{}: {}", name->text, error.what()));
+  }
+}
+
+bool GraphFiles::place_members(const GraphFile& graph, const EdgeList& list, const Overlay& overlay) {
+  if (!platform_) return false;
+  const std::vector<std::string>& hosts = platform_->hosts;
+  std::map<AgentId, std::uint32_t> placed;
+  for (std::size_t node = 0; node < graph.nodes.size(); node++) {
+    const auto host = std::lower_bound(hosts.begin(), hosts.end(), graph.nodes[node].label, natural_before);
+    if (host == hosts.end() || *host != graph.nodes[node].label) return false;
+    placed[overlay.member(list.ranks[node])] = static_cast<std::uint32_t>(host - hosts.begin());
+  }
+  platform_->host_of_agent.merge(placed);
+  return true;
+}
+
+Value with_count_of_graph(Value entry, Draft& draft) {
+  const Value* overlay = entry.find("overlay");
+  const Value* name = overlay ? overlay->find("file") : nullptr;
+  const Value* group = entry.find("group");
+  if (entry.find("count") || !name || !name->is_scalar() || !group) return entry;
+  GraphColumnsSection columns;
+  Diagnostics reported_later;
+  if (const Value* written = overlay->find("columns"))
+    GraphColumnsSection::params().read(*written, &columns, reported_later);
+  const NamedGraph* file = draft.graphs.read(*name, columns, draft);
+  const std::uint64_t count =
+      file ? group_size_for(file->graph, group->text, joining_agents(*draft.document.find("agents"), group->text)) : 0;
+  if (file && count == 0)
+    draft.diagnostics.error(name->at,
+                            fmt::format("{}: the graph has no node for the group `{}`", name->text, group->text),
+                            "give the group a `count`");
+  // After an error, any size keeps `count` from being reported as missing too.
+  entry.set("count", Value::scalar(std::to_string(std::max<std::uint64_t>(count, 1)), false, name->at));
+  return entry;
+}
+
+}  // namespace conclave

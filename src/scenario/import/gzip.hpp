@@ -1,0 +1,16 @@
+// Data files that are compressed with gzip, as graph collections publish them.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace conclave {
+
+inline bool is_gzip(std::string_view bytes) {
+  return bytes.starts_with("\x1f\x8b");
+}
+
+/// The content of all members of the file. Throws TableError if it is damaged or larger than kInputBytesMax.
+std::string gunzip(std::string_view bytes);
+
+}  // namespace conclave
