@@ -5,6 +5,7 @@
 
 #include "core/json.hpp"
 #include "scenario/fault_period.hpp"
+#include "scenario/schema_leniency.hpp"
 #include "scenario/sections.hpp"
 
 namespace conclave {
@@ -53,7 +54,10 @@ Json group_schema() {
   entry["properties"]["environment"] = words;
   Json& required = entry["required"];
   required.erase(std::remove(required.begin(), required.end(), "stack"), required.end());
-  entry["anyOf"] = {{{"required", {"stack"}}}, {{"required", {"program"}}}};
+  required.erase(std::remove(required.begin(), required.end(), "count"), required.end());
+  const Json graph_file = {{"required", {"overlay"}}, {"properties", {{"overlay", {{"required", {"file"}}}}}}};
+  entry["allOf"] = {{{"anyOf", {{{"required", {"stack"}}}, {{"required", {"program"}}}, {{"required", {"speaks"}}}}}},
+                    {{"anyOf", {{{"required", {"count"}}}, graph_file}}}};
   return entry;
 }
 
@@ -142,6 +146,8 @@ std::string scenario_schema() {
   properties["agents"]["minItems"] = 1;
   add_period_aliases(properties["outages"]["items"]);
   properties["outages"]["items"]["oneOf"] = {{{"required", {"host"}}}, {{"required", {"link"}}}};
+  allow_loader_spellings(schema);
+  allow_includes_and_python(schema);
   return json_page(schema);
 }
 
