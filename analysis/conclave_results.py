@@ -37,7 +37,7 @@ T95 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.
 
 def number(text):
     """A parameter's value as a number in the units of results; a text that is none stays as it is."""
-    match = re.fullmatch(r"([0-9]+(?:\.[0-9]+)?) ?([A-Za-z%]*)", text)
+    match = re.fullmatch(r'"?([0-9]+(?:\.[0-9]+)?) ?([A-Za-z%]*)"?', text)  # earlier versions stored the quotes
     if not match or (match[2] and match[2] not in UNITS):
         return text
     value = float(match[1])
@@ -78,7 +78,8 @@ def load_sweep(database):
     """A row for each run of the sweep's plan: its parameters under short names, seed, status, verdict and metrics.
 
     Where a metric is called like a parameter, that has its whole path; one that is called `seed` is `metrics.seed` here.
-    A parameter `seed` is the column `first_seed`. `failed_checks` has names joined by ", ", `warnings` texts joined by " | ".
+    A parameter `seed` is the column `first_seed`. `failed_checks` has names joined by ", ", `warnings` and `notes` texts
+    joined by " | ".
 
     `frame.attrs` holds `units` (of metrics), `paths` (of parameters) and `provenance`.
     """
@@ -102,14 +103,21 @@ def load_sweep(database):
             f"WHERE m.run IN (SELECT r.id {chosen})", connection)
         failed_checks = _texts_by_run(connection, "failed_checks", "name")
         warnings = _texts_by_run(connection, "warnings", "text")
+        notes = _texts_by_run(connection, "run_notes", "text")
     revision, _, campaign = meta.get("revision", "").partition(" ")
     own_seeds = campaign == meta["campaign"] and revision != "1"  # revision 1 ignored a parameter `seed`
     points = [json.loads(text) for text in runs["parameters"]]
     if not own_seeds:
         warnings = {run: _warnings_of_revision_1(meta, values, seed)
                     for run, values, seed in zip(runs["run"], points, runs["seed"])}
+    if not own_seeds or revision == "2":
+        fixed = [setting.partition("=")[0] for setting in json.loads(meta.get("set", "[]"))]
+        for run, values in zip(runs["run"], points):
+            if any(path.partition("[")[0] == "include" for path in [*fixed, *values]):
+                warnings.setdefault(run, []).append("an earlier version ignored the override of `include`")
     runs["failed_checks"] = [", ".join(failed_checks.get(run, [])) for run in runs["run"]]
     runs["warnings"] = [" | ".join(warnings.get(run, [])) for run in runs["run"]]
+    runs["notes"] = [" | ".join(notes.get(run, [])) for run in runs["run"]]
     repetitions = int(meta.get("repetitions", 0))  # 0: an older file
     firsts = [int(values["seed"] if own_seeds and "seed" in values else meta["first_seed"]) for values in points]
     wanted = [(seed - first) % 2**64 < repetitions if repetitions else seed >= first

@@ -243,17 +243,20 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
     progress.show(now, scenario.stop_at);
     return interrupt_asked.load();
   };
-  Report report = record_run(
-      scenario, run, {folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain}, std::move(options));
-  logs.publish();
+  Recording recording{folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain};
+  recording.amend = [&](Report& report) {
+    warn_about_nemeses(test, scenario, report);
+    warn_about_final_reads(report);
+    if (second) check_determinism(report, *second);
+  };
+  Report report = record_run(scenario, run, recording, std::move(options));
+  logs.publish(report.folder);
   progress.clear();
-  warn_about_nemeses(test, scenario, report);
-  warn_about_final_reads(report);
   report.command = repeat_command(command, test);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
   fmt::print("{}", command.json ? json_line(report_value(report)) + "\n" : report_text(report, colour_allowed(stdout)));
   if (report.result.end.interrupted) return kExitInterrupted;
-  if (second && !is_repeated(report.result.fingerprint, *second, command.json)) return kExitCheckFailed;
+  if (second) print_determinism(report, *second, command.json);
   return report.passed() ? kExitOk : kExitCheckFailed;
 }
 

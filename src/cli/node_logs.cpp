@@ -90,7 +90,8 @@ void NodeLogs::remove_previous_logs() const {
   std::filesystem::remove(folder_ / kLogIndexFile, ignored);
 }
 
-void NodeLogs::publish() {
+void NodeLogs::publish(const std::filesystem::path& run_folder) {
+  folder_ = run_folder / folder_.filename();
   remove_previous_logs();
   if (empty()) return;
   std::error_code failed;

@@ -24,9 +24,9 @@ class NodeLogs final : public Observer {
   bool empty() const { return logs_.empty(); }
   EventKinds interests() const override { return {EventKind::emitted}; }
   void observe(const Event& event) override;
-  /// Requires that the run folder has been published. Removes the unchanged logs of the previous run there. Throws
-  /// OutputError.
-  void publish();
+  /// `run_folder` is where the results have been published. Removes the unchanged logs of the previous run there.
+  /// Throws OutputError.
+  void publish(const std::filesystem::path& run_folder);
 
  private:
   struct Log {
@@ -36,7 +36,7 @@ class NodeLogs final : public Observer {
   void spill(Log& log);
   void remove_previous_logs() const;
 
-  const std::filesystem::path folder_;
+  std::filesystem::path folder_;
   const InputPaths inputs_;
   const bool echo_;
   std::map<AgentId, Log> logs_;

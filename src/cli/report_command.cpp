@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -25,6 +26,7 @@ namespace {
 
 struct ReportCommand {
   RunSourceOptions runs;
+  std::vector<std::string> more;  ///< sweeps after the second
   std::string output = "report.html";
   std::string from;
   std::string until;
@@ -56,30 +58,52 @@ std::optional<TimeFrame> frame_of(const ReportCommand& command) {
   return frame;
 }
 
-/// The sweep that the command names, by its file or its database. Throws UserError.
-std::optional<SweepSource> sweep_named(const ReportCommand& command) {
+bool names_sweep(const std::string& source) {
+  const FileKind kind = file_kind(source);
+  return kind == FileKind::database || kind == FileKind::sweep ||
+         (kind == FileKind::other && fs::path(source).extension() == ".sqlite");
+}
+
+/// The sweeps that the command names, by their files or their databases; none if it names runs. Throws UserError.
+std::vector<SweepSource> sweeps_named(const ReportCommand& command) {
   const RunSourceOptions& runs = command.runs;
-  const FileKind kind = file_kind(runs.first);
-  const bool named_like_one = kind == FileKind::other && fs::path(runs.first).extension() == ".sqlite";
-  if (kind != FileKind::database && kind != FileKind::sweep && !named_like_one) return std::nullopt;
-  if (!runs.second.empty()) throw UserError("two runs can be compared, and a sweep only be shown by itself");
+  std::vector<std::string> names{runs.first};
+  if (!runs.second.empty()) names.push_back(runs.second);
+  names.insert(names.end(), command.more.begin(), command.more.end());
+  const auto sweep = std::find_if(names.begin(), names.end(), names_sweep);
+  if (sweep == names.end() && names.size() > 2)
+    throw UserError(fmt::format("a report compares two runs at most, and {} are named", names.size()));
+  if (sweep == names.end()) return {};
+  if (const auto other = std::find_if_not(names.begin(), names.end(), names_sweep); other != names.end())
+    throw UserError(
+        fmt::format("a report shows either runs or sweeps, and {} is a sweep but {} is not", *sweep, *other));
   if (!runs.set.empty() || !runs.set_second.empty() || runs.seed)
     throw UserError(fmt::format("--set, --set-b and --seed apply to scenarios, and {} is a sweep", runs.first));
   if (is_drawing(command))
     throw UserError(fmt::format("only a run can be drawn as SVG, and {} is a sweep; name an HTML file", runs.first));
-  return open_source(runs.first, "");
+  std::vector<SweepSource> sweeps;
+  sweeps.reserve(names.size());
+  for (const std::string& name : names) sweeps.push_back(open_source(name, ""));
+  return sweeps;
 }
 
-void check_report_target(const ReportCommand& command, const std::optional<SweepSource>& sweep,
+void check_report_target(const ReportCommand& command, const std::vector<SweepSource>& sweeps,
                          const std::vector<RunSource>& sources) {
   const bool to_file = command.output != "-";
-  if (sweep) {
-    const Store store(sweep->database, Store::Access::read);
-    const SweepPlan plan = sweep->plan(store);  // rejects the results of another version of the sweep file
-    if (to_file) check_sweep_output(command.output, *sweep, store, plan, "-o");
-  } else if (to_file) {
-    for (const RunSource& source : sources) check_output_of({source.path}, source.overrides, command.output, "-o");
+  for (const SweepSource& sweep : sweeps) {
+    const Store store(sweep.database, Store::Access::read);
+    const SweepPlan plan = sweep.plan(store);  // rejects the results of another version of the sweep file
+    if (to_file) check_sweep_output(command.output, sweep, store, plan, "-o");
   }
+  if (!sweeps.empty() || !to_file) return;
+  for (const RunSource& source : sources) check_output_of({source.path}, source.overrides, command.output, "-o");
+}
+
+void write_sweeps(const std::vector<SweepSource>& sweeps, Output& out) {
+  std::vector<fs::path> databases;
+  databases.reserve(sweeps.size());
+  for (const SweepSource& sweep : sweeps) databases.push_back(sweep.database);
+  write_page(report_of_sweeps(databases), out);
 }
 
 void write_runs(const ReportCommand& command, const std::vector<RunSource>& sources, Output& out) {
@@ -97,12 +121,12 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
 }
 
 int execute(const ReportCommand& command) {
-  const std::optional<SweepSource> sweep = sweep_named(command);
+  const std::vector<SweepSource> sweeps = sweeps_named(command);
   const std::vector<RunSource> sources = command.runs.sources();
   const bool to_file = command.output != "-";
-  check_report_target(command, sweep, sources);
+  check_report_target(command, sweeps, sources);
   Output out = to_file ? Output(command.output) : Output::to_standard_output();
-  sweep ? write_page(report_of_sweep(sweep->database), out) : write_runs(command, sources, out);
+  sweeps.empty() ? write_runs(command, sources, out) : write_sweeps(sweeps, out);
   if (to_file && is_drawing(command) && fs::path(command.output).extension() != ".svg")
     fmt::print(stderr, "conclave: warning: {} holds SVG, because --from and --until draw a diagram; use -o FILE.svg\n",
                command.output);
@@ -118,7 +142,11 @@ void add_report(const Command& app) {
   report.option("SOURCE", command->runs.first, "a run folder, a scenario to run, a sweep file or a sweep database")
       .shipped()
       .required();
-  report.option("OTHER", command->runs.second, "a second run, to show where it diverges from the first").shipped();
+  report
+      .option("OTHER", command->runs.second,
+              "a second run, to show where it diverges from the first; or a second sweep")
+      .shipped();
+  report.option("MORE", command->more, "further sweeps to plot with the first two");
   report
       .option("-o,--output,--out", command->output,
               "the file to write: HTML, or SVG if it ends in .svg; `-` is standard output (default: report.html)")
@@ -128,6 +156,7 @@ void add_report(const Command& app) {
   command->runs.declare(report);
   report.examples(R"(conclave report results/pbft_4-7                      explain a finished run
 conclave report results/loss.sqlite -o loss.html      plot a sweep
+conclave report pbft.sqlite raft.sqlite               plot two sweeps together
 conclave report scenarios/byzantine/two_faced_f_plus_1.yaml -o why.svg)");
   report.runs([command] { return execute(*command); });
 }

@@ -105,9 +105,10 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
     return interrupt_asked.load();
   };
   if (!logs.empty()) options.observers.push_back(&logs);
-  const Recording recording{results_folder(command, scenario), command.trace()};
+  Recording recording{results_folder(command, scenario), command.trace()};
+  if (second) recording.amend = [&](Report& report) { check_determinism(report, *second); };
   Report report = record_run(scenario, run, recording, std::move(options));
-  logs.publish();
+  logs.publish(report.folder);
   progress.clear();
   report.command = repeat_command(command, scenario);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
@@ -117,7 +118,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   }
   print_or_throw(command.json ? json_line(report_value(report)) + "\n" : report_text(report, colour_allowed(stdout)));
   if (report.result.end.interrupted) return kExitInterrupted;
-  if (second && !is_repeated(report.result.fingerprint, *second, command.json)) return kExitCheckFailed;
+  if (second) print_determinism(report, *second, command.json);
   return report.passed() ? kExitOk : kExitCheckFailed;
 }
 

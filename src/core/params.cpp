@@ -14,6 +14,19 @@ std::string integer_schema(const Value& least, const Value& most) {
   return fmt::format(R"({{"type":"integer","minimum":{}{}}})", least.is_scalar() ? least.text : "0", maximum);
 }
 
+/// The spellings of YAML 1.2.
+bool is_true_text(std::string_view text) {
+  return text == "true" || text == "True" || text == "TRUE";
+}
+bool is_false_text(std::string_view text) {
+  return text == "false" || text == "False" || text == "FALSE";
+}
+
+void reject_quotes(const Value& value, std::string_view expected, Diagnostics& diagnostics) {
+  diagnostics.error(value.at, fmt::format("found {} in quotes, expected {}", value.describe(), expected),
+                    "a quoted value is text; remove the quotes");
+}
+
 std::string describe_limits(const std::string& least, const std::string& most) {
   if (least.empty() && most.empty()) return {};
   if (most.empty()) return least + " or more";
@@ -138,8 +151,10 @@ std::string ParamTable::schema() const {
 }
 
 std::optional<bool> ParamType<bool>::read(const Value& value, Diagnostics& diagnostics) {
-  if (value.is_scalar() && !value.quoted && (value.text == "true" || value.text == "false"))
-    return value.text == "true";
+  if (is_true_text(value.text) || is_false_text(value.text)) {
+    if (!value.quoted) return is_true_text(value.text);
+    return reject_quotes(value, "`true` or `false`", diagnostics), std::nullopt;
+  }
   params_detail::wrong_type(value, "`true` or `false`", diagnostics);
   return std::nullopt;
 }
@@ -157,6 +172,8 @@ void wrong_type(const Value& value, std::string_view expected, Diagnostics& diag
 }
 
 std::optional<std::uint64_t> read_unsigned(const Value& value, std::uint64_t most, Diagnostics& diagnostics) {
+  if (value.quoted && !value.text.empty() && value.text.find_first_not_of("0123456789") == std::string::npos)
+    return reject_quotes(value, "an integer", diagnostics), std::nullopt;
   if (!value.is_scalar() || value.quoted) return wrong_type(value, "an integer", diagnostics), std::nullopt;
   const std::string& text = value.text;
   if (text.size() > 1 && text[0] == '0') {

@@ -6,6 +6,7 @@
 #include "scenario/include.hpp"
 #include "scenario/named_file.hpp"
 #include "scenario/override.hpp"
+#include "scenario/yaml.hpp"
 
 namespace conclave {
 
@@ -33,8 +34,13 @@ Value own_document(const fs::path& file, const std::vector<std::string>& set) {
   std::string text = text_of_file(file);
   if (text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
   Diagnostics none;  // it has been read before
-  Value document = *read_document(text, file, none);
-  for (const std::string& change : set) apply_override(document, change, {}, none);
+  Value document = *parse_yaml(text, none);
+  for (const std::string& change : set)
+    if (overrides_include(change)) apply_override(document, change, {}, none);
+  OtherFiles files(file.parent_path());
+  document = with_included(document, files, none);
+  for (const std::string& change : set)
+    if (!overrides_include(change)) apply_override(document, change, {}, none);
   return document;
 }
 

@@ -279,10 +279,18 @@ std::optional<Json> explore(const ExplorationOptions& request, const Exploration
   if (!request.state.empty())
     options.remember = [&](const SearchState& state) { write_file(request.state, write_state(state, name)); };
   const Exploration exploration{request, inputs, searched, control, *survey, adversary};
-  const auto answer = control.in_child([&] { return run_search(exploration, options); }, kSearchGraceSeconds);
+  const auto search_or_output_error = [&] {
+    try {
+      return run_search(exploration, options);
+    } catch (const OutputError& error) {  // the parent would take an exception for a crash
+      return json_line(Json{{"output_error", error.what()}});
+    }
+  };
+  const auto answer = control.in_child(search_or_output_error, kSearchGraceSeconds);
   if (!answer && interrupt_asked) return std::nullopt;
   if (!answer) throw UserError(request.file + ": an execution was still running well after --seconds, and was killed");
   Json report = parse_json<Json>(*answer);
+  if (report.contains("output_error")) throw UserError(report["output_error"].get<std::string>());
   if (report.contains("found") && !publish(request, control, report)) return std::nullopt;
   return report;
 }

@@ -4,33 +4,11 @@
 
 #include <algorithm>
 
-#include "core/utf8.hpp"
+#include "trace/xml_text.hpp"
 
 namespace conclave {
 
 namespace {
-
-/// Without what XML cannot hold at all: control characters, and bytes that are not UTF-8.
-std::string stripped(std::string_view text) {
-  std::string out;
-  for (std::size_t bad; (bad = find_bad_byte(text)) != std::string_view::npos; text.remove_prefix(bad + 1))
-    out += text.substr(0, bad);
-  return out.append(text);
-}
-
-std::string xml_text(std::string_view text) {
-  std::string out;
-  for (const char c : stripped(text)) {
-    switch (c) {
-      case '&': out += "&amp;"; break;
-      case '<': out += "&lt;"; break;
-      case '>': out += "&gt;"; break;
-      case '"': out += "&quot;"; break;
-      default: out += c;
-    }
-  }
-  return out;
-}
 
 std::string case_xml(const TestCase& test) {
   const std::string opening = fmt::format(R"(    <testcase classname="{}" name="{}" time="{:.3f}")",

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/time.hpp"
 #include "trace/output.hpp"
@@ -36,7 +37,7 @@ std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>
 /// Of two runs, which need traces: side by side, with the first event that differs. Throws UserError.
 ReportPage report_of_two(const RunResults& a, const RunResults& b);
 
-/// Of the database of a sweep. Throws UserError.
-ReportPage report_of_sweep(const std::filesystem::path& database);
+/// Of the databases of one or more sweeps. Several are told apart by a first parameter, `sweep`. Throws UserError.
+ReportPage report_of_sweeps(const std::vector<std::filesystem::path>& databases);
 
 }  // namespace conclave

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cmath>
 #include <limits>
 #include <map>
@@ -11,6 +12,8 @@
 #include "core/json.hpp"
 #include "report/columns.hpp"
 #include "report/report_page.hpp"
+#include "sweep/axis.hpp"
+#include "sweep/precision_tally.hpp"
 #include "sweep/store.hpp"
 
 namespace conclave {
@@ -66,11 +69,9 @@ class SweepTable {
   static Json result_of(const RunRecord& run) {
     Json checks = Json::array();
     for (const FailedCheck& check : run.failed_checks) checks.push_back(Json::array({check.name, check.detail}));
-    return {{"status", run.status},
-            {"reason", run.reason},
-            {"verdict", run.verdict},
-            {"failed_checks", std::move(checks)},
-            {"warnings", run.warnings}};
+    return {{"status", run.status},     {"reason", run.reason},
+            {"verdict", run.verdict},   {"failed_checks", std::move(checks)},
+            {"warnings", run.warnings}, {"notes", run.notes}};
   }
 
   /// Most runs end alike, so each distinct result is stored once.
@@ -89,33 +90,92 @@ class SweepTable {
   std::vector<std::vector<double>> metrics_;
 };
 
-Json points_json(const SweepPlan& plan) {
-  Json points = Json::array();
-  for (const Point& point : plan.points) {
-    Json values = Json::array();
-    for (const std::string& path : plan.paths) {
-      const std::string* value = point.find(path);
-      values.push_back(value ? Json(*value) : Json());
-    }
-    points.push_back({{"values", std::move(values)}, {"command", reproduce_command(plan, point)}});
+/// The sweeps of one report, with the union of their parameters.
+class SweepPages {
+ public:
+  explicit SweepPages(const std::vector<std::filesystem::path>& databases) {
+    for (const std::filesystem::path& database : databases) read(database);
+    if (sweeps_.size() > 1) paths_.emplace_back("sweep");
+    for (const Part& sweep : sweeps_)
+      for (const std::string& path : sweep.plan.paths) add_once(paths_, path);
   }
-  return points;
-}
+
+  ReportPage page() {
+    std::vector<std::string> titles, scenarios, notes;
+    Json points = Json::array();
+    for (const Part& sweep : sweeps_) {
+      add_once(titles, sweep.plan.title);
+      for (const Point& point : sweep.plan.points) {
+        add_once(scenarios, sweep.plan.scenario_of(point));
+        points.push_back({{"values", values_of(sweep, point)}, {"command", reproduce_command(sweep.plan, point)}});
+      }
+      for (const PointPrecision& each : sweep.precision)
+        points[sweep.first_point + each.point]["precision"] =
+            fmt::format("{}: {}", each.precision.reached ? "reached" : "not reached", each.text());
+      const std::string prefix = sweeps_.size() > 1 ? label_of(sweep) + ": " : "";
+      if (!sweep.precision.empty()) notes.push_back(prefix + precision_summary(sweep.plan, sweep.precision));
+      for (const std::string& note : sweep.plan.notes) notes.push_back(prefix + note);
+    }
+    const std::string title = fmt::format("{}", fmt::join(titles, ", ")), sentence = table_.summary(points_);
+    Json about{{"of", "sweep"}, {"title", title}, {"sentence", sentence}, {"paths", paths_}, {"notes", notes}};
+    about["points"] = std::move(points);
+    about["scenario"] = fmt::format("{}", fmt::join(scenarios, ", "));
+    return {title, sentence, table_.pack(std::move(about))};
+  }
+
+ private:
+  struct Part {
+    std::filesystem::path database;
+    SweepPlan plan;
+    std::size_t first_point = 0;  ///< among the points of all sweeps
+    std::vector<PointPrecision> precision{};
+  };
+
+  static void add_once(std::vector<std::string>& texts, const std::string& text) {
+    if (std::find(texts.begin(), texts.end(), text) == texts.end()) texts.push_back(text);
+  }
+
+  void read(const std::filesystem::path& database) {
+    const Store store(database, Store::Access::read);
+    Part sweep{database, store.plan(), points_};
+    PrecisionTally precision;
+    store.each_run([&](RunRecord&& run) {
+      if (!sweep.plan.includes(run)) return;
+      precision.add(sweep.plan, run);
+      run.point += sweep.first_point;
+      table_.add(run);
+    });
+    sweep.precision = precision.points(sweep.plan);
+    points_ += sweep.plan.points.size();
+    sweeps_.push_back(std::move(sweep));
+  }
+
+  /// The sweep's name, or its database if another sweep has the same name.
+  std::string label_of(const Part& sweep) const {
+    const auto same_name = [&](const Part& other) { return other.plan.sweep == sweep.plan.sweep; };
+    return std::count_if(sweeps_.begin(), sweeps_.end(), same_name) == 1 ? sweep.plan.sweep : sweep.database.string();
+  }
+
+  Json values_of(const Part& sweep, const Point& point) const {
+    Json values = Json::array();
+    for (const std::string& path : paths_) {
+      const std::string* value = point.find(path);
+      values.push_back(value ? Json(unquoted_parameter(*value)) : Json());
+    }
+    if (sweeps_.size() > 1) values[0] = label_of(sweep);
+    return values;
+  }
+
+  std::vector<Part> sweeps_;
+  std::vector<std::string> paths_;
+  std::size_t points_ = 0;
+  SweepTable table_;
+};
 
 }  // namespace
 
-ReportPage report_of_sweep(const std::filesystem::path& database) {
-  const Store store(database, Store::Access::read);
-  const SweepPlan plan = store.plan();
-  SweepTable table;
-  store.each_run([&](RunRecord&& run) {
-    if (plan.includes(run)) table.add(run);
-  });
-  const std::string sentence = table.summary(plan.points.size());
-  Json about{{"of", "sweep"}, {"title", plan.title}, {"sentence", sentence}, {"paths", plan.paths}};
-  about["points"] = points_json(plan);
-  about["scenario"] = plan.provenance.scenario;
-  return {plan.title, sentence, table.pack(std::move(about))};
+ReportPage report_of_sweeps(const std::vector<std::filesystem::path>& databases) {
+  return SweepPages(databases).page();
 }
 
 }  // namespace conclave

@@ -9,6 +9,7 @@
 
 #include "core/units.hpp"
 #include "report/phrases.hpp"
+#include "trace/xml_text.hpp"
 
 namespace conclave {
 
@@ -269,17 +270,8 @@ std::string draw_with_words(const CausalTrace& trace, const Explanation& story) 
 }
 
 std::string markup_text(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    switch (c) {
-      case '&': out += "&amp;"; break;
-      case '<': out += "&lt;"; break;
-      case '>': out += "&gt;"; break;
-      case '"': out += "&quot;"; break;
-      default:
-        if (static_cast<unsigned char>(c) >= 0x20) out += c;  // XML knows no control characters
-    }
-  }
+  std::string out = xml_text(text);
+  std::erase_if(out, [](char c) { return c == '\t' || c == '\n' || c == '\r'; });
   return out;
 }
 

@@ -29,16 +29,21 @@ void SecondRun::perform(const Scenario& scenario) const {
   process_.reply(judge_run(scenario, run, std::move(options)).result.fingerprint.text());
 }
 
-bool is_repeated(const Hash128& first, const std::string& second, bool quiet) {
-  if (first.text() == second) {
+void check_determinism(Report& report, const std::string& second) {
+  if (report.result.end.interrupted || report.result.fingerprint.text() == second) return;
+  report.checks.push_back(
+      {"deterministic", {.holds = false, .detail = fmt::format("a second run had another fingerprint, {}", second)}});
+}
+
+void print_determinism(const Report& report, const std::string& second, bool quiet) {
+  if (report.result.fingerprint.text() == second) {
     if (!quiet) fmt::print("       a second run had the same fingerprint\n");
-    return true;
+    return;
   }
   fmt::print(stderr,
              "error: a second run had another fingerprint, {}: the run is not deterministic\n"
              "      = `{} diff` of the scenario with itself shows where the runs diverge\n",
              second, program_name());
-  return false;
 }
 
 }  // namespace conclave

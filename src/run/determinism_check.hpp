@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/hash.hpp"
 #include "process/reexec.hpp"
+#include "run/report.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -31,7 +31,10 @@ class SecondRun {
   Reexecution process_;
 };
 
-/// Compares the fingerprints. Prints an error if they differ, and otherwise a confirmation unless `quiet`.
-bool is_repeated(const Hash128& first, const std::string& second, bool quiet);
+/// Adds the failed check `deterministic` to the report of a finished run whose fingerprint is not `second`.
+void check_determinism(Report& report, const std::string& second);
+
+/// Prints an error if the fingerprints differ, and otherwise a confirmation unless `quiet`.
+void print_determinism(const Report& report, const std::string& second, bool quiet);
 
 }  // namespace conclave

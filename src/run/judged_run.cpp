@@ -136,11 +136,12 @@ Report record_run(const Scenario& scenario, Run& run, const Recording& recording
     options.observers.push_back(&ladder);
   }
   Report report = judge_run(scenario, run, std::move(options));
-  report.folder = folder.target().string();
+  if (recording.amend) recording.amend(report);
   if (trace_file) trace_file->close();
   if (trace_file) write_file(folder.path() / kLadderFile, ladder.ladder().json());
   write_results(report, run.resolved(), folder);
-  folder.publish();
+  folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
+  report.folder = folder.target().string();
   return report;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <string>
 
 #include "engine/run.hpp"
@@ -18,6 +19,7 @@ struct Recording {
   enum class Trace { none, plain, compressed };
   std::filesystem::path folder;
   Trace trace = Trace::plain;
+  std::function<void(Report&)> amend{};  ///< adds what only the caller knows, before the report is written
 };
 
 /// The same, and publishes the results in a folder. Throws OutputError.

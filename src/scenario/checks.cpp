@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "core/checker.hpp"
+#include "scenario/component_hint.hpp"
 #include "scenario/draft.hpp"
 
 namespace conclave {
@@ -18,7 +19,7 @@ void read_check(const Value& entry, Draft& draft, Value& all_resolved) {
   const Location named = with_options ? entry.entries[0].at : entry.at;
   if (!CheckerCatalog::has(name))
     return draft.diagnostics.error(named, fmt::format("unknown checker `{}`", name),
-                                   suggestion(name, CheckerCatalog::names()));
+                                   component_hint(CheckerKind::kName, name, CheckerCatalog::names()));
   const auto check = [&draft](const auto& judge) {
     const ScenarioSection& section = draft.section;
     if (section.stop_at == Duration::zero()) return;  // reported: nothing can be said about times

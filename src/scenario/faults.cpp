@@ -8,6 +8,7 @@
 
 #include "core/fault_traits.hpp"
 #include "core/leader_order.hpp"
+#include "scenario/component_hint.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/fault_period.hpp"
@@ -219,7 +220,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
         named->at, fmt::format("unknown behaviour `{}`", section.behaviour),
         LinkCatalog::has(section.behaviour)
             ? fmt::format("`{}` is about links: write `link: {}`", section.behaviour, section.behaviour)
-            : suggestion(section.behaviour, BehaviourCatalog::names()));
+            : component_hint(BehaviourKind::kName, section.behaviour, BehaviourCatalog::names()));
 
   const auto check = [&draft, firsts = first_of_each_group(chosen, draft.scenario.roster)](const auto& judge) {
     const Roster& roster = draft.scenario.roster;

@@ -22,10 +22,13 @@ namespace conclave {
 
 namespace {
 
-void apply_overrides(Value& document, const Overrides& overrides, Diagnostics& diagnostics) {
+/// Applies either the overrides of `include` or all others.
+Value overridden(Value document, const Overrides& overrides, bool of_include, Diagnostics& diagnostics) {
   for (std::size_t i = 0; i < overrides.set.size(); i++)
-    apply_override(document, overrides.set[i], {0, static_cast<std::uint32_t>(i + 1)}, diagnostics);
-  if (overrides.seed) document.set("seed", Value::scalar(std::to_string(*overrides.seed)));
+    if (overrides_include(overrides.set[i]) == of_include)
+      apply_override(document, overrides.set[i], {0, static_cast<std::uint32_t>(i + 1)}, diagnostics);
+  if (overrides.seed && !of_include) document.set("seed", Value::scalar(std::to_string(*overrides.seed)));
+  return document;
 }
 
 void fill_in(Draft& draft, const std::filesystem::path& file) {
@@ -116,9 +119,9 @@ Loaded ScenarioText::load(const Overrides& overrides) const {
   if (document_) {
     if (document_->is_map()) {
       OtherFiles files(file_.parent_path());
-      Value document = with_included(*document_, files, diagnostics);
+      Value document = with_included(overridden(*document_, overrides, true, diagnostics), files, diagnostics);
       if (diagnostics.empty()) {  // or else much would seem to be missing
-        apply_overrides(document, overrides, diagnostics);
+        document = overridden(std::move(document), overrides, false, diagnostics);
         loaded.scenario = read_scenario(document, file_, overrides.swarm, files, diagnostics);
       }
       diagnostics = files.told(diagnostics);

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
 #include <vector>
@@ -112,7 +113,27 @@ Value* walk(Value& from, const Step& step, Location at, Diagnostics& diagnostics
   return from.find(step.key);
 }
 
+bool has_overridden_part(const Value& value) {
+  return value.at.line == 0 || std::any_of(value.items.begin(), value.items.end(), has_overridden_part) ||
+         std::any_of(value.entries.begin(), value.entries.end(),
+                     [](const Value::Entry& entry) { return has_overridden_part(entry.value); });
+}
+
+/// Options that an override has set stay, so that the loader reports them.
+void remove_options_of_replaced(Value& group, const Value& old_stack, const Value& new_stack) {
+  const auto has = [](const Value& stack, const std::string& name) {
+    return std::any_of(stack.items.begin(), stack.items.end(), [&](const Value& item) { return item.text == name; });
+  };
+  std::erase_if(group.entries, [&](const Value::Entry& entry) {
+    return has(old_stack, entry.key) && !has(new_stack, entry.key) && !has_overridden_part(entry.value);
+  });
+}
+
 }  // namespace
+
+bool overrides_include(std::string_view assignment) {
+  return assignment.substr(0, assignment.find_first_of("=[.")) == "include";
+}
 
 void apply_override(Value& document, std::string_view assignment, Location at, Diagnostics& diagnostics) {
   const std::size_t equals = assignment.find('=');
@@ -122,12 +143,20 @@ void apply_override(Value& document, std::string_view assignment, Location at, D
   std::optional<Value> value = parse_value(assignment.substr(equals + 1), at, diagnostics);
   if (!value) return;
   Value* target = &document;
+  Value* group = nullptr;  // if the path leads into its stack
+  Value old_stack;
   for (const Step& step : steps) {
+    if (steps.size() > 2 && &step == &steps[2] && steps[0].key == "agents" && step.key == "stack" &&
+        target->find("stack")) {
+      group = target;
+      old_stack = *group->find("stack");
+    }
     target = walk(*target, step, at, diagnostics);
     if (!target) return;
   }
   *target = std::move(*value);
   place_everything(*target, at);
+  if (group) remove_options_of_replaced(*group, old_stack, Value(*group->find("stack")));
 }
 
 }  // namespace conclave

@@ -54,7 +54,8 @@ std::string in_quotes(std::string_view text) {
 }
 
 std::string scalar_text(const Value& value) {
-  const bool is_word = value.text == "true" || value.text == "false";
+  static constexpr std::string_view kBooleans[] = {"true", "True", "TRUE", "false", "False", "FALSE"};
+  const bool is_word = std::find(std::begin(kBooleans), std::end(kBooleans), value.text) != std::end(kBooleans);
   const bool plain = is_plain_text(value.text) || (!value.quoted && (is_word || is_plain_quantity(value.text)));
   return plain ? value.text : in_quotes(value.text);
 }

@@ -112,7 +112,7 @@ std::vector<std::string> read_range_section(const Value& written, Diagnostics& d
 }
 
 std::vector<std::string> read_scalar(const Value& written, Diagnostics& diagnostics) {
-  if (written.quoted || written.text.find("..") == std::string::npos) return {flow_text(written)};
+  if (written.quoted || written.text.find("..") == std::string::npos) return {parameter_text(written)};
   const auto range = make_range(written.text, Scale::linear, written.at, diagnostics);
   if (!range) return {};
   if (range->ends.low.kind == Quantity::Kind::integer) return by_step(*range, "1", written.at, diagnostics);
@@ -121,7 +121,32 @@ std::vector<std::string> read_scalar(const Value& written, Diagnostics& diagnost
   return {};
 }
 
+/// Inside a list or map, a quoted plain number stays text: it may be the name of a column of costs.
+void drop_needless_quotes(Value& value, bool nested) {
+  for (Value& item : value.items) drop_needless_quotes(item, true);
+  for (Value::Entry& entry : value.entries) drop_needless_quotes(entry.value, true);
+  if (!value.quoted) return;
+  if (const std::optional<Quantity> quantity = parse_quantity(value.text)) {
+    const bool plain = quantity->kind == Quantity::Kind::integer || quantity->kind == Quantity::Kind::number;
+    value.quoted = plain && (nested || (value.text.size() > 1 && value.text[0] == '0' && value.text[1] != '.'));
+  } else {
+    value.quoted = write_yaml(value) != value.text + "\n";
+  }
+}
+
 }  // namespace
+
+std::string parameter_text(Value written) {
+  drop_needless_quotes(written, false);
+  return flow_text(written);
+}
+
+std::string unquoted_parameter(const std::string& stored) {
+  if (stored.find('"') == std::string::npos) return stored;
+  Diagnostics ignored;
+  const std::optional<Value> written = parse_yaml(stored, ignored);
+  return written ? parameter_text(*written) : stored;
+}
 
 Quantity AxisRange::at(double share) const {
   const auto low = static_cast<double>(ends.low.steps), high = static_cast<double>(ends.high.steps);
@@ -150,7 +175,7 @@ std::vector<std::string> read_axis(const Value& written, Diagnostics& diagnostic
     return {};
   }
   std::vector<std::string> values;
-  for (const Value& item : written.items) values.push_back(flow_text(item));
+  for (const Value& item : written.items) values.push_back(parameter_text(item));
   return values;
 }
 
@@ -163,7 +188,7 @@ std::string DrawnAxis::value(double share) const {
 std::optional<DrawnAxis> read_drawn_axis(const Value& written, Diagnostics& diagnostics) {
   DrawnAxis axis;
   if (written.is_list() && !written.items.empty()) {
-    for (const Value& item : written.items) axis.choices.push_back(flow_text(item));
+    for (const Value& item : written.items) axis.choices.push_back(parameter_text(item));
     return axis;
   }
   if (written.is_scalar()) {

@@ -25,6 +25,11 @@ struct AxisRange {
   Quantity drawn(double share) const;
 };
 
+/// A value as points hold it: in flow style, and without quotes that change nothing, so `"1ms"` equals `1ms`.
+std::string parameter_text(Value written);
+/// The same for a value that an earlier version has stored.
+std::string unquoted_parameter(const std::string& stored);
+
 /// Reads `[4, 7]`, `4..7`, `{ range: 1ms..9ms, step: 2ms }`, `{ range: 1ms..1s, count: 4, scale: log }`, or one value.
 /// Empty after reporting what is wrong.
 std::vector<std::string> read_axis(const Value& written, Diagnostics& diagnostics);

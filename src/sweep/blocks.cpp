@@ -7,7 +7,6 @@
 #include <set>
 
 #include "core/params.hpp"
-#include "scenario/yaml.hpp"
 #include "sweep/axis.hpp"
 #include "sweep/samplers.hpp"
 
@@ -102,9 +101,28 @@ PointSet read_list(const Value& written, Diagnostics& diagnostics) {
     Point point;
     for (const Value::Entry& entry : item.entries) {
       add_path(set, entry);
-      point.parameters.push_back({entry.key, flow_text(entry.value)});
+      point.parameters.push_back({entry.key, parameter_text(entry.value)});
     }
     set.points.push_back(std::move(point));
+  }
+  return set;
+}
+
+PointSet read_variants(const Value& written, Diagnostics& diagnostics) {
+  PointSet set;
+  if (!written.is_list() || written.items.empty()) {
+    diagnostics.error(written.at, fmt::format("found {}", written.is_list() ? "an empty list" : written.describe()),
+                      "expected a list of grids: `{ path: values, path: values }`");
+    return set;
+  }
+  for (const Value& item : written.items) {
+    const PointSet grid = read_grid(item, diagnostics);
+    for (const Value::Entry& entry : item.entries) add_path(set, entry);
+    if (set.points.size() + grid.points.size() > kPointsMax) {
+      diagnostics.error(item.at, fmt::format("the variants have too many points: {} at most", kPointsMax));
+      break;
+    }
+    set.points.insert(set.points.end(), grid.points.begin(), grid.points.end());
   }
   return set;
 }
@@ -164,6 +182,10 @@ const std::vector<ReadBlock>& readers() {
       {{"list", "the points as written", "[ { PATH: 4, PATH: 1 }, { PATH: 7 } ]"},
        &read_list,
        R"({"type":"array","minItems":1,"items":{"type":"object","minProperties":1}})"},
+      {{"variants", "the points of several grids, each with its own parameters",
+        "[ { PATH: a, PATH: [4, 7] }, { PATH: b, PATH: 1..3 } ]"},
+       &read_variants,
+       R"({"type":"array","minItems":1,"items":{"type":"object","minProperties":1}})"},
       {{"latin_hypercube", "random points; each range is cut into as many strata as points, with one point in each",
         "{ points: 50, seed: 1, over: { PATH: 1ms..9ms } }"},
        [](const Value& written, Diagnostics& diagnostics) {
@@ -180,7 +202,8 @@ const std::vector<ReadBlock>& readers() {
 PointSet read_block(const Value& block, Diagnostics& diagnostics) {
   if (!block.is_map() || block.entries.size() != 1) {
     diagnostics.error(block.at, fmt::format("found {}", block.describe()),
-                      "expected one of `grid: {…}`, `zip: {…}`, `list: […]`, `latin_hypercube: {…}`, `sobol: {…}`");
+                      "expected one of `grid: {…}`, `zip: {…}`, `list: […]`, `variants: […]`, "
+                      "`latin_hypercube: {…}`, `sobol: {…}`");
     return {};
   }
   const auto& [name, at, written] = block.entries.front();
@@ -198,16 +221,19 @@ void remove_doubles(std::vector<Point>& points) {
   std::erase_if(points, [&](const Point& point) { return !seen.insert(point.text()).second; });
 }
 
-/// Whether the value is among those that an entry of `exclude` names: itself, in a list, or in a range.
+/// Whether the value is among those that an entry of `exclude` names: itself, in a list, or in a range. A value that
+/// is a list, such as a stack, is named by `[a, b]`, by `[[a, b], [c]]`, or by `c` if that is its only entry.
 bool matches(const std::string& value, const Value& written) {
+  const std::string text = parameter_text(written);
+  if (text == value) return true;
+  const bool is_list = value.starts_with('[');
   if (written.is_list())
     return std::any_of(written.items.begin(), written.items.end(),
-                       [&](const Value& item) { return matches(value, item); });
-  const std::string text = flow_text(written);
-  if (text == value) return true;
+                       [&](const Value& item) { return (!is_list || item.is_list()) && matches(value, item); });
+  if (is_list) return written.text == value || "[" + text + "]" == value;
   const auto found = parse_quantity(value);
   if (const auto wanted = parse_quantity(text)) return found == wanted;
-  const auto range = parse_range(text);
+  const auto range = parse_range(written.text);
   return range && found && found->kind == range->low.kind && found->steps >= range->low.steps &&
          found->steps <= range->high.steps;
 }

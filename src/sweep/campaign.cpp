@@ -7,7 +7,9 @@
 #include "core/quantity.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/include.hpp"
+#include "sweep/axis.hpp"
 #include "sweep/named_inputs.hpp"
+#include "sweep/pairing.hpp"
 #include "sweep/stop_rule.hpp"
 
 namespace conclave {
@@ -73,7 +75,7 @@ class PointSurvey {
     for (std::size_t i = 0; i < points.size(); i++) {
       const bool new_paths = has_new_paths(points[i]);
       const bool new_value = surveyed < kSurveyedPointsMax && has_new_value(points[i]);
-      if (!new_paths && !new_value) continue;
+      if (!new_paths && !new_value && !(surveyed < kSurveyedPointsMax && pairing_.wants(points[i]))) continue;
       surveyed++;
       const Loaded loaded = campaign_.load(i, 0);
       if (!loaded.scenario && new_paths) return errors_at_point(campaign_, points[i], loaded);
@@ -81,7 +83,9 @@ class PointSurvey {
       if (std::string error = duplicate_parameter_error(campaign_.sweep, points[i], *loaded.scenario); !error.empty())
         return error;
       record_files(*loaded.scenario);
+      pairing_.add(points[i], loaded.scenario->roster);
     }
+    if (!pairing_.note().empty()) campaign_.plan.notes.push_back(pairing_.note());
     return {};
   }
 
@@ -103,9 +107,10 @@ class PointSurvey {
     record_platform_files(scenario.platform);
     if (!scenario.python.empty()) campaign_.python_hashes.insert(scenario.python_hash);
     for (const std::string& text : option_texts(scenario)) {
-      if (!texts_.insert(text).second) continue;
-      const std::filesystem::path file = file_named(text, campaign_.sweep.scenario.parent_path());
-      if (!file.empty()) campaign_.option_files[text] = hash_within_limit(file, file.filename().string());
+      const std::string key = option_file_key(scenario, text);
+      if (!texts_.insert(key).second) continue;
+      const std::filesystem::path file = file_named(text, scenario.file.parent_path());
+      if (!file.empty()) campaign_.option_files[key] = hash_within_limit(file, file.filename().string());
     }
   }
 
@@ -113,7 +118,25 @@ class PointSurvey {
   std::set<std::set<std::string>> path_sets_;
   std::set<std::pair<std::string, std::string>> values_;
   std::set<std::string> texts_;
+  PairingCheck pairing_;
 };
+
+/// Reads the files that a parameter `scenario` names. Returns the error, if any. Throws InputError.
+std::string read_further_scenarios(Campaign& campaign) {
+  std::set<std::string> names;
+  for (const Point& point : campaign.sweep.points) {
+    const std::string* name = point.find(kScenarioPath);
+    if (!name || !names.insert(*name).second) continue;
+    const std::string file = campaign.plan.scenario_of(point);
+    if (std::error_code failed; !std::filesystem::is_regular_file(file, failed)) {
+      const Location at = place_of_parameter(campaign.sweep, std::string(kScenarioPath));
+      return fmt::format("{}:{}:{}: error: the scenario {} is no file\n", campaign.sweep.file.string(), at.line,
+                         at.column, file);
+    }
+    campaign.scenarios.try_emplace(file, *read_input(file, InputKind::yaml, *name).text, file);
+  }
+  return {};
+}
 
 /// Returns the errors, if any. Throws InputError.
 std::string load_scenario_of(Campaign& campaign) {
@@ -122,38 +145,53 @@ std::string load_scenario_of(Campaign& campaign) {
   if (!std::filesystem::is_regular_file(sweep.scenario, failed))
     return fmt::format("{}: error: the scenario {} is no file\n", sweep.file.string(), sweep.scenario.string());
   const std::string text = *read_input(sweep.scenario, InputKind::yaml).text;
-  campaign.scenario = ScenarioText(text, sweep.scenario);
+  const ScenarioText& first = campaign.scenarios[sweep.scenario.string()] = ScenarioText(text, sweep.scenario);
   Diagnostics diagnostics;
   std::optional<Value> document = read_document(text, sweep.scenario, diagnostics);
-  if (!document || !document->is_map()) return campaign.scenario.load().errors;
+  if (!document || !document->is_map()) return first.load().errors;
   campaign.document = *std::move(document);
-  campaign.plan = {.sweep = sweep.name,
-                   .title = sweep.title,
-                   .provenance = {.first_seed = first_seed_of(sweep, campaign.document)},
-                   .fixed = sweep.fixed,
-                   .paths = sweep.paths,
-                   .points = sweep.points,
-                   .repetitions = sweep.repetitions_max(),
-                   .until = sweep.until,
-                   .repetitions_least = sweep.repetitions};
+  campaign.plan = {
+      .sweep = sweep.name,
+      .title = sweep.title,
+      .provenance = {.scenario = sweep.scenario.string(), .first_seed = first_seed_of(sweep, campaign.document)},
+      .fixed = sweep.fixed,
+      .paths = sweep.paths,
+      .points = sweep.points,
+      .repetitions = sweep.repetitions_max(),
+      .until = sweep.until,
+      .repetitions_least = sweep.repetitions,
+      .folder = sweep.file.parent_path().string()};
+  const std::size_t files_of_document = campaign.inputs->files().size();
+  if (std::string error = read_further_scenarios(campaign); !error.empty()) return error;
   if (std::string errors = PointSurvey(campaign).run(); !errors.empty()) return errors;
   campaign.declared_inputs = hash_declared_inputs(sweep);
   for (const InputFile& file : campaign.inputs->files()) campaign.identity_files.insert(file.path);
   std::vector<InputFile> files = campaign.inputs->files();
+  // Scenarios and includes that only some points use are not part of `document`, so they count by their content.
+  for (std::size_t i = files_of_document; i < files.size(); i++)
+    if (files[i].kind == InputKind::yaml) files[i].kind = InputKind::data;
   for (const std::string& hash : campaign.python_hashes) files.push_back({.name = "python", .hash = hash});
   campaign.plan.provenance = provenance_of(sweep, campaign.document, std::move(files), CONCLAVE_VERSION);
   return {};
 }
 
-bool same_points(const std::vector<Point>& a, const std::vector<Point>& b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(),
-                    [](const Point& x, const Point& y) { return x.key() == y.key(); });
+/// Earlier versions stored the quotes of a value.
+bool same_points(const std::vector<Point>& wanted, const std::vector<Point>& stored) {
+  return std::equal(wanted.begin(), wanted.end(), stored.begin(), stored.end(), [](const Point& own, Point other) {
+    for (Point::Parameter& parameter : other.parameters) parameter.value = unquoted_parameter(parameter.value);
+    return own.key() == other.key();
+  });
 }
 
 }  // namespace
 
 Loaded Campaign::load(std::size_t point, std::uint32_t repetition) const {
-  return scenario.load({.set = plan.settings(sweep.points[point]), .seed = seed(point, repetition)});
+  const Point& chosen = sweep.points[point];
+  return scenarios.at(plan.scenario_of(chosen)).load({.set = plan.settings(chosen), .seed = seed(point, repetition)});
+}
+
+std::string option_file_key(const Scenario& scenario, const std::string& text) {
+  return (scenario.file.parent_path() / text).string();
 }
 
 std::optional<double> Campaign::stop_value(const RunRecord& run) const {

@@ -19,11 +19,11 @@ struct Campaign {
   /// Keeps the content of every input, so that later loads do not see edits.
   std::unique_ptr<InputRecord> inputs = std::make_unique<InputRecord>();
   Sweep sweep;
-  ScenarioText scenario;
-  Value document;  ///< the scenario with its includes
+  std::map<std::string, ScenarioText> scenarios;  ///< by SweepPlan::scenario_of()
+  Value document;                                 ///< the first scenario with its includes
   SweepPlan plan;
   std::set<std::filesystem::path> identity_files;   ///< the inputs that `plan.provenance.content` covers
-  std::map<std::string, std::string> option_files;  ///< hashes by the option text that names the file
+  std::map<std::string, std::string> option_files;  ///< hashes by option_file_key()
   std::string declared_inputs;                      ///< names and hashes of the sweep's `inputs`
   std::set<std::string> python_hashes;              ///< Scenario::python_hash of the points
 
@@ -33,6 +33,9 @@ struct Campaign {
   /// The value of the stop rule's metric; nothing if there is no rule, or the run does not have the metric.
   std::optional<double> stop_value(const RunRecord& run) const;
 };
+
+/// Identifies the file that the text of an option may name. Scenarios in different folders can use the same text.
+std::string option_file_key(const Scenario& scenario, const std::string& text);
 
 struct LoadedCampaign {
   std::optional<Campaign> campaign;

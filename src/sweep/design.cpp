@@ -18,7 +18,7 @@ namespace conclave {
 namespace {
 
 /// Parts that are read by their own rules.
-enum class Part { settings, blocks, points, metrics };
+enum class Part { scenarios, settings, blocks, points, metrics };
 template <Part kPart>
 struct Written {
   Value value = kPart == Part::settings ? Value::map() : Value::list();
@@ -27,7 +27,7 @@ struct Written {
 /// The keys of the file.
 struct SweepSection {
   std::string title;
-  std::string scenario;
+  Written<Part::scenarios> scenario;
   Written<Part::settings> set;
   Written<Part::blocks> parameters;
   Written<Part::points> exclude;
@@ -48,6 +48,7 @@ template <Part kPart>
 struct ParamType<Written<kPart>> {
   static std::string name() {
     switch (kPart) {
+      case Part::scenarios: return "file, or list of files";
       case Part::settings: return "map of `path: value`";
       case Part::blocks: return "list of blocks";
       case Part::points: return "list of points";
@@ -57,6 +58,8 @@ struct ParamType<Written<kPart>> {
   }
   static std::string schema() {
     switch (kPart) {
+      case Part::scenarios:
+        return R"({"anyOf":[{"type":"string"},{"type":"array","minItems":1,"items":{"type":"string"}}]})";
       case Part::settings: return R"({"type":"object"})";
       case Part::blocks: return blocks_schema();
       case Part::points: return R"({"type":"array","items":{"type":"object","minProperties":1}})";
@@ -89,10 +92,12 @@ const ParamTable& sweep_params() {
   static const auto table =
       Params<SweepSection>()
           .add("title", &SweepSection::title, "title of the sweep; the default is the file's name")
-          .require("scenario", &SweepSection::scenario, "the scenario file, relative to the sweep file")
+          .require("scenario", &SweepSection::scenario,
+                   "the scenario file, relative to the sweep file; a list of files becomes the parameter `scenario`")
           .add("set", &SweepSection::set, "overrides for all points, as with `conclave run --set`")
           .add("parameters", &SweepSection::parameters,
-               "blocks of points (grid, zip, list, latin_hypercube, sobol); the sweep is their Cartesian product")
+               "blocks of points (grid, zip, list, variants, latin_hypercube, sobol); the sweep is their Cartesian "
+               "product")
           .add("exclude", &SweepSection::exclude, "points to remove from the blocks; a value can be a list or a range")
           .add("include", &SweepSection::include, "single points to add")
           .add("derive", &SweepSection::derive,
@@ -195,6 +200,30 @@ void choose_seed(const Value& fixed, Sweep& sweep, Diagnostics& diagnostics) {
     sweep.warnings.push_back(fmt::format("the seed {} is not used: every point has a parameter `seed`", *sweep.seed));
 }
 
+/// The file that `scenario` names, or the first of its list. Empty after reporting an error.
+std::string first_scenario(const Value& document, Diagnostics& diagnostics) {
+  const Value* written = document.find(kScenarioPath);
+  if (!written) return {};  // already reported
+  if (written->is_scalar()) return written->text;
+  const std::vector<Value>& files = written->items;
+  if (!files.empty() && std::all_of(files.begin(), files.end(), [](const Value& file) { return file.is_scalar(); }))
+    return files.front().text;
+  params_detail::wrong_type(*written, "a scenario file, or a list of files", diagnostics);
+  return {};
+}
+
+/// A list of scenarios is a grid in front of the other blocks.
+Value blocks_of(const SweepSection& section) {
+  Value blocks = section.parameters.value;
+  const Value& scenarios = section.scenario.value;
+  if (scenarios.items.empty()) return blocks;
+  Value grid = Value::map(scenarios.at), block = Value::map(scenarios.at);
+  grid.set(std::string(kScenarioPath), scenarios);
+  block.set("grid", std::move(grid));
+  blocks.items.insert(blocks.items.begin(), std::move(block));
+  return blocks;
+}
+
 void read_points(const SweepSection& section, Sweep& sweep, Diagnostics& diagnostics) {
   bool lists = true;
   for (const auto& [key, written] : {std::pair("parameters", &section.parameters.value),
@@ -203,7 +232,7 @@ void read_points(const SweepSection& section, Sweep& sweep, Diagnostics& diagnos
     lists = is_list(*written, key, diagnostics) && lists;
   if (!lists) return;
   const std::size_t errors = diagnostics.count();
-  PointSet set = read_blocks(section.parameters.value, diagnostics);
+  PointSet set = read_blocks(blocks_of(section), diagnostics);
   if (diagnostics.count() == errors) exclude_points(set, section.exclude.value, diagnostics);
   include_points(set, section.include.value, diagnostics);
   if (diagnostics.count() == errors) derive_parameters(set, section.derive.value, section.set.value, diagnostics);
@@ -230,7 +259,7 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
   Sweep sweep{.file = file,
               .name = file.stem().string(),
               .title = section.title.empty() ? file.stem().string() : section.title,
-              .scenario = or_shipped(file.parent_path(), section.scenario).lexically_normal(),
+              .scenario = or_shipped(file.parent_path(), first_scenario(document, diagnostics)).lexically_normal(),
               .seed = section.seed,
               .repetitions = section.repetitions,
               .until = section.until,

@@ -19,6 +19,8 @@ inline constexpr std::uint32_t kRepetitionsMax = 1'000'000;
 
 /// The path of the scenario's seed. As a parameter, it is the seed of the point's first repetition.
 inline constexpr std::string_view kSeedPath = "seed";
+/// The parameter that names a point's scenario file, relative to the sweep file.
+inline constexpr std::string_view kScenarioPath = "scenario";
 
 /// One combination of values, in the order in which the sweep file names the parameters.
 struct Point {
@@ -59,7 +61,7 @@ struct Sweep {
   std::filesystem::path file;
   std::string name;  ///< the file's stem
   std::string title;
-  std::filesystem::path scenario;     ///< as the current folder finds it
+  std::filesystem::path scenario;     ///< as the current folder finds it; the first of a list
   std::vector<std::string> fixed;     ///< `path=value`, the same for all points
   std::vector<std::string> paths;     ///< of all parameters, in order
   std::vector<Location> path_places;  ///< where the file names them

@@ -35,7 +35,8 @@ class Exporter {
 
   std::vector<std::string> head() const {
     std::vector<std::string> cells{"sweep", "point"};
-    for (const std::string& path : plan_.paths) cells.push_back(path == kSeedPath ? "first_seed" : path);
+    for (const std::string& path : plan_.paths)
+      cells.push_back(path == kSeedPath ? "first_seed" : path == kScenarioPath ? "scenario_file" : path);
     cells.insert(cells.end(),
                  {"repetition", "seed", "status", "reason", "verdict", "fingerprint", "decisions_fingerprint"});
     return cells;
@@ -56,15 +57,16 @@ class Exporter {
   std::vector<std::string> tail_head() const {
     std::vector<std::string> cells{"key", "version", "program", "scenario", "content"};
     if (options_.times) cells.insert(cells.end(), {"wall_time_s", "host"});
-    cells.insert(cells.end(), {"failed_checks", "warnings"});
+    cells.insert(cells.end(), {"failed_checks", "warnings", "notes"});
     return cells;
   }
 
   std::vector<std::string> tail(const RunRecord& run) const {
     const Provenance& from = plan_.provenance;
-    std::vector<std::string> cells{run.key, from.version, from.program, from.scenario, from.content};
+    std::vector<std::string> cells{run.key, from.version, from.program, scenario_of(run), from.content};
     if (options_.times) cells.insert(cells.end(), {fmt::format("{:.6f}", run.wall_time_s), run.host});
-    cells.insert(cells.end(), {failed_check_names(run), fmt::format("{}", fmt::join(run.warnings, " | "))});
+    cells.insert(cells.end(), {failed_check_names(run), fmt::format("{}", fmt::join(run.warnings, " | ")),
+                               fmt::format("{}", fmt::join(run.notes, " | "))});
     return cells;
   }
 
@@ -92,17 +94,20 @@ class Exporter {
              {"provenance",
               {{"version", from.version},
                {"program", from.program},
-               {"scenario", from.scenario},
+               {"scenario", scenario_of(run)},
                {"content", from.content}}}};
     row["failed_checks"] = Json::array();
     for (const FailedCheck& check : run.failed_checks)
       row["failed_checks"].push_back({{"name", check.name}, {"detail", check.detail}});
     row["warnings"] = run.warnings;
+    row["notes"] = run.notes;
     if (options_.times) row["wall_time_s"] = run.wall_time_s, row["host"] = run.host;
     return row;
   }
 
  private:
+  std::string scenario_of(const RunRecord& run) const { return plan_.scenario_of(plan_.points[run.point]); }
+
   const Store& store_;
   const ExportOptions& options_;
   const SweepPlan& plan_;

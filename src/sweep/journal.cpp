@@ -59,6 +59,8 @@ Json to_json(const SweepPlan& plan) {
             {"paths", plan.paths},
             {"points", std::move(points)}};
   if (plan.revision > 1) head["revision"] = plan.revision;
+  if (!plan.folder.empty()) head["folder"] = plan.folder;
+  if (!plan.notes.empty()) head["notes"] = plan.notes;
   return head;
 }
 
@@ -74,6 +76,8 @@ SweepPlan plan_of(const Json& line) {
   plan.until = stop_rule_of(line.value("until", ""));
   plan.repetitions_least = line.value("repetitions_least", std::uint32_t{0});
   plan.revision = line.value("revision", 1);
+  plan.folder = line.value("folder", "");
+  plan.notes = line.value("notes", std::vector<std::string>());
   plan.fixed = line.value("set", std::vector<std::string>());
   for (const Json& parameters : line.at("points")) {
     plan.points.emplace_back();
@@ -100,6 +104,7 @@ Json to_json(const RunRecord& run) {
   for (const FailedCheck& check : run.failed_checks)
     line["failed_checks"].push_back(Json::array({check.name, check.detail}));
   if (!run.warnings.empty()) line["warnings"] = run.warnings;
+  if (!run.notes.empty()) line["notes"] = run.notes;
   for (const RunInput& input : run.inputs) line["inputs"].push_back(Json::array({input.path, input.hash}));
   return line;
 }
@@ -120,6 +125,7 @@ RunRecord run_of(const Json& line) {
   for (const Json& check : line.value("failed_checks", Json::array()))
     run.failed_checks.push_back({check.at(0), check.at(1)});
   run.warnings = line.value("warnings", std::vector<std::string>());
+  run.notes = line.value("notes", std::vector<std::string>());
   for (const Json& input : line.value("inputs", Json::array())) run.inputs.push_back({input.at(0), input.at(1)});
   return run;
 }

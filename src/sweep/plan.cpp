@@ -5,6 +5,9 @@
 #include <algorithm>
 
 #include "process/shell_word.hpp"
+#include "scenario/override.hpp"
+#include "scenario/shipped.hpp"
+#include "scenario/yaml.hpp"
 #include "sweep/paths.hpp"
 
 namespace conclave {
@@ -25,6 +28,14 @@ std::string set_options(const SweepPlan& plan, const Point& point) {
 
 }  // namespace
 
+std::string SweepPlan::scenario_of(const Point& point) const {
+  const std::string* own = point.find(kScenarioPath);
+  if (!own) return provenance.scenario;
+  Diagnostics ignored;
+  const std::optional<Value> name = parse_yaml(*own, ignored);
+  return or_shipped(folder, name && name->is_scalar() ? name->text : *own).lexically_normal().string();
+}
+
 std::uint64_t SweepPlan::first_seed(std::size_t point) const {
   const std::string* own = revision > 1 && point < points.size() ? points[point].find(kSeedPath) : nullptr;
   return own ? read_seed(*own).value_or(provenance.first_seed) : provenance.first_seed;
@@ -38,22 +49,26 @@ std::optional<std::uint64_t> SweepPlan::repetition_of(std::size_t point, std::ui
 
 std::vector<std::string> SweepPlan::settings(const Point& point) const {
   std::vector<std::string> all = fixed;
-  for (std::string& setting : point.settings()) all.push_back(std::move(setting));
+  for (const Point::Parameter& parameter : point.parameters)
+    if (parameter.path != kScenarioPath) all.push_back(fmt::format("{}={}", parameter.path, parameter.value));
   return revision > 1 ? general_to_specific(std::move(all)) : all;
 }
 
 std::string reproduce_command(const SweepPlan& plan, const Point& point) {
-  return fmt::format("{} run {}{}", program_name(), shell_word(plan.provenance.scenario), set_options(plan, point));
+  return fmt::format("{} run {}{}", program_name(), shell_word(plan.scenario_of(point)), set_options(plan, point));
 }
 
 std::string reproduce_command(const SweepPlan& plan, const RunRecord& run) {
-  return fmt::format("{} run {} --seed {}{}", program_name(), shell_word(plan.provenance.scenario), run.seed,
-                     set_options(plan, plan.points[run.point]));
+  return fmt::format("{} run {} --seed {}{}", program_name(), shell_word(plan.scenario_of(plan.points[run.point])),
+                     run.seed, set_options(plan, plan.points[run.point]));
 }
 
-std::vector<std::string> warnings_of_revision_1(const SweepPlan& plan, const RunRecord& run) {
+std::vector<std::string> warnings_of_earlier_revision(const SweepPlan& plan, const RunRecord& run) {
   const std::vector<std::string> settings = plan.settings(plan.points[run.point]);
   std::vector<std::string> warnings;
+  if (std::any_of(settings.begin(), settings.end(), overrides_include))
+    warnings.emplace_back("an earlier version ignored the override of `include`");
+  if (plan.revision > 1) return warnings;
   const auto seed = std::find_if(settings.rbegin(), settings.rend(), sets_seed);
   if (seed != settings.rend() && *seed != fmt::format("seed={}", plan.provenance.first_seed))
     warnings.push_back(fmt::format("an earlier version ignored `{}` and ran seed {}", *seed, run.seed));

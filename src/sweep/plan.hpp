@@ -13,8 +13,9 @@
 namespace conclave {
 
 /// The rules by which this version runs a plan. Revision 1 ignored a seed in `set` or in a point, applied overlapping
-/// paths in the order of the file, and stored neither failed checks nor warnings.
-inline constexpr int kPlanRevision = 2;
+/// paths in the order of the file, and stored neither failed checks nor warnings. Revisions 1 and 2 ignored an
+/// override of `include`.
+inline constexpr int kPlanRevision = 3;
 
 struct SweepPlan {
   std::string sweep;
@@ -27,6 +28,11 @@ struct SweepPlan {
   std::optional<StopRule> until;
   std::uint32_t repetitions_least = 0;  ///< repetitions before the stop rule applies
   int revision = kPlanRevision;
+  std::string folder{};              ///< of the sweep file, from which a parameter `scenario` starts
+  std::vector<std::string> notes{};  ///< advice about the design as a whole
+
+  /// The scenario file of a point, as the current folder finds it.
+  std::string scenario_of(const Point& point) const;
 
   /// The seed of a point's first repetition.
   std::uint64_t first_seed(std::size_t point) const;
@@ -43,7 +49,7 @@ std::string reproduce_command(const SweepPlan& plan, const Point& point);
 /// The command that reproduces a run.
 std::string reproduce_command(const SweepPlan& plan, const RunRecord& run);
 
-/// How a run of a revision 1 plan differs from what its parameters say.
-std::vector<std::string> warnings_of_revision_1(const SweepPlan& plan, const RunRecord& run);
+/// How a run of an earlier revision differs from what its parameters say.
+std::vector<std::string> warnings_of_earlier_revision(const SweepPlan& plan, const RunRecord& run);
 
 }  // namespace conclave

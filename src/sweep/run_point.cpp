@@ -79,7 +79,8 @@ std::string key_of_scenario(const Campaign& campaign, const Scenario& scenario, 
     if (file.kind != InputKind::yaml) hashes += file.hash;
   if (!campaign.option_files.empty())
     for (const std::string& text : option_texts(scenario))
-      if (const auto file = campaign.option_files.find(text); file != campaign.option_files.end())
+      if (const auto file = campaign.option_files.find(option_file_key(scenario, text));
+          file != campaign.option_files.end())
         hashes += file->second;
   return resolved_key(campaign.plan.provenance, scenario.resolved, hashes + given_options(scenario));
 }
@@ -92,6 +93,7 @@ void keep_verdict(const SortedJson& results, RunRecord& run) {
   for (const SortedJson& check : results.at("checks"))
     if (check.at("verdict") != "pass") run.failed_checks.push_back({check.at("name"), one_line(check.at("detail"))});
   for (const SortedJson& warning : results.at("warnings")) run.warnings.push_back(one_line(warning));
+  for (const SortedJson& note : results.at("notes")) run.notes.push_back(one_line(note));
 }
 
 /// `used` gets the files that programs have read.

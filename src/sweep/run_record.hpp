@@ -52,6 +52,7 @@ struct RunRecord {
   std::vector<FailedCheck> failed_checks{};  ///< empty, even if the verdict is "fail", in runs of plan revision 1
   std::vector<std::string> warnings{};
   std::vector<RunInput> inputs{};  ///< the run is valid only while these files have these hashes
+  std::vector<std::string> notes{};
 
   bool ok() const { return status == kRunOk; }
 };

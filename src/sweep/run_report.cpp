@@ -11,12 +11,12 @@ namespace {
 
 /// A report in what core/codec.hpp writes: it knows neither fractions nor maps.
 struct Parts {
-  std::vector<std::string> texts, names, units, missing, hints, checks, details, warnings, inputs, hashes;
+  std::vector<std::string> texts, names, units, missing, hints, checks, details, warnings, inputs, hashes, notes;
   std::vector<std::uint64_t> values;
 
   static void each(auto& parts, const auto& visit) {
     for (auto* list : {&parts.texts, &parts.names, &parts.units, &parts.missing, &parts.hints, &parts.checks,
-                       &parts.details, &parts.warnings, &parts.inputs, &parts.hashes})
+                       &parts.details, &parts.warnings, &parts.inputs, &parts.hashes, &parts.notes})
       visit(*list);
     visit(parts.values);
   }
@@ -44,6 +44,7 @@ std::string RunReport::bytes() const {
     parts.details.push_back(check.detail);
   }
   parts.warnings = run.warnings;
+  parts.notes = run.notes;
   for (const RunInput& input : run.inputs) {
     parts.inputs.push_back(input.path);
     parts.hashes.push_back(input.hash);
@@ -72,6 +73,7 @@ std::optional<RunReport> RunReport::read(std::string_view bytes) {
   for (std::size_t i = 0; i < parts.checks.size(); i++)
     report.run.failed_checks.push_back({parts.checks[i], parts.details[i]});
   report.run.warnings = parts.warnings;
+  report.run.notes = parts.notes;
   for (std::size_t i = 0; i < parts.inputs.size(); i++) report.run.inputs.push_back({parts.inputs[i], parts.hashes[i]});
   return report;
 }

@@ -102,6 +102,7 @@ class SweepRunner {
 
   void count(const RunRecord& run) {
     state_.tally.add(run);
+    state_.precision.add(campaign_.plan, run);
     for (const Metric& metric : run.metrics) found_.insert(metric.name);
     if (!run.ok()) callbacks_.without_results(run);
   }

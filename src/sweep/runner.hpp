@@ -8,6 +8,7 @@
 #include <string>
 
 #include "sweep/campaign.hpp"
+#include "sweep/precision_tally.hpp"
 #include "sweep/shard.hpp"
 #include "sweep/tally.hpp"
 #include "sweep/where.hpp"
@@ -31,6 +32,7 @@ struct SweepRunState {
   std::uint64_t known = 0;                             ///< runs that were stored before
   std::uint64_t left = 0;                              ///< an upper bound
   RunTally tally;                                      ///< of both kinds of run, so it depends only on what is stored
+  PrecisionTally precision;
   std::map<std::string, std::string> missing_metrics;  ///< that no run with results has, with hints; set at the end
   std::filesystem::path journal;                       ///< published by a shard that had runs to do
   bool interrupted = false;

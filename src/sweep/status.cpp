@@ -13,6 +13,7 @@ namespace {
 void count_run(const RunRecord& run, const SweepPlan& plan, const Where& where, SweepStatus& status) {
   if (!plan.includes(run) || !where.has(plan.points[run.point], run)) return;
   status.tally.add(run);
+  status.precision.add(plan, run);
   status.runs_of_point[run.point]++;
 }
 

@@ -8,6 +8,7 @@
 
 #include "sweep/campaign.hpp"
 #include "sweep/cluster/submission.hpp"
+#include "sweep/precision_tally.hpp"
 #include "sweep/store.hpp"
 #include "sweep/tally.hpp"
 #include "sweep/where.hpp"
@@ -30,6 +31,7 @@ struct PartsStatus {
 
 struct SweepStatus {
   RunTally tally;
+  PrecisionTally precision;
   std::vector<std::size_t> runs_of_point;
   std::size_t other_runs = 0;
   std::optional<PartsStatus> parts;

@@ -20,15 +20,32 @@ MeanEstimate estimate_mean(const std::vector<double>& values, double confidence)
   return {mean, t * deviation / std::sqrt(count)};
 }
 
+std::optional<double> Precision::relative() const {
+  if (all_equal) return 0;
+  if (!estimate || estimate->mean == 0) return std::nullopt;
+  return estimate->half_width / std::abs(estimate->mean);
+}
+
+Precision precision_of(const StopRule& rule, const std::vector<double>& values) {
+  Precision precision{.values = values.size()};
+  if (values.size() < 2) return precision;
+  const double share = rule.rel_ci.value(), confidence = rule.confidence.value();
+  precision.all_equal = std::all_of(values.begin(), values.end(), [&](double value) { return value == values[0]; });
+  const MeanEstimate estimate = precision.all_equal ? MeanEstimate{values[0], 0} : estimate_mean(values, confidence);
+  precision.estimate = estimate;
+  precision.reached = precision.all_equal
+                          ? std::pow(std::max(0.0, 1 - share), static_cast<double>(values.size())) <= 1 - confidence
+                          : estimate.half_width <= share * std::abs(estimate.mean);
+  return precision;
+}
+
 bool is_settled(const StopRule& rule, const std::vector<std::optional<double>>& repetitions) {
   if (repetitions.size() >= rule.max) return true;
   std::vector<double> values;
   for (const auto& value : repetitions)
     if (value) values.push_back(*value);
   if (values.empty()) return repetitions.size() > 1;  // nothing to be known: more of it would help nobody
-  if (values.size() < 2) return false;
-  const MeanEstimate estimate = estimate_mean(values, rule.confidence.value());
-  return estimate.half_width <= rule.rel_ci.value() * std::abs(estimate.mean);
+  return precision_of(rule, values).reached;
 }
 
 std::optional<std::uint32_t> repetitions_needed(const StopRule& rule, std::uint32_t least,

@@ -18,6 +18,22 @@ struct MeanEstimate {
 /// Requires at least two values, and 0 < confidence < 1.
 MeanEstimate estimate_mean(const std::vector<double>& values, double confidence);
 
+/// How well the values of a point determine its mean.
+struct Precision {
+  std::size_t values = 0;
+  std::optional<MeanEstimate> estimate;  ///< of two or more values
+  bool all_equal = false;
+  bool reached = false;  ///< the rule's `rel_ci`
+
+  /// Half the interval as a share of the mean; nothing if there is no estimate, or only the mean is 0.
+  std::optional<double> relative() const;
+};
+
+/// Equal values have an interval of zero, although a rare event may not have happened yet. They reach the precision
+/// only if they show, at the rule's confidence, that a share of at most `rel_ci` of all runs gives another value. At 5%
+/// and 95% that takes 59 values.
+Precision precision_of(const StopRule& rule, const std::vector<double>& values);
+
 /// Whether a point whose repetitions gave this (nothing where a run had no result) needs no more of them.
 bool is_settled(const StopRule& rule, const std::vector<std::optional<double>>& repetitions);
 

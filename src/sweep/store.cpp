@@ -1,10 +1,8 @@
 #include "sweep/store.hpp"
 
 #include <SQLiteCpp/SQLiteCpp.h>
-#include <fcntl.h>
 #include <fmt/core.h>
 #include <sqlite3.h>
-#include <sys/file.h>
 #include <sys/statfs.h>
 #include <unistd.h>
 
@@ -16,6 +14,7 @@
 #include "core/json.hpp"
 #include "scenario/file_kind.hpp"
 #include "sweep/stop_rule.hpp"
+#include "sweep/writer_lock.hpp"
 
 namespace conclave {
 
@@ -85,6 +84,10 @@ CREATE TABLE IF NOT EXISTS run_inputs (
   run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, path TEXT NOT NULL, hash TEXT NOT NULL
 ) STRICT;
 CREATE INDEX IF NOT EXISTS run_inputs_of_run ON run_inputs (run);
+CREATE TABLE IF NOT EXISTS run_notes (
+  run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, text TEXT NOT NULL
+) STRICT;
+CREATE INDEX IF NOT EXISTS run_notes_of_run ON run_notes (run);
 )";
 
 /// Takes runs out of the current campaign and frees their keys. A further condition follows.
@@ -110,41 +113,6 @@ Point point_of(const std::string& json, const std::vector<std::string>& paths) {
     if (object.contains(path)) point.parameters.push_back({path, object[path].get<std::string>()});
   return point;
 }
-
-/// Held for as long as a process writes to the database. SQLite's own locks are not: it has them only while it writes.
-class WriterLock {
- public:
-  explicit WriterLock(const fs::path& database) {
-    const fs::path file = database.parent_path() / fmt::format(".{}.lock", database.filename().string());
-    file_ = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
-    if (file_ < 0) throw StoreError(fmt::format("{}: cannot write there: {}", database.string(), std::strerror(errno)));
-    const bool locked = ::flock(file_, LOCK_EX | LOCK_NB) == 0;
-    if (!locked && errno != EWOULDBLOCK) {
-      const int error = errno;
-      ::close(file_);
-      throw StoreError(
-          fmt::format("{}: files cannot be locked there ({}), so a database would not be safe: choose one "
-                      "on another file system with --db",
-                      database.string(), std::strerror(error)));
-    }
-    if (!locked) {
-      char text[32] = {};
-      static_cast<void>(!::read(file_, text, sizeof text - 1));
-      ::close(file_);
-      throw StoreError(fmt::format("{}: another process{}{} is writing to this database", database.string(),
-                                   *text ? ", number " : "", text));
-    }
-    const std::string own = fmt::format("{}", ::getpid());
-    static_cast<void>(!::ftruncate(file_, 0));
-    static_cast<void>(!::write(file_, own.data(), own.size()));
-  }
-  ~WriterLock() { ::close(file_); }
-  WriterLock(const WriterLock&) = delete;
-  WriterLock& operator=(const WriterLock&) = delete;
-
- private:
-  int file_ = -1;
-};
 
 /// What SQLite says, in words for the user.
 std::string explained(const fs::path& file, const SQLite::Exception& error) {
@@ -183,6 +151,7 @@ struct Store::Parts {
   std::map<std::pair<std::string, std::string>, std::int64_t> metric_ids;
   bool has_notes = false;  ///< not in a file that an earlier version has written
   bool has_details = false;
+  bool has_run_notes = false;
 
   /// Runs `work`, and tells its errors in terms of the file.
   template <class Work>
@@ -222,8 +191,9 @@ struct Store::Parts {
       database->exec("PRAGMA synchronous=NORMAL; PRAGMA foreign_keys=ON");
     }
     check_schema(writing);
+    if (writing && !database->tableExists("run_notes")) migrate();
     has_details = database->tableExists("run_inputs");
-    if (writing && !has_details) migrate();
+    has_run_notes = database->tableExists("run_notes");
     has_notes = database->tableExists("notes");
   }
 
@@ -232,7 +202,6 @@ struct Store::Parts {
     database->exec(kNotes);
     database->exec(kDetails);
     transaction.commit();
-    has_details = true;
   }
 
   bool is_empty() const { return database->execAndGet("SELECT count(*) FROM sqlite_master").getInt() == 0; }
@@ -307,6 +276,9 @@ struct Store::Parts {
              });
     each_row("SELECT text, '' FROM warnings WHERE run = ? ORDER BY rowid",
              [&](const std::string& text, const std::string&) { run.warnings.push_back(text); });
+    if (has_run_notes)
+      each_row("SELECT text, '' FROM run_notes WHERE run = ? ORDER BY rowid",
+               [&](const std::string& text, const std::string&) { run.notes.push_back(text); });
     each_row("SELECT path, hash FROM run_inputs WHERE run = ? ORDER BY rowid",
              [&](const std::string& path, const std::string& hash) {
                run.inputs.push_back({path, hash});
@@ -324,6 +296,7 @@ struct Store::Parts {
     for (const FailedCheck& check : run.failed_checks)
       insert_row("INSERT INTO failed_checks VALUES (?, ?, ?)", check.name, check.detail);
     for (const std::string& warning : run.warnings) insert_row("INSERT INTO warnings VALUES (?, ?)", warning);
+    for (const std::string& note : run.notes) insert_row("INSERT INTO run_notes VALUES (?, ?)", note);
     for (const RunInput& input : run.inputs)
       insert_row("INSERT INTO run_inputs VALUES (?, ?, ?)", input.path, input.hash);
   }
@@ -475,6 +448,8 @@ void Store::plan(const SweepPlan& plan) {
                                       {"repetitions", fmt::format("{}", plan.repetitions)},
                                       {"until", text_of(plan.until)},
                                       {"repetitions_least", fmt::format("{}", plan.repetitions_least)},
+                                      {"folder", plan.folder},
+                                      {"notes", json_line(Json(plan.notes))},
                                       {"set", json_line(Json(plan.fixed))},
                                       {"paths", json_line(Json(plan.paths))}})
       parts_->set_meta(name, value);
@@ -508,6 +483,10 @@ SweepPlan Store::plan() const {
                        .metrics = parts_->meta("metrics"),
                        .first_seed = std::stoull(parts_->meta("first_seed"))};
     plan.revision = parts_->revision();
+    if (plan.revision > 2) {  // an earlier version leaves these entries as they are
+      plan.folder = parts_->meta("folder");
+      plan.notes = parse_json<Json>(parts_->meta("notes")).get<std::vector<std::string>>();
+    }
     if (const std::string repetitions = parts_->meta("repetitions"); !repetitions.empty())
       plan.repetitions = std::stoull(repetitions);
     plan.until = stop_rule_of(parts_->meta("until"));
@@ -581,14 +560,17 @@ void Store::hide_surplus() {
 
 void Store::each_run(const std::function<void(RunRecord&&)>& visit, bool hidden) const {
   parts_->guarded([&] {
-    const std::optional<SweepPlan> old = has_plan() && parts_->revision() == 1 ? std::optional(plan()) : std::nullopt;
+    const bool is_old = has_plan() && parts_->revision() < kPlanRevision;
+    const std::optional<SweepPlan> old = is_old ? std::optional(plan()) : std::nullopt;
     // Seeds are texts of digits: the shorter is the smaller.
     parts_->visit_runs(
         fmt::format("WHERE ordinal IS NOT NULL AND campaign = (SELECT value FROM meta WHERE name = 'campaign'){} "
                     "ORDER BY ordinal, length(seed), seed",
                     parts_->has_notes && !hidden ? " AND r.id NOT IN (SELECT run FROM notes WHERE surplus = 1)" : ""),
         {}, [&](RunRecord&& run, const std::string&) {
-          if (old) run.warnings = warnings_of_revision_1(*old, run);
+          if (old)
+            for (std::string& warning : warnings_of_earlier_revision(*old, run))
+              run.warnings.push_back(std::move(warning));
           visit(std::move(run));
         });
   });

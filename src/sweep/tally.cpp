@@ -11,6 +11,7 @@ void RunTally::add(const RunRecord& run) {
   without_results += !run.ok();
   with_failed_checks += run.verdict == "fail";
   with_warnings += !run.warnings.empty();
+  with_notes += !run.notes.empty();
   std::set<std::string> counted;  // a scenario can list a checker twice
   for (const FailedCheck& failed : run.failed_checks) {
     if (!counted.insert(failed.name).second) continue;
@@ -20,6 +21,7 @@ void RunTally::add(const RunRecord& run) {
     check.detail = failed.detail;
   }
   for (const std::string& warning : std::set(run.warnings.begin(), run.warnings.end())) by_warning[warning]++;
+  for (const std::string& note : std::set(run.notes.begin(), run.notes.end())) by_note[note]++;
 }
 
 }  // namespace conclave

@@ -1,4 +1,4 @@
-// Counts of how runs ended: by status, by failed check and by warning.
+// Counts of how runs ended: by status, by failed check, by warning and by note.
 #pragma once
 
 #include <cstdint>
@@ -20,9 +20,11 @@ struct RunTally {
   std::uint64_t without_results = 0;
   std::uint64_t with_failed_checks = 0;
   std::uint64_t with_warnings = 0;
+  std::uint64_t with_notes = 0;
   std::map<std::string, std::uint64_t> by_status;
   std::map<std::string, Check> by_check;
   std::map<std::string, std::uint64_t> by_warning;
+  std::map<std::string, std::uint64_t> by_note;
 
   void add(const RunRecord& run);
 };

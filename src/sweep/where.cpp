@@ -10,6 +10,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/quantity.hpp"
+#include "sweep/axis.hpp"
 #include "sweep/paths.hpp"
 
 namespace conclave {
@@ -164,7 +165,7 @@ std::vector<std::string> Where::absent_values(const std::vector<Point>& points) 
 }
 
 bool Where::holds(const Condition& condition, const std::string& found) {
-  const std::partial_ordering order = compare_values(found, condition.value);
+  const std::partial_ordering order = compare_values(unquoted_parameter(found), unquoted_parameter(condition.value));
   switch (condition.op) {
     case Operator::equal: return std::is_eq(order);
     case Operator::unequal: return std::is_neq(order);

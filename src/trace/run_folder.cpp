@@ -11,6 +11,8 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <system_error>
+#include <utility>
+#include <vector>
 
 #include "core/hash.hpp"
 #include "core/json.hpp"
@@ -84,6 +86,51 @@ class FolderLock {
   const int file_;
 };
 
+/// In a partial folder: its process locks this file, which holds the name of its host.
+constexpr std::string_view kOwnerFile = ".owner";
+
+std::string own_host_name() {
+  std::array<char, 256> name{};
+  return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "unknown";
+}
+
+/// Returns the locked descriptor, or -1. Without locks the file stays empty, and the folder is never taken for a
+/// leftover.
+int mark_as_owned(const fs::path& partial) {
+  const int file = ::open((partial / kOwnerFile).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+  const std::string host = own_host_name();
+  if (file >= 0 && ::flock(file, LOCK_EX) == 0) static_cast<void>(!::write(file, host.data(), host.size()));
+  return file;
+}
+
+/// Only the owner's host can tell, because some shared file systems lock within each host.
+bool is_abandoned(const fs::path& partial) {
+  const int file = ::open((partial / kOwnerFile).c_str(), O_RDWR | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+  if (file < 0) return false;
+  std::array<char, 256> host{};
+  const bool abandoned = ::read(file, host.data(), host.size() - 1) > 0 && host.data() == own_host_name() &&
+                         ::flock(file, LOCK_EX | LOCK_NB) == 0;
+  ::close(file);
+  return abandoned;
+}
+
+/// Removes the partial folders of killed runs. One that cannot be removed stays, which is no reason to fail.
+void remove_leftovers(const fs::path& parent) {
+  std::vector<fs::path> leftovers;
+  std::error_code failed, ignored;
+  for (fs::directory_iterator entry(parent, failed), end; !failed && entry != end; entry.increment(failed)) {
+    const std::string name = entry->path().filename().string();
+    if (name.starts_with('.') && name.find(".partial-") != std::string::npos && !entry->is_symlink(ignored) &&
+        is_abandoned(entry->path()))
+      leftovers.push_back(entry->path());
+  }
+  for (const fs::path& leftover : leftovers) fs::remove_all(leftover, ignored);
+}
+
+bool holds_finished_run(const fs::path& folder) {
+  return is_run_folder(folder) && verdict_in(folder)["verdict"] != "interrupted";
+}
+
 }  // namespace
 
 RunFolder::RunFolder(const fs::path& target)
@@ -97,23 +144,35 @@ RunFolder::RunFolder(const fs::path& target)
   std::error_code error;
   fs::create_directories(target_.parent_path(), error);
   if (error) throw OutputError(target_.parent_path(), "cannot create the folder", error.value());
+  remove_leftovers(target_.parent_path());
   fs::remove_all(partial_, error);  // of a killed process that had our number
   // Creating the sibling proves that the parent is writable, which is all that renaming will need.
   fs::create_directory(partial_, error);
   if (error) throw OutputError(target_, "cannot write results there", error.value());
+  owner_ = mark_as_owned(partial_);
 }
 
 RunFolder::~RunFolder() {
+  release_owner();
   if (published_ || kept_) return;
   std::error_code ignored;  // nothing to be done about it here, and nothing that would mislead is left
   fs::remove_all(partial_, ignored);
 }
 
-void RunFolder::publish() {
+void RunFolder::release_owner() {
+  if (owner_ < 0) return;
+  // Emptied before the lock ends, and closed before it is removed: NFS renames an open file instead of removing it.
+  static_cast<void>(!::ftruncate(owner_, 0));
+  ::close(std::exchange(owner_, -1));
+  ::unlink((partial_ / kOwnerFile).c_str());
+}
+
+void RunFolder::publish(RunEnding ending) {
   kept_ = true;
+  release_owner();
   try {
     // Renaming over nothing, or over an empty folder, is one atomic step.
-    if (!rename_path(partial_, target_)) replace_run_files();
+    while (!rename_path(partial_, target_) && !replace_run_files(ending)) target_ += ".interrupted";
   } catch (const OutputError& failure) {
     throw OutputError(target_, fmt::format("cannot publish the results, which are kept in {} ({})", partial_.native(),
                                            failure.what()));
@@ -146,8 +205,9 @@ void RunFolder::check_target() const {
 }
 
 /// The verdict goes first and comes last, so a folder that has one never mixes the files of two runs.
-void RunFolder::replace_run_files() {
+bool RunFolder::replace_run_files(RunEnding ending) {
   const FolderLock lock(target_);
+  if (ending == RunEnding::interrupted && holds_finished_run(target_)) return false;
   check_target();  // again: the simulation may have taken hours
   if (!rename_path(target_ / kVerdictFile, target_ / kReplacedVerdict) && errno != ENOENT)
     throw OutputError(target_ / kVerdictFile, "cannot replace the file", errno);
@@ -159,6 +219,7 @@ void RunFolder::replace_run_files() {
   }
   ::unlink((target_ / kReplacedVerdict).c_str());
   ::rmdir(partial_.c_str());
+  return true;
 }
 
 std::string scenario_hash(std::string text) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -22,8 +23,11 @@ std::string scenario_hash(std::string text);
 /// Whether the folder's verdict.json was written by a run.
 bool is_run_folder(const std::filesystem::path& folder);
 
+enum class RunEnding : std::uint8_t { finished, interrupted };
+
 /// Results are written to a hidden sibling, `.NAME.partial-PID`, and published by renaming it. At most one RunFolder of
 /// a target in a process. A process that is killed leaves its sibling behind, never a folder under the final name.
+/// The next RunFolder with the same parent on the same host removes it.
 class RunFolder {
  public:
   /// Creates the sibling, and the target's parent folders, which stay. Throws OutputError when the target cannot be
@@ -40,15 +44,19 @@ class RunFolder {
   const std::filesystem::path& target() const { return target_; }
 
   /// Puts the results under the target's name, in place of the files of a former run there. On failure it throws
-  /// OutputError, and the results stay where the error says.
-  void publish();
+  /// OutputError, and the results stay where the error says. An interrupted run does not replace a finished one: its
+  /// target becomes `NAME.interrupted`.
+  void publish(RunEnding ending = RunEnding::finished);
 
  private:
   void check_target() const;
-  void replace_run_files();
+  /// False if the target holds results that this run must not replace.
+  bool replace_run_files(RunEnding ending);
+  void release_owner();
 
   std::filesystem::path target_;
   std::filesystem::path partial_;
+  int owner_ = -1;  ///< the locked file that shows that the sibling is in use
   bool published_ = false;
   bool kept_ = false;
 };

@@ -5,11 +5,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <set>
+#include <span>
 
 #include "cli/commands.hpp"
 #include "core/component.hpp"
 #include "core/user_error.hpp"
+#include "scenario/component_hint.hpp"
 #include "sweep/status.hpp"
 
 namespace conclave {
@@ -19,6 +22,18 @@ namespace {
 /// A sweep of more runs must be confirmed.
 constexpr std::uint64_t kRunsUnconfirmed = 10'000;
 constexpr std::size_t kSweepWarningsShown = 5;
+constexpr std::size_t kPrecisionsShown = 10;
+
+void print_frequent_texts(std::string_view noun, std::uint64_t runs,
+                          const std::map<std::string, std::uint64_t>& runs_by_text) {
+  if (runs > 0) fmt::print("  {:>8}  with {}\n", runs, noun);
+  std::vector<std::pair<std::string, std::uint64_t>> texts(runs_by_text.begin(), runs_by_text.end());
+  std::stable_sort(texts.begin(), texts.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+  for (std::size_t i = 0; i < std::min(texts.size(), kSweepWarningsShown); i++)
+    fmt::print("  {:>8}    {}\n", texts[i].second, texts[i].first);
+  if (texts.size() > kSweepWarningsShown)
+    fmt::print("  {:>8}    `sweep export` has {} other {}\n", "", texts.size() - kSweepWarningsShown, noun);
+}
 
 void require_checker(const std::string& name, const Store* store) {
   std::set<std::string> known;
@@ -29,9 +44,8 @@ void require_checker(const std::string& name, const Store* store) {
       for (const FailedCheck& check : run.failed_checks) known.insert(check.name);
     });
   if (known.contains(name)) return;
-  const std::string hint = suggestion(name, {known.begin(), known.end()});
-  throw UserError(
-      fmt::format("--where: `{}` is not a checker; {}", name, hint.empty() ? "`conclave list` shows them" : hint));
+  throw UserError(fmt::format("--where: `{}` is not a checker; {}", name,
+                              component_hint(CheckerKind::kName, name, {known.begin(), known.end()})));
 }
 
 }  // namespace
@@ -126,13 +140,29 @@ void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
   for (const auto& [name, check] : tally.by_check)
     fmt::print("  {:>8}    {}, for example: {}\n  {:>8}    reproduce: {}\n", check.runs, name, check.detail, "",
                reproduce_command(plan, check.first));
-  if (tally.with_warnings > 0) fmt::print("  {:>8}  with warnings\n", tally.with_warnings);
-  std::vector<std::pair<std::string, std::uint64_t>> warnings(tally.by_warning.begin(), tally.by_warning.end());
-  std::stable_sort(warnings.begin(), warnings.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
-  for (std::size_t i = 0; i < std::min(warnings.size(), kSweepWarningsShown); i++)
-    fmt::print("  {:>8}    {}\n", warnings[i].second, warnings[i].first);
-  if (warnings.size() > kSweepWarningsShown)
-    fmt::print("  {:>8}    `sweep export` has {} other warnings\n", "", warnings.size() - kSweepWarningsShown);
+  print_frequent_texts("warnings", tally.with_warnings, tally.by_warning);
+  print_frequent_texts("notes", tally.with_notes, tally.by_note);
+}
+
+void print_precision(const PrecisionTally& tally, const SweepPlan& plan) {
+  std::vector<PointPrecision> points = tally.points(plan);
+  if (points.empty()) return;
+  fmt::print("{}\n", precision_summary(plan, points));
+  const auto rank = [](const PointPrecision& each) {
+    return std::pair(!each.precision.reached, each.precision.relative().value_or(HUGE_VAL));
+  };
+  std::stable_sort(points.begin(), points.end(), [&](const auto& a, const auto& b) { return rank(a) > rank(b); });
+  for (const PointPrecision& each : std::span(points).first(std::min(points.size(), kPrecisionsShown))) {
+    const std::string point = plan.points[each.point].text();
+    fmt::print("  {:>8}  runs, {}: {}{}{}\n", each.runs, each.precision.reached ? "reached" : "not reached",
+               each.text(), point.empty() ? "" : " at ", point);
+  }
+  if (points.size() > kPrecisionsShown)
+    fmt::print("  {:>8}  `sweep status --json` also has the other {} points\n", "", points.size() - kPrecisionsShown);
+}
+
+void print_plan_notes(const SweepPlan& plan) {
+  for (const std::string& note : plan.notes) fmt::print("note: {}\n", note);
 }
 
 }  // namespace conclave

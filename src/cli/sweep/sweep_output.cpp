@@ -39,7 +39,7 @@ void check_inputs_of_points(const fs::path& target, const SweepPlan& plan, std::
     for (const Point::Parameter& parameter : point.parameters)
       if (!parse_quantity(parameter.value)) load = values.emplace(parameter.path, parameter.value).second || load;
     if (!load) continue;
-    check_output_of({plan.provenance.scenario}, {.set = plan.settings(point)}, target, option);
+    check_output_of({plan.scenario_of(point)}, {.set = plan.settings(point)}, target, option);
     if (++loaded == kLoadedPointsMax) return;
   }
 }

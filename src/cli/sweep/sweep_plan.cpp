@@ -40,6 +40,7 @@ void print_json(const Campaign& campaign, const Where& where) {
                   {"repetitions", campaign.sweep.repetitions},
                   {"repetitions_max", campaign.sweep.repetitions_max()},
                   {"runs_max", campaign.sweep.runs_max()},
+                  {"notes", campaign.plan.notes},
                   {"inputs", std::move(inputs)},
                   {"points", std::move(points)}};
   fmt::print("{}\n", json_line(plan));
@@ -59,6 +60,7 @@ int execute(const SweepPlanCommand& command) {
     points++;
     own_seeds = own_seeds || sweep.points[i].find(kSeedPath);
   }
+  print_plan_notes(campaign->plan);
   fmt::print("{} points, {} {} repetitions each from {}: {} runs{}\n", points, sweep.until ? "at most" : "of",
              sweep.repetitions_max(),
              own_seeds ? "the point's seed" : fmt::format("seed {}", campaign->plan.provenance.first_seed),

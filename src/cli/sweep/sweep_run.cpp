@@ -65,6 +65,8 @@ class SweepConsole {
                state.points, state.done, seconds, static_cast<double>(state.done) / seconds,
                state.tally.without_results, state.known);
     print_checks_and_warnings(state.tally, plan_);
+    print_precision(state.precision, plan_);
+    print_plan_notes(plan_);
     if (state.interrupted) {
       fmt::print("interrupted: run it again to go on\n");
       return kExitInterrupted;

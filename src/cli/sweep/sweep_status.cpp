@@ -36,6 +36,23 @@ void print_parts(const PartsStatus& parts, const SweepStatusCommand& command) {
   }
 }
 
+nlohmann::ordered_json precision_json(const std::vector<PointPrecision>& points) {
+  using Entry = nlohmann::ordered_json;
+  Entry list = Entry::array();
+  for (const auto& [point, runs, precision] : points) {
+    const std::optional<double> relative = precision.relative();
+    list.push_back({{"point", point},
+                    {"runs", runs},
+                    {"values", precision.values},
+                    {"mean", precision.estimate ? Entry(precision.estimate->mean) : Entry()},
+                    {"half_width", precision.estimate ? Entry(precision.estimate->half_width) : Entry()},
+                    {"rel_ci", relative ? Entry(*relative) : Entry()},
+                    {"all_equal", precision.all_equal},
+                    {"reached", precision.reached}});
+  }
+  return list;
+}
+
 void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepStatusCommand& command) {
   const RunTally& tally = status.tally;
   const auto [least, most] = std::minmax_element(status.runs_of_point.begin(), status.runs_of_point.end());
@@ -48,6 +65,8 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepS
     print_checks_and_warnings(tally, plan);
     if (status.other_runs > 0)
       fmt::print("  {:>8}  of other programs, inputs, metrics or points: kept, not shown\n", status.other_runs);
+    print_precision(status.precision, plan);
+    print_plan_notes(plan);
     if (status.parts) print_parts(*status.parts, command);
     return;
   }
@@ -62,9 +81,13 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepS
                               {"by_failed_check", by_check},
                               {"with_warnings", tally.with_warnings},
                               {"by_warning", tally.by_warning},
+                              {"with_notes", tally.with_notes},
+                              {"by_note", tally.by_note},
+                              {"notes", plan.notes},
                               {"runs_per_point_least", *least},
                               {"runs_per_point_most", *most},
                               {"other_runs", status.other_runs}};
+  if (plan.until) json["precision"] = precision_json(status.precision.points(plan));
   if (const auto& parts = status.parts)
     json["parts"] = {{"count", parts->count},
                      {"done", parts->done},

@@ -116,7 +116,7 @@ void check_costs(const CostTable& table, const Deployment& deployment, const Val
 void check_column(const CostTable& table, const std::string& task, const Value& written, Diagnostics& diagnostics) {
   if (table.empty() || table[0].names.empty() || task == kUnnamedTask) return;
   const std::vector<std::string>& names = table[0].names;
-  if (std::find(names.begin(), names.end(), task) == names.end())
+  if (!cost_column(names, task))
     diagnostics.error(place_of_key(written, "costs"), fmt::format("`costs` has no column `{}`", task),
                       suggestion(task, names));
 }

@@ -98,10 +98,14 @@ def _plain(value: Any) -> object:
 
 def _write_design(design: Settings, folder: pathlib.Path) -> pathlib.Path:
     """Paths in the dict are relative to the current folder, so they become absolute."""
-    if not isinstance(design.get("scenario"), (str, os.PathLike)):
-        raise ScenarioError("a sweep needs the key `scenario`, with the path of a file")
-    scenario = pathlib.Path(design["scenario"])
-    absolute: dict[str, object] = {"scenario": scenario.absolute() if scenario.exists() else scenario}  # or else a shipped one
+    given: Any = design.get("scenario")
+    is_list = isinstance(given, (list, tuple))
+    names = given if is_list else [given]
+    if not names or not all(isinstance(name, (str, os.PathLike)) for name in names):
+        raise ScenarioError("a sweep needs the key `scenario`, with the path of a file or a list of paths")
+    scenarios = [path.absolute() if path.exists() else path for path in map(pathlib.Path, names)]  # or else shipped ones
+    scenario = scenarios[0]
+    absolute: dict[str, object] = {"scenario": scenarios if is_list else scenario}
     if "inputs" in design:
         absolute["inputs"] = [os.path.abspath(each) for each in design["inputs"]]
     file = folder / f"{scenario.stem}.yaml"

@@ -223,7 +223,9 @@ class SweepSubmitter {
 
   /// The user's options come last, so that they override the defaults.
   std::vector<std::string> job_options(const std::string& name, const std::string& log) const {
-    std::vector<std::string> all{"--job-name=" + name, "--output=" + (fs::path(next_.journals) / log).string(),
+    std::string folder;  // Slurm replaces patterns such as `%j` anywhere in the path
+    for (const char c : next_.journals) folder.append(c == '%' ? 2 : 1, c);
+    std::vector<std::string> all{"--job-name=" + name, "--output=" + (fs::path(folder) / log).string(),
                                  "--open-mode=append", "--requeue"};
     for (std::string& word : sbatch_.words()) all.push_back(std::move(word));
     return all;

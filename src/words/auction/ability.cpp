@@ -4,14 +4,25 @@
 #include <cmath>
 
 #include "core/distribution.hpp"
+#include "core/utf8.hpp"
 #include "words/auction/rules.hpp"
 
 namespace conclave {
 
+std::optional<std::size_t> cost_column(const std::vector<std::string>& columns, std::string_view task) {
+  const auto same_letter = [](char a, char b) { return a == b || (is_letter(a) && (a ^ 0x20) == b); };
+  auto found = std::find(columns.begin(), columns.end(), task);
+  if (found == columns.end())
+    found = std::find_if(columns.begin(), columns.end(), [&](const std::string& column) {
+      return std::equal(column.begin(), column.end(), task.begin(), task.end(), same_letter);
+    });
+  return found == columns.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - columns.begin()));
+}
+
 std::optional<Millionths> KnownCosts::of(const std::string& name, std::uint64_t number) const {
   if (tasks.empty() || name == kUnnamedTask) return costs[(number - 1) % costs.size()];
-  const auto named = std::find(tasks.begin(), tasks.end(), name);
-  return named == tasks.end() ? std::nullopt : costs[static_cast<std::size_t>(named - tasks.begin())];
+  const std::optional<std::size_t> column = cost_column(tasks, name);
+  return column ? costs[*column] : std::nullopt;
 }
 
 std::optional<Millionths> BidderAbility::cost(const Stream& draws, std::uint64_t auctioneer_key,

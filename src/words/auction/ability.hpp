@@ -14,6 +14,9 @@
 
 namespace conclave {
 
+/// The position of a task's column: the one of exactly that name, or else the first that differs only in letter case.
+std::optional<std::size_t> cost_column(const std::vector<std::string>& columns, std::string_view task);
+
 /// What tasks cost one agent, where its scenario says so instead of having it drawn.
 struct KnownCosts {
   std::vector<std::string> tasks;                ///< their names; none if only their numbers count

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "words/auction/ability.hpp"
 #include "words/auction/rules.hpp"
 
 namespace conclave {
@@ -67,7 +68,7 @@ void check_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bid
   for (const Value& name : costs->items[0].items) columns.push_back(name.text);
   for (const Value& task : tasks->items) {
     const std::string name(option(task, "name"));
-    if (name == "task" || is_one_of(columns, name)) continue;
+    if (name == "task" || cost_column(columns, name)) continue;
     diagnostics.error(bidders.place_of("costs"),
                       fmt::format("`costs` has no column for the task `{}` of `{}`", name, auctioneer.name),
                       suggestion(name, columns));

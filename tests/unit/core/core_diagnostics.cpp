@@ -96,7 +96,10 @@ TEST_CASE("a suggestion names the nearest, or all if they are few") {
   CHECK(suggestion("sed", {"seed", "title"}) == "did you mean `seed`?");
   CHECK(suggestion("xyz", {"seed", "title"}) == "expected one of: seed, title");
   CHECK(suggestion("xyz", {}).empty());
-  CHECK(suggestion("xyz", std::vector<std::string>(13, "something")).empty());
+  std::vector<std::string> many(40, "other");
+  many.emplace_back("gossip_peer");
+  CHECK(suggestion("gossip", many) ==
+        "expected one of 41 names; the most similar are: gossip_peer, other, other, other, other");
 }
 
 }  // namespace conclave

@@ -109,30 +109,46 @@ function pointsSection(sweep) {
   const { runsByPoint, points } = sweep;
   const command = h("div", {});
   const commandOf = (point) => (runsByPoint[point].length ? sweep.commandOf(runsByPoint[point][0]) : points[point].command);
-  return section("Points", command, table([
-    ...sweep.parameterColumns((point) => point),
-    { name: "runs", value: (point) => runsByPoint[point].length },
-    { name: "failed", value: (point) => runsByPoint[point].filter((run) => failuresOf(run.result).length).length },
-    ...sweep.metrics.map(({ title, means, halves }) => ({
-      name: title,
-      value: (point) => means[point],
-      show: (point) => (means[point] === null ? "–" : rounded(means[point], 4) + (halves[point] ? ` ± ${rounded(halves[point], 3)}` : "")),
-    })),
-    { name: "reproduce", value: commandOf, show: (point) => commandButton(commandOf(point), command) },
-  ], points.map((_, i) => i), "points"));
+  return section(
+      'Points', command,
+      table(
+          [
+            ...sweep.parameterColumns((point) => point),
+            {name: 'runs', value: (point) => runsByPoint[point].length},
+            {
+              name: 'failed',
+              value: (point) => runsByPoint[point].filter((run) => failuresOf(run.result).length).length
+            },
+            ...(points.some((point) => point.precision) ?
+                    [{name: 'stop rule', value: (point) => points[point].precision ?? ''}] :
+                    []),
+            ...sweep.metrics.map(({title, means, halves}) => ({
+                                   name: title,
+                                   value: (point) => means[point],
+                                   show:
+                                       (point) =>
+                                           (means[point] === null ? '–' :
+                                                                    rounded(means[point], 4) +
+                                                    (halves[point] ? ` ± ${rounded(halves[point], 3)}` : '')),
+                                 })),
+            {name: 'reproduce', value: commandOf, show: (point) => commandButton(commandOf(point), command)},
+          ],
+          points.map((_, i) => i), 'points'));
 }
 
 export function sweepReport(about) {
   const sweep = sweepOf(about);
   const problems = problemSections(sweep);
   return [
-    h("p", { class: "title" }, about.title),
-    h("h1", {}, about.sentence),
+    h('p', {class: 'title'}, about.title),
+    h('h1', {}, about.sentence),
+    ...about.notes.map((note) => h('p', {class: 'note'}, note)),
     problems.failures,
     problems.warnings,
+    problems.notes,
     sweep.metrics.length > 0 && sweep.names.length > 0 && metricsSection(sweep),
     pointsSection(sweep),
     problems.runs,
-    h("p", { class: "quiet" }, `${count(sweep.runs.length)} runs of ${about.scenario}`),
+    h('p', {class: 'quiet'}, `${count(sweep.runs.length)} runs of ${about.scenario}`),
   ];
 }

@@ -51,12 +51,14 @@ function byRun(sweep) {
   ].filter(Boolean), runs, "runs")];
 }
 
-/** The three sections; each is false if it would be empty. */
+/** The sections; each is false if it would be empty. */
 export function problemSections(sweep) {
   const titled = (title, content) => content && section(title, content);
   return {
-    failures: titled("Failures", summary(sweep, "failed check or status", failuresOf, "failures")),
-    warnings: titled("Warnings", summary(sweep, "warning", (result) => result.warnings.map((warning) => [warning, ""]), "warnings")),
-    runs: titled("Runs with failures or warnings", byRun(sweep)),
+    failures: titled('Failures', summary(sweep, 'failed check or status', failuresOf, 'failures')),
+    warnings: titled(
+        'Warnings', summary(sweep, 'warning', (result) => result.warnings.map((warning) => [warning, '']), 'warnings')),
+    notes: titled('Notes', summary(sweep, 'note', (result) => result.notes.map((note) => [note, '']), 'notes')),
+    runs: titled('Runs with failures or warnings', byRun(sweep)),
   };
 }

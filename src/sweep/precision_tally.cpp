@@ -1,0 +1,42 @@
+#include "sweep/precision_tally.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace conclave {
+
+std::string PointPrecision::text() const {
+  if (precision.all_equal) return "all values are equal";
+  const std::optional<double> relative = precision.relative();
+  return relative ? fmt::format("±{:.3g}%", *relative * 100) : "no estimate";
+}
+
+void PrecisionTally::add(const SweepPlan& plan, const RunRecord& run) {
+  if (!plan.until) return;
+  std::optional<double>& value = values_[run.point][run.seed];
+  for (const Metric& metric : run.metrics)
+    if (metric.name == plan.until->metric) value = metric.value;
+}
+
+std::vector<PointPrecision> PrecisionTally::points(const SweepPlan& plan) const {
+  std::vector<PointPrecision> all;
+  if (!plan.until) return all;
+  for (const auto& [point, runs] : values_) {
+    std::vector<double> values;
+    for (const auto& [seed, value] : runs)
+      if (value) values.push_back(*value);
+    all.push_back({point, runs.size(), precision_of(*plan.until, values)});
+  }
+  return all;
+}
+
+std::string precision_summary(const SweepPlan& plan, const std::vector<PointPrecision>& points) {
+  const StopRule rule = plan.until.value_or(StopRule{});
+  const auto reached =
+      std::count_if(points.begin(), points.end(), [](const PointPrecision& each) { return each.precision.reached; });
+  return fmt::format("{} of {} points reached ±{:g}% for the mean of `{}`", reached, points.size(),
+                     rule.rel_ci.value() * 100, rule.metric);
+}
+
+}  // namespace conclave
