@@ -19,6 +19,13 @@ def limit_files(limit_bytes):
     return limit
 
 
+class SearchState(CliTest):
+    def test_a_full_disk_is_no_internal_error(self):
+        result = self.conclave("explore", self.write("small.yaml"), "--requests", 1, "--schedules", 2, "--state", "search.state",
+                               preexec_fn=limit_files(10))
+        self.assertIn("search.state", self.expect(USAGE, result).stderr)
+
+
 class Target(CliTest):
     def refuse(self, target, *messages, before=None):
         scenario = self.write("small.yaml")

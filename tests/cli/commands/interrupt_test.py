@@ -8,7 +8,7 @@ import signal
 import subprocess
 import unittest
 
-from support import ENDLESS, INTERRUPTED, PROGRAM, PROJECT, TIME_LIMIT_S, CliTest, clean_environment, end, wait_until
+from support import ENDLESS, INTERRUPTED, OK, PROGRAM, PROJECT, TIME_LIMIT_S, CliTest, clean_environment, end, wait_until
 
 FILES = ["ladder.json", "metrics.json", "outcome.json", "scenario.yaml", "trace.jsonl", "verdict.json"]
 
@@ -46,6 +46,29 @@ class Interrupt(CliTest):
         self.assertGreater(len(lines), 1000)
         for line in lines:
             json.loads(line)
+
+    def test_does_not_replace_a_finished_run(self):
+        self.run_json(self.write("small.yaml"), "--out", "out")
+        before = {name: (self.folder / "out" / name).read_bytes() for name in self.files(self.folder / "out")}
+        for _ in range(2):
+            report = self.interrupt(self.write("endless.yaml", ENDLESS))
+            self.assertEqual(str(self.folder / "out.interrupted"), report["results"])
+        self.assertEqual(before, {name: (self.folder / "out" / name).read_bytes() for name in self.files(self.folder / "out")})
+        self.assertEqual(FILES, self.files(self.folder / "out.interrupted"))
+
+    def test_a_later_run_removes_the_leftovers_of_a_killed_one_only(self):
+        command = [PROGRAM, "run", self.write("endless.yaml", ENDLESS), "--out", "out"]
+        run = subprocess.Popen(command, cwd=self.folder, env=clean_environment(), stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.addCleanup(end, run)
+        wait_until(lambda: self.trace_bytes() > 0, "the trace to grow")
+        run.send_signal(signal.SIGSTOP)
+        self.write(".mine.partial-1/notes.txt", "not of a run")
+        self.expect(OK, self.conclave("run", self.write("small.yaml"), "--out", "other"))
+        self.assertGreater(self.trace_bytes(), 0)
+        run.kill()
+        run.wait()
+        self.expect(OK, self.conclave("run", "small.yaml", "--out", "other"))
+        self.assertEqual([".mine.partial-1"], [path.name for path in self.folder.glob(".*")])
 
     def test_before_anything_could_be_judged(self):
         # Two of four replicas are silent and the client asks again and reproduce: the progress check has nothing to go by.

@@ -1,5 +1,6 @@
 """`--twice` compares a run with one in a newly loaded process."""
 
+import json
 import unittest
 
 from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest
@@ -38,8 +39,13 @@ class Twice(CliTest):
         node.chmod(0o755)
         command = ("maelstrom", "test", "-w", "unique-ids", "--bin", node, "--node-count", 1, "--time-limit", 2)
         scenario = self.expect(OK, self.conclave(*command, "--scenario")).stdout
-        for result in (self.conclave(*command, "--twice"), self.conclave("run", "-", "--twice", input=scenario)):
+        for arguments in (command, ("run", "-")):
+            result = self.conclave(*arguments, "--twice", "--json", "--out", "out", input=scenario)
             self.assertIn("not deterministic", self.expect(CHECK_FAILED, result).stderr)
+            for report in (json.loads(result.stdout), json.loads((self.folder / "out/verdict.json").read_text())):
+                self.assertEqual("fail", report["verdict"])
+                self.assertEqual(["deterministic"], [check["name"] for check in report["checks"] if check["verdict"] == "fail"])
+        self.expect(OK, self.conclave("report", "out"))
 
 
 if __name__ == "__main__":

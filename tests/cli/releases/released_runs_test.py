@@ -1,4 +1,4 @@
-"""Files that the release 860f04e wrote still open. They are in `released_860f04e/` and are never regenerated:
+"""Files that earlier releases wrote still open. They are in `released_COMMIT/` and are never regenerated:
 
     conclave run tiny.yaml --compress --out run
     conclave test --update tiny.yaml
@@ -12,14 +12,15 @@ import unittest
 
 from support import OK, USAGE, CliTest
 
-RELEASED = pathlib.Path(__file__).parent / "released_860f04e"
 EXPLORE = ("explore", "tiny.yaml", "--requests", 1)
 
 
 class ReleasedRuns(CliTest):
+    commit, version = "860f04e", "0.1.0"
+
     def setUp(self):
         super().setUp()
-        shutil.copytree(RELEASED, self.folder, dirs_exist_ok=True)
+        shutil.copytree(pathlib.Path(__file__).parent / f"released_{self.commit}", self.folder, dirs_exist_ok=True)
 
     def test_a_search_resumes(self):
         original = (self.folder / "search.state").read_text()
@@ -29,7 +30,7 @@ class ReleasedRuns(CliTest):
         report = json.loads(result.stdout)
         self.assertEqual((saved["schedules"], len(saved["entries"]), saved["situations"]),
                          (report["schedules"], report["kinds"], list(report["situations"].values())))
-        self.assertIn("version 0.1.0", result.stderr)
+        self.assertIn(f"version {self.version}", result.stderr)
         self.assertEqual([original], [path.read_text() for path in self.folder.glob("search.state.before-*")])
         more = self.conclave(*EXPLORE, "--state", "search.state", "--json", "--schedules", saved["schedules"] + 100)
         self.assertEqual(saved["schedules"] + 100, json.loads(self.expect(OK, more).stdout)["schedules"])
@@ -44,6 +45,10 @@ class ReleasedRuns(CliTest):
         self.expect(OK, self.conclave("report", "run"))
         self.expect(OK, self.conclave("trace", "export", "run", "--format", "perfetto"))
         self.expect(OK, self.conclave("run", "tiny.yaml", "--out", "run"))
+
+
+class RunsOfC9df2c54(ReleasedRuns):
+    commit, version = "c9df2c54", "0.2.0"
 
 
 if __name__ == "__main__":

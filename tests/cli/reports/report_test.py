@@ -170,6 +170,22 @@ metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
         self.browser.run("document.querySelector('[aria-label=points] td button').click()")
         self.assertIn("--set 'title=every point' --set agents.replica.count=4", self.text(".command code"))
 
+    def test_shows_several_sweeps_with_their_precision_and_notes(self):
+        self.write("a.yaml")
+        designs = {"near": "parameters: [grid: { platform.star.latency: [1ms] }]",
+                   "far": "parameters: [grid: { platform.star.latency: [20ms], agents.replica.count: [4, 5] }]",
+                   "ruled": "until: { metric: worst, rel_ci: 0.05, max: 2 }\nset: { agents.replica.pbft.mac: 1ms }"}
+        for name, design in designs.items():
+            self.write(f"{name}.yaml", f"scenario: a.yaml\nmetrics: {{ worst: metrics.latency_ns.max }}\n{design}\n")
+            self.expect(OK, self.conclave("sweep", "run", f"{name}.yaml"))
+        self.open(self.report("near.yaml", "results/far.sqlite", "ruled.yaml"))
+        self.assertEqual([("near", "not set", 2, ""), ("far", "4", 40, ""), ("far", "5", 40, ""),
+                          ("ruled", "not set", 1, "not reached: all values are equal")],
+                         [(row["sweep"], row["count"], round(float(row["worst [ms]"])), row["stop rule"]) for row in self.rows("points")])
+        for text in ("far: the points are not paired", "ruled: 0 of 1 points reached ±5%"):
+            self.assertIn(text, self.text("body"))
+        self.assertIn("mac", self.rows("notes")[0]["note"])
+
     def test_names_the_failed_checks_and_warnings_of_each_run(self):
         self.write("rtt.csv", ";a;b\na;1;1,280\n")
         seed = 2**60 + 1  # beyond the precision of JavaScript's numbers

@@ -75,5 +75,40 @@ class Released(Sweeps):
         self.assertEqual([warning] * 2, list(conclave.load_sweep(self.folder / "results/order.sqlite")["warnings"]))
 
 
+class ReleasedWithStopRule(Sweeps):
+    """`released_sweeps_c9df2c54/`, which that release wrote with the same commands."""
+
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(pathlib.Path(__file__).parent / "released_sweeps_c9df2c54", self.folder, dirs_exist_ok=True)
+
+    def columns(self, source, *names, where=()):
+        return [tuple(row[name] for name in names) for row in csv.DictReader(io.StringIO(self.export(source, *where)))]
+
+    def test_open_whole_and_unchanged_despite_quoted_values(self):
+        database = self.folder / "results/loss.sqlite"
+        before = database.read_bytes()
+        self.assertEqual([("1627", ""), ("1639", ""), ("962", "progress"), ("941", "agreement, validity, progress")],
+                         self.columns("loss.yaml", "value", "failed_checks"))
+        self.assertEqual([("962", "none of 5 requests completed: 5 still open at the end")],
+                         self.columns("loss.yaml", "value", "warnings", where=("--where", "probability > 9% and seed = 1")))
+        self.assertEqual([True, True], [point["reached"] for point in self.status("loss.yaml")["precision"]])
+        self.assertEqual([0, 0, 70, 70], [round(100 * share) for share in conclave.load_sweep(database)["probability"]])
+        self.expect(OK, self.conclave("report", "loss.yaml"))
+        self.assertEqual(before, database.read_bytes())
+
+    def test_migrate_when_written_to(self):
+        before = self.export("results/loss.sqlite")
+        self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", "loss.shard-2-of-2.journal"))
+        self.assertEqual(before, self.export("results/loss.sqlite"))
+        self.assertIn("0 were there before", self.expect(OK, self.conclave("sweep", "run", "loss.yaml")).stdout)
+        self.assertEqual(4, self.status("loss.yaml")["other_runs"])
+
+    def test_rows_with_an_ignored_include_say_so(self):
+        warning = "an earlier version ignored the override of `include`"
+        self.assertIn(warning, self.columns("results/included.sqlite", "warnings")[0][0])
+        self.assertIn(warning, conclave.load_sweep(self.folder / "results/included.sqlite")["warnings"][0])
+
+
 if __name__ == "__main__":
     unittest.main()

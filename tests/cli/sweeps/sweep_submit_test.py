@@ -148,6 +148,16 @@ class Submit(RaftSweeps):
         done = [self.run_sweep("--shard", f"{part}/4").stdout.split(" runs done")[0][-1] for part in range(1, 5)]
         self.assertEqual(["3", "3", "2", "2"], done)
 
+    def test_reads_the_record_of_c9df2c54(self):
+        shutil.copytree(STAND_INS.parent / "released_sweeps_c9df2c54", self.folder, dirs_exist_ok=True)
+        self.write("queue", "local 101 1 RUNNING\nlocal 101 2 PENDING\nlocal 102 N/A PENDING\n")
+        status = self.conclave("sweep", "status", "queued.yaml", environment=self.environment)
+        self.assertIn("has changed since the submission", self.expect(OK, status).stdout)
+        self.expect(OK, self.conclave("sweep", "cancel", "queued.yaml", environment=self.environment))
+        self.assertEqual("102 101\n", (self.folder / "cancelled").read_text())
+        again = self.conclave("sweep", "submit", "queued.yaml", "--dry-run", environment=self.environment)
+        self.assertIn("--time=5", self.expect(OK, again).stdout)
+
     def test_reads_the_record_of_version_0_1(self):
         shutil.copytree(STAND_INS.parent / "released_sweeps", self.folder, dirs_exist_ok=True)
         self.write("queue", "local 101 1 RUNNING\nlocal 101 2 PENDING\nlocal 102 N/A PENDING\n")

@@ -1,0 +1,158 @@
+"""Graph files as overlays and as platforms, and round trips as rows."""
+
+import gzip
+import heapq
+import json
+import random
+import unittest
+
+from support import USAGE, CliTest
+
+STAR = "{ star: { hosts: 4 } }"
+GRAPH = "{ graph: { file: graph } }"
+GRAPHML = """<?xml version="1.0"?>
+<graphml xmlns="http://graphml.graphdrawing.org/xmlns">
+  <key id="d0" for="node" attr.name="label"/>
+  <key id="d1" for="edge" attr.name="latency_ms"><default>10</default></key>
+  <graph edgedefault="undirected">
+    <node id="n0"><data key="d0">Oslo</data></node><node id="n1"/><node id="n2"/><node id="n10"/>
+    <edge source="n0" target="n1"/>
+    <edge source="n1" target="n2"><data key="d1">20</data></edge>
+    <edge source="n2" target="n10"><data key="d1">30</data></edge>
+  </graph>
+</graphml>
+"""
+
+
+class Graphs(CliTest):
+    def scenario(self, graph, platform=GRAPH, overlay="", group="", more=""):
+        self.write("graph", graph)
+        return self.write("x.yaml", f"seed: 1\nplatform: {platform}\nstop_at: 20s\n{more}\nagents:\n"
+                                    "  - { group: first, count: 2, stack: [traffic] }\n"
+                                    f"  - {{ group: peer, stack: [flood, gossip_peer], overlay: {{ file: graph{overlay} }}, "
+                                    f"gossip_peer: {{ messages: 1 }}{group} }}\n")
+
+    def deliveries(self, scenario, *options):
+        """The first message that each peer receives: the time since the flood began, by rank."""
+        self.report = self.run_json(scenario, "--out", "out", *options)
+        events = [json.loads(line) for line in (self.folder / "out/trace.jsonl").read_text().splitlines()[1:]]
+        start = next(event for event in events if event.get("event") == "sent")
+        times = {start["agent"] - 2: 0}
+        for event in events:
+            if event.get("event") == "delivered":
+                times.setdefault(event["agent"] - 2, event["t"] - start["t"])
+        return [times[rank] for rank in range(len(times))]
+
+    def milliseconds(self, *arguments, **options):
+        return [round(time / 1e6) for time in self.deliveries(self.scenario(*arguments, **options))]
+
+    def error(self, *arguments, **options):
+        return self.expect(USAGE, self.conclave("validate", self.scenario(*arguments, **options))).stderr
+
+
+class Overlays(Graphs):
+    def test_every_form_of_a_path_of_four_nodes_is_the_same_graph(self):
+        for graph in ("0,1\n1,2\n2,3\n",
+                      "% sym unweighted\n1 2\n2 3\n3 4\n",
+                      "# FromNodeId\tToNodeId\n701\t3\n701\t1239\n1239\t7018\n",
+                      "Source,Target,Type,Weight\nBern,Gent,Undirected,1\nOslo,Gent,Undirected,1\nOslo,Riga,Undirected,1\n",
+                      "Bern Gent {}\nGent Oslo {'weight': 2, 'cost': 3}\nOslo Riga {}\n",
+                      "node1,node2\nnode2,node3\nnode3,node10\n",
+                      "192.168.100.1;192.168.100.102\n192.168.100.102;192.168.100.103\n192.168.100.103;192.168.101.1\n",
+                      "id,node1_id,node2_id,capacity\n10,0,1,500\n11,1,2,500\n12,2,3,500\n",
+                      "peer[0],peer[1]\npeer[1],peer[2]\npeer[2],peer[3]\n",
+                      "%%MatrixMarket matrix coordinate real symmetric\n% a, b\n4 4 3\n2 1 .5\n3 2 1\n4 3 2\n",
+                      GRAPHML,
+                      gzip.compress(GRAPHML.encode()),
+                      gzip.compress(b"0 1\n") + gzip.compress(b"1 2\n2 3\n")):
+            with self.subTest(graph):
+                self.assertEqual([0, 1, 2, 3], self.milliseconds(graph, STAR.replace("4", "6")))
+                self.assertEqual([], self.report["warnings"])
+
+    def test_columns_can_be_chosen(self):
+        for columns in ("{ from: left, to: Right }", "{ from: 2, to: 3 }"):
+            self.assertEqual([0, 1, 2], self.milliseconds("id,left,right\n7,0,1\n8,1,2\n", STAR, f", columns: {columns}"))
+        self.assertIn("there is no column `lft`; did you mean `left`?",
+                      self.error("id,left,right\n7,0,1\n", STAR, ", columns: { from: lft, to: right }"))
+
+    def test_guesses_and_unused_columns_are_reported(self):
+        self.milliseconds("city,partner\nBern,Gent\nGent,Oslo\n", STAR)
+        self.assertIn("line 2: the edges are taken to begin here", self.report["warnings"][0])
+        self.milliseconds(GRAPHML, STAR)
+        self.assertIn("from `n0` as peer[0] to `n10` as peer[3]", self.report["notes"][0])
+        self.assertIn("an overlay does not use the column `latency_ms`", self.report["notes"][1])
+
+    def test_errors_name_the_cause(self):
+        self.assertIn("the graph has 3 nodes, from `a` to `c`, but the overlay has 4", self.error("a,b\nb,c\n", STAR, group=", count: 4"))
+        for graph, cause in ((gzip.compress(b"0 1\n1 2\n")[:-3], "the gzip data is cut off"),
+                             ("%%MatrixMarket matrix coordinate pattern general\n3 3 3\n1 2\n2 3\n", "3 entries are announced"),
+                             ("%%MatrixMarket matrix coordinate pattern general\n3 3 1\n0 2\n", "line 3, column 1: found `0`"),
+                             (GRAPHML[:300], "invalid XML"), (GRAPHML.replace(' target="n2"', ""), "line 8: the element `edge`"),
+                             ("graph [\n  node [\n    id 0\n  ]\n]\n", "format GML"), ("graph G {\n a -- b\n}\n", "format DOT"),
+                             ("0,1\n1,2\n2,x\n", "line 3, column 2: found `x`")):
+            self.assertIn(cause, self.error(graph, STAR))
+
+
+class Platforms(Graphs):
+    def test_a_flood_takes_the_shortest_paths(self):
+        for nodes in (40, 300):  # routes in a table, and on demand
+            chance = random.Random(nodes)
+            pairs = {(chance.randrange(node), node) for node in range(1, nodes) for _ in range(2)}
+            edges = [(a, b, chance.randrange(100, 90_000)) for a, b in sorted(pairs)]
+            distance, queue = {}, [(0, 0)]
+            while queue:
+                so_far, node = heapq.heappop(queue)
+                if distance.setdefault(node, so_far) == so_far:
+                    for a, b, latency in edges:
+                        if node in (a, b) and a + b - node not in distance:
+                            heapq.heappush(queue, (so_far + latency, a + b - node))
+            graph = "from,to,latency (us)\n" + "".join(f"site-{a},site-{b},{latency}\n" for a, b, latency in edges)
+            scenario = self.scenario(graph, "{ graph: { file: graph, bandwidth: 1000Tbps, edge_bandwidth: 1000Tbps } }")
+            self.assertEqual([distance[node] * 1000 for node in range(nodes)], self.deliveries(scenario))
+            if nodes == 40:
+                exact, windowed = (self.run_json(scenario, "--set", f"executor={name}") for name in ("exact", "windowed"))
+                self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
+
+    def test_latencies_in_every_form(self):
+        for graph, keys in ((GRAPHML, ""),
+                            ("source,destination,min,avg,max\n0,1,1,20,99\n1,2,1,40,99\n2,3,1,60,99\n", ""),
+                            ("from;to;RTT (s)\n0;1;0,02\n1;2;0,04\n2;3;60ms\n", ""),
+                            ("from,to,delay_us\n1,0,5000\n0,1,10000\n2,1,20000\n2,3,\n", ", latency: 30ms"),
+                            ("%%MatrixMarket matrix coordinate real symmetric\n4 4 3\n2 1 .01\n3 2 .02\n4 3 .03\n",
+                             ", columns: { latency: 3 (s) }")):
+            with self.subTest(graph):
+                self.assertEqual([0, 10, 30, 60], self.milliseconds(graph, f"{{ graph: {{ file: graph{keys} }} }}"))
+        self.assertIn("no column has a title such as `latency_ms`", self.error("0,1\n"))
+        self.assertIn("line 2, column `bandwidth`: `5` lacks its unit", self.error("from,to,latency,bandwidth\n0,1,1,5\n"))
+
+    def test_a_pair_without_an_edge_takes_the_shortest_path_and_its_bandwidth(self):
+        self.write("graph", "from,to,latency_ms,bandwidth_mbps\na,b,10,80\nb,d,10,8\na,c,5,800\nc,d,50,800\n")
+        scenario = self.write("x.yaml", """\
+seed: 1
+platform: { graph: { file: graph } }
+agents:
+  - { group: sender, count: 1, hosts: [a], stack: [traffic], traffic: { to: receiver }, workload: { requests: 1, payload: 1MB } }
+  - { group: receiver, count: 1, hosts: [d], stack: [traffic] }
+stop_at: 10s
+""")
+        for model in ("message", "flow"):
+            latency = self.run_json(scenario, "--set", f"network.model={model}")["metrics"]["latency_ns"]["max"]
+            self.assertEqual(1020, latency // 1_000_000, model)
+
+
+class RoundTripRows(CliTest):
+    def test_equal_the_matrix(self):
+        resolved = []
+        for table in (",a,b,c\na,2,11,31\nb,11,1,20\nc,31,20,1\n",
+                      "source,destination,min,avg,max,mdev\na,a,1,2,3,1\na,b,1,9,99,1\na,b,1,11,99,1\nb,a,1,12,99,1\nc,b,1,20,99,1\n"):
+            self.write("rtt.csv", table)
+            self.write("x.yaml", "seed: 1\nplatform: { regions: { file: rtt.csv } }\nstop_at: 1s\n"
+                                 "agents: [{ group: a, count: 3, stack: [traffic] }]\n")
+            warnings = self.run_json("x.yaml", "--out", "out")["warnings"]
+            resolved.append((self.folder / "out/scenario.yaml").read_text())
+        self.assertEqual(resolved[0], resolved[1])
+        self.assertIn("no round-trip time for 1 of 3 pairs, such as `a` and `c`; they take the shortest path", warnings[0])
+
+
+if __name__ == "__main__":
+    unittest.main()
