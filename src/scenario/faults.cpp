@@ -226,6 +226,8 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
     const Roster& roster = draft.scenario.roster;
     for (const AgentId id : firsts) judge(Deployment{roster, roster.group_of(id), id}, draft.diagnostics);
   };
+  reject_unknown_keys<BehaviourCatalog>(*find_component(BehaviourKind::kName, section.behaviour),
+                                        FaultSection::params().names(), options, draft.diagnostics);
   end_at_healing(section.behaviour, options, draft);
   BehaviourFault fault;
   fault.behaviour = configure<BehaviourCatalog>(draft, section.behaviour, &options, entry.at, check);

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/link_rule.hpp"
+#include "scenario/component_hint.hpp"
 #include "scenario/selection.hpp"
 
 namespace conclave {
@@ -139,6 +140,8 @@ std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
                                 : suggestion(section.link, LinkCatalog::names()));
     return std::nullopt;
   }
+  reject_unknown_keys<LinkCatalog>(*find_component(LinkKind::kName, section.link), LinkFaultSection::params().names(),
+                                   options, draft.diagnostics);
   LinkFault fault;
   const auto check = [&draft](const auto& judge) {
     judge(LinkContext{draft.scenario.roster, Stream(0, "check")}, draft.diagnostics);
