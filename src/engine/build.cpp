@@ -18,6 +18,7 @@
 #include "engine/platform/platform.hpp"
 #include "engine/platform/route_table.hpp"
 #include "engine/platform_estimate.hpp"
+#include "engine/tcp/tcp_network.hpp"
 
 namespace conclave {
 
@@ -288,9 +289,9 @@ void note_destinations(const std::vector<std::uint32_t>& placed, Simulation& sim
     const SerialisationRate down = simulation.routes.on_demand() ? SerialisationRate::instant() : access.down;
     simulation.destinations.push_back({host, simulation.routes.zone[host], access.down_latency, down});
   }
-  if (std::any_of(placed.begin(), placed.end(), [&](std::uint32_t host) { return simulation.routes.narrow(host); })) {
+  const auto narrow = [&](std::uint32_t host) { return simulation.routes.narrow(host); };
+  if (!simulation.scenario.network.tcp() && std::any_of(placed.begin(), placed.end(), narrow))
     simulation.core_free.resize(placed.size());
-  }
   simulation.trickles = can_trickle(simulation, placed);
   simulation.one_links =
       std::any_of(placed.begin(), placed.end(), [&](std::uint32_t host) { return simulation.routes.one_link[host]; });
@@ -402,6 +403,11 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   if (flows_beside_messages(scenario))
     simulation->traffic = {.up = std::vector<LinkTraffic>(hosts.size()),
                            .down = std::vector<LinkTraffic>(hosts.size())};
+  if (scenario.network.tcp()) {
+    simulation->tcp = std::make_shared<TcpNetwork>(*simulation);
+    Duration& lookahead = simulation->routes.smallest_latency;
+    lookahead = std::min(lookahead, simulation->tcp->core().lookahead());
+  }
   derive_options(hosts, placed, *simulation);
   add_agents(HostFacts(scenario, profiles, hosts, placed, simulation->routes), placed, *simulation);
   return simulation;
@@ -437,6 +443,7 @@ std::unique_ptr<Simulation> rebuild_simulation(const Simulation& built, const Sc
   simulation->destinations = built.destinations;
   simulation->trickles = built.trickles || simulation->link_faults.cuts();
   simulation->one_links = built.one_links;
+  if (built.tcp) simulation->tcp = std::make_shared<TcpNetwork>(*simulation);
   add_agents(HostFacts(variant, profiles, hosts, placed, simulation->routes), placed, *simulation);
   return simulation;
 }

@@ -19,6 +19,7 @@ enum class Occurrence : std::uint8_t {
   arrival,        ///< the last bit of a message would reach an idle receiver
   ready,          ///< a message has come through the receiver's access link
   flow,           ///< SimGrid has carried a message
+  transport,      ///< an event of TCP; see tcp/burst.hpp
   timer,
   request,
   activity,  ///< SimGrid is wanted: a computation, a transfer, a switch

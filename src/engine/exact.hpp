@@ -12,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "engine/event_queue.hpp"
@@ -61,6 +62,7 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   void on_activity(const QueueEntry& entry);
 
   void schedule(const QueueEntry& entry) { queue_.push(entry); }
+  void post(const QueueEntry& entry, Burst&& burst) { queue_.push(bursts_.put(entry, std::move(burst))); }
   void launch(Agent& from, const Departure& departure);
   void launch_messages(Agent& from, const Departure& departure);
   void look_up_routes(const Agent& from, const Departure& departure);

@@ -4,10 +4,12 @@
 // An executor derives from Mechanics<itself> and provides
 //   schedule(entry)                  an occurrence at one agent, to be handed to handle() when its time has come
 //   launch(agent, departure)         a message is to leave
+//   post(entry, burst)               an event of TCP, at any agent or at a core link
 //   begin_errand(at, errand)         SimGrid is wanted
 #pragma once
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 #include <span>
 #include <stdexcept>
@@ -21,6 +23,7 @@
 #include "engine/network/wire.hpp"
 #include "engine/pool.hpp"
 #include "engine/simulation.hpp"
+#include "engine/tcp/transport.hpp"
 
 namespace conclave {
 
@@ -28,7 +31,9 @@ template <class Derived>
 class Mechanics {
  public:
   Mechanics(Simulation& simulation, EventStream& stream, Metrics& metrics)
-      : simulation_(simulation), stream_(stream), metrics_(metrics) {}
+      : simulation_(simulation), stream_(stream), metrics_(metrics) {
+    if (simulation.tcp) tcp_ = std::make_unique<TcpTransport>(simulation, tcp_driver_, metrics);
+  }
 
   Time now() const { return now_; }
   Time last_event() const { return last_event_; }
@@ -101,7 +106,25 @@ class Mechanics {
     from.sending.busy += takes;
     if (copies > 0) from.sending.waited += begins - departure.id.departed;
     if (copies > 1) from.sending.waited += (takes - takes / copies) / 2;  // the mean of them
-    if (!simulation_.routes.trunks.empty()) trunk_loads_.add(simulation_, from, departure, begins, ends);
+    if (!simulation_.routes.trunks.empty() && !tcp_) trunk_loads_.add(simulation_, from, departure, begins, ends);
+  }
+
+  class ExecutorForTcp final : public TcpDriver {
+   public:
+    explicit ExecutorForTcp(Mechanics& owner) : owner_(owner) {}
+    void post(const QueueEntry& entry, Burst&& burst) override { owner_.derived().post(entry, std::move(burst)); }
+    void remind(const QueueEntry& entry) override { owner_.derived().schedule(entry); }
+    void launch(Agent& from, const Departure& departure) override { owner_.derived().launch(from, departure); }
+    void deliver(Agent& to, const Carried& message, std::optional<DropReason> lost) override {
+      lost ? owner_.drop(to, message, *lost) : owner_.arrive(to, message);
+    }
+
+   private:
+    Mechanics& owner_;
+  };
+  [[gnu::noinline]] void on_transport(const QueueEntry& entry) {
+    if (entry.agent == kNobody) return simulation_.tcp->core().handle(entry, bursts_.take(entry), tcp_driver_);
+    tcp_->handle(entry, bursts_.take(entry));
   }
 
   Simulation& simulation_;
@@ -117,6 +140,9 @@ class Mechanics {
   std::uint64_t encoded_content_ = 0;  ///< a hash of it
   Pool<Incoming> incoming_;
   TrunkLoads trunk_loads_;
+  std::unique_ptr<TcpTransport> tcp_;  ///< null without TCP
+  ExecutorForTcp tcp_driver_{*this};
+  BurstStore bursts_;
 };
 
 template <class Derived>
@@ -139,6 +165,7 @@ void Mechanics<Derived>::handle(const QueueEntry& entry) {
     case Occurrence::begin: return start(agent(entry.agent));
     case Occurrence::ready: return on_ready(entry);
     case Occurrence::flow: return on_flow(entry);
+    case Occurrence::transport: return on_transport(entry);
     case Occurrence::timer: return on_timer(entry);
     case Occurrence::wake: return on_wake(agent(entry.agent));
     case Occurrence::request: return on_request(entry);
@@ -282,6 +309,7 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
     if (input.kind == WaitingInput::Kind::message) drop(agent, carried(input), DropReason::host_off);
   });
   agent.inbox.clear();
+  if (tcp_) tcp_->stop(now_, agent);
   const Time until = simulation_.outages.of_host(agent.host)[agent.outage++].until;
   if (until != kNever) derived().schedule({.time = until, .agent = agent.id, .what = Occurrence::outage_ends});
 }
@@ -390,6 +418,7 @@ void Mechanics<Derived>::drop(Agent& at, const Carried& message, DropReason reas
 template <class Derived>
 Injected Mechanics<Derived>::injected(const Agent& to, const Carried& message) const {
   if (!simulation_.link_faults.any()) return {};
+  if (tcp_) return {simulation_.tcp->take_held_back(message.id, to.id), message.id.copy};
   const Envelope envelope = simulation_.departures.completed(message.id.envelope(to.id));
   const Fate fate = simulation_.link_faults.judge(*message.body, envelope);
   return {fate.delay + fate.gap * message.id.copy, message.id.copy};
@@ -412,7 +441,8 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input) {
                   .roster = simulation_.scenario.roster,
                   .random = agent.random,
                   .crypto = agent.crypto,
-                  .sent_until = agent.sent_until()};
+                  .sent_until = agent.sent_until(),
+                  .connections = tcp_ ? tcp_->view(now_, agent) : nullptr};
   agent.protocol->step(view, input, out_);
   const Duration work = agent.handling + agent.crypto.take_spent() + out_.spent();
   Processors::Turn turn{now_, now_ + work};
@@ -503,12 +533,15 @@ void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
   const std::uint32_t receivers = send.to.count(from.id);
   if (receivers == 0) return;
   if (send.body.get() != encoded_) encode(*send.body);
-  const std::uint64_t bytes = encoded_bytes_;
+  const auto payload = [this] { return encoded_bytes_ - simulation_.scenario.network.header.bytes; };
+  const std::uint64_t bytes = tcp_ ? tcp_->bytes_on_wire(*send.body, payload()) : encoded_bytes_;
   const CopyId id{.from = from.id, .number = from.messages++, .departed = done};
   stream_.sent(from.log, from.id, done, id.number, send.to, bytes, encoded_content_, send.body);
   metrics_.messages_sent += receivers;
   metrics_.bytes_sent += receivers * bytes;
   metrics_.sent_by_kind.add(*send.body->type, receivers);
+  if (tcp_) [[unlikely]]
+    return tcp_->send(now_, from, Departure{id, bytes, send.to, send.body}, payload());
   derived().launch(from, Departure{id, bytes, send.to, send.body});
 }
 

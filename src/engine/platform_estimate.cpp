@@ -75,6 +75,7 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
   path.bandwidth = least_known(share_of(slower(out.slowest, back.slowest), 1),
                                least_known(path.senders.bandwidth, path.receivers.bandwidth));
   path.header_bytes = network.header.bytes;
+  if (network.tcp()) path.initial_window = network.initial_window;
   return path;
 }
 

@@ -14,12 +14,13 @@
 #include "engine/derived_options.hpp"
 #include "engine/exact.hpp"
 #include "engine/late_starts.hpp"
-#include "engine/network/scheduled_cuts.hpp"
 #include "engine/memory.hpp"
+#include "engine/network/scheduled_cuts.hpp"
 #include "engine/network/usage.hpp"
 #include "engine/platform/probe.hpp"
 #include "engine/platform/simgrid_engine.hpp"
 #include "engine/platform/world.hpp"
+#include "engine/tcp/tcp_network.hpp"
 #include "engine/windowed/windowed.hpp"
 
 namespace conclave {
@@ -62,6 +63,11 @@ std::string describe(const NetworkSection& network) {
   const std::string_view fluid =
       network.fluid == FluidModel::CM02 ? "CM02" : "LV08 (latency x 13.01, bandwidth x 0.97)";
   if (network.model == NetworkModel::flow) return fmt::format("flow {}", fluid);
+  if (network.tcp()) {
+    return fmt::format("message over TCP ({} queues, {}restart after idle), transfers by flow {}",
+                       network.queue == QueueDiscipline::fair ? "fair" : "fifo", network.idle_restart ? "" : "no ",
+                       fluid);
+  }
   if (network.flow_above) return fmt::format("message, flow {} above {}", fluid, conclave::text(*network.flow_above));
   return fmt::format("message, transfers by flow {}", fluid);
 }
@@ -83,9 +89,9 @@ struct Run::Parts {
     if (const auto* file = std::get_if<PlatformFile>(&scenario.platform))
       profiles = play_profiles(*file, scenario.stop_at);
     engine = make_engine(log, settings_of(scenario.network));
-    const bool flows = scenario.network.model == NetworkModel::flow;
+    const bool shared = scenario.network.model == NetworkModel::flow || scenario.network.tcp();
     warnings = build_platform(*engine, scenario.platform, KeptProfiles::without_states,
-                              flows ? RegionLinks::shared : RegionLinks::own);
+                              shared ? RegionLinks::shared : RegionLinks::own);
     hosts = sorted_hosts(*engine);
     simulation = build_simulation(scenario, profiles, hosts);
     int major = 0, minor = 0, patch = 0;
@@ -175,8 +181,9 @@ RunResult Run::start(const RunOptions& options) {
   result.metrics = simulation.metrics;
   result.warnings = parts_->warnings;
   result.links_struck = simulation.link_faults.struck();
-  const TrunkLoads trunks = executor.trunk_loads();
-  trunks.report(simulation.routes.trunks, result.warnings);
+  const TrunkLoads trunks = simulation.tcp ? simulation.tcp->core().loads() : executor.trunk_loads();
+  if (!simulation.tcp) trunks.report(simulation.routes.trunks, result.warnings);
+  if (simulation.tcp && !result.metrics.tcp) result.metrics.tcp.emplace();
   note_usage(simulation, parts_->hosts, trunks, result.last_event, result.metrics, result.warnings);
   return result;
 }

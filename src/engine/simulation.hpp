@@ -27,6 +27,7 @@
 namespace conclave {
 
 class DerivedOptions;
+class TcpNetwork;
 
 /// Names something that SimGrid is doing for an agent.
 using Ticket = std::uint32_t;
@@ -89,6 +90,7 @@ struct Simulation {
   std::vector<std::map<std::uint32_t, Time>> core_free;
   std::vector<Destination> destinations;  ///< by agent
   std::optional<MessageTraffic> traffic;  ///< if there can be flows beside messages
+  std::shared_ptr<TcpNetwork> tcp;        ///< null without `network.transport: tcp`
   /// True if a message can come slower than its receiver's link takes it.
   bool trickles = false;
   /// True if an access link carries both directions together.

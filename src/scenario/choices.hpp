@@ -27,6 +27,18 @@ struct Choices<FluidModel> {
 };
 
 template <>
+struct Choices<NetworkTransport> {
+  static constexpr std::pair<NetworkTransport, std::string_view> kNames[] = {{NetworkTransport::none, "none"},
+                                                                             {NetworkTransport::tcp, "tcp"}};
+};
+
+template <>
+struct Choices<QueueDiscipline> {
+  static constexpr std::pair<QueueDiscipline, std::string_view> kNames[] = {{QueueDiscipline::fifo, "fifo"},
+                                                                            {QueueDiscipline::fair, "fair"}};
+};
+
+template <>
 struct Choices<ExecutorChoice> {
   static constexpr std::pair<ExecutorChoice, std::string_view> kNames[] = {{ExecutorChoice::automatic, "automatic"},
                                                                            {ExecutorChoice::exact, "exact"},

@@ -141,7 +141,26 @@ const ParamTable& NetworkSection::params() {
           .add("flow_above", &NetworkSection::flow_above,
                "with `model: message`, send messages larger than this as flows", {.least = ByteCount{1}})
           .add("header", &NetworkSection::header, "header size added to each message", {.most = kHeaderMax})
-          .add("loopback", &NetworkSection::loopback, "latency between two agents on the same host");
+          .add("loopback", &NetworkSection::loopback, "latency between two agents on the same host")
+          .add("transport", &NetworkSection::transport,
+               "none: each message travels by itself and can be lost; tcp: each pair of agents has a connection with a "
+               "congestion window, in-order delivery and retransmission, and senders share core links")
+          .add("queue", &NetworkSection::queue,
+               "how connections share a link: first in, first out, or in turns with priority for sparse ones")
+          .only_if("transport is tcp")
+          .add("idle_restart", &NetworkSection::idle_restart,
+               "an idle connection returns to the initial window, as with Linux's tcp_slow_start_after_idle")
+          .only_if("transport is tcp")
+          .add("initial_window", &NetworkSection::initial_window, "first congestion window, in segments of 1,448 bytes",
+               {.least = 1, .most = 10'000})
+          .only_if("transport is tcp")
+          .add("max_rto", &NetworkSection::max_rto, "limit of the retransmission timeout's backoff",
+               {.least = std::chrono::milliseconds(200)})
+          .only_if("transport is tcp")
+          .add("user_timeout", &NetworkSection::user_timeout,
+               "a connection that makes no progress for this long breaks, and its queued messages are dropped",
+               {.least = std::chrono::milliseconds(1)})
+          .only_if("transport is tcp");
   return table;
 }
 

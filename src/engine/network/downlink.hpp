@@ -78,6 +78,15 @@ class Downlink {
     Stretch latest_;
   };
 
+  /// The link is busy for so long from `start`, or from when it is free. No first bit to come is before `before`.
+  void occupy(Time start, Duration takes, Time before) {
+    if (start > latest_.until) {
+      keep(latest_, before);
+      latest_ = {start, start};
+    }
+    latest_.until = std::min(latest_.until + takes, kFarFuture);
+  }
+
   /// Takes all that is free between two times, and says how much was not. Requires that no message has come in later.
   Duration fill(Time from, Time until);
 

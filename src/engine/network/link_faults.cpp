@@ -182,6 +182,23 @@ Fate LinkFaults::judge(const Record& message, const Envelope& envelope) const {
   return fate;
 }
 
+Fate LinkFaults::judge(const Record* message, const Envelope& envelope, const Packet& packet) const {
+  Envelope keyed = envelope;
+  keyed.identity = packet.key;
+  Fate fate;
+  for (const Rule& rule : rules_) {
+    if (rule.rule->doubles() && !rule.rule->loses()) continue;  // the receiver discards duplicates
+    if (packet.retransmission && rule.scope.counts()) continue;
+    if (message ? rule.scope.covers(*message, envelope) : rule.scope.takes_any_kind()) befall(rule, keyed, fate);
+  }
+  return fate;
+}
+
+void LinkFaults::count(const Record& message, const Envelope& envelope) const {
+  for (const Rule& rule : rules_)
+    if (rule.scope.counts()) rule.scope.covers(message, envelope);
+}
+
 std::optional<DropReason> LinkFaults::interruption(const Record& message, const Envelope& envelope) const {
   Fate fate;
   for (const Rule& rule : rules_)

@@ -65,6 +65,10 @@ class LinkScope {
   bool is_complete() const { return kinds_.empty() && !when_ && share_ == Probability::of(1); }
   /// True if the agent is among the first direction's senders: those whose links a fault about bandwidth names.
   bool names(AgentId id) const { return everyone_ || (senders_.of(id, *placed_) & 1) != 0; }
+  /// True if it does not ask what a message is.
+  bool takes_any_kind() const { return kinds_.empty() && !when_; }
+  /// True if it selects messages by their count.
+  bool counts() const { return when_ && when_->nth; }
   const Probability& share() const { return share_; }
   Time from() const { return from_; }
   Time until() const { return until_; }
@@ -125,6 +129,15 @@ class LinkFaults {
   /// is tied to a moment of the protocol.
   void judge(const Record& sample, CopyBatch& copies) const;
   Fate judge(const Record& message, const Envelope& envelope) const;
+  /// One transmission of a TCP segment or of an acknowledgement.
+  struct Packet {
+    std::uint64_t key;  ///< takes the place of the message's identity in random draws
+    bool retransmission;
+  };
+  /// For a packet with bytes of this message, or of none. A rule that counts messages spares retransmissions.
+  Fate judge(const Record* message, const Envelope& envelope, const Packet& packet) const;
+  /// Lets the rules that count messages count this one.
+  void count(const Record& message, const Envelope& envelope) const;
   /// Why a flow that is on its way during the envelope's times is lost, by the rules that interrupt a message.
   std::optional<DropReason> interruption(const Record& message, const Envelope& envelope) const;
   /// False if no rule can tell a copy that leaves at some time up to `left` from one that leaves at `departs`.

@@ -92,6 +92,7 @@ struct Trunk {
   std::uint32_t host = kShared;
   bool leaves = false;  ///< the routes that it is on begin with it
   bool comes = false;   ///< or end with it
+  Duration latency{};
 };
 
 struct RouteTable {
@@ -116,6 +117,10 @@ struct RouteTable {
   Duration loopback{};                                                 ///< between agents of one host
   Duration smallest_latency{};  ///< of any two hosts, loopback included: the lookahead
 
+  /// By host; empty if no host has one. A host without an access link has all links of its routes in their cores.
+  std::vector<char> own_link{};
+
+  bool has_access_link(std::uint32_t host) const { return !own_link.empty() && own_link[host]; }
   bool on_demand() const { return core.empty(); }
   static std::uint64_t pair(std::uint32_t from_zone, std::uint32_t to_zone) {
     return std::uint64_t{from_zone} << 32 | to_zone;

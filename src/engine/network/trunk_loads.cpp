@@ -25,10 +25,6 @@ void TrunkLoads::add(Simulation& simulation, const Agent& from, const Departure&
       for (const std::uint32_t trunk : trunks)
         simulation.traffic->over(trunk).add(first, last, copies * departure.bytes, simulation.traffic->now);
     }
-    if (first >= simulation.stop_at) return;
-    while (std::min(last, simulation.stop_at).time_since_epoch() / slice_ >= std::int64_t{kSlices}) {
-      stretch_to(slice_ * 2);
-    }
     add(trunks, copies * departure.bytes, {first, last, simulation.stop_at});
   };
   if (departure.to.is_one() || departure.to.as_list()) {
@@ -48,6 +44,12 @@ void TrunkLoads::add(Simulation& simulation, const Agent& from, const Departure&
   }
 }
 
+void TrunkLoads::add_crossing(const Simulation& simulation, std::uint32_t trunk, std::uint64_t bytes, Time begins,
+                              Time ends) {
+  if (loads_.size() < simulation.routes.trunks.size()) loads_.resize(simulation.routes.trunks.size());
+  add({&trunk, 1}, bytes, {begins, ends, simulation.stop_at});
+}
+
 const TrunkLoads::Audience& TrunkLoads::audience(const Simulation& simulation, const AgentRange& to) {
   for (const Audience& known : audiences_)
     if (known.to == to) return known;
@@ -56,7 +58,9 @@ const TrunkLoads::Audience& TrunkLoads::audience(const Simulation& simulation, c
   return audiences_.emplace_back(std::move(fresh));
 }
 
-void TrunkLoads::add(const std::vector<std::uint32_t>& trunks, std::uint64_t bytes, const Span& span) {
+void TrunkLoads::add(std::span<const std::uint32_t> trunks, std::uint64_t bytes, const Span& span) {
+  if (span.begins >= span.until) return;
+  while (std::min(span.ends, span.until).time_since_epoch() / slice_ >= std::int64_t{kSlices}) stretch_to(slice_ * 2);
   if (trunks.empty()) return;
   const std::int64_t first = span.begins.time_since_epoch() / slice_;
   const std::int64_t last = std::min(span.ends, span.until).time_since_epoch() / slice_;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,8 @@ class TrunkLoads {
  public:
   /// A message whose copies leave the sender's access link in this time.
   void add(Simulation& simulation, const Agent& from, const Departure& departure, Time begins, Time ends);
+  /// Bytes that cross one trunk in this time.
+  void add_crossing(const Simulation& simulation, std::uint32_t trunk, std::uint64_t bytes, Time begins, Time ends);
   void add(const TrunkLoads& other);
   /// What each trunk was asked for, up to the end of the run.
   std::vector<TrunkUse> uses(const std::vector<Trunk>& trunks, Time until) const;
@@ -42,7 +45,7 @@ class TrunkLoads {
     Time ends;
     Time until;
   };
-  void add(const std::vector<std::uint32_t>& trunks, std::uint64_t bytes, const Span& span);
+  void add(std::span<const std::uint32_t> trunks, std::uint64_t bytes, const Span& span);
   void stretch_to(Duration slice);
   /// The load of its busiest slice.
   double peak(std::size_t trunk, double bytes_per_second) const;

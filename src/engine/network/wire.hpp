@@ -139,7 +139,7 @@ class WireOf {
     const Duration slowest = std::max(serialisation_, slower(core.rate, destination.down).of(departure_.bytes));
     const Duration latency = routes.access[from_.host].up_latency + core.latency + destination.down_latency;
     const Time begins = pass_core(destination.zone, core.rate);
-    const Time tail = begins + latency + slowest;
+    const Time tail = begins + latency + slowest + departure_.forwarding;
     if (!kCalm) passing_ = {begins, begins + std::max(serialisation_, core.rate.of(departure_.bytes)), slowest};
     Copy copy{tail, std::nullopt, {}};
     if (!kCalm && outages_) copy.lost = lost_until(tail, to);

@@ -61,6 +61,9 @@ class RouteReader {
     }
     return SerialisationRate(bits_per_second);
   }
+  Trunk trunk_of(const sg::Link& link, std::uint32_t host) const {
+    return {link.get_name(), bandwidth_of(link), host, false, false, to_duration(latency_of(link))};
+  }
   SerialisationRate slowest(const std::vector<sg::Link*>& links) const {
     SerialisationRate rate = SerialisationRate::instant();
     for (const sg::Link* link : links) rate = slower(rate, rate_of(*link));
@@ -130,6 +133,8 @@ class Builder {
     note_wireless(up_, table_);
     note_wireless(down_, table_);
     find_smallest_latency();
+    table_.own_link.resize(hosts_.size());
+    for (const std::uint32_t host : used_) table_.own_link[host] = zones_[table_.zone[host]].has_access_links;
     return std::move(table_);
   }
 
@@ -329,7 +334,7 @@ class Builder {
         if (link->get_sharing_policy() == sg::Link::SharingPolicy::FATPIPE) continue;
         const auto [trunk, fresh] =
             table_.trunk_places.try_emplace(link->get_name(), static_cast<std::uint32_t>(table_.trunks.size()));
-        if (fresh) table_.trunks.push_back({link->get_name(), reader_.bandwidth_of(*link)});
+        if (fresh) table_.trunks.push_back(reader_.trunk_of(*link, Trunk::kShared));
         table_.trunks_between.resize(table_.core.size());
         table_.trunks_between[core.from * table_.zones + core.to].push_back(trunk->second);
       }
@@ -409,7 +414,7 @@ std::vector<std::uint32_t> trunks_of(RouteTable& table, const RouteReader& reade
     if (route.links.size() > 1 && i + 1 == route.links.size()) host = to;
     const auto [known, fresh] =
         table.trunk_places.try_emplace(link->get_name(), static_cast<std::uint32_t>(table.trunks.size()));
-    if (fresh) table.trunks.push_back({link->get_name(), reader.bandwidth_of(*link), host});
+    if (fresh) table.trunks.push_back(reader.trunk_of(*link, host));
     Trunk& trunk = table.trunks[known->second];
     if (trunk.host != host) {
       if (trunk.host != Trunk::kShared) table.one_link[trunk.host] = false;

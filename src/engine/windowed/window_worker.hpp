@@ -15,6 +15,7 @@
 #include "engine/windowed/agenda.hpp"
 #include "engine/windowed/arrivals.hpp"
 #include "engine/windowed/backlog.hpp"
+#include "engine/windowed/core_worker.hpp"
 #include "engine/windowed/pending_arrivals.hpp"
 #include "engine/windowed/single_messages.hpp"
 #include "engine/windowed/vote_batch.hpp"
@@ -54,6 +55,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
     note_due();
   }
 
+  /// How many agents it has.
+  std::uint32_t size() const { return agents_.count; }
   /// The next window in which one of its agents has something to do that is in no lane.
   std::optional<std::int64_t> next_due() const { return due_; }
 
@@ -92,6 +95,10 @@ class WindowWorker : public Mechanics<WindowWorker> {
     if (singles.arrivals.capacity() > kKeptMost) singles = {};
   }
 
+  /// An event of TCP that another worker or a core link has caused. Call accepted() after the last.
+  void accept(PostedBurst&& event) { schedule(bursts_.put(event.entry, std::move(event.burst))); }
+  void accepted() { note_due(); }
+
   /// As in Arrivals.
   void accept(const SparseBroadcast& sparse, std::int64_t window) {
     arrivals_.add(sparse, window);
@@ -112,6 +119,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   std::uint64_t largest_message = 0;  ///< that its agents have sent
   std::vector<Broadcast> launched;    ///< by its agents in this window
   std::vector<Singles> outgoing;      ///< by the worker that has the receiver
+  std::vector<PostedBurst> posted;    ///< for other workers and for core links
 
  private:
   friend class Mechanics<WindowWorker>;
@@ -605,6 +613,11 @@ class WindowWorker : public Mechanics<WindowWorker> {
     happens_now(entry) ? own_.push(entry) : agenda_.add(window_to_come(entry.time), entry);
   }
 
+  void post(const QueueEntry& entry, Burst&& burst) {
+    if (entry.agent == kNobody || !agents_.contains(entry.agent)) return posted.push_back({entry, std::move(burst)});
+    schedule(bursts_.put(entry, std::move(burst)));
+  }
+
   /// In this window, at the agent that runs.
   bool happens_now(const QueueEntry& entry) const {
     return entry.agent == running_ && entry.time < ends_;
@@ -654,7 +667,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     if (state_.colocation.most() > 1) copies -= send_to_mates(from, departure, to);
     from.uplink_free = first_leaves + copies * turn;
     note_sending(from, departure, first_leaves, copies);
-    launched.push_back({departure.id, to, departure.bytes, first_leaves, departure.body});
+    launched.push_back({departure.id, to, departure.bytes, first_leaves + departure.forwarding, departure.body});
   }
 
   /// Copies for agents of the same host go over the loopback, each for itself.

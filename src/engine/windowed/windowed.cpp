@@ -47,6 +47,7 @@ WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned t
     workers_.push_back(std::make_unique<WindowWorker>(state_, AgentRange{conclave::agent(first), size}, stream, count));
     workers_.back()->prepare_all();
   }
+  if (simulation.tcp) core_.emplace(simulation.tcp->core());
   if (workers_.size() > 1) crew_ = std::make_unique<WindowCrew>(workers_.size(), threads);
 }
 
@@ -90,6 +91,8 @@ std::optional<std::int64_t> WindowedExecutor::next_window() const {
   const auto consider = [&](std::int64_t window) { next = next ? std::min(*next, window) : window; };
   for (const auto& worker : workers_)
     if (const auto due = worker->next_due()) consider(*due);
+  const std::optional<Time> core_due = core_ ? core_->next_due() : std::nullopt;
+  if (core_due && *core_due <= state_.simulation.stop_at) consider(state_.window_of(*core_due));
   for (const Lane& lane : state_.lanes) {
     if (lane.entries.empty()) continue;
     const Time soonest = Time(Duration(lane.entries.front().head) + lane.soonest);
@@ -105,6 +108,7 @@ void WindowedExecutor::run_window(std::int64_t window) {
   now_ = begins;
   run_workers(window, begins, ends);
   merge();
+  if (core_) hand_on_bursts(ends);
   drop_landed(begins + state_.lookahead);
   state_.simulation.stream.collect();
   if (state_.simulation.stream.crowded()) state_.simulation.stream.settle(begins + state_.lookahead);
@@ -165,6 +169,27 @@ void WindowedExecutor::merge() {
   const std::size_t work = handed_out + sparse_.size() * workers_.size();
   if (work >= kSharedLeast) return each_worker(accept);
   for (std::size_t to = 0; work > 0 && to < workers_.size(); to++) accept(to);
+}
+
+/// Runs the core links through the window, and gives each event of TCP to the worker of its agent.
+void WindowedExecutor::hand_on_bursts(Time ends) {
+  const std::size_t share = workers_.front()->size();
+  bool any = false;
+  const auto hand_on = [&](std::vector<PostedBurst>& posted) {
+    for (PostedBurst& each : posted) {
+      if (each.entry.agent == kNobody) {
+        core_->post(each.entry, std::move(each.burst));
+      } else {
+        workers_[index(each.entry.agent) / share]->accept(std::move(each));
+        any = true;
+      }
+    }
+    posted.clear();
+  };
+  for (WindowWorker* worker : ran_) hand_on(worker->posted);
+  core_->run(ends);
+  hand_on(core_->posted);
+  for (std::size_t i = 0; any && i < workers_.size(); i++) workers_[i]->accepted();
 }
 
 /// Calls job(i) for each worker by its place, on all threads.

@@ -55,6 +55,7 @@ class WindowedExecutor final : public Executor {
   void run_window(std::int64_t window);
   void run_workers(std::int64_t window, Time begins, Time ends);
   void merge();
+  void hand_on_bursts(Time ends);
   void each_worker(const std::function<void(std::size_t)>& job);
   Lane& lane_of(const Broadcast& broadcast, Duration turn);
   void put_in_flight(Broadcast&& broadcast, std::int64_t at_once);
@@ -86,6 +87,7 @@ class WindowedExecutor final : public Executor {
   std::vector<WindowWorker*> ran_;  ///< in this window
   /// That their agents took. Before the first window: all are about to start.
   std::uint64_t inputs_ = state_.simulation.agents.size();
+  std::optional<CoreWorker> core_;    ///< only with TCP
   std::unique_ptr<WindowCrew> crew_;  ///< only with several workers
 };
 

@@ -1,0 +1,124 @@
+// Bursts on the access links of agents, and their arrival.
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/network/wire.hpp"
+#include "engine/tcp/segment_faults.hpp"
+#include "engine/tcp/transport.hpp"
+
+namespace conclave {
+
+BurstQueue& TcpTransport::queue_of(const Agent& agent, bool outwards) {
+  const RouteTable& routes = simulation_.routes;
+  TcpEndpoint& endpoint = network_.endpoint(agent.id);
+  const bool half_duplex = routes.has_access_link(agent.host) && routes.one_link[agent.host];
+  return outwards || half_duplex ? endpoint.uplink : endpoint.downlink;
+}
+
+void TcpTransport::enter_uplink(Agent& from, Burst&& burst, bool local) {
+  const Time now = burst.head;
+  if (local) return depart(from, std::move(burst), now);
+  BurstQueue& queue = queue_of(from, true);
+  queue.busy_until(from.uplink_free);
+  if (simulation_.scenario.network.queue == QueueDiscipline::fair) {  // the send buffer includes the bursts that wait
+    const Time begins = std::max(now, from.sent_until());
+    from.held_until = std::min(begins + serialisation(simulation_, from, burst.bytes, begins), kFarFuture);
+  }
+  if (const auto grant = queue.admit(burst)) cross(from, *grant, std::move(burst));
+  ask_for_turn(from, true);
+}
+
+void TcpTransport::enter_downlink(Agent& to, Burst&& burst) {
+  if (burst.connection == Burst::kDatagram) {
+    burst.receiver_outages = to.outage;
+    if (!to.running) burst.lost = DropReason::host_off;
+  }
+  if (burst.lost || !to.running || is_local(to, burst.from)) return receive(to, std::move(burst));
+  BurstQueue& queue = queue_of(to, false);
+  queue.busy_until(to.downlink.free_at());
+  if (const auto grant = queue.admit(burst)) cross(to, *grant, std::move(burst));
+  ask_for_turn(to, false);
+}
+
+void TcpTransport::ask_for_turn(const Agent& agent, bool outwards) {
+  if (const auto due = queue_of(agent, outwards).claim_turn(now_))
+    driver_.remind(tcp_entry(outwards ? TcpEvent::uplink_turn : TcpEvent::downlink_turn, *due, agent.id, 0));
+}
+
+void TcpTransport::on_turn(Agent& agent, bool outwards) {
+  Burst burst;
+  if (const auto grant = queue_of(agent, outwards).take_turn(now_, burst)) cross(agent, *grant, std::move(burst));
+  ask_for_turn(agent, outwards);
+}
+
+/// In either direction.
+void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& burst) {
+  const bool outwards = !burst.departed;
+  const RouteTable& routes = simulation_.routes;
+  const SerialisationRate rate =
+      outwards ? routes.access[agent.host].up : simulation_.destinations[index(agent.id)].down;
+  const Duration takes = simulation_.link_faults.crossing(agent.id, rate, burst.bytes, grant.start);
+  const Duration first = simulation_.link_faults.crossing(agent.id, rate, burst.first_segment_bytes(), grant.start);
+  BurstQueue& queue = queue_of(agent, outwards);
+  queue.occupy(grant, burst, takes);
+  const Duration waited = grant.start - burst.head;
+  if (routes.has_access_link(agent.host)) {
+    burst.cross(grant.start, takes, first);
+  } else {  // the host's real link is among the core links, and stores and forwards the segments there
+    burst.cross(grant.start, takes - first, {});
+  }
+  if (simulation_.traffic && (outwards || !routes.on_demand())) {
+    LinkTraffic& traffic = (outwards ? simulation_.traffic->up : simulation_.traffic->down)[agent.host];
+    traffic.add(grant.start, grant.start + takes, burst.bytes, now_);
+  }
+  if (outwards) {
+    agent.sending.busy += takes;
+    agent.uplink_free = queue.free_at();
+    return depart(agent, std::move(burst), grant.start);
+  }
+  agent.receiving.busy += takes;
+  agent.receiving.waited += waited * std::ssize(burst.messages);
+  agent.downlink.occupy(grant.start, takes, now_ - presence_max(simulation_, agent));
+  receive(agent, std::move(burst));
+}
+
+/// Schedules the delivery and the acknowledgement of a burst that has passed the receiver's link.
+void TcpTransport::receive(Agent& to, Burst&& burst) {
+  const bool stream = burst.connection != Burst::kDatagram;
+  if (!burst.messages.empty()) {
+    if (stream) {
+      Time& last = network_.endpoint(to.id).delivering[burst.from];
+      burst.tail = last = std::max(last, burst.tail);
+      const auto waited = std::chrono::round<std::chrono::microseconds>(burst.core_wait).count();
+      counters().core_wait_us += static_cast<std::uint64_t>(waited) * burst.messages.size();
+    }
+    Burst delivery{.from = burst.from, .to = burst.to, .receiver_outages = burst.receiver_outages, .lost = burst.lost};
+    delivery.messages.swap(burst.messages);
+    driver_.post(tcp_entry(TcpEvent::delivery, burst.tail, to.id, index(burst.from), burst.number),
+                 std::move(delivery));
+  }
+  if (!stream) return;
+  const Duration back = simulation_.routes.latency(to.host, simulation_.destinations[index(burst.from)].host);
+  Fate fate = judge_acknowledgement(simulation_, burst, back);
+  if (simulation_.changing_links.any() && !is_local(to, burst.from)) {
+    const Destination& there = simulation_.destinations[index(burst.from)];
+    const ChangingLinks::Ends ends{to.host, simulation_.routes.zone[to.host], there.host, there.zone};
+    fate.delay += simulation_.changing_links.way(ends, burst.head).longer;
+  }
+  burst.lost = fate.lost;
+  const QueueEntry acknowledgement =
+      tcp_entry(TcpEvent::acknowledgement, burst.head + back + fate.delay, burst.from, index(to.id), burst.number);
+  driver_.post(acknowledgement, std::move(burst));
+}
+
+void TcpTransport::on_delivery(Agent& to, const Burst& burst) {
+  std::map<AgentId, Time>& delivering = network_.endpoint(to.id).delivering;
+  if (const auto last = delivering.find(burst.from); last != delivering.end() && last->second <= now_)
+    delivering.erase(last);
+  std::optional<DropReason> lost = burst.lost;
+  if (!lost && (!to.running || to.outage != burst.receiver_outages)) lost = DropReason::host_off;
+  for (const TcpMessage& message : burst.messages) driver_.deliver(to, {message.id, message.body}, lost);
+}
+
+}  // namespace conclave

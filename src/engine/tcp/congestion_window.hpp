@@ -1,0 +1,51 @@
+// The congestion window of one connection, in segments: slow start (RFC 5681), Cubic (RFC 9438) and the restart after
+// idle (RFC 2861). As in Linux, a window that is not used does not grow.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <limits>
+
+#include "core/tcp.hpp"
+
+namespace conclave {
+
+/// The receiver's buffer, which bounds the window.
+inline constexpr std::uint64_t kReceiveWindowBytes = std::uint64_t{32} << 20;
+
+class CongestionWindow {
+ public:
+  explicit CongestionWindow(std::uint32_t initial) : window_(initial), initial_(initial) {}
+
+  std::uint32_t segments() const { return static_cast<std::uint32_t>(window_); }
+  bool in_slow_start() const { return window_ < threshold_; }
+  /// True if a new connection has the same window.
+  bool is_initial() const { return window_ == initial_ && threshold_ == kUnlimited; }
+
+  void note_in_flight(std::uint32_t segments) { peak_ = std::max(peak_, segments); }
+  void grow(Time now, std::uint32_t acknowledged, Duration round_trip);
+  /// After a loss.
+  void reduce();
+  /// After a retransmission timeout.
+  void collapse() { window_ = 1; }
+  /// Halves the window for each timeout of idleness, down to the initial window.
+  void restart(std::int64_t timeouts);
+  /// Cubic's clock stands still while nothing is sent.
+  void pause(Time now, Duration idle);
+
+ private:
+  static constexpr double kUnlimited = std::numeric_limits<double>::max();
+
+  void avoid_congestion(Time now, double acknowledged, Duration round_trip);
+
+  double window_;
+  double threshold_ = kUnlimited;
+  double plateau_ = 0;      ///< Cubic's W_max
+  double to_plateau_ = 0;   ///< K, in seconds
+  double reno_window_ = 0;  ///< W_est
+  Time epoch_ = kNever;     ///< when congestion avoidance began
+  std::uint32_t initial_;
+  std::uint32_t peak_ = 0;  ///< the most segments in flight since the window last shrank
+};
+
+}  // namespace conclave

@@ -1,0 +1,133 @@
+// One direction between two agents. All its state is at the sender.
+//
+// The sender learns which segments of a burst are lost when the burst leaves. So it knows which messages the burst
+// completes in order, and the receiver needs no reassembly. The sender reacts to a loss only when TCP would notice it:
+// by three later segments, by RACK or a tail loss probe (RFC 8985), or by the retransmission timeout (RFC 6298).
+// Only a connection that has lost something has a deadline, so there are no spurious retransmissions.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <vector>
+
+#include "engine/agent.hpp"
+#include "engine/tcp/burst.hpp"
+#include "engine/tcp/congestion_window.hpp"
+#include "engine/tcp/stream_ranges.hpp"
+#include "scenario/scenario.hpp"
+#include "trace/tcp_metrics.hpp"
+
+namespace conclave {
+
+/// Segments of a burst at most: 64 kB, as with segmentation offload.
+inline constexpr std::uint32_t kBurstSegmentsMax = 44;
+
+/// The segments of a burst that are lost.
+struct SegmentLosses {
+  std::uint64_t mask = 0;  ///< bit i for segment i
+  DropReason reason = DropReason::loss;
+  Time left{};  ///< when the burst has left the sender's link
+
+  bool has(std::uint32_t segment) const { return (mask >> segment & 1) != 0; }
+};
+
+class TcpConnection {
+ public:
+  /// Borrows the options. The connection is established, and has measured this round-trip time.
+  TcpConnection(const NetworkSection& options, Duration round_trip)
+      : options_(options), window_(options.initial_window), smoothed_(round_trip), least_round_trip_(round_trip) {}
+
+  /// True if all that was written is acknowledged.
+  bool idle() const { return in_flight_ == 0 && unsent_bytes() == 0; }
+  /// True if a new connection would behave in the same way.
+  bool is_initial() const { return idle() && window_.is_initial(); }
+  std::uint64_t unsent_bytes() const { return written_ - sent_ + (repair_ ? repair_->resend.bytes() : 0); }
+  /// An estimate of the time until the window has let all bytes go.
+  Duration window_wait(Time now) const;
+
+  /// Appends a message of at least 1 byte.
+  void write(Time now, TcpMessage message, std::uint64_t bytes);
+  /// Counts a burst that was sent without the connection; its acknowledgement will come.
+  void adopt(const Burst& burst);
+  /// Gives the burst, which has its number, the next bytes. False if there are none or the window is full.
+  bool fill(Time now, Burst& burst);
+  /// Calls visit(message) for each message with bytes in a range that the receiver lacks.
+  template <class Visit>
+  void each_message_in(StreamRange range, Visit&& visit) const {
+    for (std::size_t i = first_ending_after(range.first); i < messages_.size(); i++) {
+      visit(messages_[i]);
+      if (messages_[i].end >= range.end) return;
+    }
+  }
+  /// Moves the messages that it completes into a burst that leaves. Bursts must leave in the order of their numbers.
+  void depart(Burst& burst, const SegmentLosses& losses, TcpMetrics& metrics);
+  void acknowledge(Time now, const Burst& burst);
+
+  /// When expire() is to be called; kNever if nothing is lost.
+  Time deadline() const;
+  /// False if the connection breaks.
+  bool expire(Time now, TcpMetrics& metrics);
+  /// Why it lost something last.
+  DropReason last_loss() const { return repair_ ? repair_->reason : DropReason::loss; }
+  /// Takes the messages that no burst has completed.
+  std::vector<TcpMessage> abandon();
+
+ private:
+  /// Consecutive lost segments of one burst, whose loss the sender has not noticed.
+  struct Hole {
+    std::uint64_t burst;
+    std::uint32_t position;  ///< of the first of them in the burst
+    std::uint32_t segments;
+    StreamRange range;
+    Time left;
+    std::uint32_t passed_by = 0;  ///< later segments that are acknowledged
+  };
+  /// The state that only a connection with losses needs.
+  struct Repair {
+    std::vector<Hole> holes;    ///< in the order of sending
+    StreamRanges resend;        ///< noticed, and waiting for the window
+    StreamRanges missing;       ///< all that has left and that the receiver lacks
+    std::uint32_t unheard = 0;  ///< segments in flight whose acknowledgements were lost
+    std::uint64_t recover = 0;  ///< losses up to this burst belong to the last reduction
+    Time reordering_ends = kNever;
+    std::uint32_t backoff = 0;
+    bool recovering = false;
+    bool probed = false;
+    bool forced = false;  ///< one segment is to be sent whatever the window
+    DropReason reason = DropReason::loss;
+  };
+
+  Repair& repair() { return repair_ ? *repair_ : *(repair_ = std::make_unique<Repair>()); }
+  std::size_t first_ending_after(std::uint64_t byte) const;
+  std::uint64_t in_order() const;
+  Duration timeout() const;
+  bool may_probe() const { return !repair_->probed && !repair_->recovering && repair_->backoff == 0; }
+  std::uint32_t burst_limit() const;
+  void note_holes(Burst& burst, const SegmentLosses& losses);
+  void measure(Duration round_trip, std::uint32_t samples);
+  void acknowledge_with_losses(Time now, const Burst& burst, std::uint32_t acknowledged);
+  void retransmit_passed(Time now, std::uint32_t passed_by);
+  void give_up(std::size_t holes);
+  void reduce();
+  void probe();
+
+  const NetworkSection& options_;
+  CongestionWindow window_;
+  Fifo<TcpMessage> messages_;  ///< that no burst has completed
+  std::uint64_t written_ = 0;  ///< bytes
+  std::uint64_t sent_ = 0;     ///< of these, given to bursts
+  std::uint64_t left_ = 0;     ///< of these, past the sender's link
+  std::uint64_t last_burst_ = 0;
+  std::uint32_t in_flight_ = 0;  ///< segments
+  Duration smoothed_;
+  Duration variation_{};
+  Duration least_round_trip_;
+  Time last_sent_{};
+  Time last_busy_{};  ///< when more than half of the initial window was last in flight
+  Time armed_{};      ///< the retransmission timer counts from here
+  Time progress_{};   ///< and `user_timeout` from here
+  std::unique_ptr<Repair> repair_;
+};
+
+}  // namespace conclave

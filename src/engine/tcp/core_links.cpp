@@ -1,0 +1,76 @@
+#include "engine/tcp/core_links.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace conclave {
+
+TcpCoreLinks::TcpCoreLinks(Simulation& simulation) : simulation_(simulation) {
+  const RouteTable& routes = simulation.routes;
+  std::vector<Duration> down(routes.zones, kLongestDuration);
+  for (const Destination& each : simulation.destinations) {
+    lead_ = std::min(lead_, routes.access[each.host].up_latency);
+    down[each.zone] = std::min(down[each.zone], each.down_latency);
+  }
+  for (std::uint32_t pair = 0; pair < routes.trunks_between.size(); pair++) {
+    const std::uint32_t from = pair / routes.zones, to = pair % routes.zones;
+    Duration behind = lead_ + routes.between_zones(from, to).latency + down[to];
+    for (const CoreHop& hop : between_.emplace_back(read_hops(from, to))) behind -= hop.after;
+    if (!between_.back().empty()) lookahead_ = std::min(lookahead_, behind);
+  }
+}
+
+std::vector<CoreHop> TcpCoreLinks::read_hops(std::uint32_t from_zone, std::uint32_t to_zone) const {
+  const RouteTable& routes = simulation_.routes;
+  std::vector<CoreHop> hops;
+  Duration left = std::max(routes.between_zones(from_zone, to_zone).latency, Duration::zero()), after{};
+  for (const std::uint32_t trunk : routes.trunks_on_the_way(from_zone, to_zone)) {
+    hops.push_back({trunk, after});
+    after = std::min(routes.trunks[trunk].latency, left);
+    left -= after;
+  }
+  return hops;
+}
+
+std::span<const CoreHop> TcpCoreLinks::hops(std::uint32_t from_zone, std::uint32_t to_zone) {
+  const RouteTable& routes = simulation_.routes;
+  if (!routes.on_demand()) {
+    if (between_.empty()) return {};
+    return between_[std::size_t{from_zone} * routes.zones + to_zone];
+  }
+  const auto [known, fresh] = found_.try_emplace(RouteTable::pair(from_zone, to_zone));
+  if (fresh) known->second = read_hops(from_zone, to_zone);
+  return known->second;
+}
+
+void TcpCoreLinks::handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& scheduler) {
+  const bool turn = tcp_event_of(entry) == TcpEvent::core_turn;
+  const std::uint32_t trunk = turn ? entry.source : burst.hop->trunk;
+  while (links_.size() <= trunk) {
+    const double bits_per_second = simulation_.routes.trunks[links_.size()].bytes_per_second * 8;
+    links_.push_back({BurstQueue(simulation_.scenario.network.queue), SerialisationRate(bits_per_second)});
+  }
+  BurstQueue& queue = links_[trunk].queue;
+  if (const auto grant = turn ? queue.take_turn(entry.time, burst) : queue.admit(burst))
+    carry(trunk, entry.time, *grant, std::move(burst), scheduler);
+  if (const auto due = queue.claim_turn(entry.time))
+    scheduler.remind(tcp_entry(TcpEvent::core_turn, *due, kNobody, trunk));
+}
+
+void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant& grant, Burst&& burst,
+                         TcpScheduler& scheduler) {
+  auto& [queue, rate] = links_[trunk];
+  const Duration takes = rate.of(burst.bytes);
+  queue.occupy(grant, burst, takes);
+  const Time begins = std::min(grant.start + lead_, kFarFuture);
+  loads_.add_crossing(simulation_, trunk, burst.bytes, begins, begins + takes);
+  if (simulation_.traffic) simulation_.traffic->over(trunk).add(begins, begins + takes, burst.bytes, now);
+  burst.core_wait += grant.start - burst.head;
+  burst.cross(grant.start, takes, rate.of(burst.first_segment_bytes()));
+  burst.hop++;
+  burst.hops_left--;
+  const QueueEntry next = burst.advance();
+  scheduler.post(next, std::move(burst));
+}
+
+}  // namespace conclave

@@ -1,0 +1,22 @@
+// What link rules and outages of links do to segments and acknowledgements.
+#pragma once
+
+#include "engine/simulation.hpp"
+#include "engine/tcp/connection.hpp"
+
+namespace conclave {
+
+struct BurstFate {
+  SegmentLosses losses;
+  Duration delay{};  ///< that of its first segment: segments of one burst do not overtake each other
+};
+
+/// For a burst that leaves its sender from `start` until its `tail`, and then needs `latency`.
+BurstFate judge_burst(const Simulation& simulation, const TcpConnection& connection, const Burst& burst, Time start,
+                      Duration latency);
+/// Lost only if the acknowledgements of all its segments are. They leave at the burst's `head`.
+Fate judge_acknowledgement(const Simulation& simulation, const Burst& burst, Duration latency);
+/// A datagram is judged as a whole, like a message without a transport.
+Fate judge_datagram(const Simulation& simulation, const Burst& burst, Time start, Duration latency);
+
+}  // namespace conclave

@@ -1,0 +1,199 @@
+// The sender's side: sockets, their timers, and the departure of bursts.
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/tcp/segment_faults.hpp"
+#include "engine/tcp/transport.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The index of the outage of an agent's host that is in progress at a time or comes next, and when it begins.
+std::pair<std::uint32_t, Time> next_outage(const Simulation& simulation, AgentId id, Time at) {
+  const OutageList& outages = simulation.outages.of_host(simulation.destinations[index(id)].host);
+  const Outage* next = first_ending_after(outages, at);
+  if (!next) return {static_cast<std::uint32_t>(outages.size()), kNever};
+  return {static_cast<std::uint32_t>(next - outages.data()), next->from};
+}
+
+bool traces_delays(const Simulation& simulation) {
+  return simulation.link_faults.any() && simulation.stream.wants(EventKind::delivered);
+}
+
+}  // namespace
+
+void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath& path) {
+  Agent& from = message.from;
+  const Time now = message.departure.id.departed;
+  TcpMessage copy{.id = message.departure.id, .body = message.departure.body, .copies = message.copies};
+  if (to == from.id) return deliver_later(from, to, {std::move(copy)}, std::nullopt);
+  if (message.datagram) {
+    Burst burst{.from = from.id, .to = to, .number = ++network_.endpoint(from.id).bursts};
+    burst.bytes = message.departure.bytes;
+    burst.sent = burst.head = burst.tail = now;
+    burst.sparse = message.payload <= kSegmentBytes;
+    burst.segments = burst.sparse ? 1 : 2;  // only fair queues ask
+    burst.messages.push_back(std::move(copy));
+    return enter_uplink(from, std::move(burst), path.local);
+  }
+  TcpSocket* socket = open(from, to, path, now);
+  if (!socket) return deliver_later(from, to, {std::move(copy)}, DropReason::host_off);
+  if (socket->connection.idle()) adopt_direct(from, to, *socket, path, now);
+  socket->connection.write(now, std::move(copy), message.payload);
+  pump(from, to, *socket, path.local);
+}
+
+/// Null if the receiver's host will be down when the first bytes get there.
+TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time now) {
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  if (const auto known = find_live(from, to, now); known != endpoint.sockets.end()) return &known->second;
+  const auto [outages, goes_down] = next_outage(simulation_, to, now + path.latency);
+  if (goes_down <= now + path.latency) return nullptr;
+  TcpSocket socket{TcpConnection(simulation_.scenario.network, path.round_trip()), ++endpoint.bursts, outages,
+                   goes_down == kNever ? kNever : goes_down + path.back};
+  return &endpoint.sockets.emplace(to, std::move(socket)).first->second;
+}
+
+/// Closes the socket first if its receiver has reset it.
+TcpTransport::Sockets::iterator TcpTransport::find_live(Agent& from, AgentId to, Time now) {
+  Sockets& sockets = network_.endpoint(from.id).sockets;
+  const auto socket = sockets.find(to);
+  if (socket == sockets.end() || now < socket->second.reset_at) return socket;
+  close(from, socket, DropReason::host_off, counters().reset);
+  return sockets.end();
+}
+
+void TcpTransport::close(Agent& from, Sockets::iterator socket, DropReason reason, std::uint64_t& counter) {
+  if (!socket->second.connection.idle()) counter++;
+  deliver_later(from, socket->first, socket->second.connection.abandon(), reason);
+  network_.endpoint(from.id).sockets.erase(socket);
+}
+
+/// For messages that use no link: those to the sender itself, and those that are dropped at the sender. The receiver
+/// records the drop, after the latency.
+void TcpTransport::deliver_later(Agent& from, AgentId to, std::vector<TcpMessage> messages,
+                                 std::optional<DropReason> lost) {
+  if (messages.empty()) return;
+  Burst burst{.from = from.id, .to = to, .number = ++network_.endpoint(from.id).bursts};
+  burst.receiver_outages = from.outage;  // it is read only if the sender is the receiver
+  burst.lost = lost;
+  burst.messages = std::move(messages);
+  const Time at = sending_time(from) + network_.path(from, to).latency;
+  const QueueEntry delivery = tcp_entry(TcpEvent::delivery, at, to, index(from.id), burst.number);
+  driver_.post(delivery, std::move(burst));
+}
+
+/// Sends what the window allows.
+void TcpTransport::pump(Agent& from, AgentId to, TcpSocket& socket, bool local) {
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  for (;;) {
+    Burst burst{.from = from.id, .to = to, .number = endpoint.bursts + 1, .connection = socket.id};
+    if (!socket.connection.fill(sending_time(from), burst)) break;
+    endpoint.bursts++;
+    burst.receiver_outages = socket.receiver_outages;
+    enter_uplink(from, std::move(burst), local);
+  }
+  arm(from, to, socket);
+}
+
+void TcpTransport::arm(const Agent& from, AgentId to, TcpSocket& socket) {
+  const Time deadline = socket.connection.deadline();
+  if (deadline == kNever) return;
+  const QueueEntry timer =
+      tcp_entry(TcpEvent::timer, std::max(now_, std::min(deadline, socket.reset_at)), from.id, index(to));
+  if (socket.timer_queued <= timer.time) return;  // that event will arm it again
+  socket.timer_queued = timer.time;
+  driver_.remind(timer);
+}
+
+void TcpTransport::on_acknowledgement(Agent& from, const Burst& burst) {
+  Sockets& sockets = network_.endpoint(from.id).sockets;
+  const auto found = find_live(from, burst.to, now_);
+  if (found == sockets.end() || found->second.id != burst.connection) return;
+  TcpSocket& socket = found->second;
+  socket.connection.acknowledge(now_, burst);
+  socket.delivered_by = std::max(socket.delivered_by, burst.tail);
+  pump(from, burst.to, socket, is_local(from, burst.to));
+  if (socket.connection.is_initial() && is_settled(socket, now_, {})) sockets.erase(found);
+}
+
+void TcpTransport::on_timer(Agent& from, AgentId to) {
+  const auto found = find_live(from, to, now_);
+  if (found == network_.endpoint(from.id).sockets.end() || found->second.timer_queued != now_) return;
+  TcpSocket& socket = found->second;
+  socket.timer_queued = kNever;
+  if (socket.connection.deadline() <= now_ && !socket.connection.expire(now_, counters()))
+    return close(from, found, socket.connection.last_loss(), counters().broken);
+  pump(from, to, socket, is_local(from, to));
+}
+
+/// For a burst that has begun to leave at `start`.
+void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
+  const AgentId to = burst.to;
+  const TcpPath path = network_.path(from, to);
+  burst.departed = true;
+  if (burst.connection == Burst::kDatagram) return depart_datagram(from, std::move(burst), start, path);
+  Sockets& sockets = network_.endpoint(from.id).sockets;
+  const auto found = sockets.find(to);
+  if (found == sockets.end() || found->second.id != burst.connection) return;  // closed while the burst waited
+  TcpSocket& socket = found->second;
+  const BurstFate fate = judge_burst(simulation_, socket.connection, burst, start, path.latency);
+  socket.connection.depart(burst, fate.losses, counters());
+  if (fate.losses.mask != 0) arm(from, to, socket);
+  for (const TcpMessage& message : burst.messages) {
+    from.sending.waited += (start - burst.sent) / message.copies;
+    const Duration held_back = fate.delay + (burst.sent - message.released);
+    if (held_back > Duration::zero() && traces_delays(simulation_)) network_.note_held_back(message.id, to, held_back);
+  }
+  if (burst.arrived > 0) set_out(from, std::move(burst), path, fate.delay, socket.held_until);
+}
+
+void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path) {
+  const Fate fate = judge_datagram(simulation_, burst, start, path.latency);
+  from.sending.waited += (start - burst.sent) / burst.messages.front().copies;
+  metrics_.messages_duplicated += fate.copies;
+  burst.lost = fate.lost;
+  for (std::uint32_t copy = 0; copy <= fate.copies; copy++) {
+    Burst each = burst;
+    each.messages.front().id.copy = copy;
+    if (copy > 0) each.number = ++network_.endpoint(from.id).bursts;
+    const Duration delay = fate.delay + fate.gap * copy;
+    if (delay > Duration::zero() && !fate.lost && traces_delays(simulation_))
+      network_.note_held_back(each.messages.front().id, each.to, delay);
+    Time unordered{};
+    set_out(from, std::move(each), path, delay, unordered);
+  }
+}
+
+/// Sends a burst from the sender's link to the next one.
+void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path, Duration delay, Time& held_until) {
+  const RouteTable& routes = simulation_.routes;
+  SerialisationRate pace = path.pace;
+  if (!path.local && simulation_.changing_links.any()) {
+    const Destination& there = simulation_.destinations[index(burst.to)];
+    const ChangingLinks::Way way =
+        simulation_.changing_links.way({from.host, routes.zone[from.host], there.host, there.zone}, burst.head);
+    delay += way.longer;
+    const SerialisationRate best = routes.between(from.host, there.host).rate;
+    if (slower(best, way.rate) != best) pace = way.rate;
+  }
+  burst.delay(delay);
+  const Time start = std::max(burst.head, held_until);
+  const Duration takes = pace.of(burst.bytes);
+  burst.cross(start, takes, pace.of(burst.first_segment_bytes()));
+  held_until = std::min(start + takes, kFarFuture);
+  burst.ahead = path.latency;
+  if (!path.hops.empty() && !burst.lost) {
+    const Duration to_core = routes.access[from.host].up_latency - network_.core().lead();
+    burst.delay(to_core);
+    burst.ahead -= to_core;
+    burst.hop = path.hops.data();
+    burst.hops_left = static_cast<std::uint32_t>(path.hops.size());
+  }
+  const QueueEntry next = burst.advance();
+  driver_.post(next, std::move(burst));
+}
+
+}  // namespace conclave

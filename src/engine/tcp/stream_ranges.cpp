@@ -1,0 +1,34 @@
+#include "engine/tcp/stream_ranges.hpp"
+
+#include <cassert>
+#include <iterator>
+
+namespace conclave {
+
+void StreamRanges::add(StreamRange range) {
+  if (range.size() == 0) return;
+  bytes_ += range.size();
+  auto next = ends_.lower_bound(range.first);
+  if (next != ends_.end() && next->first == range.end) {
+    range.end = next->second;
+    next = ends_.erase(next);
+  }
+  if (next != ends_.begin() && std::prev(next)->second == range.first) {
+    std::prev(next)->second = range.end;
+  } else {
+    ends_.emplace_hint(next, range.first, range.end);
+  }
+}
+
+void StreamRanges::remove(StreamRange range) {
+  if (range.size() == 0) return;
+  const auto next = ends_.upper_bound(range.first);
+  assert(next != ends_.begin() && std::prev(next)->second >= range.end);
+  const auto holder = std::prev(next);
+  bytes_ -= range.size();
+  if (holder->second > range.end) ends_.emplace_hint(next, range.end, holder->second);
+  holder->second = range.first;
+  if (holder->first == range.first) ends_.erase(holder);
+}
+
+}  // namespace conclave

@@ -1,0 +1,27 @@
+// A set of bytes of a stream.
+#pragma once
+
+#include <cstdint>
+#include <map>
+
+#include "engine/tcp/burst.hpp"
+
+namespace conclave {
+
+class StreamRanges {
+ public:
+  bool empty() const { return ends_.empty(); }
+  std::uint64_t bytes() const { return bytes_; }
+  /// The lowest bytes without a gap. Requires !empty().
+  StreamRange front() const { return {ends_.begin()->first, ends_.begin()->second}; }
+  /// Requires that none of the bytes is in the set.
+  void add(StreamRange range);
+  /// Requires that all of the bytes are in the set.
+  void remove(StreamRange range);
+
+ private:
+  std::map<std::uint64_t, std::uint64_t> ends_;  ///< by first byte; no two ranges touch
+  std::uint64_t bytes_ = 0;
+};
+
+}  // namespace conclave

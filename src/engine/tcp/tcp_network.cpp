@@ -1,0 +1,64 @@
+#include "engine/tcp/tcp_network.hpp"
+
+#include <algorithm>
+
+namespace conclave {
+
+TcpNetwork::TcpNetwork(Simulation& simulation)
+    : simulation_(simulation),
+      core_(simulation),
+      allows_direct_(simulation.calm() && simulation.scenario.network.queue == QueueDiscipline::fifo) {
+  const RouteTable& routes = simulation.routes;
+  endpoints_.reserve(simulation.destinations.size());
+  Duration up{}, down{}, between{};
+  for (const Destination& each : simulation.destinations) {
+    endpoints_.emplace_back(simulation.scenario.network.queue);
+    equal_downlinks_ =
+        equal_downlinks_ && routes.has_access_link(each.host) && each.down == simulation.destinations.front().down;
+    up = std::max(up, routes.access[each.host].up_latency);
+    down = std::max(down, each.down_latency);
+  }
+  for (const RouteTable::Core& each : routes.core) between = std::max(between, each.latency);
+  longest_round_trip_ = 2 * (up + between + down);
+}
+
+bool TcpNetwork::uniform_from(const Agent& from) const {
+  const RouteTable& routes = simulation_.routes;
+  const Access& own = routes.access[from.host];
+  return equal_downlinks_ && routes.trunks.empty() && !routes.narrow(from.host) && slower(own.up, own.down) == own.up;
+}
+
+TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
+  const RouteTable& routes = simulation_.routes;
+  const Destination& there = simulation_.destinations[index(to)];
+  if (there.host == from.host) return {.latency = routes.loopback, .back = routes.loopback, .local = true};
+  const std::uint32_t zone = routes.zone[from.host];
+  if (routes.on_demand()) {
+    if (!routes.looked_up.contains(RouteTable::pair(zone, there.zone)))
+      simulation_.look_up_route(from.host, there.host);
+    if (!routes.looked_up.contains(RouteTable::pair(there.zone, zone)))
+      simulation_.look_up_route(there.host, from.host);
+  }
+  TcpPath path{routes.latency(from.host, there.host), routes.latency(there.host, from.host),
+               core_.hops(zone, there.zone)};
+  const SerialisationRate slowest = routes.between_zones(zone, there.zone).rate;
+  SerialisationRate queued = routes.has_access_link(from.host) ? routes.access[from.host].up : SerialisationRate();
+  if (slower(queued, slowest) == queued) return path;
+  for (const CoreHop& hop : path.hops)
+    queued = slower(queued, SerialisationRate(routes.trunks[hop.trunk].bytes_per_second * 8));
+  if (slower(queued, slowest) != queued) path.pace = slowest;
+  return path;
+}
+
+void TcpNetwork::note_held_back(const CopyId& id, AgentId to, Duration delay) {
+  const std::scoped_lock lock(mutex_);
+  held_back_[{id.from, id.number, id.copy, to}] = delay;
+}
+
+Duration TcpNetwork::take_held_back(const CopyId& id, AgentId to) {
+  const std::scoped_lock lock(mutex_);
+  const auto noted = held_back_.extract({id.from, id.number, id.copy, to});
+  return noted ? noted.mapped() : Duration::zero();
+}
+
+}  // namespace conclave

@@ -1,0 +1,87 @@
+// The state of `network.transport: tcp` in one simulation. An agent's events touch only its own endpoint.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <span>
+#include <tuple>
+#include <vector>
+
+#include "engine/simulation.hpp"
+#include "engine/tcp/burst_queue.hpp"
+#include "engine/tcp/connection.hpp"
+#include "engine/tcp/core_links.hpp"
+#include "engine/tcp/direct_sends.hpp"
+
+namespace conclave {
+
+/// The route from one agent to another.
+struct TcpPath {
+  Duration latency{};
+  Duration back{};  ///< the latency of acknowledgements
+  std::span<const CoreHop> hops{};
+  /// Of a link that is slower than the sender's and that connections do not share; instant if there is none.
+  SerialisationRate pace{};
+  bool local = false;  ///< both are on one host
+
+  Duration round_trip() const { return latency + back; }
+};
+
+struct TcpSocket {
+  TcpConnection connection;
+  std::uint64_t id;
+  std::uint32_t receiver_outages;
+  Time reset_at;               ///< when the sender learns of the receiver's next outage
+  Time held_until{};           ///< the next burst may not pass the sender's link earlier, so that none overtakes
+  Time delivered_by{};         ///< all acknowledged messages
+  Time timer_queued = kNever;  ///< the earliest event of its timer
+};
+
+struct TcpEndpoint {
+  explicit TcpEndpoint(QueueDiscipline discipline) : uplink(discipline), downlink(discipline) {}
+
+  DirectSends direct;
+  std::map<AgentId, TcpSocket> sockets;  ///< by peer; those in their initial state are left out
+  std::uint64_t bursts = 0;              ///< numbers taken so far, for bursts and sockets
+  /// The end of the last step that sent. Its messages are in the send buffers from its start, so nothing leaves
+  /// earlier.
+  Time written_at{};
+  BurstQueue uplink;
+  BurstQueue downlink;                 ///< unused if one link carries both directions
+  std::map<AgentId, Time> delivering;  ///< by sender: its last delivery that is still to come
+};
+
+class TcpNetwork {
+ public:
+  /// Borrows the simulation. Requires its routes, destinations, outages and link faults.
+  explicit TcpNetwork(Simulation& simulation);
+
+  TcpEndpoint& endpoint(AgentId id) { return endpoints_[index(id)]; }
+  TcpCoreLinks& core() { return core_; }
+  /// Throws PlatformError if a direction has no route.
+  TcpPath path(const Agent& from, AgentId to);
+
+  /// True if small messages may bypass their connections; see direct_sends.hpp.
+  bool allows_direct() const { return allows_direct_; }
+  /// True if all copies of this agent's broadcasts take the same time on each link.
+  bool uniform_from(const Agent& from) const;
+  /// Requires uniform_from() for some agent.
+  Duration longest_round_trip() const { return longest_round_trip_; }
+
+  // How long link rules and retransmissions have delayed a message, for the trace. Thread-safe.
+  void note_held_back(const CopyId& id, AgentId to, Duration delay);
+  Duration take_held_back(const CopyId& id, AgentId to);
+
+ private:
+  Simulation& simulation_;
+  std::vector<TcpEndpoint> endpoints_;
+  TcpCoreLinks core_;
+  const bool allows_direct_;
+  bool equal_downlinks_ = true;
+  Duration longest_round_trip_{};
+  std::mutex mutex_;
+  std::map<std::tuple<AgentId, std::uint64_t, std::uint32_t, AgentId>, Duration> held_back_;
+};
+
+}  // namespace conclave

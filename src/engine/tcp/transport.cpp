@@ -1,0 +1,90 @@
+#include "engine/tcp/transport.hpp"
+
+#include <algorithm>
+#include <stdexcept>
+#include <utility>
+
+namespace conclave {
+
+namespace {
+
+bool travels_as_datagram(const Record& body) {
+  const Record* enclosed = body.enclosed();
+  return body.type->datagram || (enclosed && travels_as_datagram(*enclosed));
+}
+
+}  // namespace
+
+std::uint64_t TcpTransport::bytes_on_wire(const Record& body, std::uint64_t payload) const {
+  return travels_as_datagram(body) ? payload + simulation_.scenario.network.header.bytes
+                                   : with_segment_headers(payload);
+}
+
+void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::uint64_t payload) {
+  now_ = now;
+  const Outgoing message{from, departure, std::max<std::uint64_t>(payload, 1), departure.to.count(from.id),
+                         travels_as_datagram(*departure.body)};
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  endpoint.written_at = std::max(endpoint.written_at, departure.id.departed);
+  if (!message.datagram) counters().messages += message.copies;
+  // Rules that count messages must meet them in the order of sending.
+  if (simulation_.link_faults.any()) simulation_.link_faults.count(*departure.body, departure.id.envelope(from.id));
+  const bool small = fits_direct(message);
+  if (small && broadcast_directly(message)) return;
+  std::optional<Duration> until_acknowledged;  // after the last copy has left
+  departure.to.each(from.id, [&](AgentId to, std::uint32_t) {
+    const TcpPath path = network_.path(from, to);
+    const bool direct = small || (path.local && network_.allows_direct());
+    const std::optional<Duration> takes = direct ? send_directly(message, to, path) : std::nullopt;
+    if (!takes) return send_copy(message, to, path);
+    if (!path.local) until_acknowledged = std::max(until_acknowledged, takes);
+  });
+  if (until_acknowledged && !message.datagram)
+    endpoint.direct.add({departure.to, message.payload, from.uplink_free, {}, from.uplink_free + *until_acknowledged});
+}
+
+void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
+  now_ = entry.time;
+  Agent& agent = simulation_.agents[index(entry.agent)];
+  switch (tcp_event_of(entry)) {
+    case TcpEvent::at_receiver: return enter_downlink(agent, std::move(burst));
+    case TcpEvent::delivery: return on_delivery(agent, burst);
+    case TcpEvent::acknowledgement: return on_acknowledgement(agent, burst);
+    case TcpEvent::timer: return on_timer(agent, AgentId{entry.source});
+    case TcpEvent::uplink_turn: return on_turn(agent, true);
+    case TcpEvent::downlink_turn: return on_turn(agent, false);
+    case TcpEvent::at_core:
+    case TcpEvent::core_turn: throw std::logic_error("an event of a core link has reached an agent");
+  }
+}
+
+void TcpTransport::stop(Time now, Agent& agent) {
+  now_ = now;
+  TcpEndpoint& endpoint = network_.endpoint(agent.id);
+  for (BurstQueue* queue : {&endpoint.uplink, &endpoint.downlink}) {
+    for (Burst& burst : queue->clear(now)) {
+      if (burst.departed) {
+        burst.head = burst.tail = now;
+        receive(agent, std::move(burst));
+      } else {
+        deliver_later(agent, burst.to, std::move(burst.messages), DropReason::host_off);
+      }
+    }
+  }
+  while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.begin(), DropReason::host_off, counters().reset);
+}
+
+std::uint64_t TcpTransport::unsent_bytes(AgentId peer) const {
+  const Sockets& sockets = network_.endpoint(viewer_).sockets;
+  const auto socket = sockets.find(peer);
+  return socket == sockets.end() || now_ >= socket->second.reset_at ? 0 : socket->second.connection.unsent_bytes();
+}
+
+Duration TcpTransport::window_wait(AgentId peer) const {
+  const std::uint64_t bytes = unsent_bytes(peer);
+  if (bytes == 0) return {};
+  const Access& own = simulation_.routes.access[simulation_.destinations[index(viewer_)].host];
+  return std::max(network_.endpoint(viewer_).sockets.at(peer).connection.window_wait(now_), own.up.of(bytes));
+}
+
+}  // namespace conclave

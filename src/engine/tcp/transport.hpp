@@ -1,0 +1,117 @@
+// `network.transport: tcp` at the agents: how a message becomes bursts, and how these pass the access links.
+//
+//   step ─► send buffer ─► window ─► uplink ─► core links ─► downlink ─► delivery, in order
+//                            ▲                                  │
+//                            └───────── acknowledgement ────────┘
+//
+// Every event of one agent causes events at another only after the latency between them, so both executors can run it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "engine/departure.hpp"
+#include "engine/handover.hpp"
+#include "engine/tcp/tcp_network.hpp"
+
+namespace conclave {
+
+/// What the transport needs of an executor.
+class TcpDriver : public TcpScheduler {
+ public:
+  /// Sends a message as the message model does.
+  virtual void launch(Agent& from, const Departure& departure) = 0;
+  /// The running agent can read a message now, or will never get it.
+  virtual void deliver(Agent& to, const Carried& message, std::optional<DropReason> lost) = 0;
+
+ protected:
+  TcpDriver() = default;
+  ~TcpDriver() = default;
+};
+
+/// Each thread of an executor has its own. It holds no state of the run.
+class TcpTransport final : private ConnectionsView {
+ public:
+  /// Borrows all three. Requires `simulation.tcp`.
+  TcpTransport(Simulation& simulation, TcpDriver& driver, Metrics& metrics)
+      : simulation_(simulation), network_(*simulation.tcp), driver_(driver), metrics_(metrics) {}
+
+  /// The bytes of a message on the wire, if it is sent alone.
+  std::uint64_t bytes_on_wire(const Record& body, std::uint64_t payload) const;
+  /// `payload` is the size without any header.
+  void send(Time now, Agent& from, const Departure& departure, std::uint64_t payload);
+  /// An event at an agent.
+  void handle(const QueueEntry& entry, Burst&& burst);
+  /// The agent's host goes down now.
+  void stop(Time now, Agent& agent);
+  /// Valid until the next call.
+  const ConnectionsView* view(Time now, const Agent& agent) {
+    now_ = now;
+    viewer_ = agent.id;
+    return this;
+  }
+
+ private:
+  using Sockets = std::map<AgentId, TcpSocket>;
+  /// A step's message, while its copies are sent.
+  struct Outgoing {
+    Agent& from;
+    const Departure& departure;
+    std::uint64_t payload;
+    std::uint32_t copies;
+    bool datagram;
+  };
+
+  std::uint64_t unsent_bytes(AgentId peer) const override;
+  Duration window_wait(AgentId peer) const override;
+
+  // direct_path.cpp
+  bool fits_direct(const Outgoing& message);
+  bool is_settled(const TcpSocket& socket, Time now, Duration latency) const;
+  bool broadcast_directly(const Outgoing& message);
+  std::optional<Duration> send_directly(const Outgoing& message, AgentId to, const TcpPath& path);
+  Duration receiver_lag(const Agent& from, AgentId to, std::uint64_t bytes) const;
+  Time forwarded(const Agent& from, AgentId to, const DirectSends::Sent& sent) const;
+  void adopt_direct(Agent& from, AgentId to, TcpSocket& socket, const TcpPath& path, Time now);
+
+  // sender.cpp
+  void send_copy(const Outgoing& message, AgentId to, const TcpPath& path);
+  TcpSocket* open(Agent& from, AgentId to, const TcpPath& path, Time now);
+  Sockets::iterator find_live(Agent& from, AgentId to, Time now);
+  void close(Agent& from, Sockets::iterator socket, DropReason reason, std::uint64_t& counter);
+  void deliver_later(Agent& from, AgentId to, std::vector<TcpMessage> messages, std::optional<DropReason> lost);
+  void pump(Agent& from, AgentId to, TcpSocket& socket, bool local);
+  void arm(const Agent& from, AgentId to, TcpSocket& socket);
+  void on_acknowledgement(Agent& from, const Burst& burst);
+  void on_timer(Agent& from, AgentId to);
+  void depart(Agent& from, Burst&& burst, Time start);
+  void depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path);
+  void set_out(const Agent& from, Burst&& burst, const TcpPath& path, Duration delay, Time& held_until);
+
+  // access_links.cpp
+  BurstQueue& queue_of(const Agent& agent, bool outwards);
+  void enter_uplink(Agent& from, Burst&& burst, bool local);
+  void enter_downlink(Agent& to, Burst&& burst);
+  void on_turn(Agent& agent, bool outwards);
+  void ask_for_turn(const Agent& agent, bool outwards);
+  void cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& burst);
+  void receive(Agent& to, Burst&& burst);
+  void on_delivery(Agent& to, const Burst& burst);
+
+  TcpMetrics& counters() { return metrics_.tcp ? *metrics_.tcp : metrics_.tcp.emplace(); }
+  /// When the agent can next put bytes on its link.
+  Time sending_time(const Agent& from) { return std::max(now_, network_.endpoint(from.id).written_at); }
+  bool is_local(const Agent& agent, AgentId other) const {
+    return simulation_.destinations[index(other)].host == agent.host;
+  }
+
+  Simulation& simulation_;
+  TcpNetwork& network_;
+  TcpDriver& driver_;
+  Metrics& metrics_;
+  Time now_;
+  AgentId viewer_{};
+};
+
+}  // namespace conclave
