@@ -33,6 +33,7 @@ class Fifo {
   Item& back() { return items_.back(); }
   /// Counted from the front.
   const Item& operator[](std::size_t i) const { return items_[front_ + i]; }
+  Item& operator[](std::size_t i) { return items_[front_ + i]; }
   [[gnu::always_inline]] void push(Item item) { items_.push_back(std::move(item)); }
   Item pop() {
     Item item = std::move(items_[front_]);

@@ -94,24 +94,25 @@ def message(cls: type[T], /) -> type[T]: ...
 
 @overload
 def message(*, name: str | None = None, signed: bool = False, role: str | None = None, phase: str = "", view: str | int = "view",
-            slot: str | int = "slot") -> Callable[[type[T]], type[T]]: ...
+            slot: str | int = "slot", datagram: bool = False) -> Callable[[type[T]], type[T]]: ...
 
 
 @dataclass_transform()
 def message(cls: type[T] | None = None, /, *, name: str | None = None, signed: bool = False, role: str | None = None,
-            phase: str = "", view: str | int = "view", slot: str | int = "slot") -> Any:
+            phase: str = "", view: str | int = "view", slot: str | int = "slot", datagram: bool = False) -> Any:
     """Declares a kind of message. The annotated attributes of the class are its fields.
 
     name: in scenarios and traces; by default `FILE_CLASS` in lower case, such as `ballot_vote`.
     signed: it is signed when it is sent, and verified against its sender before a handler sees it.
     role, phase, view, slot: the protocol step, by which faults and the explorer select messages. `view` and `slot` are names of
     fields, or constants.
+    datagram: with `network.transport: tcp`, it bypasses the connection and can be lost.
     """
     if role is not None and role not in ROLES:
         raise ValueError(f"unknown role {role!r}: expected one of {', '.join(ROLES)}")
 
     def declare(written: type[T]) -> type:
-        return _declare(written, name, signed, role or "", phase, view, slot, False, "")
+        return _declare(written, name, signed, role or "", phase, view, slot, False, "", datagram)
     return declare if cls is None else declare(cls)
 
 
@@ -136,7 +137,7 @@ def event(cls: type[T] | None = None, /, *, name: str | None = None, decision: b
 
 
 def _declare(written: type, name: str | None, signed: bool, role: str, phase: str, view: str | int, slot: str | int,
-             decision: bool, phrase: str) -> type:
+             decision: bool, phrase: str, datagram: bool = False) -> type:
     if not isinstance(written, type) or written.__bases__ != (object,):
         raise TypeError("expected a class without base classes; arguments of the decorator must be keywords")
     if name is None:
@@ -156,7 +157,7 @@ def _declare(written: type, name: str | None, signed: bool, role: str, phase: st
     made = type(written.__name__, (Declared, base), {**members, "__slots__": (), "_kind": name, "_signed": signed})
     numbers = [_number(given, fields, what) if role else Number() for given, what in ((view, "view"), (slot, "slot"))]
     _registry.note(Kind(_registry.check_name(name, "kind"), made, _registry.caller_place(), written, tuple(fields), signed, role,
-                        phase, numbers[0], numbers[1], decision, phrase))
+                        phase, numbers[0], numbers[1], decision, phrase, datagram))
     return made
 
 

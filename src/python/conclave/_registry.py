@@ -34,6 +34,7 @@ class Kind(NamedTuple):
     slot: Number
     decision: bool
     phrase: str
+    datagram: bool = False
 
     @property
     def field_types(self) -> list[FieldType]:

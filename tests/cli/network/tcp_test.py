@@ -1,0 +1,302 @@
+"""`network.transport: tcp` against answers that follow from TCP's rules."""
+
+import json
+import math
+import random
+import unittest
+
+from support import CHECK_FAILED, OK, USAGE, CliTest
+
+SEGMENT, HEADERS = 1448, 52
+
+
+def star(hosts, round_trip_ms, mbit):
+    return {"star": {"hosts": hosts, "latency": f"{round_trip_ms * 250}us", "bandwidth": f"{mbit}Mbps"}}
+
+
+def regions(core_mbit, hosts=8):
+    """Two regions that are 60 ms apart, with access links of 100 Mbit/s."""
+    return {"regions": {"names": ["a", "b"], "round_trips": [["4ms", "60ms"], ["60ms", "4ms"]], "hosts": hosts,
+                        "bandwidth": "100Mbps", "core_bandwidth": f"{core_mbit}Mbps"}}
+
+
+def source(size, requests=1, every="1s", start="0s", name="source", to="sink", count=1, **traffic):
+    return {"group": name, "count": count, "stack": ["traffic"], "traffic": {"to": to, **traffic},
+            "workload": {"requests": requests, "every": every, "start": start, "payload": f"{size}B"}}
+
+
+def sink(name="sink", count=1):
+    return {"group": name, "count": count, "stack": ["traffic"]}
+
+
+def wire_ms(payload, mbit):
+    return (payload + math.ceil(payload / SEGMENT) * HEADERS) * 8 / mbit / 1e3
+
+
+class TcpTest(CliTest):
+    def scenario(self, platform, agents, network=None, **keys):
+        self.write("s.yaml", json.dumps({"seed": 1, "platform": platform, "agents": agents, "stop_at": "2000s",
+                                         "network": {"transport": "tcp", **(network or {})}, **keys}))
+
+    def run_scenario(self, platform, agents, network=None, code=OK, **keys):
+        self.scenario(platform, agents, network, **keys)
+        return self.run_json("s.yaml", "--no-trace", code=code)
+
+    def metrics(self, *arguments, **keys):
+        return self.run_scenario(*arguments, **keys)["metrics"]
+
+    def assert_latency(self, metrics, statistic, expected_ms, within=0.01):
+        self.assertAlmostEqual(expected_ms, metrics["latency_ns"][statistic] / 1e6, delta=within * expected_ms)
+
+
+class Window(TcpTest):
+    def test_slow_start_doubles_the_window_each_round_trip(self):
+        for window in 4, 10:
+            for rounds in 1, 2, 5:
+                carried = window * (2**rounds - 1) * SEGMENT
+                for payload, needed in (carried - 100, rounds), (carried + 100, rounds + 1):
+                    with self.subTest(window=window, payload=payload):
+                        metrics = self.metrics(star(2, 200, 10_000), [source(payload), sink()], {"initial_window": window})
+                        self.assert_latency(metrics, "max", 100 + 200 * (needed - 1))
+                        self.assertAlmostEqual(200 * (needed - 1), metrics["tcp"]["waited_ns"]["for_window"] / 1e6, delta=1)
+
+    def test_an_idle_connection_restarts_unless_told_not_to(self):
+        agents = [source(1_000_000, requests=3, every="10s"), sink()]
+        self.assert_latency(self.metrics(star(2, 200, 1000), agents), "min", 1300)  # 691 segments need 7 windows
+        warm = self.metrics(star(2, 200, 1000), agents, {"idle_restart": False})
+        self.assert_latency(warm, "min", 100 + wire_ms(1_000_000, 1000))
+
+    def test_small_messages_share_the_initial_window(self):
+        metrics = self.metrics(star(2, 200, 10_000), [source(1000, burst=60), sink()])
+        self.assert_latency(metrics, "min", 100)
+        self.assert_latency(metrics, "max", 500)  # 60 kB are more than 10 + 20 segments
+
+    def test_a_full_window_keeps_the_slowest_link_busy(self):
+        for links in {"upload": "10Mbps"}, {"download": "10Mbps"}:
+            platform = star(2, 4, 100)
+            platform["star"].update(links)
+            self.assert_latency(self.metrics(platform, [source(5_000_000), sink()]), "max", 2 + wire_ms(5_000_000, 10), 0.001)
+
+    def test_a_small_message_takes_equally_long_with_and_without_connection_state(self):
+        never = [{"link": "loss", "probability": "100%", "from": "1000s"}]
+        for payload in 100, 5000:
+            agents = [source(payload), sink()]
+            stateless = self.metrics(star(2, 1, 10), agents)
+            self.assert_latency(self.metrics(star(2, 1, 10), agents, faults=never), "max",
+                                stateless["latency_ns"]["max"] / 1e6, 1e-5)
+            sent = stateless["bytes_sent"]
+            self.assert_latency(stateless, "max", 0.5 + (sent + min(sent, SEGMENT + HEADERS)) * 8 / 10e3, 1e-5)
+
+
+class Sharing(TcpTest):
+    def test_senders_share_the_link_between_regions(self):
+        agents = [source(1_500_000, count=8, pattern="pair"), sink(count=8)]
+        for queue in "fifo", "fair":
+            result = self.run_scenario(regions(50), agents, {"queue": queue})
+            # The link idles only in the first round trip, whose 80 segments take 19 ms of its 60.
+            self.assert_latency(result["metrics"], "max", 30 + 8 * wire_ms(1_500_000, 50) + (60 - 19) + (60 - 38), 0.02)
+            self.assertEqual([], result["warnings"])
+            self.assertEqual("a~b_UP", result["metrics"]["links"][0]["link"])
+
+    def test_a_fair_queue_lets_a_vote_overtake_a_block(self):
+        self.write("vote.py", VOTE)
+        for queue, expected_ms in ("fifo", wire_ms(1_000_000, 10) + 5), ("fair", 5):
+            result = self.run_scenario(star(3, 10, 10), [{"group": "node", "count": 3, "stack": ["block_and_vote"]}],
+                                       {"queue": queue, "initial_window": 1000}, python=["vote.py"])
+            self.assert_latency(result["metrics"], "min" if queue == "fair" else "max", expected_ms, 0.03)
+            self.assertEqual(queue == "fair", result["metrics"]["latency_ns"]["min"] < 100e6)
+
+    def test_connections_on_a_fair_link_finish_together(self):
+        agents = [source(1_000_000, pattern="all"), sink(count=4)]
+        each = wire_ms(1_000_000, 10)
+        self.assert_latency(self.metrics(star(5, 4, 10), agents, {"initial_window": 1000}), "min", each)
+        fair = self.metrics(star(5, 4, 10), agents, {"initial_window": 1000, "queue": "fair"})
+        self.assert_latency(fair, "min", 4 * each, 4 * 16 * SEGMENT / 4e6)  # within one round of turns
+
+
+VOTE = """\
+import conclave
+
+@conclave.message
+class Bulk:
+    body: conclave.Payload
+
+@conclave.message(datagram=True)
+class Probe:
+    number: int
+
+@conclave.protocol("block_and_vote")
+class BlockAndVote(conclave.Agent):
+    '''sends a large message to one peer and then a small one to another'''
+    def on_start(self):
+        if self.id == 0:
+            self.send(1, Bulk(1_000_000))
+            self.send(2, Bulk(10))
+
+@conclave.protocol("block_and_probe")
+class BlockAndProbe(conclave.Agent):
+    '''sends a large message and then a datagram to the same peer'''
+    def on_start(self):
+        if self.id == 0:
+            self.send(1, Bulk(1_000_000))
+            self.send(1, Probe(1))
+"""
+
+
+def partition(begins, ends, **ends_of_link):
+    return {"link": "partition", "from": begins, "until": ends, **(ends_of_link or {"between": ["source", "sink"]})}
+
+
+class Faults(TcpTest):
+    def test_a_partition_stalls_a_connection_until_a_retransmission_gets_through(self):
+        # With a round trip of 100 ms the timeout is 300 ms. After the probe at 0.3 s it doubles: 0.6, 1.2, 2.4, 4.8, 9.6 s.
+        for heals, retransmitted_ms, timeouts in ("0.2s", 300, 0), ("1s", 1200, 2), ("5s", 9600, 5):
+            metrics = self.metrics(star(2, 100, 1000), [source(100), sink()], faults=[partition("0s", heals)])
+            self.assert_latency(metrics, "max", retransmitted_ms + 50, 0.001)
+            self.assertEqual((0, timeouts), (metrics["messages_dropped"], metrics["tcp"]["timeouts"]))
+
+    def test_max_rto_limits_the_backoff(self):
+        metrics = self.metrics(star(2, 100, 1000), [source(100), sink()], {"max_rto": "1s"}, faults=[partition("0s", "5s")])
+        self.assert_latency(metrics, "max", 1200 + 4 * 1000 + 50, 0.001)
+
+    def test_lost_acknowledgements_stall_a_transfer(self):
+        back = partition("0s", "5s", senders="sink", receivers="source")
+        metrics = self.metrics(star(2, 100, 1000), [source(20_000), sink()], faults=[back])
+        self.assertEqual(0, metrics["tcp"]["lost_segments"])
+        self.assertGreater(metrics["latency_ns"]["max"], 5e9)
+
+    def test_a_long_partition_breaks_the_connection_and_the_next_message_opens_another(self):
+        metrics = self.metrics(star(2, 100, 1000), [source(100, requests=5, every="4s"), sink()], {"user_timeout": "10s"},
+                               faults=[partition("0s", "11s")])
+        self.assertEqual((3, 2), (metrics["messages_dropped_by_reason"]["partition"], metrics["messages_delivered"]))
+        self.assertEqual(1, metrics["tcp"]["broken_connections"])
+        self.assert_latency(metrics, "max", 50)
+
+    def test_an_outage_resets_the_connection(self):
+        for host in "host-0", "host-1":
+            metrics = self.metrics(star(2, 200, 1000), [source(1_000_000, requests=2, every="2s"), sink()],
+                                   {"idle_restart": False}, outages=[{"host": host, "at": "1s", "until": "1.5s"}])
+            self.assertEqual((1, 1), (metrics["messages_dropped_by_reason"]["host_off"], metrics["messages_delivered"]))
+            self.assertEqual(1, metrics["tcp"]["reset_connections"])
+            self.assert_latency(metrics, "max", 1300)  # from the initial window again
+
+    def test_loss_is_per_segment_and_throughput_follows_the_square_root_law(self):
+        metrics = self.metrics(star(2, 40, 1000), [source(20_000_000), sink()], faults=[{"link": "loss", "probability": "1%"}])
+        self.assertEqual(1, metrics["messages_delivered"])
+        self.assertAlmostEqual(0.01, metrics["tcp"]["lost_segments"] / metrics["tcp"]["segments"], delta=0.003)
+        window = math.sqrt(1.5 / 0.01)  # Mathis et al., 1997; Cubic is Reno-friendly at this size
+        self.assert_latency(metrics, "max", 20_000_000 / SEGMENT / window * 40, 0.25)
+
+    def test_a_datagram_bypasses_the_connection_and_can_be_lost(self):
+        self.write("vote.py", VOTE)
+        agents = [{"group": "node", "count": 2, "stack": ["block_and_probe"]}]
+        metrics = self.metrics(star(2, 200, 1000), agents, python=["vote.py"])
+        self.assert_latency(metrics, "min", 100)
+        lossy = self.metrics(star(2, 200, 1000), agents, python=["vote.py"], faults=[{"link": "loss", "until": "1ms"}])
+        self.assertEqual((1, 1), (lossy["messages_dropped"], lossy["messages_delivered"]))
+
+    def test_a_stall_is_named_as_the_cause_of_open_work(self):
+        result = self.run_scenario(star(2, 100, 1000), [source(100), sink()], faults=[partition("0s", "5s")], stop_at="8s")
+        self.assertRegex(" ".join(result["causes"]), r"1 message was still in the send buffer of a TCP connection.*timeout")
+
+
+def random_scenario(seed):
+    """Streams of mixed sizes among few agents, on any kind of platform, with any faults."""
+    generator = random.Random(seed)
+    asymmetric = star(8, 20, 50)
+    asymmetric["star"].update(download="5Mbps", spread="1ms")
+    platform = generator.choice([star(8, 10, 20), star(8, 10, 20), star(3, 2, 100), asymmetric, regions(5, hosts=4),
+                                 {"cluster": {"racks": 2, "hosts": 4, "uplink_bandwidth": "100Mbps"}}])
+    agents = [source(generator.choice([10, 1300, 5000, 60_000]), requests=12, every=generator.choice(["1ms", "40ms"]),
+                     name=name, to=other, count=4, pattern=generator.choice(["all", "all", "random"]), answers="50%",
+                     generations=3, payload=f"{generator.choice([0, 3000])}B") for name, other in ("ab", "ba")]
+    agents[0]["handling"] = generator.choice(["0s", "300us"])
+    faults = [{"link": "loss", "probability": "5%"}, {"link": "jitter", "mean": "5ms"}, {"link": "duplicate"},
+              {"link": "bandwidth", "limit": "2Mbps", "agents": "b[1]", "from": "10ms", "until": "200ms"},
+              {"link": "partition", "senders": "a", "receivers": "b[0]", "from": "20ms", "until": "900ms"}]
+    scenario = {"seed": seed, "platform": platform, "agents": agents, "stop_at": "600s",
+                "network": {"transport": "tcp", "queue": generator.choice(["fifo", "fifo", "fair"]),
+                            "idle_restart": generator.random() < 0.5},
+                "faults": generator.sample(faults, generator.choice([0, 0, 1, 3]))}
+    if "star" in platform and generator.random() < 0.25:
+        scenario["outages"] = [{"host": "host-1", "at": "30ms", "until": generator.choice(["31ms", "300ms"])}]
+    return scenario
+
+
+class RandomTraffic(CliTest):
+    def test_streams_arrive_once_and_in_order_on_both_executors(self):
+        for seed in range(1, 31):
+            with self.subTest(seed=seed):
+                scenario = random_scenario(seed)
+                self.write("s.yaml", json.dumps(scenario))
+                exact = self.run_json("s.yaml", "--set", "executor=exact", "--out", "exact")
+                for threads in 1, 3:
+                    windowed = self.run_json("s.yaml", "--set", "executor=windowed", "--threads", threads, "--no-trace")
+                    self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
+                    self.assertEqual(exact["metrics"], windowed["metrics"])
+                metrics = exact["metrics"]
+                self.assertEqual(metrics["messages_sent"], metrics["messages_delivered"] + metrics["messages_dropped"])
+                self.assertEqual(metrics["messages_dropped"], metrics["messages_dropped_by_reason"]["host_off"])
+                self.assertEqual(metrics["messages_delivered"], self.count_in_order("exact"))
+
+    def count_in_order(self, folder):
+        last, count = {}, 0
+        for event in map(json.loads, (self.folder / folder / "trace.jsonl").read_text().splitlines()):
+            if event.get("event") == "delivered":
+                pair = event["from"], event["agent"]
+                self.assertGreater(event["message"], last.get(pair, -1))
+                last[pair], count = event["message"], count + 1
+        return count
+
+
+class Protocols(TcpTest):
+    def test_batched_votes_give_the_fingerprint_of_the_exact_executor(self):
+        for payload in 100, 30_000:
+            agents = [{"group": "replica", "count": 40, "stack": ["pbft"], "handling": "5us"},
+                      {"group": "client", "count": 1, "stack": ["consensus_client"],
+                       "workload": {"requests": 6, "every": "3ms", "payload": f"{payload}B"}}]
+            self.scenario(star(41, 4, 100), agents, crypto={"signatures": "modelled"}, stop_at="20s",
+                          checks=["agreement", {"progress": {"within": "5s"}}])
+            exact, windowed = (self.run_json("s.yaml", "--no-trace", "--set", f"executor={name}") for name in ("exact", "windowed"))
+            self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
+
+    def test_derived_timers_outlast_slow_start(self):
+        agents = [source(1_000_000, requests=3, every="20s"), sink()]
+        for group in agents:
+            group["stack"] = ["exactly_once", "traffic"]
+        result = self.run_scenario(star(2, 200, 1000), agents, checks=["conservation"])
+        self.assertLess(result["metrics"]["bytes_sent"], 3.2e6)
+
+
+class Advice(TcpTest):
+    PAIRS = [source(1_500_000, count=8, pattern="pair"), sink(count=8)]
+
+    def test_flows_have_no_transport(self):
+        for flows in {"model": "flow"}, {"flow_above": "1MB"}:
+            self.scenario(star(2, 1, 100), [source(1), sink()], flows)
+            self.assertIn("flows have no transport", self.expect(USAGE, self.conclave("run", "s.yaml")).stderr)
+
+    def test_an_overloaded_link_between_regions_is_a_warning_without_tcp(self):
+        plain = {"transport": "none"}
+        self.assertRegex(self.run_scenario(regions(50), self.PAIRS, plain)["warnings"][0], r"`a~b_UP` was asked for 8\.\d times")
+        self.run_scenario(regions(50), self.PAIRS, plain, code=CHECK_FAILED, strict=True)
+        self.assertEqual([], self.run_scenario(regions(800), self.PAIRS, plain)["warnings"])
+        alone = [source(1_500_000, burst=5), sink(count=15)]  # one sender does queue there
+        self.assertEqual([], self.run_scenario(regions(50), alone, plain)["warnings"])
+
+    def test_a_short_overload_in_a_long_run_is_a_warning(self):
+        agents = [source(1_500_000, count=8, pattern="pair", requests=2, every="1000s"), sink(count=8)]
+        warnings = self.run_scenario(regions(50), agents, {"transport": "none"})["warnings"]
+        self.assertRegex(warnings[0], r"`a~b_UP`.* waited up to 1\.[67]\d* s")  # 1.92 s of work arrive within 0.24 s
+
+    def test_large_messages_on_long_paths_get_a_note_without_tcp(self):
+        def notes(payload, round_trip_ms, transport="none"):
+            result = self.run_scenario(star(2, round_trip_ms, 100), [source(payload), sink()], {"transport": transport})
+            return [note for note in result["notes"] if "slow start" in note]
+
+        self.assertRegex(notes(1_000_000, 200)[0], r"1 MB takes 180 ms .* 1\.3\d* s")
+        self.assertEqual([], notes(1_000_000, 1) + notes(10_000, 200) + notes(1_000_000, 200, "tcp"))
+
+
+if __name__ == "__main__":
+    unittest.main()
