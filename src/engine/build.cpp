@@ -16,6 +16,7 @@
 #include "engine/derived_options.hpp"
 #include "engine/platform/placement.hpp"
 #include "engine/platform/platform.hpp"
+#include "engine/platform/region_trunks.hpp"
 #include "engine/platform/route_table.hpp"
 #include "engine/platform_estimate.hpp"
 #include "engine/tcp/tcp_network.hpp"
@@ -386,6 +387,8 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   simulation->changing_links = ChangingLinks(profiles);
   simulation->routes = read_routes(hosts, used, simulation->changing_links, uses, regularity_of(scenario.platform));
   refuse_wireless(*simulation);
+  if (const auto* regions = std::get_if<RegionsPlatform>(&scenario.platform))
+    add_region_trunks(*regions, hosts, placed, simulation->routes);
   if (simulation->routes.on_demand()) look_up_routes_later(*simulation, hosts, uses);
   take_in_changes(uses, *simulation);
   simulation->slow_times = slow_times_of(profiles, uses);

@@ -34,6 +34,8 @@ void ExactExecutor::run_until(Time horizon) {
     if (++handled_ % kPollEvery == 0) {
       interrupted_ = poll_ && poll_(now_);
       if (stream_.crowded()) stream_.settle(now_);
+      loads_.add(crossings());
+      loads_.settle(now_);
     }
   }
 }

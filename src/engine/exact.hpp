@@ -30,7 +30,10 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   Time now() const override { return Mechanics::now(); }
   bool interrupted() const override { return interrupted_; }
   Time last_event() const override { return Mechanics::last_event(); }
-  TrunkLoads trunk_loads() const override { return loads(); }
+  const TrunkLoads& trunk_loads() override {
+    loads_.add(crossings());
+    return loads_;
+  }
 
  private:
   friend class Mechanics<ExactExecutor>;
@@ -75,6 +78,7 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   void land_flow(const Errand& errand, Time when, bool completed);
 
   const Poll poll_;
+  TrunkLoads loads_{simulation_};
   EventQueue queue_;
   bool begun_ = false;
   bool interrupted_ = false;

@@ -28,7 +28,8 @@ class Executor {
   virtual bool interrupted() const = 0;
   /// Time of the last event that did anything.
   virtual Time last_event() const = 0;
-  virtual TrunkLoads trunk_loads() const = 0;
+  /// Of all messages so far.
+  virtual const TrunkLoads& trunk_loads() = 0;
   /// To be carried out at now(), in order, and cleared.
   std::vector<WorldRequest>& requests() { return requests_; }
 

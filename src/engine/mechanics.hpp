@@ -19,7 +19,7 @@
 #include "engine/departure.hpp"
 #include "engine/event_queue.hpp"
 #include "engine/handover.hpp"
-#include "engine/network/trunk_loads.hpp"
+#include "engine/network/trunk_crossings.hpp"
 #include "engine/network/wire.hpp"
 #include "engine/pool.hpp"
 #include "engine/simulation.hpp"
@@ -37,7 +37,7 @@ class Mechanics {
 
   Time now() const { return now_; }
   Time last_event() const { return last_event_; }
-  const TrunkLoads& loads() const { return trunk_loads_; }
+  TrunkCrossings& crossings() { return crossings_; }
 
  protected:
   Agent& agent(AgentId id) { return simulation_.agents[index(id)]; }
@@ -106,7 +106,20 @@ class Mechanics {
     from.sending.busy += takes;
     if (copies > 0) from.sending.waited += begins - departure.id.departed;
     if (copies > 1) from.sending.waited += (takes - takes / copies) / 2;  // the mean of them
-    if (!simulation_.routes.trunks.empty() && !tcp_) trunk_loads_.add(simulation_, from, departure, begins, ends);
+    if (!simulation_.routes.trunks.empty() && !tcp_) crossings_.add(simulation_, from, departure, begins, ends);
+    if (departure.bytes > SlowStartNote::kBytesMin && !tcp_) [[unlikely]]
+      note_large(from, departure);
+  }
+  /// Of a broadcast, only the first and the last receiver are looked at.
+  [[gnu::noinline]] void note_large(const Agent& from, const Departure& departure) {
+    const auto offer = [&](AgentId to) {
+      const std::uint32_t host = simulation_.destinations[index(to)].host;
+      if (host != from.host) simulation_.slow_start.offer(simulation_.routes, from.host, host, departure.bytes);
+    };
+    const auto& list = departure.to.as_list();
+    const AgentRange range = departure.to.as_range();
+    offer(list ? list->front() : range.first);
+    if (!departure.to.is_one()) offer(list ? list->back() : range[range.count - 1]);
   }
 
   class ExecutorForTcp final : public TcpDriver {
@@ -139,7 +152,7 @@ class Mechanics {
   std::uint64_t encoded_bytes_ = 0;    ///< on the wire, with the network's header
   std::uint64_t encoded_content_ = 0;  ///< a hash of it
   Pool<Incoming> incoming_;
-  TrunkLoads trunk_loads_;
+  TrunkCrossings crossings_;
   std::unique_ptr<TcpTransport> tcp_;  ///< null without TCP
   ExecutorForTcp tcp_driver_{*this};
   BurstStore bursts_;

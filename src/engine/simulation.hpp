@@ -18,6 +18,7 @@
 #include "engine/network/link_traffic.hpp"
 #include "engine/network/outages.hpp"
 #include "engine/network/routes.hpp"
+#include "engine/network/slow_start_note.hpp"
 #include "engine/processors.hpp"
 #include "engine/workload/workloads.hpp"
 #include "scenario/scenario.hpp"
@@ -97,6 +98,7 @@ struct Simulation {
   bool one_links = false;
   /// Bytes of the largest message sent so far. Windows add theirs when they end: what they send arrives later.
   std::uint64_t largest_message = 0;
+  SlowStartNote slow_start;
   EventStream stream;
   Metrics metrics;
   Time stop_at;

@@ -1,58 +1,69 @@
-// How much of the links between access links messages would have taken. Messages do not queue there, so a trunk can be
-// asked for more than it has: whoever reads the results must know.
+// How much of the links between access links messages would have taken. Without TCP, messages do not queue there, so a
+// trunk can be asked for more than it has: whoever reads the results must know.
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <cstdint>
-#include <span>
+#include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
-#include "engine/departure.hpp"
-#include "engine/simulation.hpp"
+#include "engine/network/trunk_crossings.hpp"
 #include "trace/usage.hpp"
 
 namespace conclave {
 
+/// The result does not depend on the order in which crossings are added, or on when settle() is called.
 class TrunkLoads {
  public:
-  /// A message whose copies leave the sender's access link in this time.
-  void add(Simulation& simulation, const Agent& from, const Departure& departure, Time begins, Time ends);
-  /// Bytes that cross one trunk in this time.
-  void add_crossing(const Simulation& simulation, std::uint32_t trunk, std::uint64_t bytes, Time begins, Time ends);
-  void add(const TrunkLoads& other);
+  /// Borrows the simulation.
+  explicit TrunkLoads(const Simulation& simulation) : simulation_(simulation) {}
+
+  void add(const TrunkCrossing& crossing);
+  void add(TrunkCrossings& crossings) {
+    for (const TrunkCrossing& each : crossings.take()) add(each);
+  }
+  /// No crossing that is added later begins before this time.
+  void settle(Time before) { settled_ = before.time_since_epoch() / kLoadSlice; }
+
   /// What each trunk was asked for, up to the end of the run.
-  std::vector<TrunkUse> uses(const std::vector<Trunk>& trunks, Time until) const;
+  std::vector<TrunkUse> uses(Time until) const;
   /// Names each trunk that would have had to carry more than it can, and what to write to have it modelled.
-  void report(const std::vector<Trunk>& trunks, std::vector<std::string>& warnings) const;
+  void report(std::vector<std::string>& warnings) const;
 
  private:
   // Slices of time, twice as long whenever the run outgrows them: their number stays.
   static constexpr std::size_t kSlices = 64;
-  static constexpr Duration kShortestSlice = std::chrono::milliseconds(10);
-  using Slices = std::array<std::uint64_t, kSlices>;  ///< bytes
-  /// Receivers of a broadcast by zone: counted once.
-  struct Audience {
-    AgentRange to;
-    std::vector<std::uint32_t> by_zone;
+
+  /// The queue that a trunk would have had, in slices of kLoadSlice. It shows a short overload in a long run.
+  struct FluidQueue {
+    struct Change {
+      std::int64_t bytes = 0;  ///< in this slice alone
+      std::int64_t rate = 0;   ///< added to the bytes of each slice from this one on
+    };
+    std::map<std::int64_t, Change> changes;  ///< by slice; those that are not settled
+    std::int64_t next = 0;                   ///< the first slice that is not in `bytes`
+    std::int64_t rate = 0;
+    double bytes = 0;
+    double most_bytes = 0;
+
+    void advance(std::int64_t before, double capacity);
+  };
+  struct Load {
+    std::array<std::uint64_t, kSlices> slices{};  ///< bytes
+    FluidQueue queue;
   };
 
-  const Audience& audience(const Simulation& simulation, const AgentRange& to);
-  /// When copies cross a link, of which what comes after the end of the run does not count.
-  struct Span {
-    Time begins;
-    Time ends;
-    Time until;
-  };
-  void add(std::span<const std::uint32_t> trunks, std::uint64_t bytes, const Span& span);
   void stretch_to(Duration slice);
   /// The load of its busiest slice.
-  double peak(std::size_t trunk, double bytes_per_second) const;
+  double peak(std::size_t trunk) const;
+  double capacity(std::size_t trunk) const;
 
-  std::vector<Slices> loads_;  ///< by trunk
-  Duration slice_ = kShortestSlice;
-  std::vector<Audience> audiences_;
+  const Simulation& simulation_;
+  std::vector<std::unique_ptr<Load>> loads_;  ///< by trunk; null for one that has carried nothing
+  Duration slice_ = kLoadSlice;
+  std::int64_t settled_ = 0;
 };
 
 }  // namespace conclave

@@ -105,7 +105,7 @@ void note_usage(const Simulation& simulation, const std::vector<simgrid::s4u::Ho
   }
   std::erase_if(uses, [](const HostUse& use) { return use.agents == 0; });
   metrics.hosts = busiest(std::move(uses));
-  metrics.links = busiest(trunks.uses(simulation.routes.trunks, until));
+  metrics.links = busiest(trunks.uses(until));
 }
 
 }  // namespace conclave

@@ -5,7 +5,7 @@
 
 namespace conclave {
 
-TcpCoreLinks::TcpCoreLinks(Simulation& simulation) : simulation_(simulation) {
+TcpCoreLinks::TcpCoreLinks(Simulation& simulation) : simulation_(simulation), loads_(simulation) {
   const RouteTable& routes = simulation.routes;
   std::vector<Duration> down(routes.zones, kLongestDuration);
   for (const Destination& each : simulation.destinations) {
@@ -63,7 +63,7 @@ void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant&
   const Duration takes = rate.of(burst.bytes);
   queue.occupy(grant, burst, takes);
   const Time begins = std::min(grant.start + lead_, kFarFuture);
-  loads_.add_crossing(simulation_, trunk, burst.bytes, begins, begins + takes);
+  loads_.add({trunk, burst.bytes, begins, begins + takes});
   if (simulation_.traffic) simulation_.traffic->over(trunk).add(begins, begins + takes, burst.bytes, now);
   burst.core_wait += grant.start - burst.head;
   burst.cross(grant.start, takes, rate.of(burst.first_segment_bytes()));

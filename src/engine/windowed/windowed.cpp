@@ -67,10 +67,10 @@ Time WindowedExecutor::last_event() const {
   return last;
 }
 
-TrunkLoads WindowedExecutor::trunk_loads() const {
-  TrunkLoads loads;
-  for (const auto& worker : workers_) loads.add(worker->loads());
-  return loads;
+const TrunkLoads& WindowedExecutor::trunk_loads() {
+  for (const auto& worker : workers_) loads_.add(worker->crossings());
+  loads_.settle(loads_collected_ = now_);
+  return loads_;
 }
 
 void WindowedExecutor::run_until(Time horizon) {
@@ -109,6 +109,7 @@ void WindowedExecutor::run_window(std::int64_t window) {
   run_workers(window, begins, ends);
   merge();
   if (core_) hand_on_bursts(ends);
+  if (now_ >= loads_collected_ + kLoadSlice && !state_.simulation.routes.trunks.empty()) trunk_loads();
   drop_landed(begins + state_.lookahead);
   state_.simulation.stream.collect();
   if (state_.simulation.stream.crowded()) state_.simulation.stream.settle(begins + state_.lookahead);

@@ -48,7 +48,7 @@ class WindowedExecutor final : public Executor {
   Time now() const override { return now_; }
   bool interrupted() const override { return interrupted_; }
   Time last_event() const override;
-  TrunkLoads trunk_loads() const override;
+  const TrunkLoads& trunk_loads() override;
 
  private:
   std::optional<std::int64_t> next_window() const;
@@ -66,6 +66,8 @@ class WindowedExecutor final : public Executor {
   WindowState state_;
   const RouteExtremes extremes_;
   const Poll poll_;
+  TrunkLoads loads_{state_.simulation};
+  Time loads_collected_;
   Time now_;
   bool interrupted_ = false;
   std::int64_t last_window_ = -1;

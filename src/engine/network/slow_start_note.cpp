@@ -1,0 +1,32 @@
+#include "engine/network/slow_start_note.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "core/units.hpp"
+
+namespace conclave {
+
+void SlowStartNote::offer(const RouteTable& routes, std::uint32_t from, std::uint32_t to, std::uint64_t bytes) {
+  const SerialisationRate core = routes.between(from, to).rate;
+  const SerialisationRate rate =
+      routes.on_demand() ? core : slower(slower(routes.access[from].up, routes.access[to].down), core);
+  const Duration latency = routes.latency(from, to), plain = latency + rate.of(bytes);
+  const Duration delay = slow_start_delay(bytes, kInitialWindow, 2 * latency, rate.of(kSegmentBytes));
+  if (delay < std::max(plain, delay_.load(std::memory_order_relaxed))) return;
+  const std::scoped_lock lock(mutex_);
+  worst_ = std::max(worst_, std::optional(std::tuple(delay, bytes, 2 * latency, plain)));
+  delay_.store(std::get<0>(*worst_), std::memory_order_relaxed);
+}
+
+std::optional<std::string> SlowStartNote::text() const {
+  if (!worst_) return std::nullopt;
+  const auto& [delay, bytes, round_trip, plain] = *worst_;
+  return fmt::format(
+      "`network.transport`: a message of {} takes {} on an idle path with a round trip of {}; TCP's slow start would "
+      "make that about {}, which `transport: tcp` models",
+      rounded_bytes(bytes), rounded(plain), rounded(round_trip), rounded(plain + delay));
+}
+
+}  // namespace conclave

@@ -1,0 +1,35 @@
+// For a run without TCP: the message that slow start would have delayed most.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <tuple>
+
+#include "core/tcp.hpp"
+#include "engine/network/routes.hpp"
+
+namespace conclave {
+
+/// Thread-safe. The result does not depend on the order of the messages.
+class SlowStartNote {
+ public:
+  static constexpr std::uint64_t kInitialWindow = 10;
+
+  /// Messages that are not larger need not be offered.
+  static constexpr std::uint64_t kBytesMin = kInitialWindow * kSegmentBytes;
+  /// A message between two different hosts. Requires that their route is in the table.
+  void offer(const RouteTable& routes, std::uint32_t from, std::uint32_t to, std::uint64_t bytes);
+  /// Nothing unless a message would take twice as long, and at least 100 ms longer.
+  std::optional<std::string> text() const;
+
+ private:
+  std::atomic<Duration> delay_{std::chrono::milliseconds(100)};
+  std::mutex mutex_;
+  /// Its delay, bytes, round trip and time without TCP.
+  std::optional<std::tuple<Duration, std::uint64_t, Duration, Duration>> worst_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,51 @@
+// What messages put on the links between access links, as one thread of an executor collects it for TrunkLoads.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "engine/departure.hpp"
+#include "engine/simulation.hpp"
+
+namespace conclave {
+
+/// Loads are measured in slices of at least this length.
+inline constexpr Duration kLoadSlice = std::chrono::milliseconds(10);
+
+/// Bytes that cross a trunk evenly between two times.
+struct TrunkCrossing {
+  std::uint32_t trunk;
+  std::uint64_t bytes;
+  Time begins;
+  Time ends;
+};
+
+class TrunkCrossings {
+ public:
+  /// A message whose copies leave the sender's access link in this time.
+  void add(Simulation& simulation, const Agent& from, const Departure& departure, Time begins, Time ends);
+  /// All since the last call.
+  std::vector<TrunkCrossing> take();
+
+ private:
+  /// Receivers of a broadcast by zone: counted once.
+  struct Audience {
+    AgentRange to;
+    std::vector<std::uint32_t> by_zone;
+  };
+
+  const Audience& audience(const Simulation& simulation, const AgentRange& to);
+  void add(std::span<const std::uint32_t> trunks, std::uint64_t bytes, Time begins, Time ends, Time stop_at);
+  void close_slice();
+
+  std::vector<TrunkCrossing> crossings_;
+  // Most messages lie within the current slice, and are only summed.
+  Time slice_begins_{};
+  std::vector<std::uint64_t> in_slice_;  ///< bytes by trunk
+  std::vector<std::uint32_t> touched_;   ///< the trunks that have any
+  std::vector<Audience> audiences_;
+  std::vector<std::uint32_t> zones_;  ///< of a list of receivers; kept for its capacity
+};
+
+}  // namespace conclave

@@ -1,0 +1,37 @@
+#include "engine/platform/region_trunks.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <simgrid/s4u.hpp>
+
+namespace conclave {
+
+void add_region_trunks(const RegionsPlatform& regions, const std::vector<simgrid::s4u::Host*>& hosts,
+                       const std::vector<std::uint32_t>& placed, RouteTable& table) {
+  if (table.on_demand() || !table.trunks.empty()) return;
+  std::vector<std::uint64_t> agents(table.zones);
+  std::vector<std::size_t> region(table.zones);
+  for (const std::uint32_t host : placed) {
+    const std::uint32_t zone = table.zone[host];
+    if (agents[zone]++ > 0) continue;
+    const auto name = std::ranges::find(regions.names, hosts[host]->get_englobing_zone()->get_name());
+    region[zone] = static_cast<std::size_t>(name - regions.names.begin());
+  }
+  const std::uint64_t upload = regions.upload.value_or(regions.bandwidth).bits_per_second;
+  const std::uint64_t core = regions.core_bandwidth.bits_per_second;
+  for (std::uint32_t from = 0; from < table.zones; from++) {
+    if (agents[from] <= std::max<std::uint64_t>(1, core / upload)) continue;
+    table.trunks_between.resize(table.core.size());
+    for (std::uint32_t to = 0; to < table.zones; to++) {
+      if (region[from] == region[to]) continue;
+      const auto [first, second] = std::minmax(region[from], region[to]);
+      table.trunks_between[std::size_t{from} * table.zones + to] = {static_cast<std::uint32_t>(table.trunks.size())};
+      table.trunks.push_back(
+          {fmt::format("{}~{}_{}", regions.names[first], regions.names[second], first == region[from] ? "UP" : "DOWN"),
+           static_cast<double>(core) / 8});
+    }
+  }
+}
+
+}  // namespace conclave
