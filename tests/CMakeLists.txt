@@ -82,8 +82,9 @@ target_include_directories(conclave_bench PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(conclave_bench PRIVATE ${CONCLAVE_PARTS})
 find_library(NS3_CORE ns3-core)
 if(NS3_CORE)
-  target_link_libraries(conclave_bench PRIVATE ${NS3_CORE})
-  set_source_files_properties(bench/ns3_loop.cpp PROPERTIES COMPILE_DEFINITIONS CONCLAVE_NS3)
+  target_link_libraries(conclave_bench PRIVATE ${NS3_CORE} ns3-network ns3-internet ns3-point-to-point ns3-applications
+                                               ns3-traffic-control)
+  set_source_files_properties(bench/ns3_loop.cpp bench/ns3_tcp.cpp PROPERTIES COMPILE_DEFINITIONS CONCLAVE_NS3)
 endif()
 
 # Tests of the program as its users meet it: from outside.

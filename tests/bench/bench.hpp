@@ -95,5 +95,6 @@ std::vector<Row> sweep_rows();
 std::vector<Row> thousands_rows();
 std::vector<Row> realistic_rows();
 std::vector<Row> gossip_rows();
+std::vector<Row> tcp_rows();
 
 }  // namespace conclave::bench

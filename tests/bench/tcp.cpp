@@ -1,0 +1,71 @@
+// Rows for `network.transport: tcp`: whole runs against the same scenario without it, and a fan-out against ns-3.
+
+#include <fmt/core.h>
+
+#include "bench/fan_out.hpp"
+#include "bench/play.hpp"
+#include "bench/process.hpp"
+#include "process/scratch.hpp"
+
+namespace conclave::bench {
+
+namespace {
+
+/// The CPU time and the peak memory of a run on one thread without a trace. A failed check fails the row.
+Case run_over(const std::string& transport, const std::string& scenario) {
+  return {transport == "tcp" ? "conclave" : "without TCP", [=] {
+            const conclave::Scratch scratch;
+            Measurement measured = cpu_time_of(
+                {CONCLAVE_PROGRAM, "run", fmt::format("{}/{}", CONCLAVE_SOURCE_DIR, scenario), "--threads", "1",
+                 "--no-trace", "--out", scratch.path() / "run", "--set", "network.transport=" + transport});
+            measured.work = 1;
+            return measured;
+          }};
+}
+
+Row with_and_without_tcp(std::string title, const std::string& scenario, std::vector<Target> targets) {
+  return {.title = std::move(title),
+          .counts = "runs",
+          .cases = {run_over("tcp", scenario), run_over("none", scenario)},
+          .targets = std::move(targets),
+          .repeats = 3};
+}
+
+Measurement fan_out_over_tcp(const FanOut& fan_out) {
+  const Played played =
+      play(fmt::format("platform: {{ star: {{ hosts: {0}, latency: {1}ms, bandwidth: {2}Mbps }} }}\n"
+                       "network: {{ transport: tcp }}\n"
+                       "agents:\n"
+                       "  - {{ group: source, count: 1, stack: [traffic], traffic: {{ to: sink, pattern: all }},\n"
+                       "      workload: {{ requests: 1, payload: {3}B }} }}\n"
+                       "  - {{ group: sink, count: {4}, stack: [traffic] }}\n",
+                       fan_out.receivers + 1, fan_out.latency_ms, fan_out.mbit, fan_out.bytes, fan_out.receivers));
+  return {played.loop_seconds, static_cast<double>(played.result.metrics.messages_delivered * fan_out.bytes)};
+}
+
+Row fan_out_row() {
+  const FanOut fan_out;
+  Row row{.title = "tcp/fan-out: 4 MB to each of 50 receivers",
+          .counts = "bytes",
+          .cases = {{"conclave", [=] { return fan_out_over_tcp(fan_out); }}},
+          .repeats = 3};
+  for (Case& peer : fan_out_by_peers(fan_out)) {
+    row.targets.push_back(times_faster(row.cases.size(), 30));
+    row.cases.push_back(std::move(peer));
+  }
+  return row;
+}
+
+}  // namespace
+
+std::vector<Row> tcp_rows() {
+  return {with_and_without_tcp("tcp/waku: 1000 nodes, 500 kB", "scenarios/published/waku_500kB.yaml",
+                               {times_the_time(1, 2.5)}),
+          with_and_without_tcp("tcp/pbft: 3000 replicas", "tests/bench/scenarios/pbft_3000.yaml",
+                               {times_the_time(1, 3), within_mebibytes(1024)}),
+          with_and_without_tcp("tcp/gossipsub: 100 000 peers", "tests/bench/scenarios/gossipsub.yaml",
+                               {within_mebibytes(4096)}),
+          fan_out_row()};
+}
+
+}  // namespace conclave::bench
