@@ -79,6 +79,10 @@ class Draft:
         processing = inputs * self.handling + signatures * VERIFY_SECONDS
         return max(self.network.transmission(size), processing) / self.load
 
+    def resumption(self, interrupted_for: float) -> float:
+        """How long after an interruption of this length messages may still be held up."""
+        return 0
+
     def add_clocks(self) -> None:
         """Gives a third of the scenarios imperfect clocks. A stream of its own leaves their other choices unchanged."""
         stream = random.Random(f"{self.name}:clocks")

@@ -78,7 +78,7 @@ def period(draft: Draft, busy_for: float) -> tuple[str, str]:
     length = draft.random.choice([0.3, 0.3, 4, 4, 60])
     if length == 60:
         draft.features.add("long fault")
-    draft.healed = max(draft.healed, start + length)
+    draft.healed = max(draft.healed, start + length + draft.resumption(length))
     draft.longest_fault = max(draft.longest_fault, length)
     return duration(start), duration(start + length)
 

@@ -3,6 +3,7 @@
 from typing import Callable
 
 from draft import Case, Draft
+from families import tcp
 from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, membership, pipeline
 
 FAMILIES: dict[str, Callable[[Draft], Case]] = {
@@ -16,6 +17,8 @@ FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "gossip": gossip.generate,
     "membership": membership.generate,
 }
+OVER_TCP = [FAMILIES[name] for name in ("consensus", "broadcast", "delivery", "auction", "hierarchy", "pipeline", "gossip", "membership")]
+FAMILIES["tcp"] = lambda draft: tcp.generate(draft, OVER_TCP)
 
 # Components of `conclave list` that no family generates, and why.
 EXCLUDED = {
