@@ -81,6 +81,7 @@ std::vector<SectionInfo> known_sections() {
 std::vector<MetricInfo> explained_metrics() {
   std::vector<MetricInfo> all = all_metrics();
   all.insert(all.end(), disk_metrics().begin(), disk_metrics().end());
+  all.insert(all.end(), tcp_metrics().begin(), tcp_metrics().end());
   return all;
 }
 

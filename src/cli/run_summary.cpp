@@ -10,6 +10,7 @@
 
 #include "cli/style.hpp"
 #include "core/units.hpp"
+#include "run/tcp_summary.hpp"
 #include "run/work_summary.hpp"
 
 namespace conclave {
@@ -104,6 +105,7 @@ std::string report_text(const Report& report, bool colour) {
   }
   const bool disk_is_bottleneck = report.disk && report.disk->bottleneck;
   if (const std::string use = use_text(metrics, disk_is_bottleneck); !use.empty()) line("", use);
+  if (metrics.tcp) line("tcp", tcp_text(metrics));
   if (report.disk) line("disk", report.disk->summary());
   if (disk_is_bottleneck)
     line("",

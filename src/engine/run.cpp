@@ -184,7 +184,7 @@ RunResult Run::start(const RunOptions& options) {
   const TrunkLoads& trunks = simulation.tcp ? simulation.tcp->core().loads() : executor.trunk_loads();
   if (!simulation.tcp) trunks.report(result.warnings);
   if (auto note = simulation.slow_start.text()) result.notes.push_back(std::move(*note));
-  if (simulation.tcp && !result.metrics.tcp) result.metrics.tcp.emplace();
+  if (simulation.tcp) simulation.tcp->conclude(result.metrics.tcp ? *result.metrics.tcp : result.metrics.tcp.emplace());
   note_usage(simulation, parts_->hosts, trunks, result.last_event, result.metrics, result.warnings);
   return result;
 }

@@ -55,6 +55,8 @@ Json outcome_value(const Report& report) {
 Json verdict_value(const Report& report) {
   Json checks = Json::array();
   for (const CheckResult& check : report.checks) checks.push_back(value_of(check, report.scenario.roster));
+  std::vector<std::string> warnings = report.warnings;
+  warnings.insert(warnings.end(), report.result.warnings.begin(), report.result.warnings.end());
   return {{"scenario", report.scenario.file.string()},
           {"title", report.scenario.title},
           {"seed", report.scenario.seed},
@@ -64,7 +66,7 @@ Json verdict_value(const Report& report) {
           {"decisions_fingerprint", report.result.decisions_fingerprint.text()},
           {"verdict", report.verdict()},
           {"checks", std::move(checks)},
-          {"warnings", report.warnings},
+          {"warnings", warnings},
           {"notes", report.notes},
           {"work", work_value(report.work)},
           {"causes", report.causes},

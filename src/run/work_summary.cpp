@@ -10,6 +10,7 @@
 #include "core/units.hpp"
 #include "run/fault_log.hpp"
 #include "run/report.hpp"
+#include "run/tcp_summary.hpp"
 
 namespace conclave {
 
@@ -120,6 +121,7 @@ void summarise_work(std::span<const Outcome* const> outcomes, const FaultLog& fa
   for (std::string& cause : faults.causes(end.at)) report.causes.push_back(std::move(cause));
   if (report.disk) add_disk_causes(*report.disk, report.checks, open, report.causes);
   add_saturation(report, faults, open || violation, report.causes);
+  add_tcp_causes(report.result.metrics, report.causes);
   if (incomplete) add_drops(report.result.metrics, report.causes);
   if (open && report.causes.empty() && end.at >= Time(report.scenario.stop_at))
     report.causes.push_back(fmt::format("the run ended at {} (`stop_at`)", text(report.scenario.stop_at)));

@@ -33,6 +33,23 @@ const std::vector<MetricInfo>& all_metrics() {
   return all;
 }
 
+const std::vector<MetricInfo>& tcp_metrics() {
+  static const std::vector<MetricInfo> all{
+      {"metrics.tcp.messages", "messages written to connections; datagrams are not"},
+      {"metrics.tcp.segments", "segments sent, including retransmissions"},
+      {"metrics.tcp.lost_segments", "segments lost"},
+      {"metrics.tcp.timeouts", "retransmission timeouts, without tail loss probes"},
+      {"metrics.tcp.broken_connections", "connections that reached `user_timeout`"},
+      {"metrics.tcp.reset_connections", "connections with unacknowledged data that an outage of a host ended"},
+      {"metrics.tcp.queued_messages", "messages in send buffers at the end"},
+      {"metrics.tcp.stalled_connections", "connections that wait for a retransmission timeout at the end"},
+      {"metrics.tcp.waited_ns.for_window", "mean wait of a message for the congestion window"},
+      {"metrics.tcp.waited_ns.for_repair", "mean wait of a message for retransmissions"},
+      {"metrics.tcp.waited_ns.at_core_links", "mean queueing delay of a message's last burst at core links"},
+  };
+  return all;
+}
+
 const std::vector<MetricInfo>& disk_metrics() {
   static const std::vector<MetricInfo> all{
       {"metrics.disk.writes", "records and snapshots written to disks"},

@@ -14,5 +14,7 @@ struct MetricInfo {
 const std::vector<MetricInfo>& all_metrics();
 /// The further numbers of a run in which a group has a `disk`.
 const std::vector<MetricInfo>& disk_metrics();
+/// And of a run with `network.transport: tcp`.
+const std::vector<MetricInfo>& tcp_metrics();
 
 }  // namespace conclave

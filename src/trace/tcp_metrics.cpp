@@ -11,6 +11,8 @@ void TcpMetrics::merge(const TcpMetrics& other) {
   timeouts += other.timeouts;
   broken += other.broken;
   reset += other.reset;
+  queued += other.queued;
+  stalled += other.stalled;
   window_wait_us += other.window_wait_us;
   repair_wait_us += other.repair_wait_us;
   core_wait_us += other.core_wait_us;
@@ -23,6 +25,8 @@ nlohmann::ordered_json TcpMetrics::value() const {
           {"timeouts", timeouts},
           {"broken_connections", broken},
           {"reset_connections", reset},
+          {"queued_messages", queued},
+          {"stalled_connections", stalled},
           {"waited_ns",
            {{"for_window", mean(window_wait_us).count()},
             {"for_repair", mean(repair_wait_us).count()},

@@ -16,6 +16,10 @@ struct TcpMetrics {
   std::uint64_t broken = 0;    ///< connections that reached `user_timeout`
   std::uint64_t reset = 0;     ///< connections that an outage of a host ended with messages in them
 
+  // At the end of the run.
+  std::uint64_t queued = 0;   ///< messages in send buffers
+  std::uint64_t stalled = 0;  ///< connections that wait for a retransmission timeout
+
   // Sums over messages, in microseconds so that long stalls cannot overflow.
   std::uint64_t window_wait_us = 0;  ///< from the write until the window lets the last byte go
   std::uint64_t repair_wait_us = 0;  ///< from then until all bytes up to the last have been sent without loss

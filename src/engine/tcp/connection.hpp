@@ -43,6 +43,8 @@ class TcpConnection {
   /// True if a new connection would behave in the same way.
   bool is_initial() const { return idle() && window_.is_initial(); }
   std::uint64_t unsent_bytes() const { return written_ - sent_ + (repair_ ? repair_->resend.bytes() : 0); }
+  /// Those that no burst has completed.
+  std::size_t queued_messages() const { return messages_.size(); }
   /// An estimate of the time until the window has let all bytes go.
   Duration window_wait(Time now) const;
 

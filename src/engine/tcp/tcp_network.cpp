@@ -50,6 +50,15 @@ TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
   return path;
 }
 
+void TcpNetwork::conclude(TcpMetrics& metrics) const {
+  for (const TcpEndpoint& endpoint : endpoints_) {
+    for (const auto& [peer, socket] : endpoint.sockets) {
+      metrics.queued += socket.connection.queued_messages();
+      metrics.stalled += socket.connection.deadline() != kNever ? 1 : 0;
+    }
+  }
+}
+
 void TcpNetwork::note_held_back(const CopyId& id, AgentId to, Duration delay) {
   const std::scoped_lock lock(mutex_);
   held_back_[{id.from, id.number, id.copy, to}] = delay;

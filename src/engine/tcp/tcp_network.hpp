@@ -69,6 +69,9 @@ class TcpNetwork {
   /// Requires uniform_from() for some agent.
   Duration longest_round_trip() const { return longest_round_trip_; }
 
+  /// Counts what is left in the connections at the end of the run.
+  void conclude(TcpMetrics& metrics) const;
+
   // How long link rules and retransmissions have delayed a message, for the trace. Thread-safe.
   void note_held_back(const CopyId& id, AgentId to, Duration delay);
   Duration take_held_back(const CopyId& id, AgentId to);

@@ -3,8 +3,7 @@
 from typing import Callable
 
 from draft import Case, Draft
-from families import tcp
-from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, membership, pipeline
+from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, membership, pipeline, tcp
 
 FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "consensus": consensus.generate,

@@ -19,7 +19,7 @@ constexpr std::uint64_t kQueuedMessages = 4;
 void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Derivation& derivation) {
   const bool timeout_given = derivation.given("timeout");
   if (timeout_given && !derivation.given("timer")) options.timer = RetryTimer::fixed;
-  const Duration loaded = repeated(estimate.round_trip_behind(kQueuedMessages), 2);
+  const Duration loaded = repeated(estimate.round_trip_behind(kQueuedMessages), 2) + estimate.path().repair();
   const Duration initial = std::max(loaded, repeated(estimate.round_trip_after_fan_in(), 2));
   const bool fixed = options.timer == RetryTimer::fixed;
   if (!fixed) {

@@ -41,17 +41,48 @@ function numbers(metrics, verdict) {
   const { disk } = metrics;
   const dropped = Object.entries(metrics.messages_dropped_by_reason || {}).filter(([, value]) => value);
   const facts = [
-    ["simulated time", duration(verdict.sim_time_s * 1e9)],
-    ["messages", `${count(metrics.messages_sent)} sent, ${count(metrics.messages_delivered)} delivered, ${count(metrics.messages_dropped)} dropped`],
-    dropped.length && ["dropped, by reason", dropped.map(([reason, value]) => `${reason.replaceAll("_", " ")}: ${count(value)}`).join(", ")],
-    latency.count && ["message latency", `median ${duration(latency.p50)}, 99th percentile ${duration(latency.p99)}, maximum ${duration(latency.max)}`],
-    ["bytes sent", count(metrics.bytes_sent)],
-    disk && ["disks", `${count(disk.writes)} writes, ${count(disk.syncs)} syncs, ${count(disk.writes_lost)} writes lost`],
-    disk?.syncs && ["wait for a sync", `median ${duration(disk.wait_ns.p50)}, 99th percentile ${duration(disk.wait_ns.p99)}, maximum ${duration(disk.wait_ns.max)}`],
-    disk?.bottleneck && ["bottleneck", `the disk of ${disk.busiest}, ${Math.round(disk.utilisation * 100)}% utilised`],
-    ["timers fired", count(metrics.timers_fired)],
-    ["fingerprint", verdict.fingerprint],
-    ["scenario", `${verdict.scenario}, seed ${verdict.seed}, conclave ${verdict.version}`],
+    ['simulated time', duration(verdict.sim_time_s * 1e9)],
+    [
+      'messages',
+      `${count(metrics.messages_sent)} sent, ${count(metrics.messages_delivered)} delivered, ${
+          count(metrics.messages_dropped)} dropped`
+    ],
+    dropped.length &&
+        [
+          'dropped, by reason',
+          dropped.map(([reason, value]) => `${reason.replaceAll('_', ' ')}: ${count(value)}`).join(', ')
+        ],
+    latency.count &&
+        [
+          'message latency',
+          `median ${duration(latency.p50)}, 99th percentile ${duration(latency.p99)}, maximum ${duration(latency.max)}`
+        ],
+    ['bytes sent', count(metrics.bytes_sent)],
+    metrics.tcp &&
+        [
+          'TCP',
+          `${count(metrics.tcp.segments)} segments, ${count(metrics.tcp.lost_segments)} lost, ${
+              count(metrics.tcp.timeouts)} timeouts`
+        ],
+    metrics.tcp &&
+        [
+          'mean wait in TCP',
+          `${duration(metrics.tcp.waited_ns.for_window)} for the congestion window, ${
+              duration(metrics.tcp.waited_ns.for_repair)} for retransmissions, ${
+              duration(metrics.tcp.waited_ns.at_core_links)} at core links`
+        ],
+    disk &&
+        ['disks', `${count(disk.writes)} writes, ${count(disk.syncs)} syncs, ${count(disk.writes_lost)} writes lost`],
+    disk?.syncs &&
+        [
+          'wait for a sync',
+          `median ${duration(disk.wait_ns.p50)}, 99th percentile ${duration(disk.wait_ns.p99)}, maximum ${
+              duration(disk.wait_ns.max)}`
+        ],
+    disk?.bottleneck && ['bottleneck', `the disk of ${disk.busiest}, ${Math.round(disk.utilisation * 100)}% utilised`],
+    ['timers fired', count(metrics.timers_fired)],
+    ['fingerprint', verdict.fingerprint],
+    ['scenario', `${verdict.scenario}, seed ${verdict.seed}, conclave ${verdict.version}`],
   ].filter(Boolean);
   return h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]));
 }
