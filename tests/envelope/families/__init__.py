@@ -16,7 +16,8 @@ FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "gossip": gossip.generate,
     "membership": membership.generate,
 }
-OVER_TCP = [FAMILIES[name] for name in ("consensus", "broadcast", "delivery", "auction", "hierarchy", "pipeline", "gossip", "membership")]
+OVER_TCP = [FAMILIES[name] for name in
+            ("consensus", "broadcast", "delivery", "auction", "hierarchy", "pipeline", "gossip", "membership")]
 FAMILIES["tcp"] = lambda draft: tcp.generate(draft, OVER_TCP)
 
 # Components of `conclave list` that no family generates, and why.

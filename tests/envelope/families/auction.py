@@ -29,7 +29,7 @@ def interrupt_auctioneer(draft: Draft, every: float) -> None:
     """A restart with its state, a host outage or a pause, during one of the first auctions."""
     start = draft.random.randrange(AUCTIONS - 1) * every + draft.random.uniform(0.01, 0.3 + 10 * draft.network.delay)
     length = draft.random.choice([0.3, 4, 60 if every > 100 else 8])
-    draft.healed = max(draft.healed, start + length)
+    draft.healed = max(draft.healed, start + length + draft.resumption(length))
     draft.features.add("auctioneer down")
     begin, end = duration(start), duration(start + length)
     kind = draft.random.choice(["restart", "outage", "pause"])

@@ -57,9 +57,10 @@ def long_outage(draft: Draft, stack: Stack) -> Case:
     if "causal" in stack.layers:
         limits["causal"] = {"algorithm": draft.random.choice(["matrix", "acknowledged"])}
     pattern = "all" if stack.total_order else draft.random.choice(["random", "all"])
+    away = length + draft.resumption(length)
     draft.add_group("peer", n, [*stack.layers, "traffic"], **limits,
                     traffic={"pattern": pattern, "conversations": 3, "keys": 4, "requires": "30%"},
-                    workload={"requests": requests, "every": duration(length / 30), "payload": "100B"})
+                    workload={"requests": requests, "every": duration(away / 30), "payload": "100B"})
     rank = draft.random.randrange(n)
     kind = draft.random.choice(["partition", "outage", "kept"] + ["lost"] * ("sequencer" not in stack.layers or rank > 0))
     begins, ends = duration(start), duration(start + length)
@@ -73,11 +74,11 @@ def long_outage(draft: Draft, stack: Stack) -> Case:
     draft.features.add("outage beyond limits")
     within = 10 * draft.network.delay + 3
     checks = ["delivery_integrity", *stack.checks, {"conservation": {"within": duration(within), "complete": True}}]
-    stop_at = 2 * length + within + 1
+    stop_at = 2 * away + within + 1
     title = f"{' '.join(stack.layers)}, {n} peers, {pattern}, one away for {length} s"
     bytes_limit = 3 * n * n * requests * 1000 + stop_at * n * (60 * 300 if "atomic_broadcast" in stack.layers else 1000)
     case = draft.finish(title, stop_at, checks, lambda outcome: (), bytes_limit)
-    case.scenario["heal_at"] = duration(start + length + 20)  # after the longest retransmission timeout and a rejoin
+    case.scenario["heal_at"] = duration(start + away + 20)  # after the longest retransmission timeout and a rejoin
     return case
 
 
