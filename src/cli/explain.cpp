@@ -2,17 +2,23 @@
 // or
 // `--reference` it prints Markdown (reference.hpp).
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <functional>
 #include <memory>
+#include <nlohmann/json.hpp>
 #include <set>
 
 #include "cli/commands.hpp"
+#include "cli/component_text.hpp"
+#include "cli/families.hpp"
 #include "cli/reference.hpp"
 #include "cli/style.hpp"
 #include "core/component.hpp"
+#include "core/json.hpp"
+#include "core/setting_scope.hpp"
+#include "core/user_error.hpp"
 #include "scenario/python_files.hpp"
 #include "scenario/sections.hpp"
 #include "sweep/blocks.hpp"
@@ -45,6 +51,7 @@ std::string facts(const Param& param) {
 
 void print_param(const Param& param, const Style& style) {
   fmt::print("  {}  {}\n      {}\n", style.bold(param.name), style.dim(facts(param)), param.meaning);
+  if (!param.condition.empty()) fmt::print("      only if {}\n", condition_text(param));
   if (param.section) fmt::print("      {}\n", style.dim(fmt::format("see `conclave explain {}`", param.name)));
 }
 
@@ -53,19 +60,30 @@ void print_table(const ParamTable& table, const Style& style) {
   if (table.params().empty()) fmt::print("  {}\n", style.dim("no options"));
 }
 
-/// Text in lines that fit a terminal, each after two blanks.
-std::string wrapped(std::string_view text) {
-  constexpr std::size_t kColumns = 100;
-  std::string out = " ";
-  std::size_t column = 1;
-  while (!text.empty()) {
-    const std::string_view word = text.substr(0, text.find(' '));
-    text.remove_prefix(std::min(word.size() + 1, text.size()));
-    if (column + 1 + word.size() > kColumns) out += "\n ", column = 1;
-    (out += ' ') += word;
-    column += 1 + word.size();
+void print_component(const ComponentInfo& component, const Style& style) {
+  if (!component.about.empty()) fmt::print("{}\n\n", paragraph(component.about));
+  const auto traits = trait_texts(component);
+  for (const auto& [label, text] : traits) fmt::print("  {} {}\n", style.dim(fmt::format("{}:", label)), text);
+  if (!traits.empty()) fmt::print("\n");
+  const bool link = component.kind == LinkKind::kName;
+  if (!link || !component.params->params().empty()) print_table(*component.params, style);
+  if (link) {
+    fmt::print("{}  {}\n", component.params->params().empty() ? "" : "\n", style.dim("keys of every link fault:"));
+    print_table(LinkFaultSection::params(), style);
   }
-  return out;
+  if (!component.example.empty()) fmt::print("\n  {}\n  {}\n", style.dim("example:"), component.example);
+}
+
+void print_family(const std::string& family, const Style& style) {
+  if (!family_description(family).empty()) fmt::print("{}\n\n", paragraph(family_description(family)));
+  const std::vector<ComponentInfo> components = components_in_order(family);
+  for (const std::string& kind : component_kinds()) {
+    std::vector<std::string_view> names;
+    for (const ComponentInfo& component : components)
+      if (component.kind == kind) names.push_back(component.name);
+    if (!names.empty()) fmt::print("{}\n", paragraph(fmt::format("{}: {}", style.bold(kind), fmt::join(names, ", "))));
+  }
+  fmt::print("\n  {}\n", style.dim(fmt::format("`conclave list {}` summarises each of them", family)));
 }
 
 /// Those of scenarios, then those of sweep files.
@@ -103,19 +121,21 @@ bool explain_name(const std::string& name) {
     fmt::print("{}{}, {}\n\n", found ? "\n" : "", style.bold(name), what);
     found = true;
   };
+  if (const std::string family = family_named(name); !family.empty()) {
+    title("family of components");
+    print_family(family, style);
+  }
   for (const ComponentInfo& component : all_components()) {
     if (component.name != name) continue;
     title(fmt::format("{} ({}): {}", component.kind, component.family, component.summary));
-    if (!component.about.empty()) fmt::print("{}\n\n", wrapped(component.about));
-    print_table(*component.params, style);
-    if (!component.example.empty()) fmt::print("\n  {}\n  {}\n", style.dim("example:"), component.example);
+    print_component(component, style);
   }
   if (name == kMetrics) title("metrics of a run, for use in sweeps and `expect`");
   explain_metrics(name, title);
   if (name == kMetrics)
-    fmt::print("\n{}\n", wrapped("The results of each family are available as `outcome.FAMILY…`. `conclave run FILE "
-                                 "--seeds 2` prints the values that vary between seeds. A function reduces a list to "
-                                 "one number, for example `p99(outcome.consensus.rounds[].latency_ns)`."));
+    fmt::print("\n{}\n", paragraph("The results of each family are available as `outcome.FAMILY…`. `conclave run FILE "
+                                   "--seeds 2` prints the values that vary between seeds. A function reduces a list to "
+                                   "one number, for example `p99(outcome.consensus.rounds[].latency_ns)`."));
   for (const BlockKind& kind : block_kinds()) {
     if (kind.name != name) continue;
     title(fmt::format("design of a sweep: {}", kind.points));
@@ -137,6 +157,7 @@ bool explain_name(const std::string& name) {
 
 std::vector<std::string> all_names() {
   std::set<std::string> names{kContracts, kMetrics};
+  for (std::string& family : family_names()) names.insert(std::move(family));
   for (const MetricInfo& metric : explained_metrics()) names.insert(metric.path);
   for (const BlockKind& kind : block_kinds()) names.emplace(kind.name);
   for (const ComponentInfo& component : all_components()) names.emplace(component.name);
@@ -159,19 +180,42 @@ int explain(const std::string& name) {
   return kExitUsage;
 }
 
+/// Prints the components of that name or family; all of them for an empty name.
+int explain_as_json(const std::string& name) {
+  const std::string family = family_named(name);
+  nlohmann::ordered_json found = nlohmann::ordered_json::array();
+  std::vector<std::string> names = family_names();
+  for (const ComponentInfo& component : all_components()) {
+    names.emplace_back(component.name);
+    if (name.empty() || component.name == name || component.family == family)
+      found.push_back(component_value(component));
+  }
+  if (found.empty()) {
+    const std::string near = nearest(name, names);
+    throw UserError(fmt::format("--json describes components and families, and `{}` is neither\n      = {}", name,
+                                near.empty() ? "see `conclave list`, or `conclave schema` for the keys of a scenario"
+                                             : fmt::format("did you mean `{}`?", near)));
+  }
+  fmt::print("{}\n", json_line(found));
+  return kExitOk;
+}
+
 }  // namespace
 
 void add_explain(const Command& app) {
   auto name = std::make_shared<std::string>("scenario");
   auto all = std::make_shared<bool>(false);
+  auto json = std::make_shared<bool>(false);
   auto part = std::make_shared<std::string>();
   auto python = std::make_shared<std::vector<std::string>>();
-  const Command command = app.add("explain", "describe a component, a scenario or sweep key, or a metric");
+  const Command command = app.add("explain", "describe a component, a family, a scenario or sweep key, or a metric");
   command
-      .option("NAME", *name,
-              "name to describe, such as pbft, network, stop_at, sweep, metrics or contracts (default: scenario)")
+      .option(
+          "NAME", *name,
+          "name to describe, such as pbft, auction, network, stop_at, sweep, metrics or contracts (default: scenario)")
       .such_as(all_names);
   command.flag("--all", *all, "print the whole scenario reference, in Markdown");
+  command.flag("--json", *json, "print a component, a family, or with --all every component as one JSON array");
   command.option("--reference", *part, "print one part of the reference, in Markdown: scenario, any, or a family")
       .of("PART")
       .such_as(reference_parts);
@@ -179,8 +223,10 @@ void add_explain(const Command& app) {
   command.examples(R"(conclave explain pbft                       the options of a component
 conclave explain metrics                    the numbers in results
 conclave explain --reference consensus      a page of the reference)");
-  command.runs([name, all, part, python] {
+  command.runs([name, all, json, part, python] {
     import_python_files(*python);
+    if (*json && !part->empty()) throw UserError("--reference prints Markdown, so it cannot be combined with --json");
+    if (*json) return explain_as_json(*all ? "" : *name);
     if (!*all && part->empty()) return explain(*name);
     fmt::print("{}", part->empty() ? whole_reference() : reference_part(*part));
     return kExitOk;

@@ -1,29 +1,21 @@
-// conclave list [KIND]: the components that a scenario can name.
+// conclave list [KIND]: the components that a scenario can name; all, or those of one kind or family.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <memory>
 #include <nlohmann/json.hpp>
 
 #include "cli/commands.hpp"
+#include "cli/component_text.hpp"
+#include "cli/families.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
 #include "scenario/python_files.hpp"
-#include "words/auction/bid_measure.hpp"
-#include "words/auction/bidding_strategy.hpp"
-#include "words/auction/rules.hpp"
-#include "words/consensus/data_context.hpp"
-#include "words/hierarchy/scheduler.hpp"
 
 namespace conclave {
 
 namespace {
-
-constexpr std::array kKinds = {ProtocolKind::kName, LayerKind::kName,     BehaviourKind::kName,   LinkKind::kName,
-                               CheckerKind::kName,  OutcomeKind::kName,   ScoringKind::kName,     MechanismKind::kName,
-                               StrategyKind::kName, CriterionKind::kName, DataContextKind::kName, SchedulerKind::kName};
 
 void print_table(const std::vector<ComponentInfo>& rows) {
   const Style style(colour_allowed(stdout));
@@ -46,18 +38,29 @@ void print_json(const std::vector<ComponentInfo>& rows) {
   fmt::print("{}\n", json_line(list));
 }
 
+std::vector<std::string> kinds_and_families() {
+  std::vector<std::string> names = component_kinds();
+  for (std::string& family : family_names()) names.push_back(std::move(family));
+  return names;
+}
+
 int list(const std::string& wanted, bool json) {
-  // `list protocols` is understood too.
-  const std::string kind = wanted.ends_with('s') ? wanted.substr(0, wanted.size() - 1) : wanted;
-  if (!kind.empty() && std::find(kKinds.begin(), kKinds.end(), kind) == kKinds.end()) {
-    fmt::print(stderr, "conclave: error: unknown kind `{}`\n      = {}\n", wanted,
-               suggestion(wanted, {kKinds.begin(), kKinds.end()}));
-    return kExitUsage;
+  const std::string family = family_named(wanted);
+  std::vector<ComponentInfo> rows = components_in_order(family);
+  if (family.empty() && !wanted.empty()) {
+    // `list protocols` is understood too.
+    const std::string kind = wanted.ends_with('s') ? wanted.substr(0, wanted.size() - 1) : wanted;
+    if (std::ranges::count(component_kinds(), kind) == 0) {
+      const std::string near = nearest(wanted, kinds_and_families());
+      fmt::print(stderr, "conclave: error: unknown kind `{}`\n      = {}\n", wanted,
+                 near.empty() ? fmt::format("{}; or a family: {}", suggestion(wanted, component_kinds()),
+                                            fmt::join(family_names(), ", "))
+                              : fmt::format("did you mean `{}`?", near));
+      return kExitUsage;
+    }
+    std::erase_if(rows, [&kind](const ComponentInfo& row) { return row.kind != kind; });
   }
-  std::vector<ComponentInfo> rows;
-  for (const std::string_view each : kKinds)
-    for (const ComponentInfo& component : all_components())
-      if (component.kind == each && (kind.empty() || kind == each)) rows.push_back(component);
+  if (!json && !family_description(family).empty()) fmt::print("{}\n\n", paragraph(family_description(family)));
   json ? print_json(rows) : print_table(rows);
   return kExitOk;
 }
@@ -75,12 +78,11 @@ void add_list(const Command& app) {
   command
       .option("KIND", wanted->kind,
               "kind of component: protocol, layer, behaviour, link, checker, outcome, scoring, mechanism, strategy, "
-              "criterion, context or scheduler "
-              "(default: all)")
-      .such_as([] { return std::vector<std::string>(kKinds.begin(), kKinds.end()); });
+              "criterion, context or scheduler; or a family, such as auction (default: all)")
+      .such_as(kinds_and_families);
   command.flag("--json", wanted->json, "print one JSON array");
   command.option("--python", wanted->python, "also list the components of these Python files").of("FILE");
-  command.examples("conclave list protocol\nconclave list checker --json");
+  command.examples("conclave list protocol\nconclave list auction\nconclave list checker --json");
   command.runs([wanted] {
     import_python_files(wanted->python);
     return list(wanted->kind, wanted->json);

@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
+#include "cli/component_text.hpp"
+#include "cli/families.hpp"
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
+#include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "scenario/sections.hpp"
 
@@ -38,9 +40,10 @@ std::string markdown_table(const ParamTable& table) {
   for (const ParamTable::Param& param : table.params()) {
     std::string by_default = markdown_cell(default_of(param));
     if (!by_default.empty()) by_default = fmt::format("`{}`", by_default);
+    const std::string mode = param.condition.empty() ? "" : ". Only if " + condition_text(param);
     out += fmt::format("| `{}` | {} | {} | {} | {} |\n", param.name, markdown_cell(param.type),
                        param.required ? "required" : by_default, markdown_cell(param.limits),
-                       markdown_cell(param.meaning));
+                       markdown_cell(param.meaning + mode));
   }
   return out + "\n";
 }
@@ -57,6 +60,9 @@ class ReferenceWriter {
   void add_component(const ComponentInfo& component) {
     text_ += fmt::format("### {}\n\n{}", component.name, markdown_sentence(component.summary));
     if (!component.about.empty()) text_ += fmt::format("{}\n\n", component.about);
+    const auto traits = trait_texts(component);
+    for (const auto& [label, text] : traits) text_ += fmt::format("- {}: {}\n", label, text);
+    if (!traits.empty()) text_ += "\n";
     if (!component.example.empty()) text_ += fmt::format("```yaml\n{}\n```\n\n", component.example);
     text_ += markdown_table(*component.params);
     add_nested_sections(fmt::format("{}.", component.name), *component.params);
@@ -128,8 +134,7 @@ std::string default_of(const ParamTable::Param& param) {
 }
 
 std::vector<std::string> reference_parts() {
-  std::set<std::string> families;
-  for (const ComponentInfo& component : all_components()) families.emplace(component.family);
+  const std::vector<std::string> families = family_names();
   std::vector<std::string> parts{std::string(kScenarioPart)};
   parts.insert(parts.end(), families.begin(), families.end());
   return parts;

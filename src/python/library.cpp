@@ -152,7 +152,8 @@ Component::Component(Library& owner, const Object& declared)
       source(declared["place"].as<std::string>()),
       flags(declared["flags"].as<std::vector<std::string>>()),
       uses_host(has_flag("uses_host")),
-      options(elements_of(declared["options"].get()), kind == BehaviourKind::kName) {}
+      options(elements_of(declared["options"].get()), kind == BehaviourKind::kName),
+      traits(declared["traits"], options) {}
 
 ComponentInfo Component::info() const {
   return {.name = name,
@@ -162,7 +163,8 @@ ComponentInfo Component::info() const {
           .about = about,
           .crash_faults_only = has_flag("crash_faults_only"),
           .persists = has_flag("persists"),
-          .source = source};
+          .source = source,
+          .traits = traits.traits()};
 }
 
 bool Component::has_flag(std::string_view flag) const {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "python/declared_kind.hpp"
+#include "python/declared_traits.hpp"
 #include "python/options.hpp"
 #include "scenario/input_files.hpp"
 
@@ -42,6 +43,7 @@ struct Component {
   std::vector<std::string> flags;
   bool uses_host;
   OptionTable options;
+  DeclaredTraits traits;
   std::shared_ptr<const Entry> entry;  ///< replaced whenever the modules are executed again
 };
 

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <cmath>
 
+#include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "scenario/yaml.hpp"
 
@@ -140,6 +141,8 @@ void OptionTable::add(const Object& declaration) {
                            option.choices.empty() ? type : fmt::format("{}", fmt::join(option.choices, " | ")));
   param.schema = fmt::format(R"({{"type":"{}"}})", option.list ? "array" : json_type);
   param.limits = limits_text(option);
+  param.condition = declaration["only_if"].as<std::string>();
+  condition_text(param);  // throws if it is malformed
 }
 
 OptionValues OptionTable::values(const Value& written, Diagnostics& diagnostics) const {

@@ -14,6 +14,7 @@ from ._observers import Checker, Outcome, checker, outcome
 from ._options import option
 from ._records import Record, built_in, digest, event, kind_of, message, replace, signer
 from ._registry import on
+from ._traits import Traits
 from ._types import AgentId, Digest, Duration, Payload, Signature, Unsigned
 
 if TYPE_CHECKING:
@@ -25,7 +26,7 @@ __all__ = [
     "Agent", "AgentId", "Behaviour", "Check", "Checker", "ConclaveError", "Counterexample", "Digest", "Disk", "Duration",
     "Exploration", "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep",
     "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
-    "outcome", "protocol", "replace", "run", "signer", "sweep",
+    "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits",
 ]
 
 # Imported at their first use, so that a simulation does not pay for them.

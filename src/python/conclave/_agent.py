@@ -10,6 +10,7 @@ from ._disk import Disk
 from ._native import native
 from ._records import message
 from ._registry import ClassT
+from ._traits import Traits
 from ._types import Record, Unsigned
 
 if TYPE_CHECKING:
@@ -42,15 +43,16 @@ class InvalidSignature(Exception):
 
 
 def protocol(name: str, *, family: str = "any", uses_host: bool = False,
-             crash_faults_only: bool = False, persists: bool = False) -> Callable[[ClassT], ClassT]:
+             crash_faults_only: bool = False, persists: bool = False, traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Agent for use in `stack`. Its docstring is what `conclave explain` prints.
 
     family: enables that family's results and checks.
     uses_host: required for compute() and transfer().
     crash_faults_only: a consensus protocol that assumes no Byzantine replica.
     persists: it stores its state in `self.disk`, and recovers from there.
+    traits: its quorum, its leader timeout and the settings that it reads.
     """
-    return _registry.component("protocol", Agent, name, family, uses_host=uses_host, crash_faults_only=crash_faults_only,
+    return _registry.component("protocol", Agent, name, family, traits, uses_host=uses_host, crash_faults_only=crash_faults_only,
                                persists=persists)
 
 

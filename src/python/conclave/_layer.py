@@ -9,19 +9,20 @@ from ._ask_envelopes import Envelopes
 from ._component import Entry, Hook, Participant, hook
 from ._native import native
 from ._registry import ClassT
+from ._traits import Traits
 
 
-def layer(name: str, *, family: str = "delivery") -> Callable[[ClassT], ClassT]:
+def layer(name: str, *, family: str = "delivery", traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Layer for use in `stack`, before the protocol."""
-    return _registry.component("layer", Layer, name, family)
+    return _registry.component("layer", Layer, name, family, traits)
 
 
-def behaviour(name: str, *, family: str = "any") -> Callable[[ClassT], ClassT]:
+def behaviour(name: str, *, family: str = "any", traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Behaviour for use in `faults`.
 
     With a family, it wraps that family's protocol directly. Otherwise it wraps the whole stack, and sees the layers' envelopes.
     """
-    return _registry.component("behaviour", Behaviour, name, family)
+    return _registry.component("behaviour", Behaviour, name, family, traits)
 
 
 class Layer(Participant):

@@ -6,14 +6,16 @@ from . import _registry
 from ._component import Component, Entry, require_method
 from ._native import native
 from ._registry import ClassT
+from ._traits import Traits
 
 EventPlace = tuple[int, int, int]
 SUMMARY_VALUES_MAX = 8
 
 
-def checker(name: str, *, family: str = "any", byzantine: bool = False) -> Callable[[ClassT], ClassT]:
+def checker(name: str, *, family: str = "any", byzantine: bool = False,
+            traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Checker for use in `checks`. With `byzantine=True` it also sees events of Byzantine agents."""
-    return _registry.component("checker", Checker, name, family, byzantine=byzantine)
+    return _registry.component("checker", Checker, name, family, traits, byzantine=byzantine)
 
 
 def outcome(name: str, *, family: str = "any", byzantine: bool = False) -> Callable[[ClassT], ClassT]:

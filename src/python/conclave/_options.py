@@ -16,6 +16,7 @@ class _Declared(NamedTuple):
     meaning: str
     least: float | str | None
     most: float | str | None
+    only_if: str
 
 
 class Limit(NamedTuple):
@@ -33,16 +34,18 @@ class Option(NamedTuple):
     most: Limit
     required: bool
     default_yaml: str | None
+    only_if: str
 
 
 def option(default: Any = _REQUIRED, meaning: str = "", *,
-           least: float | str | None = None, most: float | str | None = None) -> Any:
+           least: float | str | None = None, most: float | str | None = None, only_if: str = "") -> Any:
     """Declares a class attribute as an option: `rounds: int = option(10, "number of rounds", least=1)`.
 
     The annotation is bool, int, float, str, Duration, a Literal of strings, or a list of one of these. An option without a
     default is required. With the default None it may be left out. The limits of a Duration are seconds, or texts such as "1ms".
+    `only_if` is the mode in which it has an effect, such as "timer is fixed". A scenario that sets it otherwise gets a note.
     """
-    return _Declared(default, meaning, least, most)
+    return _Declared(default, meaning, least, most, only_if)
 
 
 def options_of(cls: type) -> list[Option]:
@@ -82,7 +85,8 @@ def _describe(name: str, declared: _Declared, annotation: object) -> Option:
         raise TypeError(f"the option `{name}` is not a Duration, so its `least` and `most` must be numbers")
     required = declared.default is _REQUIRED
     default = None if required or declared.default is None else _yaml(declared.default, element == Duration)
-    return Option(name, declared.meaning, _FORMS.index(element), is_list, choices, least, most, required, default)
+    return Option(name, declared.meaning, _FORMS.index(element), is_list, choices, least, most, required, default,
+                  declared.only_if)
 
 
 def _yaml(value: object, duration: bool) -> str:

@@ -7,9 +7,10 @@ from typing import Any, Callable, NamedTuple, TypeVar
 
 from ._native import IN_SIMULATOR
 from ._options import Option, options_of
+from ._traits import Traits
 from ._types import FieldType, Form, Record, field_type
 
-FAMILIES = ("any", "auction", "consensus", "delivery", "hierarchy", "membership")
+FAMILIES = ("any", "auction", "consensus", "delivery", "gossip", "hierarchy", "maelstrom", "membership")
 ClassT = TypeVar("ClassT", bound=type)
 FunctionT = TypeVar("FunctionT", bound=Callable[..., Any])
 
@@ -62,6 +63,7 @@ class Component(NamedTuple):
     place: str
     family: str
     flags: frozenset[str]
+    traits: Traits
 
     @property
     def summary(self) -> str:
@@ -101,16 +103,22 @@ def check_name(name: object, what: str) -> str:
     return name
 
 
-def component(kind: str, base: type, name: str, family: str, **flags: bool) -> Callable[[ClassT], ClassT]:
+def component(kind: str, base: type, name: str, family: str, traits: Traits | None = None,
+              **flags: bool) -> Callable[[ClassT], ClassT]:
     """The decorator for a component of one kind."""
     check_name(name, kind)
     if family not in FAMILIES:
         raise ValueError(f"unknown family {family!r}: expected one of {', '.join(FAMILIES)}")
+    declared_traits = Traits() if traits is None else traits
+    if not isinstance(declared_traits, Traits):
+        raise TypeError(f"traits={traits!r}: expected a conclave.Traits")
+    declared_traits._check()
 
     def declare(cls: ClassT) -> ClassT:
         if base not in getattr(cls, "__mro__", ()):
             raise TypeError(f"a {kind} must be a subclass of {base.__name__}")
-        note(Component(kind, name, cls, caller_place(), family, frozenset(flag for flag, on in flags.items() if on)))
+        flagged = frozenset(flag for flag, on in flags.items() if on)
+        note(Component(kind, name, cls, caller_place(), family, flagged, declared_traits))
         return cls
     return declare
 

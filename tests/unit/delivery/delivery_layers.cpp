@@ -426,7 +426,7 @@ TEST_CASE("layers: scenarios name them with their options, in order, and strange
   refuses("[exactly_once, traffic]", ", causal: { buffer: 1 }", "not in the stack");
   refuses("[sequencer, traffic]", ", sequencer: { rank: 2 }", "no member of rank 2");
   refuses("[traffic]", ", traffic: { to: per }", "there is no group `per`");
-  refuses("[fifo, traffic]", ", traffic: { asks: 1s }", "nobody in this stack knows what becomes of a message");
+  refuses("[fifo, traffic]", ", traffic: { asks: 1s }", "no layer in this stack tracks the delivery of a message");
 }
 
 }  // namespace conclave

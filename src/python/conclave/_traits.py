@@ -1,0 +1,65 @@
+"""What a component declares about itself, so that diagnoses and searches treat it like a built-in one."""
+
+from typing import Literal, NamedTuple, Sequence
+
+# In the order of the enumerations in core/traits.hpp.
+_CHOICES: dict[str, tuple[str | None, ...]] = {
+    "links": ("lossy", "reliable", "timely"),
+    "quorum": (None, "majority", "byzantine", "all_but_f", "two_thirds"),
+    "votes": ("all_to_all", "through_leader", "to_leader"),
+    "role": (None, "deduplication", "reliability", "order", "total_order", "dissemination"),
+    "checks": (None, "safety", "durability", "liveness"),
+}
+
+
+class Traits(NamedTuple):
+    """The argument `traits` of @protocol, @layer, @behaviour and @checker. docs/reference/traits.md defines each trait."""
+    reads: Sequence[str] | None = None  # None: it may read every shared setting
+    applies_if: str = ""
+    links: Literal["lossy", "reliable", "timely"] = "lossy"
+    links_if: str = ""
+    client: bool = False
+
+    quorum: Literal["majority", "byzantine", "all_but_f", "two_thirds"] | None = None
+    leader_timeout: str = ""
+    leader_timeout_spread: str = ""
+    executes_requests: bool = True
+    rotates_leader: bool = False
+    rounds_per_slot: bool = False
+    orders_reads: bool = False
+    votes: Literal["all_to_all", "through_leader", "to_leader"] = "all_to_all"
+    phases: int = 2
+    syncs: int = 4
+
+    role: Literal["deduplication", "reliability", "order", "total_order", "dissemination"] | None = None
+    envelope: str = ""
+    per_hop: bool = False
+    needs_dissemination: bool = False
+    receivers: str = ""
+    needs_reliability: str = ""
+
+    checks: Literal["safety", "durability", "liveness"] | None = None
+    searched: bool = True
+    search_options: str = ""
+
+    def _check(self) -> None:
+        for name, value in self._asdict().items():
+            default = self._field_defaults[name]
+            if name in _CHOICES:
+                if value not in _CHOICES[name]:
+                    expected = ", ".join(filter(None, _CHOICES[name]))
+                    raise ValueError(f"{name}={value!r}: expected one of {expected}")
+            elif name == "reads":
+                if value is not None and not (isinstance(value, (list, tuple)) and all(isinstance(each, str) for each in value)):
+                    raise TypeError(f'reads={value!r}: expected a list such as ["workload", "overlay"]')
+            elif type(value) is not type(default):
+                raise TypeError(f"{name}={value!r}: expected {type(default).__name__}")
+            elif type(value) is int and not 0 <= value <= 255:
+                raise ValueError(f"{name}={value!r}: expected 0 to 255")
+
+    @property
+    def _reads_text(self) -> str:
+        return "" if self.reads is None else ", ".join(self.reads) or "nothing"
+
+    def _position(self, trait: str) -> int:
+        return _CHOICES[trait].index(getattr(self, trait))
