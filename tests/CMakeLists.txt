@@ -105,6 +105,7 @@ endif()
 add_subdirectory(installed)
 add_subdirectory(envelope)
 add_subdirectory(recovery)
+add_subdirectory(traits)
 if(NOT CONCLAVE_SANITIZE)  # they would take an hour
   add_test(NAME "scenarios: thousands" COMMAND conclave test scenarios/thousands --jobs 1 WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endif()

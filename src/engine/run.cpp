@@ -17,6 +17,7 @@
 #include "engine/memory.hpp"
 #include "engine/network/scheduled_cuts.hpp"
 #include "engine/network/usage.hpp"
+#include "engine/platform/placement.hpp"
 #include "engine/platform/probe.hpp"
 #include "engine/platform/simgrid_engine.hpp"
 #include "engine/platform/world.hpp"
@@ -175,6 +176,11 @@ RunResult Run::start(const RunOptions& options) {
   for (const Agent& agent : simulation.agents) {
     logs.push_back(&agent.log);
     result.events += agent.log.events;
+  }
+  if (!simulation.scenario.outages.empty()) {
+    std::vector<std::string> names;
+    for (const auto* host : parts_->hosts) names.push_back(host->get_name());
+    for (std::string& note : unused_outages(simulation.scenario, names)) result.notes.push_back(std::move(note));
   }
   result.fingerprint = EventStream::fingerprint(logs);
   result.decisions_fingerprint = EventStream::decisions_fingerprint(logs);

@@ -4,6 +4,7 @@
 
 #include "core/component.hpp"
 #include "core/link_rule.hpp"
+#include "core/setting_scope.hpp"
 
 namespace conclave {
 namespace {
@@ -11,13 +12,30 @@ namespace {
 /// As the engine's: a slower link's bytes would take longer than simulations last.
 constexpr Bandwidth kLeast{1000};
 
+/// The links of a platform file are not known when the scenario is loaded.
+bool limits_a_link(const SettingScope& scope) {
+  const auto rate_of = [](const Value& value) {
+    Diagnostics already_checked;
+    return ParamType<Bandwidth>::read(value, already_checked).value_or(Bandwidth{});
+  };
+  const Value& platform = scope.values("platform").front()->entries.front().value;
+  if (!platform.is_map() || !platform.find("bandwidth")) return true;
+  for (const std::string_view direction : {"upload", "download"}) {
+    const Value* own = platform.find(direction);
+    if (rate_of(*scope.values("limit").front()) < rate_of(own ? *own : *platform.find("bandwidth"))) return true;
+  }
+  return false;
+}
+
 class BandwidthCut final : public EachCopy<BandwidthCut> {
  public:
   struct Options {
     Bandwidth limit{};
     static const ParamTable& params() {
-      static const auto table = Params<Options>().require(
-          "limit", &Options::limit, "bandwidth of each access link, in each direction", {.least = kLeast});
+      static const auto table =
+          Params<Options>()
+              .require("limit", &Options::limit, "bandwidth of each access link, in each direction", {.least = kLeast})
+              .only_if("it is below the bandwidth of the access links", limits_a_link);
       return table;
     }
   };

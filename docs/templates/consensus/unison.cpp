@@ -177,7 +177,10 @@ class Unison final : public Protocol {
   std::uint64_t executed_ = 0;
 };
 
-const bool registered = ProtocolCatalog::add<Unison>(
-    {.name = "unison", .family = "consensus", .summary = "a leader proposes, everyone votes, a quorum decides"});
+const bool registered =
+    ProtocolCatalog::add<Unison>({.name = "unison",
+                                  .family = "consensus",
+                                  .summary = "a leader proposes, everyone votes, a quorum decides",
+                                  .traits = {.reads = "crypto", .replica = {.quorum = QuorumRule::byzantine}}});
 
 }  // namespace unison_protocol

@@ -123,7 +123,7 @@ const bool registered =
                   "timers are not affected. The agent stays honest, so every check applies to it. This exposes code "
                   "that orders events by timestamp, or that measures intervals on the wall clock.",
          .example = "- { behaviour: clock_step, agents: \"replica[0]\", at: 1s, by: -2s }",
-         .traits = {.fault = {.kind = BenignFault::clock}}});
+         .traits = {.applies_if = "stack reads wall_clock", .fault = {.kind = BenignFault::clock}}});
 
 }  // namespace
 }  // namespace conclave

@@ -31,7 +31,8 @@ class ForgeViewChange final : public Behaviour {
           window_params<Options>()
               .add("forgery", &Options::forgery,
                    "`ahead` names a far later view, `stale` repeats an old message, `proof` corrupts the certificates")
-              .add("views", &Options::views, "with `ahead`: number of views added", {.least = 1});
+              .add("views", &Options::views, "with `ahead`: number of views added", {.least = 1})
+              .only_if("forgery is ahead");
       return table;
     }
   };

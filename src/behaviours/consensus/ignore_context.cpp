@@ -31,7 +31,8 @@ const bool registered = BehaviourCatalog::add<IgnoreContext>(
      .summary = "proposes and votes for requests that the validity predicate rejects",
      .about = "The replica orders every request, regardless of the `context` of its group. Honest replicas must reject "
               "its proposals, with the reason in `proposal_refused`, and replace it as leader.",
-     .example = "- { behaviour: ignore_context, agents: \"replica[0]\" }"});
+     .example = "- { behaviour: ignore_context, agents: \"replica[0]\" }",
+     .traits = {.applies_if = "context is given and context is not any"}});
 
 }  // namespace
 }  // namespace conclave

@@ -2,6 +2,8 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+
 #include "core/diagnostics.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/platform_graph.hpp"
@@ -58,6 +60,17 @@ std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vec
     }
   }
   return placed;
+}
+
+std::vector<std::string> unused_outages(const Scenario& scenario, const std::vector<std::string>& hosts) {
+  std::vector<bool> occupied(hosts.size());
+  for (const std::uint32_t host : place_agents(scenario, hosts)) occupied[host] = true;
+  std::vector<std::string> notes;
+  for (const OutageSection& outage : scenario.outages)
+    if (outage.host && std::ranges::none_of(hosts_called(*outage.host, hosts, "outages"),
+                                            [&](std::uint32_t host) { return occupied[host]; }))
+      notes.push_back(fmt::format("the outage of `{}` has no effect: no agent runs there", *outage.host));
+  return notes;
 }
 
 }  // namespace conclave

@@ -21,4 +21,7 @@ std::vector<std::uint32_t> hosts_called(std::string_view pattern, const std::vec
 /// all hosts in turn, one group after the other. Throws PlatformError if a pattern matches no host.
 std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vector<std::string>& hosts);
 
+/// A note for each entry of `outages` whose hosts have no agent. `hosts` are the names that place_agents() got.
+std::vector<std::string> unused_outages(const Scenario& scenario, const std::vector<std::string>& hosts);
+
 }  // namespace conclave

@@ -45,7 +45,7 @@ class Slot:
         self.votes: defaultdict[bytes, list[int]] = defaultdict(list)
 
 
-@conclave.protocol("unison", family="consensus")
+@conclave.protocol("unison", family="consensus", traits=conclave.Traits(reads=["crypto"], quorum="byzantine"))
 class Unison(conclave.Agent):
     """a leader proposes, everyone votes, a quorum decides"""
     f: int | None = conclave.option(None, "Byzantine replicas to tolerate; by default as many as possible", least=0)

@@ -1,0 +1,81 @@
+"""Generic code names no component: it asks for traits, which users' components can declare too."""
+
+import json
+import re
+import unittest
+
+from support import CliTest, OK, PROJECT
+
+GENERIC = ("core", "engine", "explorer", "host", "observe", "process", "regression", "report", "run", "scenario", "sweep", "trace")
+
+# These files write scenarios, so they choose components by name as a user does.
+WRITERS = {"explorer/deviation.cpp", "explorer/schedule_runner.cpp", "scenario/maelstrom_scenario.cpp"}
+
+# Texts that equal the name of a component and mean something else.
+OTHER_MEANINGS = {
+    "bandwidth": "the key of platforms and disks, and the name of a type",
+    "core/disk_events.hpp power_failure": "the text of an event that the disk layer emits",
+    "core/event.cpp loss": "a reason for a drop",
+    "core/event.cpp partition": "a reason for a drop",
+    "explorer/exploration.hpp twins": "a search method",
+    "host/disk_section.cpp jitter": "a key of disks",
+    "report/explanation_plain.cpp auctioneer": "a field of events",
+    "report/explanation_plain.cpp bidder": "a field of events",
+    "run/fault_log.cpp slow": "a word of a sentence",
+    "run/seed_range.cpp crash": "a crash of the simulator",
+    "scenario/import/edge_columns.cpp delay": "the title of a column",
+    "scenario/import/sheet_caption.cpp delay": "a word in a caption",
+    "scenario/import/sheet_matrix.cpp bidder": "the title of a column",
+    "scenario/import/workflow_dax.cpp dag": "an XML element",
+    "scenario/workload/section.cpp replay": "a key of workloads",
+    "sweep/cluster/sbatch_options.cpp partition": "an option of Slurm",
+}
+
+
+def generic_files():
+    for folder in GENERIC:
+        root = PROJECT / "src" / folder
+        yield from root.glob("*.[ch]pp") if folder == "observe" else root.rglob("*.[ch]pp")  # observe/FAMILY/ is not generic
+
+
+class GenericCodeTest(CliTest):
+    def setUp(self):
+        super().setUp()
+        self.components = json.loads(self.expect(OK, self.conclave("explain", "--all", "--json")).stdout)
+
+    def test_generic_folders_name_no_component(self):
+        names = {each["name"] for each in self.components if each["kind"] != "outcome"}
+        names -= {each["family"] for each in self.components}
+        found = set()
+        for file in generic_files():
+            path = file.relative_to(PROJECT / "src").as_posix()
+            literals = set(re.findall(r'"(\w+)"', re.sub(r"//.*", "", file.read_text())))
+            found |= {f"{path} {name}" for name in literals & names if path not in WRITERS and name not in OTHER_MEANINGS}
+        self.assertEqual([], sorted(found - set(OTHER_MEANINGS)))
+
+    def test_built_in_components_declare_their_traits(self):
+        required = {"protocol": "reads", "layer": "reads", "checker": "property"}
+        self.assertEqual([], [each["name"] for each in self.components
+                              if each["kind"] in required and required[each["kind"]] not in each["traits"]])
+
+    def test_conditions_name_keys_that_exist(self):
+        def walk(options):
+            for option in options:
+                yield option
+                yield from walk(option.get("options", []))
+
+        scenario_keys = set(re.findall(r"^\| `(\w+)`", self.conclave("explain", "--reference", "scenario").stdout, re.MULTILINE))
+        own_keys = {each["name"]: {option["name"] for option in walk(each["options"])} for each in self.components}
+        for each in self.components:
+            known = own_keys[each["name"]] | scenario_keys
+            if each["kind"] == "behaviour":
+                known = known.union(*(own_keys[other["name"]] for other in self.components if other["kind"] == "protocol"))
+            conditions = [option["only_if"] for option in walk(each["options"])] + list(each["traits"].values())
+            for key in re.findall(r"`([\w.]+)` (?:is|exceeds) ", " ".join(conditions)):
+                first, *rest = key.split(".")
+                with self.subTest(each["name"], key=key):
+                    self.assertLessEqual(set(rest or [first]), known if first in known else own_keys.get(first, set()) - {first})
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,19 @@
+# The program with a renamed copy of each consensus protocol. The copies are linked last, so that the originals are
+# registered before them.
+add_library(conclave_renamed_protocols OBJECT renamed_protocols.cpp)
+target_link_libraries(conclave_renamed_protocols PUBLIC conclave_options)
+
+add_executable(conclave_renamed $<TARGET_OBJECTS:conclave>)
+target_link_libraries(conclave_renamed PRIVATE ${CONCLAVE_PARTS} conclave_renamed_protocols)
+conclave_finds_files(conclave_renamed ${PROJECT_SOURCE_DIR})
+
+add_test(NAME "renamed protocols" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/renamed_test.py)
+set_tests_properties("renamed protocols" PROPERTIES
+  ENVIRONMENT "CONCLAVE=$<TARGET_FILE:conclave_renamed>;PYTHONDONTWRITEBYTECODE=1;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/cli")
+
+add_executable(conclave_run_each run_each.cpp)
+target_link_libraries(conclave_run_each PRIVATE ${CONCLAVE_PARTS})
+
+add_test(NAME "every option" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/every_option_test.py)
+set_tests_properties("every option" PROPERTIES COST 40 ENVIRONMENT
+  "CONCLAVE=$<TARGET_FILE:conclave>;RUN_EACH=$<TARGET_FILE:conclave_run_each>;PYTHONDONTWRITEBYTECODE=1;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/cli")

@@ -1,0 +1,35 @@
+// Registers `copy_of_NAME` for each consensus protocol that serves clients or broadcasts. A copy has the code, the
+// options and the traits of its original, and nothing else: code that compares names treats it differently.
+
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "core/catalog.hpp"
+
+namespace conclave {
+namespace {
+
+void declare_copy(ComponentInfo info) {
+  static std::deque<std::string> names;
+  const std::string original(info.name);
+  const std::string& name = names.emplace_back("copy_of_" + original);
+  info.name = name;
+  ProtocolCatalog::declare(info, *info.params, [original, name](const Value& written, Diagnostics& diagnostics) {
+    ProtocolCatalog::Chosen chosen = ProtocolCatalog::configure(original, written, diagnostics);
+    chosen.name = name;
+    return chosen;
+  });
+}
+
+bool declare_copies() {
+  const std::vector<ComponentInfo> originals = all_components();
+  for (const ComponentInfo& info : originals)
+    if (info.kind == ProtocolKind::kName && info.family == "consensus" && !info.traits.client) declare_copy(info);
+  return true;
+}
+
+const bool registered = declare_copies();
+
+}  // namespace
+}  // namespace conclave
