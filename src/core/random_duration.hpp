@@ -58,8 +58,11 @@ Params<Options> with_shape_params(Params<Options> table) {
       .add("shape", &Options::shape,
            "tail index for `pareto` (2.5 if not given), k for `weibull`, or deviation of the logarithm for `lognormal`",
            {.least = Factor::of(0.1), .most = Factor::of(100)})
+      .only_if("distribution is pareto|weibull|lognormal")
       .add("alpha", &Options::alpha, "another name for the `shape` of `pareto`")
-      .add("deviation", &Options::deviation, "standard deviation for `normal`; 25% of the mean if not given");
+      .only_if("distribution is pareto")
+      .add("deviation", &Options::deviation, "standard deviation for `normal`; 25% of the mean if not given")
+      .only_if("distribution is normal");
 }
 
 /// Samples are the same on every machine.

@@ -53,7 +53,9 @@ const ParamTable& GraphSection::params() {
           .add("upload", &GraphSection::upload, "replaces `bandwidth` from a host", {.least = Bandwidth{8}})
           .add("download", &GraphSection::download, "replaces `bandwidth` towards a host", {.least = Bandwidth{8}})
           .add("speed", &GraphSection::speed, "speed of one core", {.least = ComputeSpeed{1}})
-          .add("cores", &GraphSection::cores, "cores per host", {.least = 1, .most = 4096});
+          .only_if("processors is shared or stack reads host")
+          .add("cores", &GraphSection::cores, "cores per host", {.least = 1, .most = 4096})
+          .only_if("processors is shared or stack reads host");
   return table;
 }
 

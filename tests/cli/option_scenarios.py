@@ -297,7 +297,7 @@ OF_COMPONENT = {
     "transactions": [programs("txn-list-append")],
     "leave_out": [with_fault(programs("echo"), "leave_out", "n", fields=["echo"])],
     "churn": [with_fault(PLAIN, "churn", "replica[3]", up={"mean": "50ms", **shape}, down={"mean": "50ms", **shape}, until="1s")
-              for shape in ({}, {"distribution": "weibull", "shape": 2})],
+              for shape in ({}, {"distribution": "pareto"}, {"distribution": "normal"})],
     **{name: [STORED] for name in ("power_failure", "process_kill", "disk_stall")},
     "crash_recover": [PLAIN, with_fault(PLAIN, "crash_recover", "replica[0]", at="20ms", lasts="1s")],
     "clock_step": [auction()],
