@@ -111,6 +111,46 @@ class RetransmissionTest(DeliveryTest):
         self.assert_clean(self.simulate(scenario), 1, 0.002)
 
 
+def fan_in(producers, load, seconds, *, pause=0, handling_ms=10):
+    """Poisson producers that use this share of their consumer's processor. The consumer may pause at 10 s."""
+    mean = producers * handling_ms / 1000 / load
+    stack = {"stack": ["exactly_once", "traffic"]}
+    traffic = {"to": "consumer", "poisson": f"{round(mean * 1e6)}us", "messages": round(seconds / mean), "payload": "200B"}
+    pauses = [{"behaviour": "pause", "agents": "consumer", "from": "10s", "until": f"{10 + pause}s"}]
+    return {
+        "seed": 1,
+        "platform": {"star": {"hosts": producers + 1, "latency": "1ms"}},
+        "agents": [{"group": "producer", "count": producers, **stack, "traffic": traffic},
+                   {"group": "consumer", "count": 1, **stack, "handling": f"{handling_ms}ms"}],
+        "faults": pauses if pause else [],
+        "stop_at": f"{3 * seconds}s",
+        "checks": ["no_duplication"],
+    }
+
+
+class OverloadTest(DeliveryTest):
+    def test_a_busy_receiver_causes_no_storm(self):
+        result = self.simulate(fan_in(100, 0.8, 100))
+        self.assertEqual(8000, result["delivered"])
+        self.assertLess(result["retransmissions"], 0.05 * 8000)
+        self.assertLess(result["worst"], 2)
+
+    def test_a_pause_costs_each_sender_a_few_probes(self):
+        # A sender's waits double from 200 ms, and the probes themselves lengthen the queue.
+        for producers, pause, probes, worst in ((30, 1, 5, 2), (100, 5, 8, 9)):
+            with self.subTest(producers=producers):
+                result = self.simulate(fan_in(producers, 0.5, 60, pause=pause))
+                self.assertEqual(3000, result["delivered"])
+                self.assertLess(result["retransmissions"], probes * producers)
+                self.assertLess(result["worst"], worst)
+
+    def test_latency_returns_to_normal_after_a_queue_longer_than_the_cap(self):
+        # Each sender has a message every 16 s, so acknowledgements are rarer than the cap of 10 s.
+        result = self.simulate(fan_in(400, 0.5, 480, pause=30, handling_ms=20))
+        self.assertEqual(12_000, result["delivered"])
+        self.assertLess(result["latency_ns"]["median"], 0.1e9)
+
+
 class RepairTest(DeliveryTest):
     def test_each_gap_is_requested_without_waiting_for_earlier_ones(self):
         faults = [{"link": "loss", "probability": "1%", "until": "3s"}]
@@ -135,8 +175,10 @@ class DerivedTimerTest(DeliveryTest):
             with self.subTest(option):
                 result = self.simulate(pipe("40ms", "1Gbps", (5, "1s", "100B"), layer=layer, options={option: "50ms"}))
                 self.assertRegex(result["warnings"], rf"producer\.{layer}\.{option}` is 50ms, but it needs at least \d+ms, because")
-                if option in ("timeout", "cap"):
+                if option == "timeout":
                     self.assertGreaterEqual(result["retransmissions"], 5)
+                if option == "cap":  # every 50 ms, until the first round trip of 160 ms is measured
+                    self.assertEqual(result["retransmissions"], 3)
 
     def test_the_recorded_scenario_reproduces_the_run(self):
         self.simulate(pipe("150ms", "1Gbps", (100, "10ms", "100B"), faults=[{"link": "loss", "probability": "10%"}]))

@@ -18,9 +18,9 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
   stream.granted = std::clamp(ack.credit, 1u, options_.window);
   stream.heard = view.now;
   const std::uint64_t probe = std::exchange(stream.probe, 0);
-  stream.unanswered = 0;
   Pending* pending = stream.pending.contains(ack.sequence) ? &stream.pending[ack.sequence] : nullptr;
   if (pending && !pending->body) pending = nullptr;
+  if (pending) stream.unanswered = 0;
   const bool latest = pending && ack.attempt == pending->attempts;
   if (latest) stream.acknowledged = std::max(stream.acknowledged, pending->transmission);
   std::optional<Time> sent;
@@ -29,7 +29,7 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
   } else {
     if (pending) sent = sent_at(*pending, ack.attempt);
     const bool measures = options_.timer == RetryTimer::adaptive || ack.low < ack.sequence;
-    if (sent && measures) stream.round_trip.measured(std::max(view.now - *sent, Duration(1)));
+    if (sent && measures) measure(stream, std::max(view.now - *sent, Duration(1)), !latest);
     if (pending && held) {
       enter(stream, *pending, Stage::held);
       pending->answered = pending->attempts;
@@ -53,6 +53,13 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
 std::optional<Time> ReliableLayer::sent_at(const Pending& pending, std::uint32_t attempt) {
   if (attempt == pending.attempts) return pending.last_sent;
   return attempt == 1 ? std::optional(pending.first_sent) : std::nullopt;
+}
+
+/// A measurement ends the backoff. It is `late` if the message was retransmitted although it had arrived.
+void ReliableLayer::measure(Outgoing& stream, Duration sample, bool late) const {
+  const bool adapts = late && options_.congestion_control && options_.timer == RetryTimer::adaptive;
+  adapts ? stream.round_trip.measured_late(sample) : stream.round_trip.measured(sample);
+  stream.backed_off = {};
 }
 
 /// Records the incarnation of a receiver. If there was an earlier one, the receiver has lost its state: it needs a new

@@ -109,6 +109,7 @@ void ReliableLayer::on_timer(const View& view, TimerKey key, Outbox& out) {
 void ReliableLayer::settle(const View& view, AgentId told, Outbox& out) {
   notify(view, out);
   acknowledge_turns(told, out);
+  answer_overdue(view, out);
   arm(view, out);
   departures_.end_step();
 }

@@ -121,7 +121,8 @@ class ReliableLayer : public Layer {
     std::uint64_t probe = 0;  ///< the message that is retransmitted while the receiver is silent; 0 if it answers
     std::uint32_t probe_messages = 0;  ///< retransmitted beside the last attempt of the probe
     std::uint32_t probe_bytes = 0;
-    std::uint32_t unanswered = 0;  ///< retransmitted beside probes since the last acknowledgement
+    std::uint32_t unanswered = 0;  ///< retransmitted beside probes since the last acknowledgement of a pending message
+    Duration backed_off{};         ///< the longest wait of a probe since the last measurement of the round trip
     std::uint32_t suspended = 0;
     std::uint64_t first_suspended = 0;  ///< no lower number is suspended
     SequenceBuffer<Pending> pending;
@@ -182,7 +183,9 @@ class ReliableLayer : public Layer {
   bool budget_left() const;
   void on_timeout(const View& view, AgentId to, std::uint64_t sequence, Outbox& out);
   bool defer(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
-  static bool may_probe(Outgoing& stream, std::uint64_t sequence);
+  bool inherit_backoff(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
+  static bool has_probe(const Outgoing& stream);
+  bool may_probe(const View& view, Outgoing& stream, std::uint64_t sequence) const;
   void suspend(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
   void resume_suspended(const View& view, AgentId to, Outgoing& stream, Outbox& out);
   void end_silence(const View& view, AgentId to, Outgoing& stream, std::uint64_t probe, Outbox& out);
@@ -192,6 +195,7 @@ class ReliableLayer : public Layer {
   // reliable_acknowledgements.cpp
   void on_ack(const View& view, AgentId from, const DeliveryAck& ack, bool held, Outbox& out);
   static std::optional<Time> sent_at(const Pending& pending, std::uint32_t attempt);
+  void measure(Outgoing& stream, Duration sample, bool late) const;
   void meet(const View& view, AgentId to, Outgoing& stream, std::uint64_t life, Outbox& out);
   RecordPtr forgotten(AgentId to, const Outgoing& stream) const;
   bool plausible(const Outgoing& stream, const DeliveryAck& ack) const;
@@ -211,6 +215,7 @@ class ReliableLayer : public Layer {
   void on_repeated(AgentId from, const Incoming& incoming, const DeliveryEnvelope& envelope, Outbox& out);
   void owe(const View& view, AgentId to, Incoming& incoming, const DeliveryEnvelope& envelope, Outbox& out);
   void answer_owed(const View& view, Outbox& out);
+  void answer_overdue(const View& view, Outbox& out);
   void acknowledge(AgentId to, Incoming& incoming, std::uint64_t sequence, std::uint32_t attempt, bool accepted,
                    Outbox& out) const;
   template <class Answer>

@@ -41,7 +41,9 @@ void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, De
     derivation.at_least("cap", options.cap, longest, options.timeout, "it would shorten `timeout`");
   } else {
     derivation.at_least("cap", options.cap, longest, estimate.round_trip(),
-                        "an acknowledgement takes that long, so every message is retransmitted");
+                        fixed || !options.congestion_control
+                            ? "an acknowledgement takes that long, so every message is retransmitted"
+                            : "an acknowledgement takes that long, so messages are retransmitted until one arrives");
   }
   // Flows share a link, so no message of a fan-in of bursts arrives before the others. The first measurement corrects
   // this timeout, and it must not raise `cap`, which also bounds the recovery from loss.

@@ -35,6 +35,8 @@ void ReliableLayer::on_envelope(const View& view, AgentId from, const DeliveryEn
     case DedupWindow::Verdict::fresh: return on_fresh(view, from, incoming, envelope, out);
     case DedupWindow::Verdict::duplicate:
       on_repeated(from, incoming, envelope, out);
+      // The answer to a duplicate may give no measurement, so it must not replace a delayed one.
+      if (incoming.owed != 0) acknowledge(from, incoming, incoming.owed, 1, true, out);
       return acknowledge(from, incoming, envelope.sequence, envelope.attempt, true, out);
     case DedupWindow::Verdict::beyond:
       out.emit(violation("beyond_window", from, incoming.window.low() + 1, envelope.sequence,
@@ -115,6 +117,14 @@ void ReliableLayer::answer_owed(const View& view, Outbox& out) {
   answers_.send(
       Send{Recipients::range(view.peers), nullptr}, all,
       [&](const AnswerKey& key, AgentId) { return answer_to<DeliveryAck>(key, 1); }, out);
+}
+
+/// At a busy receiver the timer of delayed acknowledgements waits behind the whole queue, which would double the round
+/// trip and cost a step. So any step sends those that are overdue.
+void ReliableLayer::answer_overdue(const View& view, Outbox& out) {
+  if (view.now <= answers_due_) return;
+  out.cancel_timer(timer(kAnswer));
+  answer_owed(view, out);
 }
 
 /// Tells the sender that a message was delivered, is buffered for ordering, or was refused for lack of space.

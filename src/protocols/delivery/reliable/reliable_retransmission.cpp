@@ -5,6 +5,8 @@
 //   nothing was                              the receiver is silent: retransmit a probe and suspend the rest
 //
 // Queues in the simulated network are unbounded, so loss does not signal congestion and does not shrink the window.
+// Overload shows as delay instead, and every spurious retransmission adds to it. An adaptive timer therefore keeps its
+// backoff until the next measurement (RFC 6298, section 5), and waits for a measured round trip even beyond `cap`.
 
 #include <algorithm>
 
@@ -72,7 +74,7 @@ void ReliableLayer::on_timeout(const View& view, AgentId to, std::uint64_t seque
     return over(TokenState::dead_lettered, "no answer to any attempt");
   if (!options_.congestion_control) {
     if (options_.timer == RetryTimer::adaptive) stream.round_trip.missed(pending.last_sent, view.now);
-  } else if (lost ? pending.stage == Stage::suspended && !window_open(stream) : !may_probe(stream, sequence)) {
+  } else if (lost ? pending.stage == Stage::suspended && !window_open(stream) : !may_probe(view, stream, sequence)) {
     return suspend(view, to, stream, sequence);
   }
   if (!budget_left()) return over(TokenState::dead_lettered, "the retry budget is used up");
@@ -89,27 +91,53 @@ bool ReliableLayer::defer(const View& view, AgentId to, Outgoing& stream, std::u
     await(to, stream, sequence, stream.heard + timeout);
     return true;
   }
+  if (options_.timer == RetryTimer::adaptive) {
+    // The wait is in steps of `cap`, so that a loss that becomes evident meanwhile is repaired within that time.
+    const Time queued_until = pending.last_sent + stream.round_trip.queueing_bound();
+    if (queued_until > view.now) {
+      await(to, stream, sequence, std::min(queued_until, view.now + options_.cap));
+      return true;
+    }
+    if (inherit_backoff(view, to, stream, sequence)) return true;
+  }
   // A copy would only wait in the send buffer. Once per attempt, so that a saturated link cannot starve the message.
-  if (pending.deferred || view.backlog() <= timeout / kBacklogPart) return false;
+  const Duration backlog = view.backlog_to(to);
+  if (pending.deferred || backlog <= timeout / kBacklogPart) return false;
   pending.deferred = true;
-  await(to, stream, sequence, view.sent_until + std::min(timeout, view.backlog()));
+  await(to, stream, sequence, view.now + backlog + std::min(timeout, backlog));
   return true;
 }
 
+/// A new probe continues the backoff of earlier ones. Returns true if it has to wait longer for that.
+bool ReliableLayer::inherit_backoff(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence) {
+  Pending& pending = stream.pending[sequence];
+  if (has_probe(stream) || pending.backoff.last >= stream.backed_off) return false;
+  stream.probe = sequence;
+  pending.backoff.undrawn = pending.backoff.last = stream.backed_off;
+  if (pending.last_sent + stream.backed_off <= view.now) return false;
+  await(to, stream, sequence, pending.last_sent + stream.backed_off);
+  return true;
+}
+
+bool ReliableLayer::has_probe(const Outgoing& stream) {
+  return stream.pending.contains(stream.probe) && stream.pending[stream.probe].body;
+}
+
 /// Decides whether a message is retransmitted to a silent receiver. One message is the probe and follows its own
-/// backoff. A few small ones may accompany its first attempts.
-bool ReliableLayer::may_probe(Outgoing& stream, std::uint64_t sequence) {
-  const bool probing = stream.pending.contains(stream.probe) && stream.pending[stream.probe].body;
-  if (!probing || stream.probe == sequence) {
+/// backoff. A few small ones may accompany its first attempts, if they have waited as long as it has.
+bool ReliableLayer::may_probe(const View& view, Outgoing& stream, std::uint64_t sequence) const {
+  const Pending& pending = stream.pending[sequence];
+  if (!has_probe(stream) || stream.probe == sequence) {
+    if (options_.timer == RetryTimer::adaptive) stream.backed_off = std::max(stream.backed_off, pending.backoff.last);
     stream.probe = sequence;
     stream.probe_messages = 0;
     stream.probe_bytes = 0;
     return true;
   }
-  const std::uint64_t bytes = stream.probe_bytes + stream.pending[sequence].bytes;
-  if (stream.unanswered >= kUnansweredMax) return false;
+  const std::uint64_t bytes = stream.probe_bytes + pending.bytes;
+  if (stream.unanswered >= kUnansweredMax || view.now < pending.last_sent + stream.backed_off) return false;
   if (stream.probe_messages >= kProbeMessages || bytes > kProbeBytes) return false;
-  if (stream.pending[sequence].stage == Stage::suspended && stream.flying >= stream.granted) return false;
+  if (pending.stage == Stage::suspended && stream.flying >= stream.granted) return false;
   stream.probe_messages++;
   stream.unanswered++;
   stream.probe_bytes = static_cast<std::uint32_t>(bytes);

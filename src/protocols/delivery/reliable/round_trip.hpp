@@ -24,7 +24,17 @@ class RoundTrip {
       variation_ += (error - variation_) / 4;  // beta = 1/4
       smoothed_ += (sample - smoothed_) / 8;   // alpha = 1/8
     }
-    timeout_ = std::clamp(smoothed_ + std::max(kGranularity, 4 * variation_), least_, most_);  // K = 4
+    latest_ = sample;
+    timeout_ = std::clamp(estimate(), least_, most_);
+  }
+
+  /// An answer took `sample` and came after its message had been retransmitted. The averages follow such a jump too
+  /// slowly, so they restart from it (RFC 4015, step 11).
+  void measured_late(Duration sample) {
+    smoothed_ = std::max(smoothed_, sample);
+    variation_ = std::max(variation_, sample / 2);
+    latest_ = sample;
+    timeout_ = std::clamp(estimate(), least_, most_);
   }
 
   /// What was sent then has had no answer until now: twice as long until the next answer says more (5.5), once for all
@@ -38,11 +48,17 @@ class RoundTrip {
   Duration timeout() const { return timeout_; }
   Duration smoothed() const { return smoothed_; }
   Duration variation() const { return variation_; }
+  /// The time for which an answer may still be in a queue. Unlike timeout(), it has no upper limit, but it falls as
+  /// soon as one answer is fast again. Zero before the first measurement.
+  Duration queueing_bound() const { return std::min(estimate(), 2 * latest_); }
 
  private:
+  Duration estimate() const { return smoothed_ + std::max(kGranularity, 4 * variation_); }  // K = 4
+
   static constexpr Duration kGranularity = std::chrono::microseconds(1);
   Duration smoothed_{};   ///< SRTT
   Duration variation_{};  ///< RTTVAR
+  Duration latest_{};     ///< the last measurement
   Duration timeout_;
   Time doubled_{};  ///< last
   Duration least_;
