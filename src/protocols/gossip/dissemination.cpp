@@ -79,6 +79,7 @@ void Dissemination::on_envelope(const View& view, AgentId from, const GossipEnve
     out.put(Emit{duplicate_event(id)});
     return on_duplicate(view, from, id, out);
   }
+  if (!admit(from, id, out)) return;
   // A forgery must not be marked as seen, or it would suppress the genuine publication.
   if (sign_ && !view.crypto.verify(*publication, id.origin)) return reject_envelope(from, "invalid signature", out);
   seen_.insert(id, view.now);

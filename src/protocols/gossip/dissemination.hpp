@@ -53,6 +53,8 @@ class Dissemination : public Layer {
   virtual void on_duplicate(const View& /*view*/, AgentId /*from*/, const GossipId& /*id*/, Outbox& /*out*/) {}
   /// A member has sent a message of a kind that declare_gossip_control() has registered.
   virtual void on_control(const View& /*view*/, AgentId /*from*/, const Record& /*message*/, Outbox& /*out*/) {}
+  /// A copy of an unseen publication has arrived. If this returns false it is dropped, and a later copy is new again.
+  virtual bool admit(AgentId /*from*/, const GossipId& /*id*/, Outbox& /*out*/) { return true; }
   /// A publication has been verified and marked as seen. To model a validation delay, override this and call accept()
   /// later. Copies that arrive meanwhile are duplicates.
   virtual void on_first_copy(const View& view, AgentId from, const GossipCopy& copy, Outbox& out) {

@@ -14,11 +14,13 @@
 //   mesh.hpp            GRAFT, PRUNE, backoff, and how dead peers are detected
 //   message_cache.hpp   the messages that are advertised and served
 //   requests.hpp        outstanding IWANTs
-//   send_queue.hpp      large copies that can still be withdrawn
-//   limits.hpp          the events for fixed limits
+//   unforwarded.hpp     messages in validation, and the peers that have them already
+//   outbound_queues.hpp the bounded queue for each peer
+//   send_queue.hpp      large copies that wait for the link
+//   limits.hpp          the events for limits
 //   options.hpp         the options and their derived defaults
 //
-// docs/gossipsub.md lists the differences from the specification.
+// docs/reference/gossip-rules.md lists the differences from the specification.
 
 #include <algorithm>
 #include <utility>
@@ -29,9 +31,11 @@
 #include "protocols/gossipsub/message_cache.hpp"
 #include "protocols/gossipsub/messages.hpp"
 #include "protocols/gossipsub/options.hpp"
+#include "protocols/gossipsub/outbound_queues.hpp"
 #include "protocols/gossipsub/requests.hpp"
 #include "protocols/gossipsub/sampling.hpp"
 #include "protocols/gossipsub/send_queue.hpp"
+#include "protocols/gossipsub/unforwarded.hpp"
 
 namespace conclave {
 namespace {
@@ -41,7 +45,7 @@ class GossipSub final : public Dissemination {
   using Options = GossipSubOptions;
 
   GossipSub(const Options& options, const Deployment& deployment)
-      : Dissemination(options, deployment), queue_(path_among_members(deployment)), options_(options) {}
+      : GossipSub(options, deployment, path_among_members(deployment)) {}
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
     check_gossipsub(options, written, diagnostics);
@@ -56,9 +60,16 @@ class GossipSub final : public Dissemination {
     out.set_timer(timer(kHeartbeat), Duration(static_cast<std::int64_t>(phase)));
     // The rest matters only after a restart with state, which has lost the timers.
     mesh_.reconnect(context(view, out));
-    for (const Delayed& message : delayed_) out.set_timer(timer(kDelay, message.number), delay(view, message.from));
+    for (const auto& [number, message] : delays_.all()) out.set_timer(timer(kDelay, number), delay(view, message.from));
     if (!requests_.empty()) out.set_timer(timer(kIWantTimeout), Duration::zero());
     if (!queue_.empty()) wait_for_link(out);
+  }
+
+  bool admit(AgentId from, const GossipId& id, Outbox& out) override {
+    if (!options_.validation_queue || delays_.validating() < *options_.validation_queue) return true;
+    if (from != id.origin) mesh_.heard(from);
+    drop(id, from, GossipSubLimit::validation_queue, out);
+    return false;
   }
 
   void on_first_copy(const View& view, AgentId from, const GossipCopy& copy, Outbox& out) override {
@@ -76,8 +87,8 @@ class GossipSub final : public Dissemination {
 
   void on_duplicate(const View&, AgentId from, const GossipId& id, Outbox& out) override {
     if (from != id.origin) mesh_.heard(from);
-    if (is_delayed(id)) note_holder(id, from, out);
-    if (options_.idontwant) queue_.withdraw(id, from);
+    if (delays_.contains(id)) note_holder(id, from, out);
+    withdraw(id, from);
   }
 
   void on_control(const View& view, AgentId from, const Record& message, Outbox& out) override {
@@ -103,25 +114,24 @@ class GossipSub final : public Dissemination {
 
  private:
   enum Timer : std::uint32_t { kHeartbeat, kDelay, kIWantTimeout, kLinkIdle };
-  /// Entries of `holders_`. Further IDONTWANTs are ignored, which the specification allows.
-  static constexpr std::size_t kHoldersMax = 4096;
 
-  /// A message that is being validated, or an own message during `publish_delay`.
-  struct Delayed {
-    std::uint64_t number;
-    AgentId from;
-    GossipCopy copy;
-  };
-  /// A peer that is known to have a message which this agent has not forwarded yet.
-  struct Holder {
-    GossipId id;
-    AgentId peer;
-    std::uint32_t heartbeats_left;
-  };
+  GossipSub(const Options& options, const Deployment& deployment, const PathEstimate& path)
+      : Dissemination(options, deployment), outbound_(options, path), queue_(path), options_(options) {}
 
   GossipSubMesh::Context context(const View& view, Outbox& out) { return {view, options_, peers(), random(), out}; }
   bool is_neighbour(AgentId id) const { return peers().position(id) < peers().size(); }
-  bool is_large(const GossipCopy& copy) const { return publication_bytes(copy) >= options_.idontwant_threshold.bytes; }
+  bool is_large(const GossipCopy& copy) const { return data_bytes(copy) >= options_.idontwant_threshold.bytes; }
+  bool bounds_outbound() const { return options_.outbound_queue || options_.outbound_timeout; }
+  bool withdraws() const { return options_.withdraw_copies && options_.idontwant; }
+
+  void drop(const GossipId& id, AgentId peer, GossipSubLimit limit, Outbox& out) {
+    limits_.reached(limit, out);
+    GossipSubDropped dropped;
+    dropped.id = id;
+    dropped.peer = peer;
+    dropped.limit = GossipSubLimits::name(limit);
+    out.emit(std::move(dropped));
+  }
 
   // Validation.
 
@@ -129,22 +139,14 @@ class GossipSub final : public Dissemination {
     return from == view.self ? options_.publish_delay : options_.validation_delay;
   }
 
-  bool is_delayed(const GossipId& id) const {
-    return std::ranges::any_of(delayed_, [&](const Delayed& message) { return id_of(message.copy) == id; });
-  }
-
   void hold(const View& view, AgentId from, const GossipCopy& copy, Outbox& out) {
-    delayed_.push_back({++delays_, from, copy});
-    out.set_timer(timer(kDelay, delays_), delay(view, from));
+    out.set_timer(timer(kDelay, delays_.add({from, copy, from == view.self})), delay(view, from));
   }
 
   void end_delay(const View& view, std::uint64_t number, Outbox& out) {
-    const auto found = std::ranges::find(delayed_, number, &Delayed::number);
-    if (found == delayed_.end()) return;
-    const Delayed message = std::move(*found);
-    delayed_.erase(found);
-    message.from == view.self ? route(view, message.from, message.copy, out)
-                              : accept(view, message.from, message.copy, out);
+    const auto message = delays_.take(number);
+    if (!message) return;
+    message->own ? route(view, message->from, message->copy, out) : accept(view, message->from, message->copy, out);
   }
 
   // Forwarding.
@@ -155,28 +157,34 @@ class GossipSub final : public Dissemination {
     cache_.put(copy);
     const GossipId& id = id_of(copy);
     const bool floods = from == view.self && options_.flood_publish;
-    if (floods && !is_large(copy)) return out.put(Send{peers().all_except(kNobody), copy});
+    if (floods && !is_large(copy) && !bounds_outbound()) return out.put(Send{peers().all_except(kNobody), copy});
 
     std::vector<AgentId> receivers;
     receivers.reserve(mesh_.links().size());
     for (const GossipSubMesh::Link& link : mesh_.links())
       if (link.peer != from && link.peer != id.origin) receivers.push_back(link.peer);
-    for (const Holder& holder : holders_)
-      if (holder.id == id) std::erase(receivers, holder.peer);
-    std::erase_if(holders_, [&](const Holder& holder) { return holder.id == id; });
+    holders_.exclude(id, receivers);
     send_copies(view, copy, std::move(receivers), out);
     if (floods) send_copies(view, copy, sample_outside_mesh(outside_mesh()), out);
   }
 
   /// `receivers` must ascend.
   void send_copies(const View& view, const GossipCopy& copy, std::vector<AgentId> receivers, Outbox& out) {
+    if (bounds_outbound()) std::erase_if(receivers, [&](AgentId peer) { return !enqueue(view, copy, peer, out); });
     if (receivers.empty()) return;
-    if (!is_large(copy) || queue_.has_room(view, copy, receivers.size()))
-      return out.multicast(std::move(receivers), copy);
+    const bool at_once = !is_large(copy) || (view.has_connections() && !withdraws());
+    if (at_once || queue_.has_room(view, copy, receivers.size())) return out.multicast(std::move(receivers), copy);
     shuffle_front(std::span(receivers), receivers.size(), random());
     if (queue_.empty()) wait_for_link(out);
     if (queue_.full()) limits_.reached(GossipSubLimit::send_queue, out);
     queue_.push(copy, std::move(receivers), out);
+  }
+
+  /// Returns false if the peer's outbound queue drops the copy.
+  bool enqueue(const View& view, const GossipCopy& copy, AgentId peer, Outbox& out) {
+    const auto limit = outbound_.admit(view, peer, publication_bytes(copy));
+    if (limit) drop(id_of(copy), peer, *limit, out);
+    return !limit;
   }
 
   void wait_for_link(Outbox& out) const {
@@ -206,12 +214,17 @@ class GossipSub final : public Dissemination {
   void on_idontwant(AgentId from, const GossipId& id, Outbox& out) {
     mesh_.heard(from);
     if (!options_.idontwant) return;
-    !seen(id) || is_delayed(id) ? note_holder(id, from, out) : queue_.withdraw(id, from);
+    !seen(id) || delays_.contains(id) ? note_holder(id, from, out) : withdraw(id, from);
+  }
+
+  void withdraw(const GossipId& id, AgentId peer) {
+    if (!withdraws()) return;
+    const std::uint64_t bytes = queue_.withdraw(id, peer);
+    if (bounds_outbound()) outbound_.withdrawn(bytes);
   }
 
   void note_holder(const GossipId& id, AgentId peer, Outbox& out) {
-    if (holders_.size() == kHoldersMax) return limits_.reached(GossipSubLimit::idontwants, out);
-    holders_.push_back({id, peer, options_.mcache_len});
+    if (!holders_.add(id, peer, options_.mcache_len)) limits_.reached(GossipSubLimit::idontwants, out);
   }
 
   // The mesh.
@@ -234,8 +247,8 @@ class GossipSub final : public Dissemination {
     if (std::vector<GossipId> ids = cache_.recent_ids(options_.mcache_gossip, limits_, out); !ids.empty())
       advertise(std::move(ids), sample_outside_mesh(gossip_fanout()), out);
     cache_.shift(options_.mcache_len);
-    for (Holder& holder : holders_) holder.heartbeats_left--;
-    std::erase_if(holders_, [](const Holder& holder) { return holder.heartbeats_left == 0; });
+    holders_.on_heartbeat();
+    outbound_.on_heartbeat(view);
     out.set_timer(timer(kHeartbeat), options_.heartbeat);
   }
 
@@ -309,14 +322,14 @@ class GossipSub final : public Dissemination {
   }
 
   GossipSubMesh mesh_;
-  std::vector<Delayed> delayed_;
-  std::vector<Holder> holders_;
+  GossipSubDelays delays_;
+  GossipSubHolders holders_;
+  GossipSubOutboundQueues outbound_;
   GossipSubSendQueue queue_;
   GossipSubCache cache_;
   GossipSubRequests requests_;
   GossipSubLimits limits_;
-  std::uint64_t delays_ = 0;  ///< the number of the last entry of `delayed_`
-  bool joined_ = false;       ///< the mesh has been filled once
+  bool joined_ = false;  ///< the mesh has been filled once
   const Options options_;
 };
 
@@ -325,6 +338,7 @@ const bool registered =
     declare_gossip_control<GossipSubPrune>() && declare_gossip_control<GossipSubIDontWant>() &&
     declare_relay_layer("gossipsub", gossipsub_profile) &&
     add_phrases({{"gossipsub_mesh", "has the mesh {peers}"},
+                 {"gossipsub_dropped", "drops a copy for or from {@peer} at the limit {limit}"},
                  {"gossipsub_peer_lost", "removes {@peer} from its mesh, because it answers no probe"}}) &&
     LayerCatalog::add<GossipSub>(
         {.name = "gossipsub",
@@ -332,7 +346,7 @@ const bool registered =
          .summary = "libp2p GossipSub 1.2, without peer scoring",
          .about = "Each peer forwards broadcasts to a mesh of about `d` neighbours, which it maintains with GRAFT and "
                   "PRUNE. It advertises recent messages to other neighbours with IHAVE, and they request missing ones "
-                  "with IWANT. IDONTWANT withdraws copies of large messages. A mesh peer that answers no keep-alive "
+                  "with IWANT. IDONTWANT declines copies of large messages. A mesh peer that answers no keep-alive "
                   "probe is replaced. There is one topic and no peer scoring.",
          .example = "- { group: peer, count: 1000, stack: [gossipsub, gossip_peer], overlay: { k_out: { k: 10 } }, "
                     "gossip_peer: { messages: 10, payload: 10kB } }",

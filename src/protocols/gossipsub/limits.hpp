@@ -1,4 +1,4 @@
-// Reports that a peer has reached a fixed limit. docs/gossipsub.md lists the limits by these names.
+// Reports that a peer has reached a limit. The manual lists the limits by these names.
 #pragma once
 
 #include <array>
@@ -13,7 +13,17 @@
 
 namespace conclave {
 
-enum class GossipSubLimit : std::uint8_t { ihave_ids, requests, advertisers, answers, idontwants, send_queue };
+enum class GossipSubLimit : std::uint8_t {
+  ihave_ids,
+  requests,
+  advertisers,
+  answers,
+  idontwants,
+  send_queue,
+  outbound_queue,
+  outbound_timeout,
+  validation_queue
+};
 
 class GossipSubLimits {
  public:
@@ -26,11 +36,13 @@ class GossipSubLimits {
     event.limit = kNames[position];
     out.emit(std::move(event));
   }
+  static std::string_view name(GossipSubLimit limit) { return kNames[static_cast<std::size_t>(limit)]; }
   void on_heartbeat() { reported_.reset(); }
 
  private:
-  static constexpr std::array<std::string_view, 6> kNames{"ihave_ids", "requests",   "advertisers",
-                                                          "answers",   "idontwants", "send_queue"};
+  static constexpr std::array<std::string_view, 9> kNames{"ihave_ids",      "requests",         "advertisers",
+                                                          "answers",        "idontwants",       "send_queue",
+                                                          "outbound_queue", "outbound_timeout", "validation_queue"};
   std::bitset<kNames.size()> reported_;
 };
 

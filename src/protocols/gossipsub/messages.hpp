@@ -1,6 +1,7 @@
 // The control messages and events of GossipSub. Envelopes, IHAVE and IWANT are in words/gossip/messages.hpp.
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -47,6 +48,19 @@ struct GossipSubPeerLost : RecordOf<GossipSubPeerLost> {
   static constexpr std::string_view kName = "gossipsub_peer_lost";
   AgentId peer = kNobody;
   static void fields(auto& self, auto& field) { field("peer", self.peer); }
+};
+
+/// Event: a copy for `peer`, or one from it, was dropped because of a limit of a queue.
+struct GossipSubDropped : RecordOf<GossipSubDropped> {
+  static constexpr std::string_view kName = "gossipsub_dropped";
+  GossipId id;
+  AgentId peer = kNobody;
+  std::string limit;
+  static void fields(auto& self, auto& field) {
+    field("id", self.id);
+    field("peer", self.peer);
+    field("limit", self.limit);
+  }
 };
 
 }  // namespace conclave

@@ -16,6 +16,9 @@ constexpr std::uint32_t kMeshDegreeMax = 1000;
 constexpr std::uint32_t kCacheHeartbeatsMax = 10'000;
 /// The envelope, the publication and their signatures.
 constexpr std::uint64_t kEnvelopeBytes = 256;
+/// The defaults of go-libp2p-pubsub: the outbound queue of a peer, and the concurrent validations of a topic.
+constexpr std::uint32_t kLibp2pOutboundQueue = 32;
+constexpr std::uint32_t kLibp2pValidations = 1024;
 
 void fit_degrees(GossipSubOptions& options, const Derivation& derivation) {
   if (!derivation.given("d")) {
@@ -82,8 +85,14 @@ const ParamTable& GossipSubOptions::params() {
                {.most = kCacheHeartbeatsMax})
           .add("prune_backoff", &Self::prune_backoff, "time for which a pruned link is not grafted again")
           .add("flood_publish", &Self::flood_publish, "the origin sends to all its neighbours, not only to its mesh")
-          .add("idontwant", &Self::idontwant, "send IDONTWANT for large messages, and withdraw unwanted copies")
-          .add("idontwant_threshold", &Self::idontwant_threshold, "size from which a message counts as large")
+          .add("idontwant", &Self::idontwant,
+               "send IDONTWANT for large messages, and do not forward a message to peers that have declined it")
+          .add("withdraw_copies", &Self::withdraw_copies,
+               "an IDONTWANT or a duplicate also removes a large copy that already waits for the link. "
+               "go-libp2p-pubsub does not do this")
+          .only_if("idontwant is true")
+          .add("idontwant_threshold", &Self::idontwant_threshold,
+               "size from which a message counts as large, without its id and signature")
           .only_if("idontwant is true")
           .add(
               "iwant_timeout", &Self::iwant_timeout,
@@ -92,6 +101,17 @@ const ParamTable& GossipSubOptions::params() {
           .only_if("mcache_gossip exceeds 0")
           .add("validation_delay", &Self::validation_delay,
                "time from the first receipt of a message until it is delivered and forwarded")
+          .add("validation_queue", &Self::validation_queue,
+               "maximum number of messages in validation; copies of further ones are dropped. If not set, 1024 with "
+               "`transport: tcp`, and otherwise unlimited",
+               {.least = 1})
+          .only_if("validation_delay is not 0s")
+          .add("outbound_queue", &Self::outbound_queue,
+               "maximum number of copies that wait for one peer behind a stream buffer of 256 KiB; further ones are "
+               "dropped. If not set, 32 with `transport: tcp`, and otherwise unlimited",
+               {.least = 1})
+          .add("outbound_timeout", &Self::outbound_timeout,
+               "a copy is dropped if it would wait longer than this before it starts to leave; never if not set")
           .add("publish_delay", &Self::publish_delay,
                "time from a broadcast until its origin sends it, for example to compute a proof")
           .add("keep_alive", &Self::keep_alive,
@@ -126,6 +146,11 @@ void derive_gossipsub(GossipSubOptions& options, const Deployment& deployment, D
   fit_degrees(options, derivation);
   fit_cache(options, derivation);
   const PathEstimate path = path_among_members(deployment);
+  if (path.initial_window > 0) {  // the transport is TCP
+    if (!options.outbound_queue) options.outbound_queue = kLibp2pOutboundQueue;
+    if (!options.validation_queue && options.validation_delay > Duration::zero())
+      options.validation_queue = kLibp2pValidations;
+  }
   const MessageEstimate copy{.bytes = largest_payload(deployment) + kEnvelopeBytes, .signatures = 1};
   const Duration serve = path.message() + path.broadcast(copy, options.d + 1);
   const Duration round_trip = path.round_trip();

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 
 #include "core/relay_estimate.hpp"
 #include "protocols/gossip/dissemination.hpp"
@@ -28,6 +29,10 @@ struct GossipSubOptions : DisseminationOptions {
   Duration iwant_timeout = std::chrono::seconds(1);
   Duration keep_alive = std::chrono::seconds(5);
   Duration keep_alive_timeout = std::chrono::seconds(3);
+  bool withdraw_copies = false;
+  std::optional<std::uint32_t> outbound_queue;
+  std::optional<Duration> outbound_timeout;
+  std::optional<std::uint32_t> validation_queue;
 
   static const ParamTable& params();
 };

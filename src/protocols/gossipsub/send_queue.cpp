@@ -19,6 +19,15 @@ std::uint64_t publication_bytes(const GossipCopy& copy) {
   return publication.wire_bytes.get([&] { return publication.encode().wire_bytes(); });
 }
 
+std::uint64_t data_bytes(const GossipCopy& copy) {
+  static const std::uint64_t overhead = [] {
+    GossipPublication publication;
+    publication.body = share(GossipIHave{});
+    return publication.encode().wire_bytes() - publication.body->encode().wire_bytes();
+  }();
+  return publication_bytes(copy) - overhead;
+}
+
 GossipSubSendQueue::GossipSubSendQueue(const PathEstimate& path)
     : bandwidth_(path.bandwidth),
       batch_(std::max(kShortestBatch, repeated(path.senders.handling, kHandlingsPerBatch))) {}
@@ -48,10 +57,12 @@ bool GossipSubSendQueue::holds(const GossipId& id, AgentId receiver) const {
   });
 }
 
-void GossipSubSendQueue::withdraw(const GossipId& id, AgentId receiver) {
+std::uint64_t GossipSubSendQueue::withdraw(const GossipId& id, AgentId receiver) {
+  std::uint64_t bytes = 0;
   for (Waiting& message : waiting_)
-    if (message.id == id) std::erase(message.receivers, receiver);
+    if (message.id == id) bytes += std::erase(message.receivers, receiver) * publication_bytes(message.copy);
   std::erase_if(waiting_, [](const Waiting& message) { return message.receivers.empty(); });
+  return bytes;
 }
 
 void GossipSubSendQueue::release(Outbox& out) {

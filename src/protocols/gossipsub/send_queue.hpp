@@ -1,7 +1,8 @@
 // Copies of large messages that wait for the agent's link.
 //
-// A message cannot be withdrawn once the link has it. So the layer keeps large copies until the link is nearly idle.
-// An IDONTWANT can then still remove them, and control messages and small messages overtake them.
+// In libp2p, a message to one peer does not wait behind the copies for all others, because each has a connection.
+// Without TCP the link is a single queue, so the layer keeps large copies until it is nearly idle, and control messages
+// and small messages overtake them. With `withdraw_copies` it does so under TCP too, so that copies can be removed.
 #pragma once
 
 #include <cstdint>
@@ -14,6 +15,8 @@ namespace conclave {
 
 /// The size of a publication without the envelope and the network's header.
 std::uint64_t publication_bytes(const GossipCopy& copy);
+/// The size of the inner protocol's message alone.
+std::uint64_t data_bytes(const GossipCopy& copy);
 
 class GossipSubSendQueue {
  public:
@@ -29,7 +32,8 @@ class GossipSubSendQueue {
   /// Queues a copy for each receiver, in their order.
   void push(const GossipCopy& copy, std::vector<AgentId> receivers, Outbox& out);
   bool holds(const GossipId& id, AgentId receiver) const;
-  void withdraw(const GossipId& id, AgentId receiver);
+  /// Returns the size of the removed copies.
+  std::uint64_t withdraw(const GossipId& id, AgentId receiver);
   /// Hands the next few copies to the link; at least one if there is any.
   void release(Outbox& out);
 

@@ -150,7 +150,7 @@ class IDontWant(GossipSubTest):
         return peers(100, DIALS_10, options, {"start": "3s", "payload": payload}, "5s")
 
     def test_no_copy_leaves_after_its_receiver_has_declined_it(self):
-        _, trace = self.traced(self.large())
+        _, trace = self.traced(self.large(withdraw_copies=True))
         declined = {(receiver, sender): arrived for _, arrived, sender, receiver in trace.deliveries("gossipsub_idontwant")}
         copies = {(sender, receiver): left for left, _, sender, receiver in trace.deliveries("gossip_envelope")}
         self.assertEqual([], [link for link, left in copies.items() if left > declined.get(link, left)])
@@ -160,12 +160,24 @@ class IDontWant(GossipSubTest):
         self.assertGreater(len(withdrawn), 100)
 
     def test_it_saves_copies(self):
-        on, off = (self.result(self.large(idontwant=enabled))["outcome"]["gossip"] for enabled in (True, False))
+        on, off = (self.result(self.large(withdraw_copies=True, idontwant=enabled))["outcome"]["gossip"]
+                   for enabled in (True, False))
         self.assertEqual((1, 1), (on["coverage"], off["coverage"]))
         self.assertLess(on["payload_copies"], 0.8 * off["payload_copies"])
 
-    def test_small_messages_cause_none(self):
-        self.assertNotIn("gossipsub_idontwant", self.result(self.large("500B"))["metrics"]["messages_by_kind"])
+    def test_by_default_it_spares_only_the_peers_that_declined_before_the_forwarding(self):
+        _, trace = self.traced(self.large(validation_delay="30ms", mcache_gossip=0))
+        declined = {(receiver, sender): arrived for _, arrived, sender, receiver in trace.deliveries("gossipsub_idontwant")}
+        copies = {(sender, receiver) for _, _, sender, receiver in trace.deliveries("gossip_envelope")}
+        forwarded, meshes = trace.receipts()[3 * S], trace.meshes()
+        links = [link for link in declined if link[0] != 0 and link[1] in meshes[link[0]]]
+        early = {link for link in links if declined[link] < forwarded[link[0]]}
+        self.assertGreater(min(len(early), len(links) - len(early)), 50)
+        self.assertEqual(early, set(links) - copies)
+
+    def test_the_threshold_applies_to_the_data_alone(self):
+        for payload, sent in (("500B", False), ("1000B", False), ("1024B", True)):
+            self.assertEqual(sent, "gossipsub_idontwant" in self.result(self.large(payload))["metrics"]["messages_by_kind"])
 
     def test_queued_copies_keep_the_link_busy(self):
         # 20 copies of 125 kB take 10 ms each.
@@ -177,6 +189,37 @@ class IDontWant(GossipSubTest):
         scenario = peers(4, None, publishing={"messages": 1500, "every": "1us", "payload": "2kB"}, stop_at="3s")
         self.assertEqual(3 * 1500, self.result(scenario, "--set", "agents.peer.gossipsub.mcache_gossip=0")
                          ["outcome"]["gossip"]["receipts"])
+
+
+class Queues(GossipSubTest):
+    def burst(self, messages, payload, **options):
+        return peers(2, None, {"mcache_gossip": 0, **options}, {"messages": messages, "every": "1ns", "payload": payload}, "4s")
+
+    def assert_receipts(self, scenario, receipts, limit):
+        result, trace = self.traced(scenario)
+        outcome = result["outcome"]["gossip"]
+        self.assertEqual((receipts, {limit: 1}), (outcome["receipts"], outcome["limits_reached"]))
+        self.assertEqual([limit] * (scenario["agents"][0]["gossip_peer"]["messages"] - receipts),
+                         [event["record"]["limit"] for event in trace.events("emitted", "gossipsub_dropped")])
+
+    def test_a_burst_fills_the_stream_buffer_and_then_the_outbound_queue(self):
+        # Three copies of 100 kB begin within the first 256 KiB.
+        self.assert_receipts(self.burst(20, "100kB", outbound_queue=5), 3 + 5, "outbound_queue")
+
+    def test_a_queue_that_drains_drops_nothing(self):
+        scenario = peers(2, None, {"outbound_queue": 1}, {"messages": 100, "every": "9ms", "payload": "100kB"}, "4s")
+        outcome = self.result(scenario)["outcome"]["gossip"]  # a copy takes 8 ms
+        self.assertEqual((100, {}), (outcome["receipts"], outcome["limits_reached"]))
+
+    def test_a_copy_that_would_wait_too_long_is_dropped(self):
+        self.assert_receipts(self.burst(20, "100kB", outbound_timeout="50ms"), 7, "outbound_timeout")  # 0, 8, ... 48 ms
+
+    def test_a_full_validation_queue_drops_copies(self):
+        self.assert_receipts(self.burst(20, "100B", validation_delay="100ms", validation_queue=8), 8, "validation_queue")
+
+    def test_a_dropped_message_is_fetched_later(self):
+        scenario = self.burst(20, "100B", validation_delay="100ms", validation_queue=8, mcache_gossip=3, d=0)
+        self.assertEqual(20, self.result(scenario)["outcome"]["gossip"]["receipts"])
 
 
 class Limits(GossipSubTest):

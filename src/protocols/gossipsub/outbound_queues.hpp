@@ -1,0 +1,64 @@
+// The bounded queue that libp2p keeps for each peer. A copy that finds it full is dropped, so a slow peer cannot make
+// its backlog grow without limit.
+//
+//   admit() --> queue: `outbound_queue` copies --> stream buffer: 256 KiB --> connection and link
+//
+// The copies themselves wait in the network or in the send queue. This type only tracks how many have not left yet.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "core/estimate.hpp"
+#include "core/protocol.hpp"
+#include "protocols/gossipsub/limits.hpp"
+#include "protocols/gossipsub/options.hpp"
+
+namespace conclave {
+
+class GossipSubOutboundQueues {
+ public:
+  /// Bytes that a stream takes before a write blocks: the initial window of yamux.
+  static constexpr std::uint64_t kStreamBufferBytes = std::uint64_t{256} * 1024;
+
+  GossipSubOutboundQueues(const GossipSubOptions& options, const PathEstimate& path);
+
+  /// Queues a copy of this size for the peer, or returns the limit that forbids it.
+  std::optional<GossipSubLimit> admit(const View& view, AgentId peer, std::uint64_t bytes);
+  /// Admitted copies of this total size will not use the link after all.
+  void withdrawn(std::uint64_t bytes) { link_free_ -= transmission(bytes); }
+  /// Frees the memory of the queues that are empty.
+  void on_heartbeat(const View& view);
+
+ private:
+  /// The copies to one peer that have not left, oldest first.
+  class Backlog {
+   public:
+    bool empty() const { return first_ == copies_.size(); }
+    /// The number of copies that are behind the stream buffer.
+    std::size_t queued() const;
+    void push(std::uint64_t bytes, Time leaves_link);
+    void remove_sent(const View& view, AgentId peer);
+
+   private:
+    struct Copy {
+      std::uint64_t offset;  ///< of its first byte in the stream
+      Time leaves_link;      ///< predicted, if only the link delays it
+    };
+    std::vector<Copy> copies_;
+    std::size_t first_ = 0;  ///< earlier entries have left
+    std::uint64_t end_ = 0;  ///< the offset of the next copy
+    Time updated_ = kNever;
+  };
+  Duration transmission(std::uint64_t bytes) const;
+
+  std::map<AgentId, Backlog> backlogs_;
+  Time link_free_{};  ///< when the link will have sent all admitted copies
+  Bandwidth bandwidth_;
+  std::optional<std::uint32_t> capacity_;
+  std::optional<Duration> timeout_;
+};
+
+}  // namespace conclave
