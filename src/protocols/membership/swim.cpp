@@ -17,7 +17,7 @@
 // Recovery. A restarted member fetches the list of a random member. Members also try full exchanges with the dead, as
 // Serf does: otherwise the sides of a long partition would never contact each other again.
 //
-// docs/membership.md lists the differences from memberlist.
+// docs/reference/membership-rules.md lists the differences from memberlist.
 
 #include "protocols/membership/swim.hpp"
 
@@ -102,6 +102,10 @@ void Swim::on_message(const View& view, AgentId from, const Record& message, Out
     out.send(from, share(SwimAck{.sequence = received->sequence, .updates = piggyback()}));
   } else if (const auto* ack = message.as<SwimAck>()) {
     on_ack(from, ack->sequence, out);
+  } else if (const auto* fallback = message.as<SwimFallbackPing>()) {
+    out.send(from, share(SwimFallbackAck{.sequence = fallback->sequence, .updates = piggyback()}));
+  } else if (const auto* answer = message.as<SwimFallbackAck>()) {
+    on_ack(from, answer->sequence, out);
   } else if (const auto* request = message.as<SwimPingRequest>()) {
     on_ping_request(from, *request, out);
   } else if (const auto* nack = message.as<SwimNack>(); nack && probe_ && probe_->sequence == nack->sequence) {
@@ -174,7 +178,8 @@ void Swim::probe_indirectly(const View& view, Outbox& out) {
   probe_->has_helpers = !probe_->helpers.empty();
   for (const AgentId helper : probe_->helpers)
     out.send(helper, share(SwimPingRequest{.sequence = probe_->sequence, .target = target, .updates = piggyback()}));
-  if (options_.fallback_ping) ping(target, probe_->sequence, false, out);
+  if (options_.fallback_ping)
+    out.send(target, share(SwimFallbackPing{.sequence = probe_->sequence, .updates = piggyback()}));
 }
 
 void Swim::fail_probe(const View& view, Outbox& out) {

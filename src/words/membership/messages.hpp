@@ -49,8 +49,9 @@ struct MemberUpdates {
 
 struct SwimPing : RecordOf<SwimPing> {
   static constexpr std::string_view kName = "swim_ping";
+  static constexpr bool kDatagram = true;
   std::uint32_t sequence = 0;
-  bool begins_probe = false;  ///< false for a fallback ping, and for a ping on behalf of another member
+  bool begins_probe = false;  ///< false for a ping on behalf of another member
   MemberUpdates updates;
   static void fields(auto& self, auto& field) {
     field("sequence", self.sequence);
@@ -62,6 +63,7 @@ struct SwimPing : RecordOf<SwimPing> {
 /// Asks the receiver to ping `target` and to pass on the answer.
 struct SwimPingRequest : RecordOf<SwimPingRequest> {
   static constexpr std::string_view kName = "swim_ping_request";
+  static constexpr bool kDatagram = true;
   std::uint32_t sequence = 0;
   AgentId target = kNobody;
   MemberUpdates updates;
@@ -74,6 +76,28 @@ struct SwimPingRequest : RecordOf<SwimPingRequest> {
 
 struct SwimAck : RecordOf<SwimAck> {
   static constexpr std::string_view kName = "swim_ack";
+  static constexpr bool kDatagram = true;
+  std::uint32_t sequence = 0;
+  MemberUpdates updates;
+  static void fields(auto& self, auto& field) {
+    field("sequence", self.sequence);
+    field("updates", self.updates);
+  }
+};
+
+/// Repeats an unanswered ping over a connection, which a firewall may let through although it drops datagrams.
+struct SwimFallbackPing : RecordOf<SwimFallbackPing> {
+  static constexpr std::string_view kName = "swim_fallback_ping";
+  std::uint32_t sequence = 0;
+  MemberUpdates updates;
+  static void fields(auto& self, auto& field) {
+    field("sequence", self.sequence);
+    field("updates", self.updates);
+  }
+};
+
+struct SwimFallbackAck : RecordOf<SwimFallbackAck> {
+  static constexpr std::string_view kName = "swim_fallback_ack";
   std::uint32_t sequence = 0;
   MemberUpdates updates;
   static void fields(auto& self, auto& field) {
@@ -85,6 +109,7 @@ struct SwimAck : RecordOf<SwimAck> {
 /// The target of a ping request did not answer. It shows the prober that its own network works.
 struct SwimNack : RecordOf<SwimNack> {
   static constexpr std::string_view kName = "swim_nack";
+  static constexpr bool kDatagram = true;
   std::uint32_t sequence = 0;
   MemberUpdates updates;
   static void fields(auto& self, auto& field) {
@@ -95,6 +120,7 @@ struct SwimNack : RecordOf<SwimNack> {
 
 struct SwimGossip : RecordOf<SwimGossip> {
   static constexpr std::string_view kName = "swim_gossip";
+  static constexpr bool kDatagram = true;
   MemberUpdates updates;
   static void fields(auto& self, auto& field) { field("updates", self.updates); }
 };
@@ -115,7 +141,7 @@ struct SwimExchange : RecordOf<SwimExchange> {
 /// The updates in a message of SWIM; nullptr for any other record.
 inline const MemberUpdates* swim_updates(const Record& message) {
   const MemberUpdates* found = nullptr;
-  dispatch<SwimPing, SwimAck, SwimGossip, SwimPingRequest, SwimNack, SwimExchange>(
+  dispatch<SwimPing, SwimAck, SwimGossip, SwimPingRequest, SwimNack, SwimExchange, SwimFallbackPing, SwimFallbackAck>(
       message, [&](const auto& known) { found = &known.updates; });
   return found;
 }

@@ -32,6 +32,12 @@ class Rules(unittest.TestCase):
         self.assertEqual(0, outcome(scenario(6, 30, cut))["failed_probes"])
         self.assertGreater(outcome(scenario(6, 30, cut, indirect_probes=0))["false_suspicions"], 0)
 
+    def test_the_fallback_ping_passes_a_firewall_that_drops_datagrams(self):
+        datagrams = ["swim_ping", "swim_ack", "swim_ping_request", "swim_nack", "swim_gossip"]
+        firewall = [{"link": "partition", "agents": "member[2]", "kinds": datagrams}]
+        self.assertEqual(0, outcome(scenario(3, 60, firewall))["failed_probes"])
+        self.assertGreater(outcome(scenario(3, 60, firewall, fallback_ping=False))["false_deaths"], 0)
+
     def test_each_member_sends_an_update_a_limited_number_of_times(self):
         copies = collections.Counter()
         for event in sent(scenario(12, 28, [crash(5, 1)]), "swim_"):
