@@ -172,6 +172,7 @@ class ConsensusClient final : public Protocol {
         witnesses_(options.quorum_replies || quorum_reads_ ? byzantine_quorum(replicas_.count, f_)
                                                            : honest_witness(f_)),
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
+        first_leader_(first_leader_rank(deployment.estimate, *deployment.roster.find(options.replicas))),
         retry_(options.retry),
         pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
         sessions_(options.outstanding.value_or(1)) {
@@ -217,8 +218,8 @@ class ConsensusClient final : public Protocol {
     // A shorter `retry` costs traffic but still works, so there is no warning.
     const Group& replicas = *deployment.roster.find(options.replicas);
     if (!options.outstanding) options.outstanding = default_sessions(deployment, replicas);
-    const Duration latency =
-        request_latency(deployment, replicas, *options.outstanding) + disk_latency(deployment, replicas);
+    const Duration latency = request_latency(deployment, replicas, *options.outstanding) +
+                             disk_latency(deployment, replicas) + commit_pause(deployment.estimate, replicas);
     derivation.at_least("retry", options.retry, latency + latency / 2);
     warn_about_peers(options, deployment, derivation);
   }
@@ -335,7 +336,7 @@ class ConsensusClient final : public Protocol {
     if (ask_ == Asked::all) {
       out.broadcast(replicas_, request);
     } else {
-      out.send(replicas_[view_ % replicas_.count], request);
+      out.send(replicas_[(first_leader_ + view_) % replicas_.count], request);
     }
   }
 
@@ -384,6 +385,7 @@ class ConsensusClient final : public Protocol {
   const bool quorum_reads_;
   const std::uint32_t witnesses_;  ///< equal replies that are believed
   const Asked ask_;
+  const std::uint32_t first_leader_;
   const Duration retry_;
   const RetransmitPacing pacing_;
   std::uint64_t view_ = 0;

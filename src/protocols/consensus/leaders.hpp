@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "core/catalog.hpp"
@@ -21,6 +22,16 @@ inline void check_leaders(const std::vector<std::uint32_t>& leaders, const Deplo
       diagnostics.error(key && i < key->items.size() ? key->items[i].at : written.at,
                         fmt::format("there is no replica of rank {}", leaders[i]),
                         fmt::format("replicas count from 0: the last one has rank {}", n - 1));
+}
+
+/// Reports a rank that nobody in the group has, at the option `first_leader`.
+inline void check_first_leader(std::optional<std::uint32_t> rank, const Deployment& deployment, const Value& written,
+                               Diagnostics& diagnostics) {
+  const std::uint32_t n = deployment.group.agents.count;
+  if (!rank || *rank < n || n == 0) return;
+  const Value* key = written.find("first_leader");
+  diagnostics.error(key ? key->at : written.at, fmt::format("there is no replica of rank {}", *rank),
+                    fmt::format("replicas count from 0: the last one has rank {}", n - 1));
 }
 
 /// Options that have been read before, from what was written of them then.

@@ -2,6 +2,7 @@
 
 #include <numeric>
 
+#include "core/backoff.hpp"
 #include "protocols/consensus/client_load.hpp"
 
 namespace conclave {
@@ -34,7 +35,7 @@ bool RetransmitPacing::congested(const View& view, std::uint64_t more_bytes) con
 
 Duration RetransmitPacing::backoff(std::uint64_t attempts, std::uint64_t bytes) const {
   constexpr std::uint64_t kDoublingsMost = 30;
-  const Duration doubled = repeated(period_, std::uint64_t{1} << std::min(attempts, kDoublingsMost));
+  const Duration doubled = backed_off(period_, attempts, kDoublingsMost);
   return std::max(period_, std::min(doubled, repeated(transmission(bytes), 10)));
 }
 

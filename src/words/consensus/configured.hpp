@@ -1,6 +1,7 @@
 // The options that a scenario gives to a group's protocol, for checkers and outcomes.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string_view>
 
@@ -30,10 +31,27 @@ inline std::string_view leader_timeout_option(std::string_view protocol) {
   return declared.empty() ? "timeout" : declared;
 }
 
+/// The same for a group, whose `timeout_propose` takes precedence if it has one.
+inline std::string_view leader_timeout_option(const NetworkEstimate& estimate, const Group& group) {
+  const bool separate = configured_option<Duration>(estimate, group, "timeout_propose").has_value();
+  return separate ? "timeout_propose" : leader_timeout_option(group.protocol);
+}
+
+/// The time for which the group waits after a decision before it begins the next one.
+inline Duration commit_pause(const NetworkEstimate& estimate, const Group& group) {
+  return configured_option<Duration>(estimate, group, "timeout_commit").value_or(Duration{});
+}
+
+/// The rank of the replica that leads view 0.
+inline std::uint32_t first_leader_rank(const NetworkEstimate& estimate, const Group& group) {
+  return configured_option<std::uint32_t>(estimate, group, "first_leader").value_or(0);
+}
+
 /// The time for which the group waits for a silent leader before any backoff; zero if it is not known.
 inline Duration leader_timeout(const NetworkEstimate& estimate, const Group& group) {
   const std::string_view spread = replica_traits(group).leader_timeout_spread;
-  return configured_option<Duration>(estimate, group, leader_timeout_option(group.protocol)).value_or(Duration{}) +
+  return commit_pause(estimate, group) +
+         configured_option<Duration>(estimate, group, leader_timeout_option(estimate, group)).value_or(Duration{}) +
          configured_option<Duration>(estimate, group, spread.empty() ? "election_spread" : spread).value_or(Duration{});
 }
 

@@ -1,6 +1,6 @@
 # Views that achieve nothing are not followed by longer ones.
 set(source src/protocols/consensus/pbft/view_change.cpp)
-replace([[return view_timeout_ * (std::int64_t{1} << std::min(given_up_, kDoublingsMax));]]
-        [[return view_timeout_ * (kDoublingsMax > 0 ? 1 : 2);]])
+replace([[view_timer_.leave_views(next - view_, out);]]
+        [[view_timer_.leave_views(0, out);]])
 set(scenario tests/mutants/consensus/pbft_far_apart.yaml)
 set(checker progress)

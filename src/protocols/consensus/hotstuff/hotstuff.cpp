@@ -74,7 +74,8 @@ HotStuff::HotStuff(const Options& options, const Deployment& deployment)
       round_trip_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).round_trip()),
       resend_(options.resend.value_or(std::max({options.timeout / 2, round_trip_, Duration(1)}))),
       tree_(options.history),
-      pacemaker_({options.reign, options.leaders}, n_, options.timeout, options.timeout_max),
+      pacemaker_({options.reign, options.leaders, options.first_leader.value_or(0)}, n_, options.timeout,
+                 options.timeout_max),
       votes_(n_),
       service_(options.reply),
       transfer_({f_, options.history, options.state, {kTransferTimer}}, pacing_, deployment) {}
@@ -377,7 +378,8 @@ const bool registered = ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
 const bool leads = declare_leader_order(
     "hotstuff", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const auto options = resolved_options<HotStuffOptions>(written);
-      return std::make_unique<Order>(HotStuffReigns{options.reign, options.leaders}, replicas);
+      const HotStuffReigns reigns{options.reign, options.leaders, options.first_leader.value_or(0)};
+      return std::make_unique<Order>(reigns, replicas);
     });
 
 }  // namespace

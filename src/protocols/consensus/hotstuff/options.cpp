@@ -32,6 +32,9 @@ const ParamTable& HotStuffOptions::params() {
           .add("leaders", &Options::leaders,
                "ranks of the successive leaders, repeated cyclically, for example `[0, 0, 1]`. By default all replicas "
                "lead in turn")
+          .add("first_leader", &Options::first_leader,
+               "rank of the first leader; the others follow in turn. By default 0")
+          .only_if("leaders is not given")
           .add("batch", &Options::batch, "maximum number of requests in a block", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests in a block with `proposals: full`; a larger request is proposed alone. If "
@@ -64,6 +67,7 @@ void HotStuff::check(const Options& options, const Deployment& deployment, const
                      Diagnostics& diagnostics) {
   check_resilience(options.f, deployment, written, diagnostics);
   check_leaders(options.leaders, deployment, written, diagnostics);
+  check_first_leader(options.first_leader, deployment, written, diagnostics);
   options.context.check(deployment, diagnostics);
 }
 

@@ -42,6 +42,7 @@ struct HotStuffOptions {
   RetransmitMode retransmit = RetransmitMode::paced;
   std::optional<Duration> resend;
   ByteCount state;
+  std::optional<std::uint32_t> first_leader;
   static const ParamTable& params();
 };
 

@@ -19,6 +19,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/backoff.hpp"
 #include "core/quorum.hpp"
 #include "core/time.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
@@ -29,10 +30,11 @@ namespace conclave {
 struct HotStuffReigns {
   std::uint64_t length = 1;            ///< in views
   std::vector<std::uint32_t> order{};  ///< ranks of those who lead one after the other, over and over; empty for all
+  std::uint32_t first = 0;             ///< rank of the first leader if all lead
 
   std::uint32_t leader(std::uint64_t view, std::uint32_t n) const {
     const std::uint64_t reign = (view - 1) / length;
-    return order.empty() ? static_cast<std::uint32_t>(reign % n) : order[reign % order.size()];
+    return order.empty() ? static_cast<std::uint32_t>((first + reign) % n) : order[reign % order.size()];
   }
   /// The first view of the next reign.
   std::uint64_t after(std::uint64_t view) const { return ((view - 1) / length + 1) * length + 1; }
@@ -63,11 +65,7 @@ class HotStuffPacemaker {
   }
 
   /// How long to wait for the current view.
-  Duration patience() const {
-    Duration patience = timeout_;
-    for (std::uint64_t i = 0; i < given_up_ && patience < timeout_max_; i++) patience *= 2;
-    return std::min(patience, timeout_max_);
-  }
+  Duration patience() const { return std::min(backed_off(timeout_, given_up_), timeout_max_); }
   /// A block has been committed.
   void progressed() { given_up_ = 0; }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/quorum.hpp"
+#include "words/consensus/configured.hpp"
 
 namespace conclave {
 
@@ -10,8 +11,9 @@ namespace {
 
 /// The signer's group as a third party sees it, who takes it to bear as many Byzantine replicas as it can.
 PbftGroup group_of(AgentId signer, Court& court) {
-  const AgentRange replicas = court.roster().group_of(signer).agents;
-  return {replicas, byzantine_quorum(replicas.count, most_faulty(replicas.count))};
+  const Group& group = court.roster().group_of(signer);
+  const std::uint32_t n = group.agents.count;
+  return {group.agents, byzantine_quorum(n, most_faulty(n)), first_leader_rank(court.estimate(), group)};
 }
 
 const bool enacted = Law::add<PbftProposal>() && Law::add<PbftPrePrepare>() && Law::add<PbftPrepare>() &&

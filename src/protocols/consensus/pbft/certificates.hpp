@@ -15,8 +15,13 @@ namespace conclave {
 struct PbftGroup {
   AgentRange replicas;
   std::uint32_t quorum = 0;
+  std::uint32_t first_primary = 0;  ///< its rank
 
-  AgentId primary(std::uint64_t view) const { return replicas[view % replicas.count]; }
+  AgentId primary(std::uint64_t view) const { return replicas[(view + first_primary) % replicas.count]; }
+  /// The first view that this replica leads.
+  std::uint32_t first_view_of(AgentId replica) const {
+    return (replicas.rank(replica) + replicas.count - first_primary) % replicas.count;
+  }
 };
 
 /// A quorum has signed this checkpoint.

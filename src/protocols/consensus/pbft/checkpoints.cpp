@@ -20,12 +20,12 @@ namespace conclave {
 
 void Pbft::take_checkpoint(const View& view, Outbox& out) {
   const ServiceStatePtr state = share(service_.state());
-  states_[executed_] = state;
+  checkpoints_.keep_state(executed_, state);
   const auto checkpoint = view.crypto.sign(PbftCheckpoint{.sequence = executed_, .digest = state->digest()});
   out.emit(Voted{.phase = "checkpoint", .view = 0, .sequence = executed_, .digest = checkpoint->digest});
   Disk(view, out).barrier();
   out.broadcast(view.peers, checkpoint);
-  checkpoints_[executed_].add(view.peers.rank(view.self), n_, checkpoint);
+  checkpoints_.votes_for(executed_).add(view.peers.rank(view.self), n_, checkpoint);
   try_stabilise(view, executed_, checkpoint->digest, out);
 }
 
@@ -35,33 +35,30 @@ void Pbft::on_checkpoint(const View& view, AgentId from, const RecordPtr& body, 
   const std::uint32_t rank = view.peers.rank(from);
   note_heard(rank, sequence);
   // Beyond the window lie the checkpoints of those who are far ahead: resend() gets one with its proof.
-  if (sequence <= low() || sequence > low() + window_ || sequence % checkpoint_every_ != 0) return;
+  if (!checkpoints_.in_window(sequence) || !checkpoints_.is_due(sequence)) return;
   if (!authentic(view, from, *checkpoint, body, out)) return;
-  Ballots<PbftCheckpoint>& votes = checkpoints_[sequence];
+  Ballots<PbftCheckpoint>& votes = checkpoints_.votes_for(sequence);
   if (votes.add(rank, n_, checkpoint)) return try_stabilise(view, sequence, checkpoint->digest, out);
   const auto first = votes.of(rank);
   if (first->digest != checkpoint->digest) accuse_of_two(from, first, checkpoint, out);
 }
 
 void Pbft::try_stabilise(const View& view, std::uint64_t sequence, const Digest& digest, Outbox& out) {
-  const Ballots<PbftCheckpoint>& votes = checkpoints_[sequence];
+  const Ballots<PbftCheckpoint>& votes = checkpoints_.votes_for(sequence);
   if (votes.voters(digest).count() < group_.quorum) return;
-  if (target_ && target_->sequence >= sequence) return;
+  if (checkpoints_.target() && checkpoints_.target()->sequence >= sequence) return;
   PbftStable stable{.sequence = sequence, .digest = digest};
   stable.proof = view.crypto.prove(view.peers, votes.votes(digest), form_);
   const PbftStablePtr proven = share(std::move(stable));
   if (sequence <= executed_) return stabilise(view, proven, false, out);
-  target_ = proven;  // a little late, perhaps: resend() fetches the state if the slots do not come
+  checkpoints_.aim_at(proven);  // a little late, perhaps: resend() fetches the state if the slots do not come
 }
 
 /// Forgets what a stable checkpoint makes superfluous. Requires its state, executed or transferred.
 void Pbft::stabilise(const View& view, const PbftStablePtr& stable, bool transferred, Outbox& out) {
-  stable_ = stable;
-  if (target_ && target_->sequence <= executed_) target_.reset();
+  checkpoints_.advance(stable, executed_);
   slots_.erase(slots_.begin(), slots_.upper_bound(stable->sequence));
-  checkpoints_.erase(checkpoints_.begin(), checkpoints_.upper_bound(stable->sequence));
-  states_.erase(states_.begin(), states_.lower_bound(stable->sequence));
-  proposed_ = std::max(proposed_, stable->sequence);
+  proposer_.skip_to(stable->sequence);
   out.emit(Certified{.phase = "checkpoint",
                      .view = 0,
                      .sequence = stable->sequence,
@@ -80,20 +77,20 @@ void Pbft::on_stable(const View& view, AgentId from, const PbftStablePtr& stable
   if (!valid(*stable, group_, view.crypto))
     return accuse(Offence::invalid_certificate, from, {"", 0, stable->sequence, {}}, {stable}, false, out);
   if (stable->sequence <= executed_) {
-    if (states_.contains(stable->sequence)) stabilise(view, stable, false, out);
+    if (checkpoints_.has_state(stable->sequence)) stabilise(view, stable, false, out);
     return;
   }
-  if (!target_ || target_->sequence < stable->sequence) target_ = stable;
-  if (fetching_) return;
-  fetching_ = true;
+  checkpoints_.aim_at(stable);
+  if (checkpoints_.fetching()) return;
+  checkpoints_.begin_fetch();
   out.send(from, share(PbftFetch{.executed = executed_}));
   expect_transfer(view, repeated(path_.round_trip({}, {.bytes = state_bytes_.bytes}), 2));
 }
 
 void Pbft::on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out) const {
   if (low() <= fetch.executed || pacing_.congested(view)) return;
-  out.send(from, share(PbftState{.stable = stable_,
-                                 .state = states_.at(low()),
+  out.send(from, share(PbftState{.stable = checkpoints_.stable(),
+                                 .state = checkpoints_.stable_state(),
                                  .content = {static_cast<std::uint32_t>(state_bytes_.bytes)}}));
 }
 
@@ -103,9 +100,9 @@ void Pbft::on_state(const View& view, AgentId from, const PbftState& answer, Out
   if (!valid(*stable, group_, view.crypto) || answer.state->digest() != stable->digest)
     return accuse(Offence::invalid_certificate, from, {"", 0, stable->sequence, {}}, {stable}, false, out);
   service_.restore(*answer.state);
-  if (fetching_) quiet_until_ = {};
+  if (checkpoints_.fetching()) resend_timer_.end_transfer();
   executed_ = stable->sequence;
-  states_[executed_] = answer.state;
+  checkpoints_.keep_state(executed_, answer.state);
   stabilise(view, stable, true, out);
   execute_in_order(view, out);
 }

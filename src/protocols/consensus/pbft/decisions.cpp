@@ -39,9 +39,9 @@ void Pbft::send_decisions(const View& view, AgentId to, const PbftStatus& status
 }
 
 void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& decisions, Outbox& out) {
-  if (active_ || decisions.digests.size() > kSlotsAgainMax || decisions.first > low() + window_) return;
+  if (active_ || decisions.digests.size() > kSlotsAgainMax || decisions.first > checkpoints_.high()) return;
   if (decisions.first + decisions.digests.size() <= executed_ + 1 || !view.crypto.verify(decisions, from)) return;
-  const std::uint64_t last_active_view = new_view_ ? new_view_->view : 0;
+  const std::uint64_t last_active_view = new_view_.full ? new_view_.full->view : 0;
   std::uint64_t first_without_batch = 0;
   for (std::size_t i = 0; i < decisions.digests.size(); i++) {
     const std::uint64_t sequence = decisions.first + i;

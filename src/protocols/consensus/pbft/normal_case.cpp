@@ -36,40 +36,30 @@ void Pbft::on_request(const View& view, AgentId from, const ClientRequestPtr& re
     case Service::Admission::kept:
       if (!active_ || leads(view) || from == primary()) return;
       // A client sends a new request to a former primary, and a retry to all: of those only some need to pass it on.
-      if (view.peers.rank(view.self) < view_ || pacing_.relays(view, request->bytes())) out.send(primary(), request);
+      if (group_.first_view_of(view.self) < view_ || pacing_.relays(view, request->bytes()))
+        out.send(primary(), request);
   }
 }
 
 /// Proposes batches as long as there is room in the pipeline and between the watermarks.
 void Pbft::propose_waiting(const View& view, Outbox& out) {
-  if (!leads(view) || link_busy_ || recovering_) return;
+  if (!leads(view) || recovering_) return;
   std::uint64_t queued = 0;  // bytes of this step's proposals
-  while (proposed_ < executed_ + pipeline_ && proposed_ < low() + window_) {
-    const std::size_t waiting = service_.waiting_since(cursor_, batch_most_);
-    if (waiting == 0) return;
-    if (waiting < batch_most_ && batch_delay_ > Duration::zero() && !batch_due_) {
-      if (!batch_timer_) out.set_timer({kBatchTimer}, batch_delay_);
-      batch_timer_ = true;
-      return;
-    }
-    if (pacing_.congested(view, queued)) {  // its own votes would wait behind further proposals
-      link_busy_ = true;
-      return out.set_timer_after_send({kLinkTimer}, Duration::zero());
-    }
+  while (proposer_.has_room(executed_, checkpoints_.high()) && proposer_.batch_ready(service_, out)) {
+    // Its own votes would wait behind further proposals.
+    if (pacing_.congested(view, queued)) return proposer_.wait_for_link(out);
     queued += propose(view, out) * (n_ - 1);
   }
 }
 
 /// Returns the size of the batch.
 std::uint64_t Pbft::propose(const View& view, Outbox& out) {
-  if (batch_timer_) out.cancel_timer({kBatchTimer});
-  batch_timer_ = batch_due_ = false;
   Batch filled;
-  filled.requests = service_.take(batch_most_, under_way_, cursor_, batch_budget_);
+  filled.requests = proposer_.take_batch(service_, out);
   if (filled.requests.empty()) return 0;
   const BatchPtr batch = share(std::move(filled));
   const PbftProposalPtr proposal =
-      view.crypto.sign(PbftProposal{.view = view_, .sequence = ++proposed_, .digest = batch->digest()});
+      view.crypto.sign(PbftProposal{.view = view_, .sequence = proposer_.next_slot(), .digest = batch->digest()});
   proposal->prepares.open(proposal->digest, n_);
   proposal->commits.open(proposal->digest, n_);
   if (view.disk) store_accepted(view, proposal, batch, out);
@@ -326,13 +316,13 @@ void Pbft::execute_in_order(const View& view, Outbox& out) {
     const BatchPtr batch = slot->find_batch(*slot->decided);
     if (!batch) return;  // resend() asks for it
     executed_++;
-    given_up_ = 0;
+    view_timer_.on_execution();
     // Once its own commit is durable, a restart cannot make it answer reads from an earlier state.
     const bool durable = view.disk && slot->commits.voters(*slot->decided).contains(view.peers.rank(view.self));
     Outbox replies;
     service_.execute(view, view_, executed_, *slot->decided, batch->requests, durable ? replies : out);
     if (durable) put_unheld(view, replies, out);
-    if (executed_ % checkpoint_every_ == 0) take_checkpoint(view, out);
+    if (checkpoints_.is_due(executed_)) take_checkpoint(view, out);
   }
 }
 
@@ -346,7 +336,7 @@ void Pbft::refuse(const PbftProposal& proposal, std::string reason, Outbox& out)
 
 /// The slot if it lies between the watermarks, otherwise nullptr: so no message makes the log grow beyond them.
 PbftSlot* Pbft::slot_at(std::uint64_t sequence) {
-  if (sequence <= low() || sequence > low() + window_) return nullptr;
+  if (!checkpoints_.in_window(sequence)) return nullptr;
   if (slots_.empty()) return &slots_[sequence];
   auto& [last, slot] = *std::prev(slots_.end());
   return last == sequence ? &slot : &slots_[sequence];  // as mostly

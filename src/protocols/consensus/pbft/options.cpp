@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
 #include "protocols/consensus/resilience.hpp"
 
@@ -16,6 +17,8 @@ const ParamTable& Pbft::Options::params() {
   static const auto table =
       Params<Options>()
           .add("f", &Options::f, std::string(kResilienceMeaning))
+          .add("first_leader", &Options::first_leader,
+               "rank of the primary of view 0; the others follow in turn. By default 0")
           .add("context", &Options::context,
                "external validity predicate that every request must satisfy: a component of kind context")
           .add("batch", &Options::batch, "maximum number of requests in a slot", {.least = 1})
@@ -67,6 +70,7 @@ const ParamTable& Pbft::Options::params() {
 
 void Pbft::check(const Options& options, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
   check_resilience(options.f, deployment, written, diagnostics);
+  check_first_leader(options.first_leader, deployment, written, diagnostics);
   options.context.check(deployment, diagnostics);
   const auto where = [&](std::string_view name) {
     const Value* key = written.find(name);

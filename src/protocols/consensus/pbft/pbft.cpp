@@ -12,7 +12,7 @@
 //   recovery.cpp      lost messages are sent again
 //   decisions.cpp     a replica that has left a view alone learns its decisions
 //   persistence.cpp   what a replica writes to its disk, and how it restarts from it
-//   accusations.cpp   who lies, and what proves it
+//   accusations.hpp   who lies, and what proves it
 //   certificates.cpp  the proofs, as pure functions
 //   options.cpp       the options, and the defaults that follow from the deployment
 //
@@ -40,6 +40,7 @@
 #include "core/catalog.hpp"
 #include "core/leader_order.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
 #include "protocols/consensus/resilience.hpp"
 
@@ -55,28 +56,24 @@ std::uint32_t quorum_of(const Pbft::Options& options, const Deployment& deployme
 }  // namespace
 
 Pbft::Pbft(const Options& options, const Deployment& deployment)
-    : group_{deployment.group.agents, quorum_of(options, deployment)},
+    : group_{deployment.group.agents, quorum_of(options, deployment), options.first_leader.value_or(0)},
       n_(group_.replicas.count),
       f_(options.f.value_or(most_faulty(n_))),
-      batch_most_(options.batch),
-      batch_delay_(options.batch_delay),
-      pipeline_(options.pipeline),
-      checkpoint_every_(options.checkpoint),
-      window_(options.window),
-      view_timeout_(options.view_timeout),
-      resend_(options.resend),
       state_bytes_(options.state),
       macs_(options.commits == CommitProof::macs),
       mac_cost_(options.mac),
       context_(options.context.make(deployment)),
-      batch_budget_(options.batch_bytes),
       form_(options.certificates),
       short_new_views_(options.new_view == NewViewForm::digests),
-      extends_timeout_(options.extend_view_timeout.value_or(false)),
       path_(deployment.estimate.between(group_.replicas, group_.replicas)),
       pacing_(options.retransmit, options.resend, deployment, deployment.group),
       rotation_(n_),
       service_(options.reply),
+      checkpoints_(options.checkpoint, options.window),
+      proposer_({options.batch, options.pipeline, options.batch_delay, ByteBudget(options.batch_bytes)}),
+      held_(options.window),
+      view_timer_(options.view_timeout, options.extend_view_timeout.value_or(false)),
+      resend_timer_(options.resend),
       recovering_(deployment.instance > 0) {}
 
 void Pbft::step(const View& view, const Input& input, Outbox& out) {
@@ -84,11 +81,11 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
       input, [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) {
         switch (timer.key.name) {
-          case kViewTimer: return give_up(view, out);
-          case kResendTimer: return resend(view, out);
-          case kAssemblyTimer: return fetch_view_changes(view, out);
-          case kLinkTimer: link_busy_ = false; return;
-          case kBatchTimer: batch_timer_ = false; batch_due_ = true;
+          case kPbftViewTimer: return give_up(view, out);
+          case kPbftResendTimer: return resend(view, out);
+          case kPbftAssemblyTimer: return fetch_view_changes(view, out);
+          case kPbftLinkTimer: return proposer_.on_link_timer();
+          case kPbftBatchTimer: return proposer_.on_batch_timer();
         }
       },
       [&](const Restarted&) { on_restart(view, out); },
@@ -147,34 +144,28 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
 // nothing to do, no timer runs.
 
 void Pbft::keep_time(const View& view, Outbox& out) {
-  const auto awaited = !active_ ? awaited_ : leads(view) ? std::nullopt : service_.oldest_arrival();
-  if (awaited != awaited_) await(view, awaited, out);
-  const bool idle =
-      active_ && !recovering_ && !target_ && !service_.waiting() && std::max(heard_most_, accepted_) <= executed_;
-  if (idle == resending_) watch(!idle, view, out);
-}
-
-/// The view timer runs for the request that arrived then.
-void Pbft::await(const View& view, std::optional<std::uint64_t> arrival, Outbox& out) {
-  awaited_ = arrival;
-  const Duration timeout = std::max(patience(), extended_until_ - view.now);
-  arrival ? out.set_timer({kViewTimer}, timeout) : out.cancel_timer({kViewTimer});
+  if (active_) {
+    const auto awaited = leads(view) ? std::nullopt : service_.oldest_arrival();
+    if (awaited != view_timer_.awaited()) view_timer_.await_request(view.now, awaited, out);
+  }
+  const bool idle = active_ && !recovering_ && !checkpoints_.target() && !service_.waiting() &&
+                    std::max(heard_most_, accepted_) <= executed_;
+  if (idle == resend_timer_.running()) watch(!idle, view, out);
 }
 
 /// Whether there is something to be sent again if nothing moves.
 void Pbft::watch(bool busy, const View& view, Outbox& out) {
-  resending_ = busy;
   progressed(view);
-  busy ? pacing_.set_timer({kResendTimer}, resend_, out) : out.cancel_timer({kResendTimer});
+  busy ? resend_timer_.set(pacing_, out) : resend_timer_.cancel(out);
 }
 
 /// Timers and messages are gone; promises are kept, as they were on disk. The others know what was missed.
 void Pbft::on_restart(const View& view, Outbox& out) {
-  awaited_.reset();
-  resending_ = batch_timer_ = fetching_ = link_busy_ = false;
-  quiet_until_ = {};
+  resend_timer_.on_restart();
+  proposer_.on_restart();
+  checkpoints_.end_fetch();
   assemblies_.clear();
-  if (new_view_due_) out.set_timer({kViewTimer}, std::max(patience(), extended_until_ - view.now));
+  view_timer_.on_restart(view.now, out);
   tell_status(view, out);
 }
 
@@ -182,7 +173,7 @@ namespace {
 
 class Order final : public LeaderOrder {
  public:
-  explicit Order(AgentRange replicas) : group_{replicas} {}
+  explicit Order(const PbftGroup& group) : group_(group) {}
   AgentId leader(std::uint64_t view, std::uint64_t) const override { return group_.primary(view); }
 
  private:
@@ -195,9 +186,10 @@ const bool registered = ProtocolCatalog::add<Pbft>(
      .summary = "Practical Byzantine Fault Tolerance (OSDI 1999)",
      .persists = true,
      .traits = {.reads = "crypto", .replica = {.quorum = QuorumRule::byzantine, .leader_timeout = "view_timeout"}}});
-const bool leads = declare_leader_order(
-    "pbft", [](const Value&, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
-      return std::make_unique<Order>(replicas);
+const bool leads =
+    declare_leader_order("pbft", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
+      const std::uint32_t first = resolved_options<Pbft::Options>(written).first_leader.value_or(0);
+      return std::make_unique<Order>(PbftGroup{.replicas = replicas, .first_primary = first});
     });
 
 }  // namespace

@@ -61,10 +61,11 @@ void Pbft::store_new_view(const View& view, const PbftNewViewPtr& news, const Pb
 void Pbft::compact_log(const View& view, bool transferred, Outbox& out) {
   std::vector<RecordPtr> records;
   const auto state_bytes = static_cast<std::uint32_t>(transferred ? state_bytes_.bytes : 0);
-  if (stable_)
-    records.push_back(share(PbftState{.stable = stable_, .state = states_.at(low()), .content = {state_bytes}}));
-  if (short_new_view_) records.push_back(short_new_view_);
-  if (new_view_) records.push_back(new_view_);
+  if (checkpoints_.stable())
+    records.push_back(share(
+        PbftState{.stable = checkpoints_.stable(), .state = checkpoints_.stable_state(), .content = {state_bytes}}));
+  if (new_view_.shortened) records.push_back(new_view_.shortened);
+  if (new_view_.full) records.push_back(new_view_.full);
   for (const auto& [sequence, slot] : slots_) {
     for (const BatchPtr& batch : slot.batches)
       records.push_back(share(PbftContent{.sequence = sequence, .batch = batch}));
@@ -82,7 +83,8 @@ void Pbft::compact_log(const View& view, bool transferred, Outbox& out) {
 /// View changes without a new checkpoint would otherwise let the log grow without limit.
 void Pbft::bound_log(const View& view, Outbox& out) {
   constexpr std::size_t kRecordsPerSlot = 4;
-  if (view.disk->records() > 2 * compacted_records_ + kRecordsPerSlot * window_) compact_log(view, false, out);
+  if (view.disk->records() > 2 * compacted_records_ + kRecordsPerSlot * checkpoints_.window())
+    compact_log(view, false, out);
 }
 
 /// One of this replica's votes is durable, so it counts.
@@ -113,7 +115,7 @@ void Pbft::recover(const View& view, Outbox& out) {
   });
   out.emit(LogRecovered{.sequence = slots_.empty() ? low() : slots_.rbegin()->first});
   Disk(view, out).barrier();
-  proposed_ = std::max(proposed_, low());
+  proposer_.skip_to(low());
   for (auto& [sequence, slot] : slots_) {
     if (slot.certificate || slot.decided) reads_from_ = sequence;
     for (const BatchPtr& batch : slot.batches)
@@ -121,7 +123,7 @@ void Pbft::recover(const View& view, Outbox& out) {
     if (slot.proposal) vote_again(view, slot, out);
   }
   out.emit(ViewEntered{.view = view_, .leader = active_ ? primary() : kNobody});
-  if (new_view_) adopt_checkpoint(view, *new_view_, obligation(new_view_->view_changes), out);
+  if (new_view_.full) adopt_checkpoint(view, *new_view_.full, obligation(new_view_.full->view_changes), out);
   count_view_changes(view, out);
   tell_status(view, out);
 }
@@ -146,7 +148,7 @@ void Pbft::restore(const View& view, const RecordPtr& record, PbftShortNewViewPt
           [&](const PbftState& stored) {
             service_.restore(*stored.state);
             executed_ = stored.stable->sequence;
-            states_[executed_] = stored.state;
+            checkpoints_.keep_state(executed_, stored.state);
             stabilise(view, stored.stable, false, out);
           },
           [&](const PbftViewChange& change) {
@@ -156,9 +158,8 @@ void Pbft::restore(const View& view, const RecordPtr& record, PbftShortNewViewPt
           [&](const PbftShortNewView&) { shortened = std::static_pointer_cast<const PbftShortNewView>(record); },
           [&](const PbftNewView& news) {
             restore_view(news.view, true);
-            new_view_ = std::static_pointer_cast<const PbftNewView>(record);
-            short_new_view_ = std::exchange(shortened, nullptr);
-            proposed_ = obligation(news.view_changes).first() - 1 + news.proposals.size();
+            new_view_ = {std::static_pointer_cast<const PbftNewView>(record), std::exchange(shortened, nullptr)};
+            proposer_.enter_view(obligation(news.view_changes).first() - 1 + news.proposals.size());
             for (const PbftProposalPtr& proposal : news.proposals)
               if (slot_at(proposal->sequence)) restore_accepted(proposal, nullptr);
           },
@@ -179,7 +180,7 @@ void Pbft::restore_accepted(const PbftProposalPtr& proposal, const BatchPtr& bat
   if (batch) slot.keep(batch);
   if (proposal->digest == null_batch()->digest()) slot.keep(null_batch());
   accepted_ = std::max(accepted_, proposal->sequence);
-  proposed_ = std::max(proposed_, proposal->sequence);
+  proposer_.skip_to(proposal->sequence);
 }
 
 /// Signs its votes of this view again. It sends those that may be the missing ones; a STATUS brings the others.
@@ -198,7 +199,7 @@ void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
     if (open) out.broadcast(view.peers, prepare);
     unsynced_.add(view, prepare, out);
   } else if (const BatchPtr batch = open ? slot.find_batch(proposal.digest) : nullptr) {
-    for (const ClientRequestPtr& request : batch->requests) under_way_.emplace(request->client, request->number);
+    proposer_.note_under_way(*batch);
     if (!slot.prepared) out.broadcast(view.peers, share(PbftPrePrepare{.proposal = slot.proposal, .batch = batch}));
     unsynced_.add(view, slot.proposal, out);
   }

@@ -36,8 +36,6 @@ namespace {
 
 /// Replicas that pass on small messages in answer to one STATUS, if f + 1 is more.
 constexpr std::uint64_t kHelpersMax = 3;
-/// Without progress the time between two STATUS doubles at most so often.
-constexpr std::uint64_t kResendDoublingsMax = 4;
 
 }  // namespace
 
@@ -48,10 +46,11 @@ void Pbft::note_heard(std::uint32_t rank, std::uint64_t sequence) {
 
 /// The resend timer has fired. If nothing has moved since it was set, asks for what is missing.
 void Pbft::resend(const View& view, Outbox& out) {
-  resending_ = false;
+  resend_timer_.on_expiry();
+  const bool moved = resend_timer_.moved_to({view_, executed_});
   // Under load there is always progress. The view, the checkpoint and a window of slots take this many answers at most.
-  const std::uint64_t rounds_max = 2 + window_ / kSlotsAgainMax;
-  if (recovering_ && std::pair(view_, executed_) != progress_ && recovery_rounds_++ < rounds_max) {
+  const std::uint64_t rounds_max = 2 + checkpoints_.window() / kSlotsAgainMax;
+  if (recovering_ && moved && recovery_rounds_++ < rounds_max) {
     tell_status(view, out);
   } else {
     recovering_ = false;
@@ -60,26 +59,19 @@ void Pbft::resend(const View& view, Outbox& out) {
     heard_most_ = 0;  // lies, or all done
     return;
   }
-  const std::pair position{view_, executed_};
-  if (view.now >= quiet_until_) fetching_ = false;
-  if (position != progress_) {
+  const bool quiet = resend_timer_.quiet(view.now);
+  if (!quiet) checkpoints_.end_fetch();
+  if (moved) {
     progressed(view);
-  } else if (leads(view) && service_.waiting() && view.now - progressed_at_ >= patience() &&
-             view.now >= extended_until_) {
+  } else if (leads(view) && service_.waiting() && view_timer_.overdue(view.now, resend_timer_.progressed_at())) {
     give_up(view, out);
     progressed(view);
-  } else if (view.now >= quiet_until_) {
-    if (!active_) out.broadcast(view.peers, view_change_again(view, attempt_));
+  } else if (!quiet) {
+    if (!active_) out.broadcast(view.peers, view_change_again(view, resend_timer_.attempt()));
     tell_status(view, out);
-    attempt_++;
+    resend_timer_.on_attempt();
   }
-  resending_ = true;
-  pacing_.set_timer({kResendTimer}, resend_ * (std::int64_t{1} << std::min(attempt_, kResendDoublingsMax)), out);
-}
-
-/// Messages that take this long are on their way, so their absence is no sign of loss until then.
-void Pbft::expect_transfer(const View& view, Duration transfer) {
-  if (pacing_.paced() && transfer > resend_) quiet_until_ = std::max(quiet_until_, view.now + transfer);
+  resend_timer_.set(pacing_, out);
 }
 
 /// Its own VIEW-CHANGE, or a notice of it. Requires that it has one.
@@ -94,15 +86,8 @@ void Pbft::on_view_change_notice(AgentId from, const PbftViewChangeNotice& notic
   if (!is_past(notice.view) && (!known || known->view < notice.view)) out.send(from, share(PbftViewChangeFetch{}));
 }
 
-/// The view has changed, a slot has been executed, or there is something to do again.
-void Pbft::progressed(const View& view) {
-  attempt_ = 0;
-  progress_ = {view_, executed_};
-  progressed_at_ = view.now;
-}
-
 bool Pbft::stuck() const {
-  if (!active_ || recovering_ || target_ || service_.waiting() || accepted_ > executed_) return true;
+  if (!active_ || recovering_ || checkpoints_.target() || service_.waiting() || accepted_ > executed_) return true;
   return heard_.reached() > executed_;
 }
 
@@ -111,7 +96,7 @@ void Pbft::relearn_proposal(const View& view, AgentId from, const RecordPtr& bod
   const auto& message = static_cast<const PbftPrePrepare&>(*body);
   const PbftSlot* slot = slot_at(message.proposal->sequence);
   if (!slot || slot->proposal || !is_sound(view, from, body, out)) return;
-  proposed_ = std::max(proposed_, message.proposal->sequence);
+  proposer_.skip_to(message.proposal->sequence);
   if (view.disk) store_accepted(view, message.proposal, message.batch, out);
   accept(view, message.proposal, message.batch, out);
 }
@@ -122,7 +107,7 @@ void Pbft::tell_status(const View& view, Outbox& out) {
                     .stable = low(),
                     .executed = executed_,
                     .highest = std::max(accepted_, executed_),
-                    .attempt = attempt_};
+                    .attempt = resend_timer_.attempt()};
   for (const auto& [sequence, slot] : slots_) {
     if (sequence <= executed_ || (!slot.decided && !slot.proposal)) continue;
     if (status.missing.size() == kSlotsAgainMax) break;
@@ -153,8 +138,8 @@ void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, O
 
   if (status.view < view_ || (status.view == view_ && !status.active))
     send_view_again(view, from, status.attempt, turn, budget, out);
-  if (status.executed < low() && turn.small) out.send(from, stable_);
-  for (const auto& [sequence, votes] : checkpoints_)
+  if (status.executed < low() && turn.small) out.send(from, checkpoints_.stable());
+  for (const auto& [sequence, votes] : checkpoints_.votes())
     if (const auto& own = votes.of(view.peers.rank(view.self)); own && sequence > status.stable) out.send(from, own);
   if (status.view == view_ && active_ && status.active) send_slots_again(view, from, status, turn, budget, out);
   if (status.view > view_ && active_ && !status.active) send_decisions(view, from, status, out);
@@ -174,8 +159,8 @@ void Pbft::send_view_again(const View& view, AgentId to, std::uint64_t attempt, 
                            Outbox& out) const {
   if (!active_) {
     out.send(to, view_change_again(view, attempt));
-  } else if (new_view_ && (passes_on(turn, new_view_bytes()) || primary() == view.self)) {
-    if (budget.take(new_view_bytes())) out.send(to, new_view_sent());
+  } else if (new_view_.full && (passes_on(turn, new_view_.bytes()) || primary() == view.self)) {
+    if (budget.take(new_view_.bytes())) out.send(to, new_view_.message());
   }
 }
 

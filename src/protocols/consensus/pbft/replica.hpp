@@ -5,7 +5,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -13,13 +12,18 @@
 #include "core/derivation.hpp"
 #include "core/quorum.hpp"
 #include "core/verifying_absorber.hpp"
+#include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/pbft/certificates.hpp"
+#include "protocols/consensus/pbft/checkpoints.hpp"
 #include "protocols/consensus/pbft/heard.hpp"
 #include "protocols/consensus/pbft/log.hpp"
 #include "protocols/consensus/pbft/messages.hpp"
+#include "protocols/consensus/pbft/proposer.hpp"
+#include "protocols/consensus/pbft/timers.hpp"
 #include "protocols/consensus/pbft/view_change_cost.hpp"
 #include "protocols/consensus/pbft/view_change_table.hpp"
+#include "protocols/consensus/pbft/view_entry.hpp"
 #include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "words/consensus/data_context.hpp"
@@ -64,6 +68,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
     NewViewForm new_view = NewViewForm::full;
     std::optional<bool> extend_view_timeout;
     RetransmitMode retransmit = RetransmitMode::paced;
+    std::optional<std::uint32_t> first_leader;
     static const ParamTable& params();
   };
 
@@ -77,7 +82,6 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   std::uint32_t verifications(std::uint32_t) const override { return 1; }
 
  private:
-  enum Timer : std::uint32_t { kViewTimer, kResendTimer, kBatchTimer, kLinkTimer, kAssemblyTimer };
   /// Slots that one STATUS brings again at most; progress brings the next ones.
   static constexpr std::uint64_t kSlotsAgainMax = 16;
 
@@ -86,7 +90,6 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void hear_replica(const View& view, const Message& message, Outbox& out);
   void on_restart(const View& view, Outbox& out);
   void keep_time(const View& view, Outbox& out);
-  void await(const View& view, std::optional<std::uint64_t> arrival, Outbox& out);
   void watch(bool busy, const View& view, Outbox& out);
   AgentId primary() const { return primary_; }
   bool leads(const View& view) const { return active_ && primary_ == view.self; }
@@ -126,7 +129,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void on_stable(const View& view, AgentId from, const PbftStablePtr& stable, Outbox& out);
   void on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out) const;
   void on_state(const View& view, AgentId from, const PbftState& answer, Outbox& out);
-  std::uint64_t low() const { return stable_ ? stable_->sequence : 0; }
+  std::uint64_t low() const { return checkpoints_.low(); }
 
   // view_change.cpp
   void give_up(const View& view, Outbox& out);
@@ -141,10 +144,8 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void enter_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened, Outbox& out);
   void adopt_checkpoint(const View& view, const PbftNewView& news, const PbftObligation& obliged, Outbox& out);
   bool is_past(std::uint64_t number) const { return number < view_ || (number == view_ && active_); }
-  Duration extended(Duration transfer) const;
   void hold(AgentId from, const RecordPtr& body, std::uint64_t view_wanted);
   void release(const View& view, Outbox& out);
-  Duration patience() const;
 
   // short_new_view.cpp
   /// A short NEW-VIEW, and the view changes that have been found for it.
@@ -172,13 +173,13 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   };
   Turn turn_of(const View& view, AgentId requester, std::uint64_t attempt) const;
   bool passes_on(Turn turn, std::uint64_t bytes) const { return pacing_.small(bytes) ? turn.small : turn.large; }
-  void expect_transfer(const View& view, Duration transfer);
+  void expect_transfer(const View& view, Duration transfer) {
+    resend_timer_.expect_transfer(view.now, transfer, pacing_);
+  }
   RecordPtr view_change_again(const View& view, std::uint64_t attempt) const;
   void on_view_change_notice(AgentId from, const PbftViewChangeNotice& notice, Outbox& out) const;
-  RecordPtr new_view_sent() const { return short_new_view_ ? RecordPtr(short_new_view_) : new_view_; }
-  std::uint64_t new_view_bytes() const { return short_new_view_ ? short_new_view_->bytes() : new_view_->bytes(); }
   void resend(const View& view, Outbox& out);
-  void progressed(const View& view);
+  void progressed(const View& view) { resend_timer_.on_progress(view.now, {view_, executed_}); }
   bool stuck() const;
   void relearn_proposal(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   void tell_status(const View& view, Outbox& out);
@@ -213,7 +214,9 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   template <class Kind>
   bool authentic(const View& view, AgentId from, const Kind& statement, const RecordPtr& body, Outbox& out);
   void accuse(Offence offence, AgentId accused, const Pledge& where, std::vector<RecordPtr> evidence, bool transferable,
-              Outbox& out);
+              Outbox& out) {
+    accusations_.accuse(accused, offence, where.view, where.sequence, std::move(evidence), transferable, out);
+  }
   template <class First, class Second>
   void accuse_of_two(AgentId accused, const std::shared_ptr<const First>& first,
                      const std::shared_ptr<const Second>& second, Outbox& out);
@@ -224,21 +227,12 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   const PbftGroup group_;
   const std::uint32_t n_;
   const std::uint32_t f_;
-  const std::uint32_t batch_most_;
-  const Duration batch_delay_;
-  const std::uint32_t pipeline_;
-  const std::uint32_t checkpoint_every_;
-  const std::uint32_t window_;
-  const Duration view_timeout_;
-  const Duration resend_;
   const ByteCount state_bytes_;
   const bool macs_;  ///< commits bear MACs
   const Duration mac_cost_;
   const std::shared_ptr<const DataContext> context_;
-  const ByteBudget batch_budget_;
   const ProofForm form_;
   const bool short_new_views_;
-  const bool extends_timeout_;
   const PathEstimate path_;  ///< between the replicas
   const RetransmitPacing pacing_;
   const PeerRotation rotation_;
@@ -253,57 +247,30 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   bool active_ = true;                       ///< false from giving up on a view until the next one's NEW-VIEW
   std::map<std::uint64_t, PbftSlot> slots_;  ///< above the low watermark, up to the high one
   std::uint64_t accepted_ = 0;               ///< highest slot with a proposal in this view
-
-  // The primary's.
-  std::uint64_t proposed_ = 0;       ///< last slot that it has proposed
-  std::uint64_t cursor_ = 0;         ///< waiting requests that arrived before it have been proposed
-  std::set<RequestName> under_way_;  ///< what the view began with: not to be proposed again
-  bool batch_timer_ = false;         ///< a batch may still grow
-  bool batch_due_ = false;           ///< it has had its time
-  bool link_busy_ = false;           ///< the next proposal waits until earlier ones have left
-
-  // Checkpoints.
-  PbftStablePtr stable_;  ///< the low watermark and its proof; null at the start
-  PbftStablePtr target_;  ///< a later one that others have reached: this replica needs their state
-  std::map<std::uint64_t, Ballots<PbftCheckpoint>> checkpoints_;  ///< by sequence number, above the low watermark
-  std::map<std::uint64_t, ServiceStatePtr> states_;               ///< this replica's, from the low watermark on
-  bool fetching_ = false;                                         ///< asked for a state since the last resend
+  PbftCheckpoints checkpoints_;
+  PbftProposer proposer_;
 
   // View changes.
-  PbftViewChangeTable changes_{n_};                     ///< the latest of each replica, its own included
-  PbftNewViewPtr new_view_;                             ///< with which the current view began
-  PbftShortNewViewPtr short_new_view_;                  ///< if it came in this form; new_view_ is then unsigned
-  std::map<std::uint64_t, Assembly> assemblies_;        ///< by view; at most one per primary
-  Time extended_until_{};                               ///< no view timeout before: the view change is still under way
-  std::uint32_t given_up_ = 0;                          ///< views in a row without an execution
-  bool new_view_due_ = false;                           ///< a quorum waits for NEW-VIEW, and the timer runs
-  struct Held {
-    AgentId from;
-    std::uint64_t view;
-    RecordPtr body;
-  };
-  std::vector<Held> held_;                        ///< messages of views that this replica has not entered yet
-  std::map<std::uint32_t, std::uint32_t> holds_;  ///< by rank: how many of them
+  PbftViewChangeTable changes_{n_};  ///< the latest of each replica, its own included
+  PbftViewStart new_view_;
+  std::map<std::uint64_t, Assembly> assemblies_;  ///< by view; at most one per primary
+  PbftHeldMessages held_;
+  PbftViewTimer view_timer_;
 
   // Recovery.
-  Heard heard_{honest_witness(f_)};                   ///< of which slots the others have spoken
-  std::uint64_t heard_most_ = 0;                      ///< the highest of them since this replica was last idle
-  std::optional<std::uint64_t> awaited_;              ///< arrival of the request for which the view timer runs
-  bool resending_ = false;                            ///< the resend timer runs
-  std::pair<std::uint64_t, std::uint64_t> progress_;  ///< view and last execution when it was set
-  Time progressed_at_{};                              ///< and the time since when they have been the same
-  std::uint64_t attempt_ = 0;                         ///< resends in a row without progress
-  Time quiet_until_{};                                ///< no STATUS before: a large transfer is under way
-  RecentAnswers answers_;
-  bool recovering_ = false;  ///< it has lost its state, and its peers still tell it of further slots
+  PbftResendTimer resend_timer_;
+  Heard heard_{honest_witness(f_)};  ///< of which slots the others have spoken
+  std::uint64_t heard_most_ = 0;     ///< the highest of them since this replica was last idle
+  bool recovering_ = false;          ///< it has lost its state, and its peers still tell it of further slots
   std::uint64_t recovery_rounds_ = 0;
+  RecentAnswers answers_;
 
   // With a disk.
   UnsyncedVotes unsynced_;
   std::size_t compacted_records_ = 0;  ///< that the last compaction left
   std::uint64_t reads_from_ = 0;       ///< no unordered reads until this slot has been executed
 
-  std::set<std::pair<AgentId, Offence>> accused_;  ///< each is accused of each offence once
+  Accusations accusations_;
 };
 
 }  // namespace conclave

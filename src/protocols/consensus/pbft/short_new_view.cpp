@@ -45,7 +45,7 @@ void Pbft::on_short_new_view(const View& view, AgentId from, const RecordPtr& bo
   const AgentId leader = group_.primary(news->view);
   const auto assembled = assemblies_.find(news->view);
   if (is_past(news->view) || assembled != assemblies_.end()) {
-    const PbftShortNewViewPtr& first = is_past(news->view) ? short_new_view_ : assembled->second.news;
+    const PbftShortNewViewPtr& first = is_past(news->view) ? new_view_.shortened : assembled->second.news;
     if (first && first->view == news->view && first->pledge().content != news->pledge().content &&
         view.crypto.verify(*news, leader))
       accuse_of_two(leader, first, news, out);
@@ -67,7 +67,7 @@ void Pbft::on_short_new_view(const View& view, AgentId from, const RecordPtr& bo
   }
   if (assembly.missing == 0) return finish_assembly(view, news->view, out);
   // Missing view changes may just be slower than the primary's message.
-  if (assemblies_.size() == 1) out.set_timer({kAssemblyTimer}, resend_ / 8);
+  if (assemblies_.size() == 1) out.set_timer({kPbftAssemblyTimer}, resend_timer_.period() / 8);
 }
 
 /// Offers a valid view change to the NEW-VIEW that may be waiting for it.
@@ -109,7 +109,7 @@ void Pbft::fetch_view_changes(const View& view, Outbox& out) {
   if (assemblies_.empty()) return;
   const MessageEstimate each = PbftViewChangeCost::of(changes_.first_for(assemblies_.begin()->first, 1)).change;
   const Duration answer = path_.round_trip({}, {.bytes = most_missing * each.bytes});
-  pacing_.set_timer({kAssemblyTimer}, std::max(resend_ / 4, answer + answer / 4), out);
+  pacing_.set_timer({kPbftAssemblyTimer}, std::max(resend_timer_.period() / 4, answer + answer / 4), out);
 }
 
 void Pbft::on_view_change_fetch(const View& view, AgentId from, const PbftViewChangeFetch& fetch, Outbox& out) const {
@@ -123,9 +123,9 @@ void Pbft::on_view_change_fetch(const View& view, AgentId from, const PbftViewCh
   for (const PbftViewChangeName& name : fetch.names) {
     if (!view.peers.contains(name.signer)) return;
     PbftViewChangePtr known = changes_.of(view.peers.rank(name.signer));
-    if (short_new_view_ && (!known || known->digest() != name.digest)) {
-      const auto member = std::ranges::lower_bound(new_view_->view_changes, name.signer, {}, signer_of);
-      if (member != new_view_->view_changes.end()) known = *member;
+    if (new_view_.shortened && (!known || known->digest() != name.digest)) {
+      const auto member = std::ranges::lower_bound(new_view_.full->view_changes, name.signer, {}, signer_of);
+      if (member != new_view_.full->view_changes.end()) known = *member;
     }
     if (known && known->digest() == name.digest) answer.view_changes.push_back(std::move(known));
   }

@@ -31,25 +31,6 @@
 
 namespace conclave {
 
-namespace {
-
-/// The patience of a view doubles at most so often.
-constexpr std::uint32_t kDoublingsMax = 6;
-/// Messages of later views that are kept for each replica until the view is entered: this many, or a proposal and two
-/// votes for each slot of the window. Beyond that they are lost, which resend() mends.
-constexpr std::uint64_t kHeldMax = 64;
-
-}  // namespace
-
-Duration Pbft::patience() const {
-  return view_timeout_ * (std::int64_t{1} << std::min(given_up_, kDoublingsMax));
-}
-
-/// The time allowed for a part of a view change that is estimated to take `transfer`. It doubles like the patience.
-Duration Pbft::extended(Duration transfer) const {
-  return extends_timeout_ ? repeated(transfer, 1u << std::clamp(given_up_, 1u, kDoublingsMax)) : Duration::zero();
-}
-
 /// The view timer has fired: a request has waited too long, or NEW-VIEW has not come.
 void Pbft::give_up(const View& view, Outbox& out) {
   const auto slot = slots_.find(executed_ + 1);
@@ -62,21 +43,17 @@ void Pbft::give_up(const View& view, Outbox& out) {
 /// Gives up on all views before `next`, and says what it did in them.
 void Pbft::change_view(const View& view, std::uint64_t next, Outbox& out) {
   leave_view(view);
-  given_up_ += static_cast<std::uint32_t>(std::min<std::uint64_t>(next - view_, kDoublingsMax));
+  view_timer_.leave_views(next - view_, out);
+  proposer_.end_batch_delay(out);
   view_ = next;
   primary_ = group_.primary(view_);
   active_ = false;
-  new_view_due_ = false;
-  awaited_.reset();
-  out.cancel_timer({kViewTimer});
-  if (batch_timer_) out.cancel_timer({kBatchTimer});
-  batch_timer_ = batch_due_ = false;
-  PbftViewChange change{.view = next, .stable = stable_};
+  PbftViewChange change{.view = next, .stable = checkpoints_.stable()};
   for (const auto& [sequence, slot] : slots_)
     if (slot.certificate) change.prepared.push_back(slot.certificate);
   const PbftViewChangePtr signed_change = view.crypto.sign(std::move(change));
   changes_.put(view.peers.rank(view.self), signed_change);
-  extended_until_ = quiet_until_ = {};
+  resend_timer_.end_transfer();
   expect_transfer(view, PbftViewChangeCost::of(*signed_change).exchange(path_));
   out.emit(ViewEntered{.view = next, .leader = kNobody});
   if (view.disk) store_view_change(view, signed_change, out);
@@ -105,7 +82,7 @@ void Pbft::on_view_change(const View& view, AgentId from, const RecordPtr& body,
   const auto change = std::static_pointer_cast<const PbftViewChange>(body);
   if (is_past(change->view)) {
     // The sender may have missed the NEW-VIEW. More often its copy is on the way, so a large one waits for a STATUS.
-    if (leads(view) && new_view_ && pacing_.small(new_view_bytes())) out.send(from, new_view_sent());
+    if (leads(view) && new_view_.full && pacing_.small(new_view_.bytes())) out.send(from, new_view_.message());
     return;
   }
   if (!authentic(view, from, *change, body, out)) return;
@@ -136,13 +113,11 @@ void Pbft::count_view_changes(const View& view, Outbox& out) {
   const std::uint32_t for_this = changes_.count_for(view_);
   if (primary() == view.self && for_this >= group_.quorum)
     return make_new_view(view, changes_.first_for(view_, group_.quorum), out);
-  if (new_view_due_ || for_this + changes_.count_above(view_) < group_.quorum) return;
-  new_view_due_ = true;
+  if (view_timer_.awaits_new_view() || for_this + changes_.count_above(view_) < group_.quorum) return;
   const auto cost = PbftViewChangeCost::of(changes_.first_for(view_, n_));
   const Duration transfer = cost.exchange(path_) + cost.new_view(path_, group_.quorum, short_new_views_);
   expect_transfer(view, transfer);
-  extended_until_ = view.now + extended(transfer);
-  out.set_timer({kViewTimer}, std::max(patience(), extended(transfer)));
+  view_timer_.await_new_view(view.now, transfer, out);
 }
 
 void Pbft::make_new_view(const View& view, std::vector<PbftViewChangePtr> changes, Outbox& out) {
@@ -171,9 +146,9 @@ void Pbft::on_new_view(const View& view, AgentId from, const RecordPtr& body, Ou
   const auto news = std::static_pointer_cast<const PbftNewView>(body);
   if (short_new_views_) return;
   if (is_past(news->view)) {
-    if (news->view == view_ && new_view_ && news != new_view_ && news->signature.signer == primary() &&
-        news->pledge().content != new_view_->pledge().content && view.crypto.verify(*news, primary()))
-      accuse_of_two(primary(), new_view_, news, out);
+    if (news->view == view_ && new_view_.full && news != new_view_.full && news->signature.signer == primary() &&
+        news->pledge().content != new_view_.full->pledge().content && view.crypto.verify(*news, primary()))
+      accuse_of_two(primary(), new_view_.full, news, out);
     return;
   }
   const AgentId leader = group_.primary(news->view);
@@ -191,32 +166,25 @@ void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, const PbftSh
   view_ = news->view;
   primary_ = group_.primary(view_);
   active_ = true;
-  new_view_ = news;
-  short_new_view_ = shortened;
+  new_view_ = {news, shortened};
   assemblies_.erase(assemblies_.begin(), assemblies_.upper_bound(view_));
   // The first replica to enter waits for the last one, and then all vote again on the slots of O.
   const auto cost = PbftViewChangeCost::of(news->view_changes);
   const Duration transfer = cost.new_view(path_, group_.quorum, short_new_views_) + cost.repeated_votes(path_);
-  quiet_until_ = {};
+  resend_timer_.end_transfer();
   expect_transfer(view, transfer);
-  extended_until_ = view.now + extended(transfer);
-  new_view_due_ = false;
-  awaited_.reset();
-  out.cancel_timer({kViewTimer});
+  view_timer_.enter_view(view.now, transfer, out);
   out.emit(ViewEntered{.view = view_, .leader = primary()});
   const PbftObligation obliged = obligation(news->view_changes);
   adopt_checkpoint(view, *news, obliged, out);
-  cursor_ = 0;
-  under_way_.clear();
-  proposed_ = std::max(low(), obliged.first() - 1 + obliged.digests.size());
+  proposer_.enter_view(std::max(low(), obliged.first() - 1 + obliged.digests.size()));
   for (const PbftProposalPtr& proposal : news->proposals) {
     if (leads(view)) say_proposed(view, *proposal, out);
     PbftSlot* slot = slot_at(proposal->sequence);
     if (!slot) continue;  // beyond the window of a replica that has fallen behind, or stable since
     const bool nothing = proposal->digest == null_batch()->digest();
     const BatchPtr batch = nothing ? null_batch() : slot->find_batch(proposal->digest);
-    if (batch)
-      for (const ClientRequestPtr& request : batch->requests) under_way_.emplace(request->client, request->number);
+    if (batch) proposer_.note_under_way(*batch);
     accept(view, proposal, batch, out);
   }
   release(view, out);
@@ -232,18 +200,12 @@ void Pbft::adopt_checkpoint(const View& view, const PbftNewView& news, const Pbf
 // Messages of a view that this replica has not entered are held until it has.
 
 void Pbft::hold(AgentId from, const RecordPtr& body, std::uint64_t view_wanted) {
-  std::uint32_t& held = holds_[group_.replicas.rank(from)];
-  if (held >= std::max(kHeldMax, std::uint64_t{3} * window_)) return;
-  held++;
-  held_.push_back({from, view_wanted, body});
+  if (!held_.add({from, view_wanted, body})) return;
   note_heard(group_.replicas.rank(from), executed_ + 1);  // there is something to catch up with
 }
 
 void Pbft::release(const View& view, Outbox& out) {
-  std::vector<Held> all = std::move(held_);
-  held_.clear();
-  holds_.clear();
-  for (const Held& message : all)
+  for (const PbftHeldMessages::Held& message : held_.take_all())
     if (message.view >= view_) hear_replica(view, Message{message.from, message.body}, out);
 }
 

@@ -19,6 +19,12 @@ Digest candidacy(AgentId candidate) {
 
 }  // namespace
 
+/// The chosen replica starts the first election without a timeout or a pre-vote. No lease can exist yet.
+void Raft::elect_first_leader(const View& view, Outbox& out) {
+  heard_leader_.reset();
+  if (view.peers.rank(view.self) == options_.first_leader) campaign(view, Role::candidate, out);
+}
+
 void Raft::on_election_timeout(const View& view, Outbox& out) {
   if (role_ == Role::leader) return check_quorum(view, out);
   out.emit(PhaseTimedOut{.phase = role_ == Role::follower ? "leader" : "election", .view = term_});

@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 
 namespace conclave {
@@ -48,6 +49,9 @@ const ParamTable& Raft::Options::params() {
                "retry storm")
           .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
                                                                     "false is the same as `retransmit: eager`")
+          .add("first_leader", &Options::first_leader,
+               "rank of the replica that starts an election at once when the run begins. By default the first random "
+               "timeout decides")
           .add("pre_vote", &Options::pre_vote,
                "PreVote: a replica starts an election only if a majority would grant it")
           .add("check_quorum", &Options::check_quorum,
@@ -76,6 +80,11 @@ const ParamTable& Raft::Options::params() {
           .add("fsync", &Options::fsync,
                "when a replica with a `disk` syncs. `always`: before it acknowledges a write. `periodic` and `never` "
                "do not wait for the disk, so a power failure can lose acknowledged writes")
+          .add(
+              "leader_sync", &Options::leader_sync,
+              "`parallel`: the leader sends entries while it syncs them. `before_send`: all its messages wait for that "
+              "sync, so a stalled disk stops its heartbeats")
+          .only_if("disk is given and fsync is always")
           .add("fsync_interval", &Options::fsync_interval, "time between two syncs with `fsync: periodic`",
                {.least = kLeast})
           .only_if("fsync is periodic");
@@ -98,6 +107,7 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
                       fmt::format("n >= 2f + 1: use count {} or more, or f {} or less",
                                   least_crash_replicas(*options.f), most_crashed(n)));
   }
+  check_first_leader(options.first_leader, deployment, written, diagnostics);
   if (is_given(written, "heartbeat") && is_given(written, "election_timeout") &&
       options.heartbeat >= options.election_timeout)
     diagnostics.error(where("heartbeat"), "followers would miss the leader between two heartbeats",
@@ -135,7 +145,8 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   // The candidate and the voter each sync once. A follower's reply waits for at most two syncs as well.
   const Duration sync = options.fsync == RaftFsync::always ? peers.receivers.sync : Duration::zero();
   const Duration election = peers.broadcast(kControl) + peers.fan_in(kControl) + repeated(sync, 2);
-  const Duration append = local.broadcast(load.batch(options.entries_per_append, options.batch_bytes)) + load.burst;
+  const Duration append = local.broadcast(load.batch(options.entries_per_append, options.batch_bytes)) + load.burst +
+                          (options.leader_sync == RaftLeaderSync::before_send ? sync : Duration::zero());
   const bool slow_heartbeat = !derivation.given("heartbeat") || options.heartbeat >= options.election_timeout;
   const Duration wanted =
       std::max({repeated(election, 2), options.heartbeat + repeated(append, 3),

@@ -54,6 +54,7 @@ Raft::Raft(const Options& options, const Deployment& deployment)
       majority_(crash_quorum(n_)),
       pacing_(options.retransmit, options.heartbeat, deployment, deployment.group),
       lease_(options.lease.value_or(options.safe_lease(options.max_drift.share().value()))),
+      first_incarnation_(deployment.instance == 0),
       timing_(options.tick) {}
 
 void Raft::step(const View& view, const Input& input, Outbox& out) {
@@ -63,6 +64,7 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
       [&](const Start&) {
         recover(view, out);
         start(view, out);
+        if (options_.first_leader && first_incarnation_) elect_first_leader(view, out);
       },
       [&](const Restarted&) { on_restart(view, out); },
       [&](const TimerFired& fired) { on_timer(view, fired.key, out); },

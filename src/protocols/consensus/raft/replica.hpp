@@ -37,6 +37,13 @@ struct Choices<RaftFsync> {
       {RaftFsync::always, "always"}, {RaftFsync::periodic, "periodic"}, {RaftFsync::never, "never"}};
 };
 
+enum class RaftLeaderSync : std::uint8_t { parallel, before_send };
+template <>
+struct Choices<RaftLeaderSync> {
+  static constexpr std::pair<RaftLeaderSync, std::string_view> kNames[] = {
+      {RaftLeaderSync::parallel, "parallel"}, {RaftLeaderSync::before_send, "before_send"}};
+};
+
 class Raft final : public Protocol {
  public:
   struct Options {
@@ -59,6 +66,8 @@ class Raft final : public Protocol {
     Drift max_drift{100'000};
     RaftFsync fsync = RaftFsync::always;
     Duration fsync_interval = std::chrono::seconds(1);
+    std::optional<std::uint32_t> first_leader;
+    RaftLeaderSync leader_sync = RaftLeaderSync::parallel;
     static const ParamTable& params();
 
     /// Whether a replica that hears a leader ignores requests for votes.
@@ -120,6 +129,7 @@ class Raft final : public Protocol {
   void follow(const View& view, std::uint64_t term, Outbox& out);
 
   // elections.cpp
+  void elect_first_leader(const View& view, Outbox& out);
   void on_election_timeout(const View& view, Outbox& out);
   void campaign(const View& view, Role as, Outbox& out);
   void vote_for(const View& view, AgentId candidate, Outbox& out);
@@ -198,6 +208,7 @@ class Raft final : public Protocol {
   const std::uint32_t majority_;
   const RetransmitPacing pacing_;
   const Duration lease_;
+  const bool first_incarnation_;
   RaftTiming timing_;
 
   // Kept over a restart, or rebuilt from the disk.

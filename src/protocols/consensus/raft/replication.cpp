@@ -20,10 +20,10 @@ void Raft::on_request(const View& view, const ClientRequestPtr& request, Outbox&
   replicate(view, false, out);
 }
 
-/// A client sends a new request to rank 0 or to the last leader that it knows, and a retry to all replicas. So these
-/// two always forward, and of the others only as many as the leader's link can take.
+/// A client sends a new request to the first leader or to the last one that it knows, and a retry to all replicas. So
+/// these two always forward, and of the others only as many as the leader's link can take.
 bool Raft::relays(const View& view, std::uint64_t bytes) const {
-  return has_led_ || view.self == view.peers.first || pacing_.relays(view, bytes);
+  return has_led_ || view.self == view.peers[options_.first_leader.value_or(0)] || pacing_.relays(view, bytes);
 }
 
 void Raft::forward(const View& view, const ClientRequestPtr& request, Outbox& out) const {
@@ -43,6 +43,7 @@ void Raft::append(const View& view, const ClientRequestPtr& request, Outbox& out
   const std::uint64_t index = log_.append({.term = term_, .request = request});
   out.emit(Proposed{.view = term_, .sequence = index, .digest = log_.at(index).digest});
   accepted(view, index, out);
+  if (options_.leader_sync == RaftLeaderSync::before_send) make_durable(view, out);
   if (!await_sync(view, {.name = kEntrySynced, .id = index}, out)) note_holder(view, view.self, index, out);
 }
 
@@ -131,7 +132,7 @@ void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntri
     return;
   }
   // A follower that catches up gets half the limit, so that it cannot keep new entries from the others.
-  if (pacing_.paced() && view.backlog() > backlog_limit() / 2) return;
+  if (pacing_.paced() && view.backlog_to(from) > backlog_limit() / 2) return;
   if (follower.next <= log_.base() || !follower.wants_more(log_, options_.entries_in_flight)) return;
   const std::uint32_t count = entries_from(follower.next);
   out.send(from, append_from(follower.take_turn(log_, count), count));
@@ -243,9 +244,10 @@ void Raft::execute(const View& view, const RaftLog::Slot& slot, Outbox& out) {
   if (role_ == Role::leader) reply(view, request, out);
 }
 
-/// Modulo n this is the leader's rank, and later terms have higher numbers: clients need to know no more.
+/// Modulo n this is the leader's rank, counted from `first_leader`, and later terms have higher numbers: clients need
+/// to know no more.
 std::uint64_t Raft::numbered_view(const View& view) const {
-  return term_ * n_ + view.peers.rank(view.self);
+  return term_ * n_ + (view.peers.rank(view.self) + n_ - options_.first_leader.value_or(0)) % n_;
 }
 
 /// Requires that the request is the last of its session that was executed.

@@ -88,7 +88,7 @@ void Raft::send_chunk(const View& view, AgentId to, Transfer& transfer, Outbox& 
                                          .offset = transfer.acknowledged,
                                          .chunk = {static_cast<std::uint32_t>(bytes)},
                                          .state = bytes == left ? transfer.state : nullptr}));
-  transfer.repeat_at = view.now + view.backlog() + pacing_.transmission(bytes) + options_.election_timeout;
+  transfer.repeat_at = view.now + view.backlog_to(to) + pacing_.transmission(bytes) + options_.election_timeout;
 }
 
 void Raft::on_snapshot_reply(const View& view, AgentId from, const RaftInstallSnapshotReply& reply, Outbox& out) {

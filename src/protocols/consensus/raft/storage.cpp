@@ -2,7 +2,8 @@
 //
 // Term, vote and log are written when they change, and are durable before a message that depends on them leaves. A
 // heartbeat changes none of them, so it needs no sync. The leader sends entries while it syncs them, and counts itself
-// as a holder only afterwards. A commit therefore takes one round trip and one sync.
+// as a holder only afterwards. A commit therefore takes one round trip and one sync. With `leader_sync: before_send`
+// it takes two syncs, and the leader's heartbeats wait for its disk too.
 //
 // The commit index is not stored. A replica recovers the state of its last snapshot, and executes the later entries
 // again when a leader tells it that they are committed.

@@ -23,11 +23,12 @@ void Tendermint::announce_round(const View& view, Outbox& out) const {
 }
 
 /// Lines 14 to 21. Round 0 begins when there is a request; a proposer that has nothing to propose waits like the rest.
+/// The pause after a decision delays only this rule: as in CometBFT, a proposal that arrives earlier gets a prevote.
 bool Tendermint::begin_round(const View& view, Outbox& out) {
-  if (begun_ || step_ != Step::propose || (round_ == 0 && !service_.waiting())) return false;
+  if (begun_ || step_ != Step::propose || (round_ == 0 && (pausing_ || !service_.waiting()))) return false;
   begun_ = true;
   const bool proposes = proposer(view, height_, round_) == view.self && (valid_value_ || service_.waiting());
-  proposes ? propose(view, out) : out.set_timer({kPropose}, patience());
+  proposes ? propose(view, out) : out.set_timer({kPropose}, patience(options_.timeout_propose));
   return true;
 }
 
@@ -48,8 +49,9 @@ void Tendermint::propose(const View& view, Outbox& out) {
   on_proposal(view, proposal, out);
 }
 
-Duration Tendermint::patience() const {
-  return std::min(options_.timeout + options_.timeout_step * static_cast<std::int64_t>(round_), options_.timeout_max);
+Duration Tendermint::patience(std::optional<Duration> of_phase) const {
+  const Duration first = of_phase.value_or(options_.timeout);
+  return std::min(first + options_.timeout_step * static_cast<std::int64_t>(round_), options_.timeout_max);
 }
 
 /// Without a value it is a vote for nil, announced with a digest of zeros.
@@ -119,11 +121,11 @@ bool Tendermint::wait_for_votes(Outbox& out) {
   TendermintRound& round = current();
   if (step_ == Step::prevote && !round.prevote_waited && round.prevotes.count() >= quorum_) {
     round.prevote_waited = true;
-    out.set_timer({kPrevote}, patience());
+    out.set_timer({kPrevote}, patience(options_.timeout_prevote));
   }
   if (!round.precommit_waited && round.precommits.count() >= quorum_) {
     round.precommit_waited = true;
-    out.set_timer({kPrecommit}, patience());
+    out.set_timer({kPrecommit}, patience(options_.timeout_precommit));
   }
   return false;
 }
@@ -169,6 +171,8 @@ void Tendermint::decide(const View& view, TendermintPast past, const Digest& dig
   while (history_.size() > kept) history_.pop_front();
   if (view.disk) store_decision(view, digest, out);
   start_height(view, height_ + 1, out);
+  pausing_ = options_.timeout_commit > Duration::zero();
+  if (pausing_) out.set_timer({kCommitPause}, options_.timeout_commit);
 }
 
 void Tendermint::start_height(const View& view, std::uint64_t height, Outbox& out) {
@@ -211,6 +215,7 @@ bool Tendermint::skip_ahead(const View& view, Outbox& out) {
 
 void Tendermint::on_timer(const View& view, Timer timer, Outbox& out) {
   if (timer == kAsk) return ask(view, out);
+  if (timer == kCommitPause) return void(pausing_ = false);
   if (timer == kTransfer) return transfer_.on_timer(view, height_ - 1, out);
   const bool late = (timer == kPropose && step_ == Step::propose) || (timer == kPrevote && step_ == Step::prevote) ||
                     timer == kPrecommit;

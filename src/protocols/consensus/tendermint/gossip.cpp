@@ -32,7 +32,7 @@ std::size_t statements_in(const TendermintRounds& rounds) {
 }  // namespace
 
 void Tendermint::keep_asking(Outbox& out) {
-  const bool wanted = service_.waiting() || behind_ || lacks_decided_value();
+  const bool wanted = (service_.waiting() && !pausing_) || behind_ || lacks_decided_value();
   if (wanted == asking_) return;
   asking_ = wanted;
   if (!wanted) return out.cancel_timer({kAsk});

@@ -20,6 +20,18 @@ const ParamTable& TendermintOptions::params() {
                "timeout of each phase in round 0. If not set, at least twice the estimated time in which a request and "
                "its proposal reach all replicas, or all votes of a phase do",
                {.least = kLeast})
+          .add("timeout_propose", &Options::timeout_propose,
+               "wait for the proposal in round 0; CometBFT uses 3s. By default `timeout`", {.least = kLeast})
+          .add("timeout_prevote", &Options::timeout_prevote,
+               "wait after a quorum of prevotes that disagree, in round 0; CometBFT uses 1s. By default `timeout`",
+               {.least = kLeast})
+          .add("timeout_precommit", &Options::timeout_precommit,
+               "wait after a quorum of precommits without a decision, in round 0; CometBFT uses 1s. By default "
+               "`timeout`",
+               {.least = kLeast})
+          .add("timeout_commit", &Options::timeout_commit,
+               "pause after a decision before a replica proposes or starts the timeout of the next height; CometBFT "
+               "uses 1s")
           .add("timeout_step", &Options::timeout_step,
                "increase of the timeout with each round. If not set, at least the estimated time of a phase")
           .add("timeout_max", &Options::timeout_max,
@@ -38,6 +50,9 @@ const ParamTable& TendermintOptions::params() {
           .add("leaders", &Options::leaders,
                "ranks of the proposers of rounds 0, 1 and so on of each height, repeated cyclically. By default the "
                "proposer is height + round modulo n")
+          .add("first_leader", &Options::first_leader,
+               "rank of the first proposer; the others follow in turn. By default 1, because heights count from 1")
+          .only_if("leaders is not given")
           .add("batch", &Options::batch, "maximum number of requests in a value", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests in a value; a larger request is proposed alone. If not set, the size that "
@@ -60,8 +75,22 @@ void Tendermint::check(const Options& options, const Deployment& deployment, con
                        Diagnostics& diagnostics) {
   check_resilience(options.f, deployment, written, diagnostics);
   check_leaders(options.leaders, deployment, written, diagnostics);
+  check_first_leader(options.first_leader, deployment, written, diagnostics);
   options.context.check(deployment, diagnostics);
 }
+
+namespace {
+
+void fit_timeout_max_to_phases(TendermintOptions& options, Derivation& derivation) {
+  const auto fit = [&](std::optional<Duration> timeout, std::string_view reason) {
+    if (timeout) derivation.at_least("timeout_max", options.timeout_max, repeated(*timeout, 4), *timeout, reason);
+  };
+  fit(options.timeout_propose, "it would shorten `timeout_propose`");
+  fit(options.timeout_prevote, "it would shorten `timeout_prevote`");
+  fit(options.timeout_precommit, "it would shorten `timeout_precommit`");
+}
+
+}  // namespace
 
 void Tendermint::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
@@ -77,17 +106,19 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   derivation.at_least("timeout_step", options.timeout_step, phase);
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, options.timeout + options.timeout_step);
+  fit_timeout_max_to_phases(options, derivation);
   // A short first timeout only costs rounds, as long as it grows far enough.
-  const bool grows = options.timeout_step > Duration::zero() && options.timeout < options.timeout_max;
-  const bool capped = grows || options.timeout_max < options.timeout;
+  Duration& first = options.timeout_propose ? *options.timeout_propose : options.timeout;
+  const std::string_view first_name = options.timeout_propose ? "timeout_propose" : "timeout";
+  const bool grows = options.timeout_step > Duration::zero() && first < options.timeout_max;
+  const bool capped = grows || options.timeout_max < first;
   // Replicas start a round at different times, as they finish processing the votes of the previous one.
   const Duration skew = without_latency(peers).all_to_all({.bytes = 120, .signatures = 1});
-  derivation.at_least(capped ? "timeout_max" : "timeout", capped ? options.timeout_max : options.timeout, {},
+  derivation.at_least(capped ? "timeout_max" : first_name, capped ? options.timeout_max : first, {},
                       with_derived_batch(proposal + skew, load, options.batch_bytes),
                       "a proposal takes that long to reach the replicas");
   derivation.at_least("gossip", options.gossip, height + height / 2);
-  derive_batch_bytes(options.batch_bytes, peers,
-                     std::min({options.timeout / 4, options.timeout_max / 4, options.gossip / 2}));
+  derive_batch_bytes(options.batch_bytes, peers, std::min({first / 4, options.timeout_max / 4, options.gossip / 2}));
 }
 
 }  // namespace conclave

@@ -29,9 +29,16 @@ struct TendermintOptions {
   std::optional<ByteCount> batch_bytes;
   RetransmitMode retransmit = RetransmitMode::paced;
   ByteCount state;
+  std::optional<std::uint32_t> first_leader;
+  std::optional<Duration> timeout_propose;
+  std::optional<Duration> timeout_prevote;
+  std::optional<Duration> timeout_precommit;
+  Duration timeout_commit{};
   /// The rank of who proposes in a round.
   std::uint32_t proposer(std::uint64_t height, std::uint64_t round, std::uint32_t n) const {
-    return leaders.empty() ? static_cast<std::uint32_t>((height + round) % n) : leaders[round % leaders.size()];
+    if (!leaders.empty()) return leaders[round % leaders.size()];
+    const std::uint64_t shift = first_leader ? std::uint64_t{*first_leader} + n - 1 : 0;  // heights count from 1
+    return static_cast<std::uint32_t>((shift + height + round) % n);
   }
   static const ParamTable& params();
 };

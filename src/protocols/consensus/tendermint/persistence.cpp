@@ -72,6 +72,7 @@ void Tendermint::recover(const View& view, Outbox& out) {
       }
     }
   });
+  pausing_ = false;  // the replay has set no timer
   TendermintStoredStep already_stored;
   collect_unstored(already_stored);
   restore_valid_value();

@@ -41,7 +41,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::uint32_t verifications(std::uint32_t tally) const override { return tally == too_late_ ? 0 : 1; }
 
  private:
-  enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer };
+  enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer, kCommitPause };
   enum class Step { propose, prevote, precommit };
 
   /// Messages for heights and rounds further ahead than this are not kept: whoever lies may send no more.
@@ -79,7 +79,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   void announce_round(const View& view, Outbox& out) const;
   bool begin_round(const View& view, Outbox& out);
   void propose(const View& view, Outbox& out);
-  Duration patience() const;
+  Duration patience(std::optional<Duration> of_phase) const;
   void vote(const View& view, TendermintPhase phase, std::optional<Digest> value, Outbox& out);
   bool apply_a_rule(const View& view, Outbox& out);
   bool prevote_proposal(const View& view, Outbox& out);
@@ -137,6 +137,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   TendermintValuePtr valid_value_;
   std::optional<std::uint32_t> valid_round_;
   bool begun_ = false;  ///< the current round has been proposed in, or its proposal is waited for
+  bool pausing_ = false;  ///< `timeout_commit` has not passed since the last decision
 
   TendermintRounds rounds_;                          ///< what was heard of this height
   std::map<std::uint64_t, TendermintRounds> later_;  ///< and of some beyond

@@ -119,7 +119,7 @@ void Tendermint::on_restart() {
   TendermintRound& round = current();
   round.prevote_waited = round.precommit_waited = false;
   begun_ = begun_ && !round.proposals.empty();
-  asking_ = false;
+  asking_ = pausing_ = false;
   behind_ = true;
   transfer_.restart();
 }

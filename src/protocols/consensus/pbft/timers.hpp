@@ -1,0 +1,142 @@
+// The two timers with which a PBFT replica reacts to a lack of progress. The resend timer makes it ask for lost
+// messages (recovery.cpp), and the view timer makes it replace the primary (view_change.cpp).
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "core/backoff.hpp"
+#include "core/outbox.hpp"
+#include "protocols/consensus/pacing.hpp"
+
+namespace conclave {
+
+enum PbftTimer : std::uint32_t {
+  kPbftViewTimer,
+  kPbftResendTimer,
+  kPbftBatchTimer,
+  kPbftLinkTimer,
+  kPbftAssemblyTimer
+};
+
+/// Runs while the oldest waiting request does, or while a quorum waits for a NEW-VIEW.
+class PbftViewTimer {
+ public:
+  /// If `extends`, the timer allows for the estimated duration of a view change.
+  PbftViewTimer(Duration timeout, bool extends) : timeout_(timeout), extends_(extends) {}
+
+  /// The arrival number of the request for which the timer runs.
+  std::optional<std::uint64_t> awaited() const { return awaited_; }
+  bool awaits_new_view() const { return new_view_due_; }
+  /// True if a timer that was set at `since` would have expired.
+  bool overdue(Time now, Time since) const { return now - since >= patience() && now >= extended_until_; }
+
+  /// Restarts the timer for the request with this arrival number, or stops it.
+  void await_request(Time now, std::optional<std::uint64_t> arrival, Outbox& out) {
+    awaited_ = arrival;
+    arrival ? set(now, out) : out.cancel_timer({kPbftViewTimer});
+  }
+  /// The rest of the view change is estimated to take `transfer`.
+  void await_new_view(Time now, Duration transfer, Outbox& out) {
+    new_view_due_ = true;
+    extended_until_ = now + extended(transfer);
+    set(now, out);
+  }
+  /// Each abandoned view doubles the timeout until the next execution.
+  void leave_views(std::uint64_t views, Outbox& out) {
+    given_up_ += static_cast<std::uint32_t>(std::min<std::uint64_t>(views, kDoublingsMax));
+    extended_until_ = {};
+    stop(out);
+  }
+  /// The other replicas are estimated to need `transfer` until they have entered too and voted again.
+  void enter_view(Time now, Duration transfer, Outbox& out) {
+    extended_until_ = now + extended(transfer);
+    stop(out);
+  }
+  void on_execution() { given_up_ = 0; }
+  void on_restart(Time now, Outbox& out) {
+    awaited_.reset();
+    if (new_view_due_) set(now, out);
+  }
+
+ private:
+  static constexpr std::uint32_t kDoublingsMax = 6;
+
+  Duration patience() const { return backed_off(timeout_, given_up_, kDoublingsMax); }
+  Duration extended(Duration transfer) const {
+    return extends_ ? backed_off(transfer, std::max(given_up_, 1u), kDoublingsMax) : Duration::zero();
+  }
+  void set(Time now, Outbox& out) const {
+    out.set_timer({kPbftViewTimer}, std::max(patience(), extended_until_ - now));
+  }
+  void stop(Outbox& out) {
+    new_view_due_ = false;
+    awaited_.reset();
+    out.cancel_timer({kPbftViewTimer});
+  }
+
+  std::optional<std::uint64_t> awaited_;
+  Duration timeout_;
+  Time extended_until_{};       ///< no timeout before: the view change is still under way
+  std::uint32_t given_up_ = 0;  ///< views in a row without an execution
+  bool new_view_due_ = false;
+  bool extends_;
+};
+
+/// Runs while a replica has anything left to do, and backs off while it makes no progress.
+class PbftResendTimer {
+ public:
+  /// A view and the last executed slot.
+  using Position = std::pair<std::uint64_t, std::uint64_t>;
+
+  explicit PbftResendTimer(Duration period) : period_(period) {}
+
+  Duration period() const { return period_; }
+  bool running() const { return running_; }
+  /// Resends in a row without progress.
+  std::uint64_t attempt() const { return attempt_; }
+  bool moved_to(Position position) const { return position != position_; }
+  /// The time since which the position has been the same.
+  Time progressed_at() const { return progressed_at_; }
+  /// True while a large transfer is under way, so that the absence of messages is no sign of loss.
+  bool quiet(Time now) const { return now < quiet_until_; }
+
+  /// Sets the timer, with the backoff of the attempts so far.
+  void set(const RetransmitPacing& pacing, Outbox& out) {
+    running_ = true;
+    pacing.set_timer({kPbftResendTimer}, backed_off(period_, attempt_, kDoublingsMax), out);
+  }
+  void cancel(Outbox& out) {
+    running_ = false;
+    out.cancel_timer({kPbftResendTimer});
+  }
+  void on_expiry() { running_ = false; }
+  void on_attempt() { attempt_++; }
+  void on_progress(Time now, Position position) {
+    attempt_ = 0;
+    position_ = position;
+    progressed_at_ = now;
+  }
+  void expect_transfer(Time now, Duration transfer, const RetransmitPacing& pacing) {
+    if (pacing.paced() && transfer > period_) quiet_until_ = std::max(quiet_until_, now + transfer);
+  }
+  void end_transfer() { quiet_until_ = {}; }
+  void on_restart() {
+    running_ = false;
+    end_transfer();
+  }
+
+ private:
+  static constexpr std::uint64_t kDoublingsMax = 4;
+
+  bool running_ = false;
+  Duration period_;
+  Position position_;
+  Time progressed_at_{};
+  Time quiet_until_{};
+  std::uint64_t attempt_ = 0;
+};
+
+}  // namespace conclave

@@ -1,0 +1,58 @@
+// What a replica keeps around the entry into a view: the messages that came too early, and the NEW-VIEW itself.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "protocols/consensus/pbft/messages.hpp"
+
+namespace conclave {
+
+/// Messages of views that the replica has not entered yet.
+class PbftHeldMessages {
+ public:
+  struct Held {
+    AgentId from;
+    std::uint64_t view;
+    RecordPtr body;
+  };
+
+  /// Each sender has room for a proposal and two votes for each slot of the window.
+  explicit PbftHeldMessages(std::uint32_t window) : per_sender_(std::max(kPerSenderMin, std::uint64_t{3} * window)) {}
+
+  /// Returns false if the sender has no room left. The message is then lost, and retransmission repairs that.
+  bool add(Held message) {
+    std::uint32_t& count = counts_[message.from];
+    if (count >= per_sender_) return false;
+    count++;
+    messages_.push_back(std::move(message));
+    return true;
+  }
+  /// In the order of arrival.
+  std::vector<Held> take_all() {
+    counts_.clear();
+    return std::exchange(messages_, {});
+  }
+
+ private:
+  static constexpr std::uint64_t kPerSenderMin = 64;
+
+  std::uint64_t per_sender_;
+  std::vector<Held> messages_;
+  std::map<AgentId, std::uint32_t> counts_;
+};
+
+/// The NEW-VIEW with which the last active view began. Both forms are null in view 0.
+struct PbftViewStart {
+  PbftNewViewPtr full;            ///< unsigned if it came in the short form
+  PbftShortNewViewPtr shortened;  ///< null if it came in full
+
+  /// The form in which it is sent, and its size. Both require `full`.
+  RecordPtr message() const { return shortened ? RecordPtr(shortened) : full; }
+  std::uint64_t bytes() const { return shortened ? shortened->bytes() : full->bytes(); }
+};
+
+}  // namespace conclave
