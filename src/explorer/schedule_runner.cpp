@@ -9,7 +9,7 @@
 #include "observe/fault_recorder.hpp"
 #include "run/checker_set.hpp"
 #include "run/fault_coverage.hpp"
-#include "scenario/honest_faults.hpp"
+#include "scenario/draft.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

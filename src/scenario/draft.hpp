@@ -76,4 +76,8 @@ void set_options(Value& map, const Chosen& chosen) {
   if (!chosen.options.entries.empty()) map.set(chosen.name, chosen.options);
 }
 
+/// True for a replica that is only off for a time and keeps what it knew: the same as an outage of its host, so it is
+/// held to its promises as after one. Elsewhere than in consensus a promise may end with a crash.
+bool stays_honest(const BehaviourCatalog::Chosen& behaviour, const Group& group);
+
 }  // namespace conclave

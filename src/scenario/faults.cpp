@@ -12,7 +12,6 @@
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/fault_period.hpp"
-#include "scenario/honest_faults.hpp"
 #include "scenario/leader_partition.hpp"
 #include "scenario/leaders.hpp"
 #include "scenario/link_faults.hpp"

@@ -16,6 +16,7 @@
 #include <map>
 #include <string>
 
+#include "core/backoff.hpp"
 #include "core/clock.hpp"
 #include "core/companion.hpp"
 #include "core/derivation.hpp"
@@ -72,8 +73,7 @@ class Auctioned final : public Companion {
     const auto* computation = std::get_if<Compute>(&wanted);
     if (!computation) return out.put(wanted);
     if (failures_ < 2 || backoff_ == Duration()) return sell(view, {*computation}, out);
-    sell_later(view, {*computation}, repeated(backoff_, std::uint64_t{1} << std::min(failures_ - 2, kDoublingsMax)),
-               out);
+    sell_later(view, {*computation}, backed_off(backoff_, failures_ - 2, kDoublingsMax), out);
   }
 
   void on_input(const View& view, const Input& input, Outbox& out) override {

@@ -1,5 +1,5 @@
-// An auctioneer. auctioneer.cpp tells how an auction goes and takes it up to the award, auctioneer_contracts.cpp what
-// follows, auctioneer_retries.cpp how a task is offered again, auctioneer_queue.cpp how it waits for bidders.
+// An auctioneer. auctioneer.cpp tells how an auction goes up to the award, and how a task is offered again or waits
+// for bidders. auctioneer_contracts.cpp tells what follows the award.
 #pragma once
 
 #include <deque>

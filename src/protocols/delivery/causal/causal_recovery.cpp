@@ -10,6 +10,7 @@
 #include <set>
 #include <utility>
 
+#include "core/backoff.hpp"
 #include "core/clock.hpp"
 #include "protocols/delivery/causal/causal_layer.hpp"
 
@@ -156,7 +157,7 @@ void CausalLayer::on_forgotten(const View& view, const DeliveryForgotten& forgot
 void CausalLayer::ask_later(Outbox& out) {
   if (asking_ || waiting_.empty() || !turns_.carried()) return;
   asking_ = true;
-  out.set_timer_after_send(timer(kAsk), repeated(options_.again, 1u << std::min(asked_++, kPatienceDoubled)));
+  out.set_timer_after_send(timer(kAsk), backed_off(options_.again, asked_++, kPatienceDoubled));
 }
 
 void CausalLayer::ask(const View& view, Outbox& out) {

@@ -29,6 +29,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/backoff.hpp"
 #include "core/clock.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "words/consensus/events.hpp"
@@ -114,7 +115,7 @@ void AtomicBroadcast::on_timer(const View& view, TimerKey key, Outbox& out) {
   if (key.name == kRetry && asked_) {
     retries_ = std::min(retries_ + 1, kRetryDoublings);
     out.broadcast(view.peers, asked_);  // any member that knows the leader passes it on
-    out.set_timer_after_send(timer(kRetry), repeated(options_.retry, 1u << retries_));
+    out.set_timer_after_send(timer(kRetry), backed_off(options_.retry, retries_));
   }
   if (key.name == kReport) report(view, out);
   if (key.name == kBlocked) on_blocked_timer(view, agent(key.id), out);

@@ -1,8 +1,6 @@
 // Large results that go from worker to worker (data_messages.hpp). A worker asks for the inputs of a task as soon as it
 // has the order, and again with the other periodic retransmissions. Meanwhile it computes its other tasks.
 
-#include <algorithm>
-
 #include "protocols/hierarchy/member/member.hpp"
 
 namespace conclave {
@@ -11,7 +9,7 @@ void HierarchyMember::request_inputs(const HierarchyDelegate& order, Outbox& out
   HierarchyLocate locate;
   locate.name = order.name;
   locate.inputs = labour_.missing_inputs(order);
-  if (placed() && !locate.inputs.empty()) out.send(succession_.owner(place_epoch_), share(std::move(locate)));
+  if (placed() && !locate.inputs.empty()) out.send(succession_.owner(place_.epoch()), share(std::move(locate)));
 }
 
 /// False if the message is of another kind.
@@ -21,7 +19,8 @@ bool HierarchyMember::hear_data(const View& view, const Message& message, Outbox
   return dispatch<HierarchyLocate, HierarchyFetch, HierarchyData, HierarchyDataLost>(
       *message.body, Overload{
                          [&](const HierarchyLocate& locate) {
-                           if (!rooted() || new_term_) return;  // the results of the last term are still coming in
+                           if (!rooted() || place_.new_term())
+                             return;  // the results of the last term are still coming in
                            office_.locate(view, known_, from, locate, team_, out);
                            give_out(view, out);
                          },
@@ -38,14 +37,12 @@ void HierarchyMember::on_fetch(const View& view, AgentId from, const HierarchyFe
     lost.name = fetch.name;
     return out.send(from, share(std::move(lost)));
   }
-  const std::pair wanted(fetch.to, fetch.name);
-  if (std::any_of(data_sent_.begin(), data_sent_.end(), [&](const auto& sent) { return sent.second == wanted; }))
-    return;
+  if (outgoing_.has_input(fetch.to, fetch.name)) return;
   HierarchyData data;
   data.name = fetch.name;
   data.content = payload(fetch.bytes);
-  if (send_data(fetch.to, share(std::move(data)), fetch.bytes, {.name = kDataSent, .id = results_ + 1}, out))
-    data_sent_[++results_] = wanted;
+  if (send_data(fetch.to, share(std::move(data)), fetch.bytes, {.name = kDataSent, .id = outgoing_.next_id()}, out))
+    outgoing_.add_input(fetch.to, fetch.name);
 }
 
 }  // namespace conclave

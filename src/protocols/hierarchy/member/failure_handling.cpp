@@ -13,19 +13,12 @@
 
 namespace conclave {
 
-namespace {
-
-/// Who says more often that it reports to one whom it does not report to is told so: its new manager has had time.
-constexpr int kStraysBorne = 1;
-
-}  // namespace
-
 /// Its neighbours in the organisation are others than before.
 void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
   const std::vector<AgentId> reports = team_.reports();
   supervision_.set_reports(reports);
   std::set<AgentId> wanted(reports.begin(), reports.end());
-  if (manager_ != kNobody) wanted.insert(manager_);
+  if (place_.manager() != kNobody) wanted.insert(place_.manager());
   if (elector(view.self) && !leads_ && root_ != kNobody) wanted.insert(root_);
   for (const AgentId agent : oversight_.watched())
     if (!wanted.contains(agent)) oversight_.unwatch(agent, out);
@@ -41,8 +34,8 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
   const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team_.has(report); });
   ease(view, lag, out);
   const std::vector<AgentId> reports = team_.reports();
-  if (!options_.pace || view.now >= beat_leaves_) {  // otherwise the previous heartbeat is still queued
-    beat_leaves_ = view.now + view.backlog();
+  if (!options_.pace || !heartbeats_.queued(view.now)) {
+    heartbeats_.on_send(view);
     send_beats(view, lag, out);
     for (const AgentId report : reports)
       if (oversight_.suspects(report)) tell_loss(view, report, LossReason::silent, out);  // nobody may have heard it
@@ -56,19 +49,19 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
 void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
   HierarchyBeat beat;
   beat.lag = lag;
-  beat.epoch = leads_ ? known_ : place_epoch_;
+  beat.epoch = leads_ ? known_ : place_.epoch();
   beat.sent = view.now;
   beat.echo = root_said_;
-  beat.under = manager_;
+  beat.under = place_.manager();
   const std::vector<AgentId> reports = team_.reports();
   std::set<AgentId> to(reports.begin(), reports.end());
   if (leads_) to.insert(succession_.electors().begin(), succession_.electors().end());
   if (elector(view.self) && root_ != kNobody) to.insert(root_);
-  to.erase(view.self), to.erase(manager_);
+  to.erase(view.self), to.erase(place_.manager());
   if (!to.empty()) out.multicast({to.begin(), to.end()}, share(HierarchyBeat(beat)));
-  if (manager_ == kNobody) return;
+  if (place_.manager() == kNobody) return;
   beat.held = held();
-  out.send(manager_, share(std::move(beat)));
+  out.send(place_.manager(), share(std::move(beat)));
 }
 
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
@@ -101,11 +94,10 @@ void HierarchyMember::on_report_beat(const View& view, AgentId from, const Hiera
 
 /// It believes to report to this member, and does not.
 void HierarchyMember::on_stray(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
-  if (beat.under != view.self || place_epoch_ < beat.epoch) return;
-  if (++strays_[from] <= kStraysBorne) return;
-  strays_.erase(from);
+  if (beat.under != view.self || place_.epoch() < beat.epoch) return;
+  if (!heartbeats_.note_stray(from)) return;
   HierarchyReleased released;
-  released.epoch = std::max(place_epoch_, beat.epoch);
+  released.epoch = std::max(place_.epoch(), beat.epoch);
   out.send(from, share(std::move(released)));
 }
 
@@ -115,7 +107,7 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   const Time silent_since = true_time_at(view, view.now - oversight_.patience(agent));
   out.emit(Suspected{.suspect = agent, .silence = true_time(view) - silent_since});
   if (team_.has(agent)) lose_report(view, agent, LossReason::silent, out);
-  if (agent == manager_) out.set_timer({.name = kOrphan}, options_.join_within);
+  if (agent == place_.manager()) out.set_timer({.name = kOrphan}, options_.join_within);
   if (elector(view.self) && agent == root_ && !leads_) {
     root_ = kNobody;
     call_election(view, out);
@@ -132,7 +124,7 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
         .incident = response.incident, .report = each, .order = supervision_.order_of(each), .tasks = names.size()});
     if (each == report || names.empty()) continue;
     HierarchyRecall recall;
-    recall.epoch = place_epoch_;
+    recall.epoch = place_.epoch();
     recall.names = names;
     out.send(each, share(std::move(recall)));
   }
@@ -162,57 +154,55 @@ void HierarchyMember::give_up(const View& view, std::uint64_t incident, Outbox& 
 
 void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reason, Outbox& out) {
   HierarchyLoss loss;
-  loss.epoch = place_epoch_;
+  loss.epoch = place_.epoch();
   loss.manager = view.self;
   loss.gone = gone;
   loss.reason = reason;
-  if (manager_ != kNobody) return out.send(manager_, share(std::move(loss)));
+  if (place_.manager() != kNobody) return out.send(place_.manager(), share(std::move(loss)));
   if (rooted()) remove(view, gone, view.self, reason, out);
 }
 
 void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out) {
   if (!team_.has(from)) return;
   if (!rooted()) {
-    if (manager_ != kNobody) out.send(manager_, share(HierarchyLoss(loss)));
+    if (place_.manager() != kNobody) out.send(place_.manager(), share(HierarchyLoss(loss)));
     return;
   }
-  const std::uint32_t gone = place_of(nodes_, loss.gone);
-  if (gone == nodes_.size() || gone == 0 || nodes_[nodes_[gone].parent].holder != loss.manager) return;
+  const std::uint32_t gone = place_of(place_.nodes(), loss.gone);
+  if (gone == place_.nodes().size() || gone == 0 || place_.nodes()[place_.nodes()[gone].parent].holder != loss.manager)
+    return;
   remove(view, loss.gone, loss.manager, loss.reason, out);
 }
 
 /// The root has somebody go, and fills the place. Those who are dismissed get no other one for a while.
 void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out) {
-  const std::uint32_t place = place_of(nodes_, manager);
-  const bool by_another = place > 0 && place < nodes_.size();
+  const std::uint32_t place = place_of(place_.nodes(), manager);
+  const bool by_another = place > 0 && place < place_.nodes().size();
   if (reason == LossReason::slow && by_another) {
-    const auto reports =
-        std::count_if(nodes_.begin() + 1, nodes_.end(), [&](const OrgNode& node) { return node.parent == place; });
+    const auto reports = std::count_if(place_.nodes().begin() + 1, place_.nodes().end(),
+                                       [&](const OrgNode& node) { return node.parent == place; });
     if (discipline_.blames_others(manager, static_cast<std::size_t>(reports)))
       return accuse(view, manager, "blame for others", {}, out);
   }
   if (reason != LossReason::silent) discipline_.dismiss(gone, view.now);
   if (reason == LossReason::silent && by_another) discipline_.note_alarm(gone, manager, view.now);
   // Each reorganisation sends the whole tree. While the link is congested, removals are collected for a single one.
-  const bool scheduled = !removals_.empty();
-  removals_.emplace(gone, reason);
-  if (scheduled) return;
+  if (!staffing_.add_removal(gone, reason)) return;
   send_queue_.congested(view) ? out.set_timer({.name = kRemoval}, view.backlog()) : apply_removals(view, out);
 }
 
 void HierarchyMember::apply_removals(const View& view, Outbox& out) {
   constexpr std::string_view kReasons[] = {"somebody is silent", "somebody is too slow", "somebody has lied"};
-  if (removals_.empty() || !rooted()) return;
+  if (!staffing_.has_removals() || !rooted()) return;
   known_.revision++;
-  std::vector<OrgNode> nodes = nodes_;
-  for (const auto& [gone, reason] : std::exchange(removals_, {})) {
+  std::vector<OrgNode> nodes = place_.nodes();
+  for (const auto& [gone, reason] : staffing_.take_removals()) {
     const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), std::size(kReasons) - 1);
-    newcomers_.erase(gone), waiting_.erase(gone);
     office_.forget(gone);
     nodes = without(std::move(nodes), gone);
     out.emit(Reorganised{.epoch = known_, .reason = std::string(kReasons[why]), .about = gone, .forced = true});
   }
-  for (const AgentId each : std::set<AgentId>(waiting_)) nodes = with_newcomer(std::move(nodes), each);
+  for (const AgentId each : std::set<AgentId>(staffing_.waiting())) nodes = with_newcomer(std::move(nodes), each);
   enact(view, std::move(nodes), out);
 }
 

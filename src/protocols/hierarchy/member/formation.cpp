@@ -45,54 +45,54 @@ void HierarchyMember::on_profile(const View& view, AgentId from, const Hierarchy
   if (!view.peers.contains(from) || !whole || !bounded) return;
   if (rooted()) query_alarm(view, from, profile.heard, out);
   if (discipline_.dismissed(from, view.now)) return;
-  removals_.erase(from);
+  staffing_.cancel_removal(from);
   office_.note_profile(from, {profile.abilities, profile.capacity, profile.roles_max, profile.machine});
   if (!rooted()) return;
-  if (newcomers_.empty()) out.set_timer({.name = kRegister}, options_.register_for);  // others may come with it
-  newcomers_.insert(from);
+  if (staffing_.add_newcomer(from))
+    out.set_timer({.name = kRegister}, options_.register_for);  // others may come with it
 }
 
 void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out) {
   if (view.peers.contains(from) || (leads_ && office_.tell_again(from, job->job, known_, out))) return;
   if (!office_.note_job(from, with_kinds_of(options_.roles, job))) return;
   if (!rooted()) return found(view, out);
-  if (!ready_) return;
-  waiting_.empty() ? reconsider(view, out) : found(view, out);
-  if (ready_) refill_roles(view, out);
-  if (ready_) {
-    office_.begin_jobs(view, known_, nodes_, team_, out);
+  if (!place_.ready()) return;
+  staffing_.waiting().empty() ? reconsider(view, out) : found(view, out);
+  if (place_.ready()) refill_roles(view, out);
+  if (place_.ready()) {
+    office_.begin_jobs(view, known_, place_.nodes(), team_, out);
     close_jobs(view, out);
   }
   give_out(view, out);
 }
 
 void HierarchyMember::registration_over(const View& view, Outbox& out) {
-  registered_ = true;
+  staffing_.close_registration();
   rooted() ? admit(view, out) : found(view, out);
 }
 
 /// Again, if somebody has come for whom there is no room in the organisation as it is.
 void HierarchyMember::found(const View& view, Outbox& out) {
-  if (!registered_ || !leads_ || !office_.can_plan()) return;
+  if (!staffing_.registration_closed() || !leads_ || !office_.can_plan()) return;
   if (placed()) {
-    if (waiting_.empty()) return;
-    if (!may_change(view)) return out.set_timer({.name = kRegister}, *changed_at_ + options_.calm - view.now);
-    changed_at_ = view.now;
+    if (staffing_.waiting().empty()) return;
+    if (!may_change(view)) return out.set_timer({.name = kRegister}, staffing_.calm_left(view.now));
+    staffing_.note_change(view.now);
     known_.revision++;
     out.emit(Reorganised{.epoch = known_,
                          .reason = "there is no room for those who have come",
-                         .about = *waiting_.begin(),
+                         .about = *staffing_.waiting().begin(),
                          .forced = true});
-    waiting_.clear();
+    staffing_.clear_waiting();
   }
   enact(view, office_.found(view, known_, out), out);
 }
 
 /// Gives a place to those who have come since the last time, or designs anew if there is no room for one of them.
 void HierarchyMember::admit(const View& view, Outbox& out) {
-  std::vector<OrgNode> nodes = nodes_;
+  std::vector<OrgNode> nodes = place_.nodes();
   AgentId about = kNobody;
-  for (const AgentId each : std::exchange(newcomers_, {})) {
+  for (const AgentId each : staffing_.take_newcomers()) {
     const std::uint32_t before = place_of(nodes, each);
     const bool had_one = before != nodes.size();
     const std::uint32_t position = had_one ? nodes[before].position : 0;
@@ -100,13 +100,13 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
     // It has lost its place unnoticed. With the same position its branch would look unchanged, and get no charter.
     if (had_one && nodes.back().holder == each && nodes.back().position == position) nodes.back().position++;
     if (had_one || place_of(nodes, each) != nodes.size()) about = each;
-    if (place_of(nodes, each) != nodes.size() || waiting_.contains(each)) {
-      declined_.erase(each);
-    } else if (declined_.insert(each).second) {
+    if (place_of(nodes, each) != nodes.size() || staffing_.waiting().contains(each)) {
+      staffing_.accept(each);
+    } else if (staffing_.decline(each)) {
       out.emit(MemberDeclined{.member = each});
     }
   }
-  if (!waiting_.empty() && office_.can_plan() && may_change(view)) return found(view, out);
+  if (!staffing_.waiting().empty() && office_.can_plan() && may_change(view)) return found(view, out);
   if (about != kNobody) reorganise(view, std::move(nodes), "somebody has come", about, out);
   found(view, out);  // when it may
 }
@@ -115,12 +115,13 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
 std::vector<OrgNode> HierarchyMember::with_newcomer(std::vector<OrgNode> nodes, AgentId agent) {
   const std::uint32_t skills = office_.skills_for(agent, office_.full_roles(nodes));
   if (skills == 0) {
-    waiting_.erase(agent);
+    staffing_.set_waiting(agent, false);
     return nodes;
   }
   const auto near = [&](AgentId manager) { return office_.near(agent, manager); };
-  nodes = with_worker(std::move(nodes), agent, skills, office_.ability_to_lead(agent), office_.span(nodes_), near);
-  place_of(nodes, agent) == nodes.size() ? void(waiting_.insert(agent)) : void(waiting_.erase(agent));
+  nodes =
+      with_worker(std::move(nodes), agent, skills, office_.ability_to_lead(agent), office_.span(place_.nodes()), near);
+  staffing_.set_waiting(agent, place_of(nodes, agent) == nodes.size());
   return nodes;
 }
 
@@ -136,9 +137,9 @@ void HierarchyMember::reorganise(const View& view, std::vector<OrgNode> nodes, s
 /// such change is long enough ago.
 void HierarchyMember::reconsider(const View& view, Outbox& out) {
   if (!may_change(view)) return;
-  const auto change = office_.better_design(view, nodes_, options_.hysteresis);
+  const auto change = office_.better_design(view, place_.nodes(), options_.hysteresis);
   if (!change) return;
-  changed_at_ = view.now;
+  staffing_.note_change(view.now);
   known_.revision++;
   out.emit(Reorganised{.epoch = known_,
                        .reason = "another shape suits the new job",
@@ -151,19 +152,20 @@ void HierarchyMember::reconsider(const View& view, Outbox& out) {
 
 /// Before jobs begin: they may need a role that the jobs before them did not.
 void HierarchyMember::refill_roles(const View& view, Outbox& out) {
-  if (office_.can_refill(view.self, nodes_)) reorganise(view, nodes_, "a job needs a vacant role", kNobody, out);
+  if (office_.can_refill(view.self, place_.nodes()))
+    reorganise(view, place_.nodes(), "a job needs a vacant role", kNobody, out);
 }
 
 /// A manager that comes to its beats too late has more to hear than it can: the root halves the span, if that has gone
 /// on for a while and the last such change is long enough ago.
 void HierarchyMember::ease(const View& view, Duration lag, Outbox& out) {
-  if (!rooted() || !ready_ || options_.overload.count() == 0) return pulse_.relieved();
+  if (!rooted() || !place_.ready() || options_.overload.count() == 0) return pulse_.relieved();
   if (!pulse_.overloaded(lag, options_.overload) || !office_.has_jobs() || !may_change(view)) return;
-  const std::uint32_t most = widest(nodes_);
-  const Duration price = office_.price_of(nodes_.size());
+  const std::uint32_t most = widest(place_.nodes());
+  const Duration price = office_.price_of(place_.nodes().size());
   if (most < 4 || lag <= price) return;
   pulse_.relieved();
-  changed_at_ = view.now;
+  staffing_.note_change(view.now);
   known_.revision++;
   out.emit(Reorganised{.epoch = known_,
                        .reason = "a manager is overloaded",
@@ -179,7 +181,7 @@ void HierarchyMember::ease(const View& view, Duration lag, Outbox& out) {
 void HierarchyMember::enact(const View& view, std::vector<OrgNode> nodes, Outbox& out) {
   if (office_.can_refill(view.self, nodes)) {
     nodes = office_.found(view, known_, out);
-    waiting_.clear();
+    staffing_.clear_waiting();
   }
   office_.appoint(view, known_, nodes, constitution_, out);
   teams_ = office_.in_teams();

@@ -17,21 +17,19 @@ void HierarchyMember::call_election(const View& view, Outbox& out) {
 void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
   if (epoch < known_) return;
   leads_ = true;
-  registered_ = true;
+  staffing_.close_registration();
   known_ = root_epoch_ = epoch;
   root_ = view.self;
-  echoes_.clear();
-  for (const AgentId each : succession_.electors())
-    if (each != view.self) echoes_[each] = view.now;
+  lease_.begin(view, succession_.electors());
   out.emit(LeaderElected{.epoch = epoch});
   keep_lease(view, out);
-  manager_ = kNobody;
+  place_.forget_manager();
   if (constitution_.empty()) {
     found(view, out);
   } else {
     const std::uint32_t ability = profile_.abilities[kLead];
     office_.reopen(view, constitution_, ability);
-    once_placed_.insert(constitution_[0].holder);
+    staffing_.note_placed(constitution_[0].holder);
     std::vector<OrgNode> nodes = with_root(constitution_, view.self, ability);
     // Workers send their requests for inputs to the root of their term, so the new term has to reach every branch.
     if (options_.data == DataPath::direct)
@@ -39,7 +37,7 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
     office_.forget_all_but(nodes);  // the others may have crashed; those that live register again
     reorganise(view, std::move(nodes), "somebody else leads", view.self, out);
     // The books are opened before the others say what is done.
-    office_.begin_jobs(view, known_, nodes_, team_, out);
+    office_.begin_jobs(view, known_, place_.nodes(), team_, out);
     close_jobs(view, out);
   }
   neighbours_changed(view, out);
@@ -74,7 +72,7 @@ void HierarchyMember::step_down(const View& view, std::string reason, Outbox& ou
 /// It does not lead any more, and keeps no books.
 void HierarchyMember::resign(Outbox& out) {
   leads_ = false;
-  newcomers_.clear(), waiting_.clear(), removals_.clear();
+  staffing_.resign();
   out.cancel_timer({.name = kLease});
   office_.forget_progress();
 }
@@ -82,18 +80,13 @@ void HierarchyMember::resign(Outbox& out) {
 /// A root by lease stops by itself when it may have lost its majority.
 void HierarchyMember::keep_lease(const View& view, Outbox& out) {
   if (succession_.kind() != ElectionKind::lease || !oversight_.on() || succession_.electors().size() < 2) return;
-  std::vector<Time> echoes;
-  for (const auto& [agent, time] : echoes_) echoes.push_back(time);
-  const Time end = succession_.lease_end(std::move(echoes), view.now);
-  lease_end_ = end;
+  const Time end = succession_.lease_end(lease_.echoes(), view.now);
+  lease_.extend_to(end);
   end > view.now ? out.set_timer({.name = kLease}, end - view.now) : out.set_timer({.name = kLease}, Duration(1));
 }
 
 void HierarchyMember::on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
-  if (leads_) {
-    Time& echo = echoes_[from];
-    if (beat.echo > echo && beat.echo <= view.now) echo = beat.echo, keep_lease(view, out);
-  }
+  if (leads_ && lease_.confirm(from, beat.echo, view.now)) keep_lease(view, out);
   const bool leader = from == succession_.owner(beat.epoch);
   if (!leader || beat.under != kNobody || beat.epoch < root_epoch_ || beat.epoch.term == 0) return;
   if (from != root_ || beat.epoch.term > root_epoch_.term) follow(view, from, beat.epoch, out);

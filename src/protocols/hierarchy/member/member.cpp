@@ -30,11 +30,11 @@
 // What a member thinks with, in the folder above:
 //
 //   task_graph  planning  assignment  structure  prediction  heft  organisation     pure functions of the root
-//   root_office  ledger  fairness                                                   the root's books
+//   root_office  ledger  fairness  staffing                                         the root's books
 //   team  workforce  supervision                                                    a manager's
 //   exchange                                                                        a team leader's
 //   labour                                                                          a worker's
-//   oversight  pulse  discipline  succession                                        everybody's
+//   oversight  pulse  discipline  succession  place  heartbeats  outgoing_results   everybody's
 
 #include "protocols/hierarchy/member/member.hpp"
 
@@ -85,7 +85,8 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
               {options.latency, options.message_cost, bandwidth_of(options), options.speed,
                options.data == DataPath::direct, options.all_cores},
               options.retries, scheduler_.get()),
-      root_(succession_.electors().front()) {}
+      root_(succession_.electors().front()),
+      staffing_(options.calm) {}
 
 void HierarchyMember::check(const Options& options, const Deployment& deployment, const Value& written,
                             Diagnostics& diagnostics) {
@@ -103,7 +104,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
 void HierarchyMember::step(const View& view, const Input& input, Outbox& out) {
   send_queue_.observe(view, 2 * (options_.heartbeat + transit_));
   // After a pause, other inputs can come before the overdue timer. Only a heartbeat may still renew the lease.
-  if (leads_ && view.now > lease_end_ && !std::holds_alternative<Restarted>(input)) {
+  if (leads_ && lease_.expired(view.now) && !std::holds_alternative<Restarted>(input)) {
     const auto* message = std::get_if<Message>(&input);
     if (!message || !message->body->as<HierarchyBeat>()) step_down(view, "its lease has run out", out);
   }
@@ -127,8 +128,7 @@ void HierarchyMember::start(const View& view, Outbox& out) {
   } else if (view.self == root_) {
     leads_ = true;
     known_ = root_epoch_ = {succession_.electors().size(), 1};  // round 1 of the elector of rank 0
-    for (const AgentId each : succession_.electors())
-      if (each != view.self) echoes_[each] = view.now;
+    lease_.begin(view, succession_.electors());
     keep_lease(view, out);
   }
   neighbours_changed(view, out);
@@ -136,7 +136,7 @@ void HierarchyMember::start(const View& view, Outbox& out) {
 }
 
 void HierarchyMember::start_without_state(const View& view, Outbox& out) {
-  homeless_ = true;  // the root may believe that it has had a place
+  place_.leave();  // the root may believe that it has had a place
   succession_.skip_used_terms(true_time(view));
   if (view.self != root_) return;
   root_ = kNobody;  // it has used the first term already
@@ -154,9 +154,9 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (elector(view.self)) out.set_timer({.name = kRegister}, options_.register_for);
   if (leads_) keep_lease(view, out);
   if (!placed()) declare(out);
-  if (!removals_.empty()) out.set_timer({.name = kRemoval}, Duration());
-  if (placed() && !ready_) out.set_timer({.name = kJoin}, options_.join_within);
-  results_sent_.clear(), data_sent_.clear();
+  if (staffing_.has_removals()) out.set_timer({.name = kRemoval}, Duration());
+  if (placed() && !place_.ready()) out.set_timer({.name = kJoin}, options_.join_within);
+  outgoing_.clear();
   exchange_.restart();
   if (elector(view.self) && root_ == kNobody && !succession_.under_way())
     out.set_timer({.name = kRootSearch}, 2 * options_.timeout);
@@ -174,7 +174,7 @@ void HierarchyMember::declare(Outbox& out) const {
   mine.capacity = profile_.capacity;
   mine.roles_max = profile_.roles_max;
   mine.machine = profile_.machine;
-  mine.heard = heard_manager_;
+  mine.heard = contact_.heard();
   out.multicast(succession_.electors(), share(std::move(mine)));
 }
 
@@ -196,10 +196,10 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
 
 void HierarchyMember::on_work(const View& view, const WorkFinished& work, Outbox& out) {
   switch (work.key.name) {
-    case kOrderSent: return team_.arrived(view, work, place_epoch_, out);
+    case kOrderSent: return team_.arrived(view, work, place_.epoch(), out);
     case kLoanSent: return exchange_.arrived(work.key.id, work.completed);
-    case kResultSent: results_sent_.erase(work.key.id); return;
-    case kDataSent: data_sent_.erase(work.key.id); return;
+    case kResultSent:
+    case kDataSent: return outgoing_.finish(work.key.id);
     default:
       if (const ResultPtr result = labour_.finish(view, work, out)) report(view, result, out);
   }
@@ -208,8 +208,9 @@ void HierarchyMember::on_work(const View& view, const WorkFinished& work, Outbox
 void HierarchyMember::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (!team_.empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
-  if (oversight_.heard(view, from, out) && from == manager_) out.cancel_timer({.name = kOrphan});
-  if (from == manager_ && !message.body->as<HierarchyReleased>()) note_manager_contact(view.now);
+  if (oversight_.heard(view, from, out) && from == place_.manager()) out.cancel_timer({.name = kOrphan});
+  if (from == place_.manager() && !message.body->as<HierarchyReleased>())
+    contact_.on_message(view.now, options_.heartbeat);
   const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
                               HierarchyLoss, HierarchyReleased, HierarchyRecall, HierarchySteal, HierarchyNothing,
                               HierarchyFinished, HierarchyRollCall, HierarchyAlarmQuery, HierarchyCores>(
@@ -230,7 +231,7 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
                          [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
                          [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
                          [&](const HierarchyNothing&) {
-                           if (exchange_.has(from)) exchange_.refused(place_epoch_, team_.skills(), out);
+                           if (exchange_.has(from)) exchange_.refused(place_.epoch(), team_.skills(), out);
                          },
                          [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
                          [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },

@@ -11,11 +11,14 @@
 #include "core/clock_tolerance.hpp"
 #include "core/derivation.hpp"
 #include "protocols/hierarchy/member/discipline.hpp"
+#include "protocols/hierarchy/member/heartbeats.hpp"
 #include "protocols/hierarchy/member/labour.hpp"
 #include "protocols/hierarchy/member/member_options.hpp"
-#include "protocols/hierarchy/member/peer_clock.hpp"
+#include "protocols/hierarchy/member/outgoing_results.hpp"
+#include "protocols/hierarchy/member/place.hpp"
 #include "protocols/hierarchy/member/pulse.hpp"
 #include "protocols/hierarchy/member/send_queue.hpp"
+#include "protocols/hierarchy/member/staffing.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
 #include "protocols/hierarchy/team/exchange.hpp"
@@ -58,7 +61,7 @@ class HierarchyMember final : public Protocol {
   void reconsider(const View& view, Outbox& out);
   void refill_roles(const View& view, Outbox& out);
   void ease(const View& view, Duration lag, Outbox& out);
-  bool may_change(const View& view) const { return !changed_at_ || view.now - *changed_at_ >= options_.calm; }
+  bool may_change(const View& view) const { return staffing_.calm_left(view.now) == Duration::zero(); }
   void enact(const View& view, std::vector<OrgNode> nodes, Outbox& out);
 
   // places.cpp
@@ -73,10 +76,10 @@ class HierarchyMember final : public Protocol {
   void on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out);
   void in_place(const View& view, Outbox& out);
   void leave_place(const View& view, std::string reason, Outbox& out);
-  bool placed() const { return !nodes_.empty(); }
+  bool placed() const { return place_.placed(); }
   bool rooted() const { return leads_ && placed(); }
   /// Of its charters to its reports. Requires a place of a manager.
-  Epoch charter_epoch() const { return nodes_[0].appointment->epoch; }
+  Epoch charter_epoch() const { return place_.nodes()[0].appointment->epoch; }
   void refuse(AgentId from, Epoch sent, std::string_view message, Outbox& out) const;
 
   // work.cpp
@@ -131,7 +134,6 @@ class HierarchyMember final : public Protocol {
   void press(const View& view, Outbox& out);
   void accuse(const View& view, AgentId accused, std::string offence, TaskName name, Outbox& out);
   void look_for_favours(const View& view, TaskName last, Outbox& out);
-  void note_manager_contact(Time now);
   void on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out);
   void query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const;
   void on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const;
@@ -156,39 +158,24 @@ class HierarchyMember final : public Protocol {
 
   // Its place.
   Epoch known_;  ///< the highest epoch that it has obeyed or heard of from a root
-  Epoch place_epoch_;
-  AgentId manager_ = kNobody;
-  std::vector<OrgNode> nodes_;                  ///< its own place and all that is below it
-  std::vector<std::vector<OrgNode>> branches_;  ///< what is below each report, that report first
-  bool teams_ = false;                          ///< leaders of teams exchange work
-  bool ready_ = false;                          ///< all below are in their places
-  bool new_term_ = false;                       ///< they have not said yet what they have of the time before
-  bool homeless_ = false;                       ///< it has had a place and has none
-  Time heard_manager_;                          ///< when it last heard from one
-  Time contact_;                                ///< the same, or when it got its manager if that was later
-  Time managed_since_;                          ///< when it got its current manager
-  std::optional<Time> interrupted_;             ///< when a long silence of its manager last ended
-  HierarchyFalseAlarm false_alarm_;             ///< its claim against the manager that last released it, if it has one
-  std::map<AgentId, Time> chartered_;           ///< by subordinate: when its latest charter was sent
+  MemberPlace place_;
+  ManagerContact contact_;
+  bool teams_ = false;                 ///< leaders of teams exchange work
+  std::map<AgentId, Time> chartered_;  ///< by subordinate: when its latest charter was sent
 
   // Its work.
   Team team_;
   Exchange exchange_;
   Labour labour_;
-  std::map<std::uint64_t, TaskName> results_sent_;                   ///< by transfer: those that are on their way
-  std::map<std::uint64_t, std::pair<AgentId, TaskName>> data_sent_;  ///< likewise, to other workers
-  std::uint64_t results_ = 0;
+  OutgoingResults outgoing_;
 
   // Care and discipline.
   Oversight oversight_;
   Supervision supervision_;
   Pulse pulse_;
   Discipline discipline_;
-  std::map<AgentId, int> strays_;  ///< how often each has said that it reports to this one, and it does not
-  std::int64_t beats_ = 0;
-  std::map<AgentId, PeerClock> report_clocks_;  ///< empty if all clocks are perfect
+  HeartbeatLog heartbeats_;
   SendQueue send_queue_;
-  Time beat_leaves_;  ///< when its latest heartbeat starts to leave the link
 
   // An elector's.
   Succession succession_;
@@ -200,17 +187,8 @@ class HierarchyMember final : public Protocol {
 
   // The root's.
   bool leads_ = false;
-  std::map<AgentId, Time> echoes_;  ///< by elector: the latest beat of this root that it confirms
-  Time lease_end_ = kFarFuture;
-  bool registered_ = false;         ///< time for profiles is over
-  std::set<AgentId> newcomers_;     ///< they have come since, and get a place soon
-  std::set<AgentId> waiting_;       ///< for whom there is no room
-  std::set<AgentId> declined_;      ///< for whom there is no role, and of whom that has been said
-  std::optional<Time> changed_at_;  ///< the last change that was not forced
-  /// Members that are known to have had a place. They ask for a new one without a roll call.
-  std::set<AgentId> once_placed_;
-  /// Members to remove as soon as the link is free, in one reorganisation.
-  std::map<AgentId, LossReason> removals_;
+  RootLease lease_;
+  Staffing staffing_;
 };
 
 }  // namespace conclave

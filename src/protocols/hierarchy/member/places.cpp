@@ -43,12 +43,12 @@ void HierarchyMember::refuse(AgentId from, Epoch sent, std::string_view message,
 void HierarchyMember::on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out) {
   if (charter.nodes.empty() || charter.nodes[0].holder != view.self || !parents_first(charter.nodes)) return;
   // An elector may know of a later term than that of its place. Confirming that place obeys nothing new.
-  const bool repeated = placed() && charter.epoch == place_epoch_ && from == manager_;
+  const bool repeated = placed() && charter.epoch == place_.epoch() && from == place_.manager();
   if (charter.epoch < known_ && !repeated) return refuse(from, charter.epoch, HierarchyCharter::kName, out);
   if (!entitled(view, from, charter)) return;
   if (leads_) resign(out);
   if (repeated) {
-    if (ready_) ready_ = false, in_place(view, out);  // its answer was lost
+    if (place_.ready()) place_.revoke_ready(), in_place(view, out);  // its answer was lost
     return;
   }
   teams_ = charter.teams;
@@ -73,18 +73,14 @@ bool HierarchyMember::entitled(const View& view, AgentId from, const HierarchyCh
 
 void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                                  std::vector<AgentId> peers, Outbox& out) {
-  new_term_ = epoch.term != place_epoch_.term;
-  known_ = place_epoch_ = epoch;
-  if (manager != manager_) contact_ = managed_since_ = view.now;
-  manager_ = manager;
-  nodes_ = std::move(nodes);
-  ready_ = homeless_ = false;
+  known_ = epoch;
+  if (manager != place_.manager()) contact_.on_new_manager(view.now);
   out.cancel_timer({.name = kOrphan});
-  const auto before = std::exchange(branches_, branches(nodes_));
+  const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
   const std::set<AgentId> kept = unchanged_since(before);
-  team_.reset(view, nodes_, kept);
+  team_.reset(view, place_.nodes(), kept);
   // Above teams everything is shared out at once: what waits, waits with the leaders, who exchange it.
-  team_.set_window(teams_ && !leads_team(nodes_) ? kNoWindow : options_.window);
+  team_.set_window(teams_ && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
   std::sort(peers.begin(), peers.end());
   for (const OrderPtr& order : exchange_.reset(std::move(peers))) team_.enqueue(order);
   if (team_.empty() && manager != kNobody) keep_one_window();
@@ -92,14 +88,14 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
     for (const OrderPtr& order : labour_.shed(std::size_t{options_.window} * labour_.cores())) team_.enqueue(order);
   labour_.renew(manager, epoch);
   out.emit(MemberJoined{.epoch = epoch,
-                        .position = nodes_[0].position,
+                        .position = place_.nodes()[0].position,
                         .manager = manager,
-                        .reports = static_cast<std::uint32_t>(branches_.size())});
-  for (const auto& branch : branches_)
+                        .reports = static_cast<std::uint32_t>(place_.branches().size())});
+  for (const auto& branch : place_.branches())
     if (!kept.contains(branch[0].holder)) send_charter(view, branch, out);
   neighbours_changed(view, out);
   // A new root knows nothing of what is done: it is told again.
-  if (new_term_ && manager != kNobody)
+  if (place_.new_term() && manager != kNobody)
     for (const auto& [name, done] : labour_.all_done()) send_result(manager, done, out);
   if (!team_.empty()) give_back(view, team_.take_hopeless(), out);
   if (team_.all_joined()) return in_place(view, out);
@@ -117,12 +113,12 @@ void HierarchyMember::keep_one_window() {
 /// The reports that need not be told: all is as it was below them, and team leaders have the same peers.
 std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector<OrgNode>>& before) const {
   // With direct data, workers address the root of their term, and a new root has to learn which results they hold.
-  if (new_term_ && options_.data == DataPath::direct) return {};
-  const bool same_peers = !teams_ || leaders_of(before) == leaders_of(branches_);
+  if (place_.new_term() && options_.data == DataPath::direct) return {};
+  const bool same_peers = !teams_ || leaders_of(before) == leaders_of(place_.branches());
   std::map<AgentId, const std::vector<OrgNode>*> old;
   for (const auto& branch : before) old[branch[0].holder] = &branch;
   std::set<AgentId> kept;
-  for (const auto& branch : branches_) {
+  for (const auto& branch : place_.branches()) {
     const AgentId report = branch[0].holder;
     const auto known = old.find(report);
     if (known == old.end() || !team_.joined(report) || !same_branch(*known->second, branch)) continue;
@@ -135,11 +131,11 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
   chartered_[branch[0].holder] = view.now;
   HierarchyCharter charter;
   charter.epoch = charter_epoch();
-  charter.manager = nodes_[0].appointment;
+  charter.manager = place_.nodes()[0].appointment;
   charter.nodes = branch;
   charter.teams = teams_;
   if (teams_ && leads_team(branch)) {
-    charter.peers = leaders_of(branches_);
+    charter.peers = leaders_of(place_.branches());
     std::erase(charter.peers, branch[0].holder);
   }
   if (std::all_of(branch.begin(), branch.end(), [](const OrgNode& node) { return node.cores == 1; }))
@@ -155,43 +151,40 @@ void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJ
   if (joined.epoch < charter_epoch()) return refuse(from, joined.epoch, HierarchyJoined::kName, out);
   // It may have given them back because nobody holds their role any more, and its answer has overtaken that.
   if (team_.note_joined(view, from, joined.members, joined.held)) give_back(view, team_.take_hopeless(), out);
-  if (!ready_ && team_.all_joined()) in_place(view, out);
+  if (!place_.ready() && team_.all_joined()) in_place(view, out);
   give_out(view, out);
 }
 
 /// All below are in their places, or have had the time.
 void HierarchyMember::in_place(const View& view, Outbox& out) {
-  if (ready_ || !placed()) return;
-  ready_ = true;
-  new_term_ = false;
+  if (place_.ready() || !placed()) return;
+  place_.become_ready();
   out.cancel_timer({.name = kJoin});
   if (rooted()) {
-    if (team_.members() == nodes_.size())
-      for (const OrgNode& node : nodes_) once_placed_.insert(node.holder);
+    if (team_.members() == place_.nodes().size())
+      for (const OrgNode& node : place_.nodes()) staffing_.note_placed(node.holder);
     out.emit(StructureReady{.epoch = known_, .members = team_.members()});
     refill_roles(view, out);
-    if (!ready_) return;
-    office_.begin_jobs(view, known_, nodes_, team_, out);
+    if (!place_.ready()) return;
+    office_.begin_jobs(view, known_, place_.nodes(), team_, out);
     close_jobs(view, out);
     return give_out(view, out);
   }
   HierarchyJoined joined;
-  joined.epoch = place_epoch_;
+  joined.epoch = place_.epoch();
   joined.members = team_.members();
   joined.held = held();
-  out.send(manager_, share(std::move(joined)));
+  out.send(place_.manager(), share(std::move(joined)));
   give_out(view, out);
 }
 
 /// It has no manager any more, and asks for another place.
 void HierarchyMember::leave_place(const View& view, std::string reason, Outbox& out) {
   if (!placed() || leads_) return;
-  out.emit(PlaceLeft{.epoch = place_epoch_, .position = nodes_[0].position, .reason = std::move(reason)});
-  nodes_.clear(), branches_.clear();
+  out.emit(PlaceLeft{.epoch = place_.epoch(), .position = place_.nodes()[0].position, .reason = std::move(reason)});
+  place_.leave();
   team_.disband();
   exchange_.reset({});
-  homeless_ = true;
-  manager_ = kNobody;
   neighbours_changed(view, out);
   declare(out);
 }

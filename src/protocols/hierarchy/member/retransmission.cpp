@@ -25,23 +25,22 @@ constexpr std::int64_t kBeatsPerRetry = 10;
 
 /// Called at each heartbeat.
 void HierarchyMember::retransmit(const View& view, Outbox& out) {
-  beats_++;
+  heartbeats_.count();
   if (send_queue_.congested(view)) return;
-  if (options_.speculate && (!teams_ || leads_team(nodes_))) team_.dispatch_again(view, place_epoch_, out);
-  exchange_.repeat(view, oversight_.beat() * kBeatsPerRetry + send_queue_.recent_delay(), place_epoch_, out);
+  if (options_.speculate && (!teams_ || leads_team(place_.nodes()))) team_.dispatch_again(view, place_.epoch(), out);
+  exchange_.repeat(view, oversight_.beat() * kBeatsPerRetry + send_queue_.recent_delay(), place_.epoch(), out);
   retransmit_charters(view, out);
-  if (beats_ < kBeatsPerRetry) return;
-  beats_ = 0;
-  if (homeless_) declare(out);
+  if (!heartbeats_.take_period(kBeatsPerRetry)) return;
+  if (place_.homeless()) declare(out);
   if (options_.data == DataPath::direct)
     for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
-  if (leads_ && registered_) call_roll(view, out);
+  if (leads_ && staffing_.registration_closed()) call_roll(view, out);
 }
 
 /// To subordinates that have been silent since their charter. The others send heartbeats, which retransmit_to answers.
 void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
   std::erase_if(chartered_, [&](const auto& each) { return !team_.has(each.first); });
-  for (const std::vector<OrgNode>& branch : branches_) {
+  for (const std::vector<OrgNode>& branch : place_.branches()) {
     const AgentId report = branch[0].holder;
     if (team_.joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;
     const Time sent = chartered_[report];
@@ -53,16 +52,16 @@ void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
 void HierarchyMember::retransmit_to(const View& view, AgentId report, const HierarchyBeat& beat, Outbox& out) {
   const Duration queued = send_queue_.recent_delay();
   const Time sent =
-      clocks_.perfect() ? beat.sent : report_clocks_[report].earliest_arrival(beat.sent, view.now) - transit_;
+      clocks_.perfect() ? beat.sent : heartbeats_.clock_of(report).earliest_arrival(beat.sent, view.now) - transit_;
   if (!team_.joined(report) && !send_queue_.congested(view)) {
     // On a slow network, many heartbeats cross the charter on its way.
     const bool crossed = sent + oversight_.beat() / 4 < chartered_[report] + queued + transit_;
-    for (const std::vector<OrgNode>& branch : branches_)
+    for (const std::vector<OrgNode>& branch : place_.branches())
       if (!crossed && branch[0].holder == report) send_charter(view, branch, out);
   }
   if (beat.under != view.self) return;
   const Time arrived_if_before = sent - std::max(oversight_.beat(), transit_ * 3 / 2) - queued;
-  team_.replace_lost(view, report, beat.held, arrived_if_before, place_epoch_, out);
+  team_.replace_lost(view, report, beat.held, arrived_if_before, place_.epoch(), out);
 }
 
 /// A member that has never had a place cannot tell whether its profile was lost or the root has no job for it. The root
@@ -70,19 +69,19 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
 void HierarchyMember::call_roll(const View& view, Outbox& out) {
   std::vector<AgentId> missing;
   for (const AgentId member : view.peers)
-    if (!office_.has_profile(member) && !once_placed_.contains(member) && !discipline_.dismissed(member, view.now))
+    if (!office_.has_profile(member) && !staffing_.was_placed(member) && !discipline_.dismissed(member, view.now))
       missing.push_back(member);
   if (!missing.empty()) {
     HierarchyRollCall call;
     call.epoch = known_;
     out.multicast(std::move(missing), share(std::move(call)));
   }
-  if (rooted() && !waiting_.empty() && may_change(view)) found(view, out);
+  if (rooted() && !staffing_.waiting().empty() && may_change(view)) found(view, out);
 }
 
 void HierarchyMember::on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const {
   // A member that has lost its place sends its profile periodically anyway.
-  if (from == succession_.owner(call.epoch) && !(call.epoch < known_) && !leads_ && !homeless_) declare(out);
+  if (from == succession_.owner(call.epoch) && !(call.epoch < known_) && !leads_ && !place_.homeless()) declare(out);
 }
 
 }  // namespace conclave

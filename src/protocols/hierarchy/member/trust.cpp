@@ -17,7 +17,7 @@ constexpr std::string_view kKeptTooLong = "tasks kept too long";
 /// Takes back what a report has kept too long, the longer the more levels are below it. Who does so again has to go.
 void HierarchyMember::press(const View& view, Outbox& out) {
   if (options_.task_timeout.count() == 0) return;
-  const std::vector<std::vector<OrgNode>> branches = branches_;  // an accusation may change them
+  const std::vector<std::vector<OrgNode>> branches = place_.branches();  // an accusation may change them
   for (const std::vector<OrgNode>& branch : branches) {
     const AgentId report = branch[0].holder;
     std::vector<std::int64_t> depth(branch.size(), 1);
@@ -41,23 +41,14 @@ void HierarchyMember::accuse(const View& view, AgentId accused, std::string offe
 
 /// At the end of a job the root compares what the workers of each manager have done.
 void HierarchyMember::look_for_favours(const View& view, TaskName last, Outbox& out) {
-  const AgentId manager = favouring_manager(nodes_, office_.done(), team_.queued());
+  const AgentId manager = favouring_manager(place_.nodes(), office_.done(), team_.queued());
   if (manager != kNobody) accuse(view, manager, "work for one report only", last, out);
 }
 
-void HierarchyMember::note_manager_contact(Time now) {
-  if (now - contact_ > options_.heartbeat * 5 / 2) interrupted_ = now;
-  contact_ = heard_manager_ = now;
-}
-
-/// A manager that releases a member which it could reach all the time may have suspected it without reason. After an
-/// interruption the member makes no such claim: a partition or an outage explains the suspicion.
+/// A manager that releases a member which it could reach all the time may have suspected it without reason.
 void HierarchyMember::on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out) {
-  if (from != manager_ || released.epoch < place_epoch_) return;
-  const bool interrupted = interrupted_ && view.now - *interrupted_ <= options_.timeout + options_.join_within;
-  const bool too_new = view.now - managed_since_ < options_.timeout;  // any suspicion arose before the contact began
-  false_alarm_.manager = interrupted || too_new ? kNobody : from;
-  false_alarm_.heard = heard_manager_;
+  if (from != place_.manager() || released.epoch < place_.epoch()) return;
+  contact_.on_release(view.now, from, options_.timeout, options_.join_within);
   leave_place(view, "released", out);
 }
 
@@ -70,14 +61,15 @@ void HierarchyMember::query_alarm(const View& view, AgentId came, Time heard, Ou
 }
 
 void HierarchyMember::on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const {
-  if (elector(from) && query.manager == false_alarm_.manager) out.send(from, share(HierarchyFalseAlarm(false_alarm_)));
+  const HierarchyFalseAlarm& claim = contact_.false_alarm();
+  if (elector(from) && query.manager == claim.manager) out.send(from, share(HierarchyFalseAlarm(claim)));
 }
 
 void HierarchyMember::on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out) {
   const Time heard = clocks_.earliest_monotonic(from, alarm.heard, view.self);
   if (!rooted() || discipline_.doubtful_alarm(from, heard, view.now) != alarm.manager) return;
   const AgentId manager = discipline_.note_return(from, heard, view.now);
-  if (manager == kNobody || place_of(nodes_, manager) == nodes_.size()) return;
+  if (manager == kNobody || place_of(place_.nodes(), manager) == place_.nodes().size()) return;
   accuse(view, manager, "false alarms", {}, out);
 }
 

@@ -18,13 +18,12 @@ Team HierarchyMember::new_team() const {
 void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& order, Outbox& out) {
   const bool peer = exchange_.has(from);
   // Peers may have heard of the same term at different revisions.
-  const bool stale = peer ? order->epoch.term < place_epoch_.term : order->epoch < place_epoch_;
+  const bool stale = peer ? order->epoch.term < place_.epoch().term : order->epoch < place_.epoch();
   if (stale) return refuse(from, order->epoch, HierarchyDelegate::kName, out);
-  if ((from != manager_ && !peer) || !placed()) return;
+  if ((from != place_.manager() && !peer) || !placed()) return;
   exchange_.busy();
   if (peer) {
-    const auto is_on_its_way = [&](const auto& sent) { return sent.second == order->name; };
-    if (std::any_of(results_sent_.begin(), results_sent_.end(), is_on_its_way)) return;
+    if (outgoing_.has_report(order->name)) return;
     if (exchange_.borrow(from, order->name)) {
       out.emit(WorkTaken{.from = from, .job = order->name.job, .task = order->name.task});
     } else if (const std::vector<TaskName> own = held(); std::binary_search(own.begin(), own.end(), order->name)) {
@@ -39,36 +38,36 @@ void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& o
 void HierarchyMember::do_myself(const View& view, const OrderPtr& order, Outbox& out) {
   if (const ResultPtr done = labour_.done(order->name)) return report(view, done, out);
   OrderPtr current = order;
-  if (order->epoch < place_epoch_) {
+  if (order->epoch < place_.epoch()) {
     HierarchyDelegate anew = *order;
-    anew.epoch = place_epoch_;
+    anew.epoch = place_.epoch();
     current = share(std::move(anew));
   }
-  if (labour_.take(view, manager_, current, out)) request_inputs(*current, out);
+  if (labour_.take(view, place_.manager(), current, out)) request_inputs(*current, out);
 }
 
 void HierarchyMember::give_out(const View& view, Outbox& out) {
-  if (rooted() && new_term_) return;
-  for (const OrderPtr& own : team_.dispatch(view, place_epoch_, out)) do_myself(view, own, out);
-  if (exchange_.has_peers() && team_.hungry() && !team_.empty()) exchange_.seek(place_epoch_, team_.skills(), out);
+  if (rooted() && place_.new_term()) return;
+  for (const OrderPtr& own : team_.dispatch(view, place_.epoch(), out)) do_myself(view, own, out);
+  if (exchange_.has_peers() && team_.hungry() && !team_.empty()) exchange_.seek(place_.epoch(), team_.skills(), out);
 }
 
 void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out) {
-  if (!exchange_.has(from) || steal.epoch.term != place_epoch_.term) return;
+  if (!exchange_.has(from) || steal.epoch.term != place_.epoch().term) return;
   const auto has_not_come_back = [&](TaskName name) { return !exchange_.lent(name); };
   const std::vector<OrderPtr> half = team_.give_away_half(steal.skills, has_not_come_back);
-  for (const OrderPtr& order : half) exchange_.lend(view, from, order, place_epoch_, out);
+  for (const OrderPtr& order : half) exchange_.lend(view, from, order, place_.epoch(), out);
   if (!half.empty()) return;
   HierarchyNothing nothing;
-  nothing.epoch = place_epoch_;
+  nothing.epoch = place_.epoch();
   out.send(from, share(std::move(nothing)));
 }
 
 void HierarchyMember::on_recall(const View& view, AgentId from, const HierarchyRecall& recall, Outbox& out) {
-  if (from != manager_) return;
+  if (from != place_.manager()) return;
   for (const TaskName name : recall.names) {
-    if (const ResultPtr effort = labour_.drop(view, name, out)) out.send(manager_, effort);
-    team_.recall(view, name, out, place_epoch_);
+    if (const ResultPtr effort = labour_.drop(view, name, out)) out.send(place_.manager(), effort);
+    team_.recall(view, name, out, place_.epoch());
     exchange_.forget(name);
   }
 }
@@ -86,14 +85,14 @@ void HierarchyMember::on_result(const View& view, AgentId from, const ResultPtr&
 
 /// Those above need to know too: they would give it to others.
 void HierarchyMember::on_finished(AgentId from, const HierarchyFinished& finished, Outbox& out) {
-  if (team_.note_finished(from, finished.name) && manager_ != kNobody)
-    out.send(manager_, share(HierarchyFinished(finished)));
+  if (team_.note_finished(from, finished.name) && place_.manager() != kNobody)
+    out.send(place_.manager(), share(HierarchyFinished(finished)));
 }
 
 /// Whoever is always overtaken may lack ability: the root must know.
 void HierarchyMember::on_effort(const View& view, AgentId from, const ResultPtr& effort, Outbox& out) {
   if (!team_.has(from) || !view.crypto.verify(*effort, effort->worker)) return;
-  if (!rooted()) return manager_ == kNobody ? void() : out.send(manager_, effort);
+  if (!rooted()) return place_.manager() == kNobody ? void() : out.send(place_.manager(), effort);
   office_.note_effort(*effort, out);
   move_unfit(view, out);
 }
@@ -101,8 +100,9 @@ void HierarchyMember::on_effort(const View& view, AgentId from, const ResultPtr&
 /// Those who cannot do what they work at get other work, if there is any for them.
 void HierarchyMember::move_unfit(const View& view, Outbox& out) {
   for (const AgentId agent : office_.take_unfit()) {
-    declined_.insert(agent);  // AbilityObserved has said why it may stay outside
-    reorganise(view, with_newcomer(without(nodes_, agent), agent), "somebody cannot do what it works at", agent, out);
+    staffing_.decline(agent);  // AbilityObserved has said why it may stay outside
+    reorganise(view, with_newcomer(without(place_.nodes(), agent), agent), "somebody cannot do what it works at", agent,
+               out);
   }
 }
 
@@ -120,7 +120,7 @@ bool HierarchyMember::believable(const View& view, AgentId from, const Hierarchy
 
 void HierarchyMember::report(const View& view, const ResultPtr& result, Outbox& out) {
   if (rooted()) return settle(view, *result, out);
-  const AgentId to = exchange_.creditor(result->name).value_or(manager_);
+  const AgentId to = exchange_.creditor(result->name).value_or(place_.manager());
   if (to != kNobody) send_result(to, result, out);
 }
 
@@ -133,23 +133,23 @@ void HierarchyMember::settle(const View& view, const HierarchyResult& result, Ou
 }
 
 void HierarchyMember::send_result(AgentId to, const ResultPtr& result, Outbox& out) {
-  const WorkKey key{.name = kResultSent, .id = results_ + 1};
+  const WorkKey key{.name = kResultSent, .id = outgoing_.next_id()};
   const std::uint64_t bytes = size_of(result->output);
   if (!send_data(to, result, bytes, key, out)) return;
-  results_sent_[++results_] = result->name;
+  outgoing_.add_report(result->name);
   // Worth a message of its own if that is there much sooner.
-  if (to != manager_ || transfer_time(bytes, bandwidth_of(options_)) <= options_.latency) return;
+  if (to != place_.manager() || transfer_time(bytes, bandwidth_of(options_)) <= options_.latency) return;
   HierarchyFinished finished;
-  finished.epoch = place_epoch_;
+  finished.epoch = place_.epoch();
   finished.name = result->name;
-  out.send(manager_, share(std::move(finished)));
+  out.send(place_.manager(), share(std::move(finished)));
 }
 
 /// These are not done here: whoever gave them may try otherwise.
 void HierarchyMember::give_back(const View& view, const std::vector<OrderPtr>& orders, Outbox& out) {
   for (const OrderPtr& order : orders) {
     HierarchyResult failed;
-    failed.epoch = place_epoch_;
+    failed.epoch = place_.epoch();
     failed.name = order->name;
     failed.tried = false;
     report(view, share(std::move(failed)), out);
@@ -175,7 +175,7 @@ std::vector<TaskName> HierarchyMember::held() const {
   std::vector<TaskName> all = team_.held();
   for (const std::vector<TaskName>& more : {labour_.held(), exchange_.all_lent()})
     all.insert(all.end(), more.begin(), more.end());
-  for (const auto& [transfer, name] : results_sent_) all.push_back(name);
+  outgoing_.append_reports(all);
   std::sort(all.begin(), all.end());
   return all;
 }

@@ -129,7 +129,7 @@ class RootOffice {
                                 JobSchedule plan);
   void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
 
-  // root_office_vacancies.cpp
+  // Vacant roles.
   std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes) const;
   std::pair<std::uint32_t, std::uint32_t> vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const;
 

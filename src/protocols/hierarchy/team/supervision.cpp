@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/backoff.hpp"
 #include "words/hierarchy/restarts.hpp"
 
 namespace conclave {
@@ -48,7 +49,7 @@ Supervision::Response Supervision::lost(Time now, AgentId report, bool above_all
     if (concerned) response.stop.push_back(started_[i]);
   }
   constexpr std::int64_t kPausesInPeriod = 10;
-  const Duration doubled = rules_.backoff * (std::int64_t{1} << std::min(incidents_.size() - 1, kDoublingsMax));
+  const Duration doubled = backed_off(rules_.backoff, incidents_.size() - 1, kDoublingsMax);
   response.backoff = std::max(rules_.backoff, std::min(doubled, rules_.period / kPausesInPeriod));
   if (!response.escalate) pauses_[response.incident] = response.backoff;
   return response;

@@ -1,0 +1,80 @@
+// What a member remembers about the heartbeats that it sends and receives.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "core/protocol.hpp"
+#include "protocols/hierarchy/member/peer_clock.hpp"
+
+namespace conclave {
+
+class HeartbeatLog {
+ public:
+  /// True if the previous heartbeat still waits for the link.
+  bool queued(Time now) const { return now < leaves_; }
+  void on_send(const View& view) { leaves_ = view.now + view.backlog(); }
+
+  void count() { beats_++; }
+  /// Returns true, and counts from zero again, if this many have been counted.
+  bool take_period(std::int64_t beats) {
+    if (beats_ < beats) return false;
+    beats_ = 0;
+    return true;
+  }
+
+  /// A heartbeat names this member as a manager that it is not. Returns true if the sender is to be told: after the
+  /// first such heartbeat, its new manager has had time to reach it.
+  bool note_stray(AgentId sender) {
+    if (++strays_[sender] <= kStraysTolerated) return false;
+    strays_.erase(sender);
+    return true;
+  }
+
+  /// Needed only if some clock is imperfect.
+  PeerClock& clock_of(AgentId subordinate) { return clocks_[subordinate]; }
+
+ private:
+  static constexpr int kStraysTolerated = 1;
+
+  Time leaves_;  ///< when the latest heartbeat starts to leave the link
+  std::int64_t beats_ = 0;
+  std::map<AgentId, int> strays_;
+  std::map<AgentId, PeerClock> clocks_;
+};
+
+/// The root's heartbeats that the other electors have confirmed, and the lease that follows from them.
+class RootLease {
+ public:
+  bool expired(Time now) const { return now > end_; }
+  void extend_to(Time end) { end_ = end; }
+
+  /// The election counts as a confirmation by all.
+  void begin(const View& view, const std::vector<AgentId>& electors) {
+    echoes_.clear();
+    for (const AgentId each : electors)
+      if (each != view.self) echoes_[each] = view.now;
+  }
+  /// An elector confirms the heartbeat that was sent at `echo`. Returns true if that is news.
+  bool confirm(AgentId elector, Time echo, Time now) {
+    Time& latest = echoes_[elector];
+    if (echo <= latest || echo > now) return false;
+    latest = echo;
+    return true;
+  }
+  /// The latest confirmed heartbeat of each elector.
+  std::vector<Time> echoes() const {
+    std::vector<Time> times;
+    times.reserve(echoes_.size());
+    for (const auto& [elector, time] : echoes_) times.push_back(time);
+    return times;
+  }
+
+ private:
+  std::map<AgentId, Time> echoes_;
+  Time end_ = kFarFuture;
+};
+
+}  // namespace conclave

@@ -1,0 +1,95 @@
+// A member's place in the organisation, and its record of the contact with its manager.
+#pragma once
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/root/organisation.hpp"
+
+namespace conclave {
+
+class MemberPlace {
+ public:
+  /// For each subordinate its node, followed by all that are below it.
+  using Branches = std::vector<std::vector<OrgNode>>;
+
+  bool placed() const { return !nodes_.empty(); }
+  /// Of the last place that it has taken.
+  Epoch epoch() const { return epoch_; }
+  /// kNobody at the root and without a place.
+  AgentId manager() const { return manager_; }
+  /// Its own node and all that are below it.
+  const std::vector<OrgNode>& nodes() const { return nodes_; }
+  const Branches& branches() const { return branches_; }
+  /// True if all below have joined, or have had the time.
+  bool ready() const { return ready_; }
+  /// True until those below have reported their work of earlier terms.
+  bool new_term() const { return new_term_; }
+  /// True if it has had a place, or may have had one before a restart, and has none.
+  bool homeless() const { return homeless_; }
+
+  /// Returns the branches of the previous place.
+  Branches take(AgentId manager, Epoch epoch, std::vector<OrgNode> nodes) {
+    new_term_ = epoch.term != epoch_.term;
+    epoch_ = epoch;
+    manager_ = manager;
+    nodes_ = std::move(nodes);
+    ready_ = homeless_ = false;
+    return std::exchange(branches_, conclave::branches(nodes_));
+  }
+  void become_ready() {
+    ready_ = true;
+    new_term_ = false;
+  }
+  /// Its readiness has to be reported again.
+  void revoke_ready() { ready_ = false; }
+  void forget_manager() { manager_ = kNobody; }
+  void leave() {
+    nodes_.clear();
+    branches_.clear();
+    homeless_ = true;
+    manager_ = kNobody;
+  }
+
+ private:
+  Epoch epoch_;
+  AgentId manager_ = kNobody;
+  bool ready_ = false;
+  bool new_term_ = false;
+  bool homeless_ = false;
+  std::vector<OrgNode> nodes_;
+  Branches branches_;
+};
+
+/// Decides whether a manager that releases this member can have had a reason to suspect it.
+class ManagerContact {
+ public:
+  /// When it last heard from any manager.
+  Time heard() const { return heard_; }
+  /// Its claim against the manager that last released it. It names kNobody if there is none.
+  const HierarchyFalseAlarm& false_alarm() const { return false_alarm_; }
+
+  void on_new_manager(Time now) { contact_ = managed_since_ = now; }
+  void on_message(Time now, Duration heartbeat) {
+    if (now - contact_ > heartbeat * 5 / 2) interrupted_ = now;
+    contact_ = heard_ = now;
+  }
+  /// After an interruption there is no claim, because a partition or an outage explains the suspicion.
+  void on_release(Time now, AgentId manager, Duration timeout, Duration join_within) {
+    const bool interrupted = interrupted_ && now - *interrupted_ <= timeout + join_within;
+    const bool too_new = now - managed_since_ < timeout;  // any suspicion arose before the contact began
+    false_alarm_.manager = interrupted || too_new ? kNobody : manager;
+    false_alarm_.heard = heard_;
+  }
+
+ private:
+  Time heard_;
+  Time contact_;                     ///< `heard_`, or when it got its manager if that was later
+  Time managed_since_;               ///< when it got its current manager
+  std::optional<Time> interrupted_;  ///< when a long silence of its manager last ended
+  HierarchyFalseAlarm false_alarm_;
+};
+
+}  // namespace conclave

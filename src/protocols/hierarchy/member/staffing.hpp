@@ -1,0 +1,84 @@
+// The root's record of the members that are about to join or leave the organisation, and of its last redesign.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "protocols/hierarchy/messages.hpp"
+
+namespace conclave {
+
+class Staffing {
+ public:
+  /// `calm` is the minimum time between two changes that are not forced.
+  explicit Staffing(Duration calm) : calm_(calm) {}
+
+  /// True if the time for the first profiles is over.
+  bool registration_closed() const { return registered_; }
+  void close_registration() { registered_ = true; }
+
+  /// Members that have registered since get a place together. Returns true for the first of them.
+  bool add_newcomer(AgentId member) {
+    const bool first = newcomers_.empty();
+    newcomers_.insert(member);
+    return first;
+  }
+  std::set<AgentId> take_newcomers() { return std::exchange(newcomers_, {}); }
+
+  /// Members for whom there is no room.
+  const std::set<AgentId>& waiting() const { return waiting_; }
+  void set_waiting(AgentId member, bool waits) { waits ? void(waiting_.insert(member)) : void(waiting_.erase(member)); }
+  void clear_waiting() { waiting_.clear(); }
+
+  /// There is no role for this member. Returns false if that has been reported already.
+  bool decline(AgentId member) { return declined_.insert(member).second; }
+  void accept(AgentId member) { declined_.erase(member); }
+
+  /// Members that have had a place ask for a new one without a roll call.
+  bool was_placed(AgentId member) const { return once_placed_.contains(member); }
+  void note_placed(AgentId member) { once_placed_.insert(member); }
+
+  /// Removals are collected for one reorganisation. Returns true for the first of them.
+  bool add_removal(AgentId member, LossReason reason) {
+    const bool first = removals_.empty();
+    removals_.emplace(member, reason);
+    return first;
+  }
+  void cancel_removal(AgentId member) { removals_.erase(member); }
+  bool has_removals() const { return !removals_.empty(); }
+  /// The members to remove, which no longer wait for a place.
+  std::map<AgentId, LossReason> take_removals() {
+    for (const auto& [member, reason] : removals_) {
+      newcomers_.erase(member);
+      waiting_.erase(member);
+    }
+    return std::exchange(removals_, {});
+  }
+
+  /// The time until the next change that is not forced; zero if one is allowed now.
+  Duration calm_left(Time now) const {
+    return changed_at_ && now - *changed_at_ < calm_ ? *changed_at_ + calm_ - now : Duration::zero();
+  }
+  void note_change(Time now) { changed_at_ = now; }
+
+  /// Drops all pending changes, because the member is no longer the root.
+  void resign() {
+    newcomers_.clear();
+    waiting_.clear();
+    removals_.clear();
+  }
+
+ private:
+  Duration calm_;
+  bool registered_ = false;
+  std::optional<Time> changed_at_;
+  std::set<AgentId> newcomers_;
+  std::set<AgentId> waiting_;
+  std::set<AgentId> declined_;
+  std::set<AgentId> once_placed_;
+  std::map<AgentId, LossReason> removals_;
+};
+
+}  // namespace conclave
