@@ -22,6 +22,7 @@ void add_sweep(const Command& app);
 void add_diff(const Command& app);
 void add_report(const Command& app);
 void add_trace(const Command& app);
+void add_table(const Command& app);
 void add_list(const Command& app);
 void add_explain(const Command& app);
 void add_schema(const Command& app);

@@ -89,7 +89,7 @@ int run_command_line(int argc, char** argv) {
   const Command program(app, exit_code);
   for (const auto add :
        {add_run, add_validate, add_test, add_swarm, add_explore, add_shrink, add_sweep, add_diff, add_report, add_trace,
-        add_maelstrom, add_list, add_explain, add_schema, add_new, add_completion, add_manual})
+        add_table, add_maelstrom, add_list, add_explain, add_schema, add_new, add_completion, add_manual})
     add(program);
   try {
     app.parse(argc, argv);

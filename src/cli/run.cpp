@@ -47,6 +47,7 @@ struct RunCommand {
   std::vector<std::string> set;
   bool json = false;
   bool no_trace = false;
+  bool tables = false;
   bool compress = false;
   bool swarm = false;
   bool any_memory = false;
@@ -107,6 +108,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   if (!logs.empty()) options.observers.push_back(&logs);
   Recording recording{results_folder(command, scenario), command.trace()};
   if (second) recording.amend = [&](Report& report) { check_determinism(report, *second); };
+  if (command.tables) recording.keep_tables();
   Report report = record_run(scenario, run, recording, std::move(options));
   logs.publish(report.folder);
   progress.clear();
@@ -147,6 +149,7 @@ int execute(const RunCommand& command) {
   if (command.seeds > 1 && !command.out.empty())
     throw UserError("`--seeds` writes no results: omit `--out`, or use `conclave sweep`");
   if (command.seeds > 1 && command.twice) throw UserError("`--twice` is for one seed: omit `--seeds`");
+  if (command.seeds > 1 && command.tables) throw UserError("`--seeds` writes no results: omit `--tables`");
   if (command.no_trace && command.compress)
     fmt::print(stderr, "conclave: warning: --compress has no effect with --no-trace\n");
   if (command.seeds > 1 && (command.compress || command.threads > 1))
@@ -197,6 +200,8 @@ void add_run(const Command& app) {
   run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   run.flag("--json", command->json, "print one JSON object instead of the summary");
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
+  run.flag("--tables", command->tables,
+           "keep every list in the results whole, and write work_units.csv even with --no-trace");
   run.flag("--strict", command->strict,
            "fail on any warning, such as for unfinished work; short for --set strict=true");
   run.flag("--swarm", command->swarm, "generate random faults for this seed from the scenario's `swarm` section");

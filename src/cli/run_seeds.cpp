@@ -85,7 +85,7 @@ class SeedsPrinter {
     if (results_.all_equal())
       out +=
           fmt::format("\n  {} every seed gave the same numbers: nothing in this scenario is random\n", style.red("!"));
-    return out + fmt::format("\n{}   {} of {} runs\n",
+    return out + fmt::format("\n{}   {} of {} runs passed\n",
                              results_.failed.empty() ? style.green("PASS") : style.red("FAIL"),
                              results_.done - results_.failed.size(), results_.done);
   }

@@ -9,7 +9,9 @@
 #include <system_error>
 
 #include "cli/style.hpp"
+#include "cli/wrapped_line.hpp"
 #include "core/units.hpp"
+#include "run/console_terms.hpp"
 #include "run/tcp_summary.hpp"
 #include "run/work_summary.hpp"
 
@@ -38,8 +40,8 @@ std::string use_text(const Metrics& metrics, bool disk_is_bottleneck) {
   const auto add = [&](Duration mean, std::string_view what) {
     if (mean > Duration::zero()) waited += fmt::format("{}{} {}", waited.empty() ? "" : ", ", rounded(mean), what);
   };
-  add(metrics.waited_to_leave, "egress");
-  add(metrics.waited_to_come_in, "ingress");
+  add(metrics.waited_to_leave, "at the sender's link");
+  add(metrics.waited_to_come_in, "at the receiver's link");
   add(metrics.waited_to_be_handled, "at the agent");
   if (waited.empty() || metrics.hosts.empty() || metrics.hosts.front().most() < kBusy) return {};
   if (disk_is_bottleneck) return "mean queueing delay " + waited;
@@ -53,6 +55,42 @@ std::string use_text(const Metrics& metrics, bool disk_is_bottleneck) {
                      busiest.most() * 100);
 }
 
+std::string rounded_ns(const nlohmann::ordered_json& time_ns) {
+  return rounded(Duration(time_ns.get<std::int64_t>()));
+}
+
+/// The families report the latency of their own work.
+std::string work_line(const Report& report, const WorkCount& work) {
+  std::string text = work_text(work);
+  if (std::ranges::find(report.user_work, work.kind) == report.user_work.end()) return text;
+  const auto& latency = report.work_timing.at(work.kind).at("latency_ns");
+  if (latency.at("count") == 0) return text;
+  return text +
+         fmt::format(" · latency {} median, {} worst", rounded_ns(latency.at("p50")), rounded_ns(latency.at("max")));
+}
+
+std::string series_text(const nlohmann::ordered_json& series) {
+  const auto& mean = series.at("latency_ns").at("mean");
+  return fmt::format("{:.4g} completed per second, {:.4g} open on average, {} mean latency, measured from {} to {}",
+                     series.at("done_per_s").get<double>(), series.at("open").get<double>(),
+                     mean.is_null() ? "no" : rounded_ns(mean), rounded_ns(series.at("from_ns")),
+                     rounded_ns(series.at("until_ns")));
+}
+
+/// The network model is named only if the scenario has chosen one.
+std::string setting_text(const Report& report) {
+  const Scenario& scenario = report.scenario;
+  std::string text = wrapped_line(
+      "", 0,
+      fmt::format("{}, seed {}: {} agents on {} hosts · {} executor ({})", scenario.file.string(), scenario.seed,
+                  scenario.roster.size(), report.plan.hosts, report.plan.executor, report.plan.executor_reason));
+  const NetworkSection &chosen = scenario.network, usual;
+  if (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp())
+    text +=
+        wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", report.plan.network, report.plan.simgrid_version));
+  return text + '\n';
+}
+
 }  // namespace
 
 std::string report_text(const Report& report, bool colour) {
@@ -60,10 +98,7 @@ std::string report_text(const Report& report, bool colour) {
   const Scenario& scenario = report.scenario;
   const Metrics& metrics = report.result.metrics;
   std::string out = fmt::format("{}\n", style.bold(scenario.title));
-  out += style.dim(fmt::format("{}, seed {}: {} agents on {} hosts, {} executor ({})\nnetwork: {}; SimGrid {}\n\n",
-                               scenario.file.string(), scenario.seed, scenario.roster.size(), report.plan.hosts,
-                               report.plan.executor, report.plan.executor_reason, report.plan.network,
-                               report.plan.simgrid_version));
+  out += style.dim(setting_text(report));
   for (const std::string& warning : report.result.warnings) out += fmt::format("  warning: {}\n", warning);
   if (!report.result.warnings.empty()) out += '\n';
   for (const std::string& fault : scenario.drawn) out += fmt::format("  generated fault: {}\n", fault);
@@ -71,8 +106,11 @@ std::string report_text(const Report& report, bool colour) {
   std::size_t width = 11;
   for (const CheckResult& check : report.checks) width = std::max(width, check.name.size());
   for (const CheckResult& check : report.checks) {
-    out += fmt::format("  {} {:<{}}  {}\n", check.verdict.holds ? style.green("✔") : style.red("✘"), check.name, width,
-                       check.verdict.detail);
+    const std::string head =
+        fmt::format("  {} {:<{}}  ", check.verdict.holds ? style.green("✔") : style.red("✘"), check.name, width);
+    const std::string detail = in_console_terms(check.verdict.detail);
+    // A failure stays on one line, like a warning, so that a search finds all of it.
+    out += check.verdict.holds ? wrapped_line(head, width + 6, detail) : head + detail + '\n';
   }
   if (report.checks.empty()) out += "  no checks: the scenario lists none\n";
   for (const std::string& warning : report.warnings) out += fmt::format("  {} warning: {}\n", style.red("!"), warning);
@@ -80,28 +118,23 @@ std::string report_text(const Report& report, bool colour) {
   for (const std::string& note : report.notes) out += fmt::format("    note: {}\n", note);
   out += '\n';
   const auto line = [&](std::string_view name, std::string_view text) {
-    out += fmt::format("    {:<{}}  {}\n", name, width, text);
+    const std::string head = fmt::format("    {:<{}}  ", name, width);
+    out += wrapped_line(head, head.size(), text);
   };
-  for (const WorkCount& work : report.work) line(&work == &report.work.front() ? "work" : "", work_text(work));
+  for (const WorkCount& work : report.work) line(&work == &report.work.front() ? "work" : "", work_line(report, work));
   for (const OutcomeResult& outcome : report.outcomes) {
     std::istringstream lines(outcome.summary);
     std::string name = outcome.family;
     for (std::string text; std::getline(lines, text); name.clear()) line(name, text);
   }
-  for (const auto& [work, series] : report.over_time.items()) {
-    const auto& mean = series["latency_ns"]["mean"];
-    line(work, fmt::format("{:.4g} completed per second, {:.4g} open on average, {} mean latency, measured from {}",
-                           series["done_per_s"].get<double>(), series["open"].get<double>(),
-                           mean.is_null() ? "no" : rounded(Duration(mean.get<std::int64_t>())),
-                           rounded(scenario.over_time->after)));
-  }
+  for (const auto& [work, series] : report.over_time.items())
+    if (!series.contains("same_as")) line(work, series_text(series));
   line("messages", fmt::format("{} sent, {} delivered, {} dropped · {}", rounded_count(metrics.messages_sent),
                                rounded_count(metrics.messages_delivered), rounded_count(metrics.dropped()),
                                rounded_bytes(metrics.bytes_sent)));
   if (metrics.latency.count() > 0) {
-    line("", fmt::format("latency {} median, {} p99 (within {}), {} worst", rounded(metrics.latency.percentile(50)),
-                         rounded(metrics.latency.percentile(99)), DurationHistogram::kWithin,
-                         rounded(metrics.latency.most())));
+    line("", fmt::format("latency about {} median, about {} p99, {} worst", rounded(metrics.latency.percentile(50)),
+                         rounded(metrics.latency.percentile(99)), rounded(metrics.latency.most())));
   }
   const bool disk_is_bottleneck = report.disk && report.disk->bottleneck;
   if (const std::string use = use_text(metrics, disk_is_bottleneck); !use.empty()) line("", use);
@@ -114,7 +147,7 @@ std::string report_text(const Report& report, bool colour) {
        fmt::format("{} simulated in {:.3f} s · {} deliveries/s", rounded(report.result.last_event.time_since_epoch()),
                    report.wall_time_s, per_second(metrics.messages_delivered, report.wall_time_s)));
   line("fingerprint", report.result.fingerprint.text());
-  line("results", as_typed(report.folder));
+  out += fmt::format("    {:<{}}  {}\n", "results", width, as_typed(report.folder));
   const std::string verdict = report.verdict();
   out += fmt::format("\n{}", verdict == "pass"   ? style.green("PASS")
                              : verdict == "fail" ? style.red("FAIL")

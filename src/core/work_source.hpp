@@ -1,4 +1,4 @@
-// A source of work for the `over_time` section that has state of its own, or needs events other than emitted ones. For
+// A source of work for the run's work ledger that has state of its own, or needs events other than emitted ones. For
 // work that begins and ends with emitted events, a WorkTracker (core/reporting.hpp) is enough.
 #pragma once
 
@@ -24,7 +24,7 @@ inline std::vector<MakeWorkSource>& work_sources() {
   return all;
 }
 
-/// `Source` is constructed from the RunFacts of each run that has `over_time`.
+/// `Source` is constructed from the RunFacts of each run.
 template <class Source>
 bool add_work_source() {
   work_sources().push_back(

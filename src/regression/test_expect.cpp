@@ -6,6 +6,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/json.hpp"
+#include "run/console_terms.hpp"
 #include "trace/result_path.hpp"
 
 namespace conclave {
@@ -24,7 +25,8 @@ void judge_check(const ExpectedCheck& expected, const SortedJson& results, std::
     last = fmt::format("{}: {}", check.at("verdict").get<std::string>(), check.at("detail").get<std::string>());
     const bool met = check.at("verdict") == wanted;
     verdict_met = verdict_met || met;
-    words_met = words_met || (met && last.find(expected.says) != std::string::npos);
+    for (const std::string& words : {last, in_console_terms(last)})
+      words_met = words_met || (met && words.find(expected.says) != std::string::npos);
   }
   if (!found) {
     problems.push_back(fmt::format("check {}: expected {}, and it is not there", expected.name, wanted));

@@ -20,16 +20,19 @@ namespace {
 using SortedJson = nlohmann::json;
 
 /// In the child: what the parent wants to know of a run.
-std::string run_once(const fs::path& scenario, bool strict, const Recording& recording) {
+std::string run_once(const fs::path& scenario, bool strict, Recording recording) {
   Overrides overrides;
   if (strict) overrides.set.emplace_back("strict=true");
+  const std::optional<Expect> expect = load_expect(scenario);
+  if (expect)
+    for (const ExpectedValue& value : expect->values) recording.detail.cover(value.path);
   const SortedJson result = run_file(scenario, overrides, recording);
   std::string failed_checks, problems;
   for (const SortedJson& check : result.at("checks"))
     if (check.at("verdict") == "fail")
       failed_checks +=
           fmt::format("\n  {}: {}", check.at("name").get<std::string>(), check.at("detail").get<std::string>());
-  if (const auto expect = load_expect(scenario))
+  if (expect)
     for (const std::string& problem : unmet(*expect, result)) problems += "\n  " + problem;
   return json_line(SortedJson{{"verdict", result.at("verdict")},
                               {"fingerprint", result.at("fingerprint")},

@@ -22,6 +22,7 @@
 #include "report/phrases.hpp"
 #include "report/report_page.hpp"
 #include "report/space_time_svg.hpp"
+#include "report/work_plots.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/parting.hpp"
 #include "trace/run_folder.hpp"
@@ -36,6 +37,8 @@ namespace {
 
 /// Rows of a trace that a page shows: beyond that, a share of the messages.
 constexpr std::size_t kRowsMax = 600'000;
+/// Emitted records that a page holds in whole kinds, the rarest kinds first. Only such kinds are plotted.
+constexpr std::size_t kWholeRecordsMax = 300'000;
 /// Messages of a drawing.
 constexpr std::size_t kPictureArrowsMax = 2000;
 constexpr std::uint32_t kHidden = ~std::uint32_t{0};
@@ -56,15 +59,35 @@ std::string read_text(const fs::path& file) {
   return text.str();
 }
 
+/// By position in the trace's names: the kinds of records that a page has only a share of.
+std::vector<bool> sampled_records(const CausalTrace& trace, std::size_t share) {
+  std::vector<bool> sampled(trace.names().size());
+  if (share == 1) return sampled;
+  std::vector<std::pair<std::size_t, std::size_t>> counts(sampled.size());
+  for (std::size_t name = 0; name < counts.size(); name++) counts[name].second = name;
+  for (const CausalTraceRow& row : trace.rows()) counts[row.subject].first += row.kind == EventKind::emitted;
+  std::ranges::sort(counts);
+  std::size_t total = 0;
+  for (const auto& [count, name] : counts) sampled[name] = (total += count) > kWholeRecordsMax;
+  return sampled;
+}
+
 /// The rows that the page shows: all of them, or every `share`-th message with all its arrivals, and as large a share
-/// of what agents say.
-std::vector<std::uint32_t> choose_rows(const CausalTrace& trace, std::size_t share, const Explanation& story) {
+/// of the inputs and the sampled records.
+std::vector<std::uint32_t> choose_rows(const CausalTrace& trace, std::size_t share, const std::vector<bool>& sampled,
+                                       const Explanation& story) {
   const std::vector<CausalTraceRow>& rows = trace.rows();
   std::vector<std::uint32_t> chosen;
   std::size_t sent = 0, others = 0;
   std::vector<char> shown(rows.size());
-  for (std::size_t i = 0; i < rows.size(); i++)
-    if (!rows[i].arrival()) shown[i] = (rows[i].kind == EventKind::sent ? sent : others)++ % share == 0;
+  for (std::size_t i = 0; i < rows.size(); i++) {
+    const EventKind kind = rows[i].kind;
+    if (kind == EventKind::stopped || kind == EventKind::restarted ||
+        (kind == EventKind::emitted && !sampled[rows[i].subject]))
+      shown[i] = 1;
+    else if (!rows[i].arrival())
+      shown[i] = (kind == EventKind::sent ? sent : others)++ % share == 0;
+  }
   for (const ExplanationStep& step : story.steps) shown[step.row] = shown[rows[step.row].cause] = 1;
   for (std::size_t i = 0; i < rows.size(); i++)
     if (shown[i] || shown[rows[i].arrival() ? rows[i].cause : i]) chosen.push_back(static_cast<std::uint32_t>(i));
@@ -261,7 +284,8 @@ ReportPage report_of_run(const RunResults& run) {
   std::vector<std::uint32_t> places;
   if (trace) {
     const std::size_t share = trace->rows().size() / kRowsMax + 1;
-    const std::vector<std::uint32_t> chosen = choose_rows(*trace, share, story);
+    const std::vector<bool> sampled = sampled_records(*trace, share);
+    const std::vector<std::uint32_t> chosen = choose_rows(*trace, share, sampled, story);
     places = places_of(*trace, chosen);
     add_rows(columns, *trace, chosen, places);
     about["roster"] = roster_json(*trace);
@@ -269,8 +293,9 @@ ReportPage report_of_run(const RunResults& run) {
       check["detail"] = with_job_names(check.value("detail", ""), trace->roster());
     about["names"] = trace->names();
     about["lost"] = lost_json(about, *trace);
-    about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}};
+    about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
   }
+  about["work_plots"] = work_plots(run.folder, about["verdict"], trace ? &*trace : nullptr);
   about["story"] = story_json(story, trace, places);
   return {about["verdict"].at("title"), story.sentence, columns.pack(std::move(about))};
 }

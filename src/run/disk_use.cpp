@@ -35,7 +35,17 @@ nlohmann::ordered_json disk_times(const DurationHistogram& times) {
   return {{"mean", times.mean().count()},
           {"p50", times.percentile(50).count()},
           {"p99", times.percentile(99).count()},
-          {"max", times.most().count()}};
+          {"max", times.most().count()},
+          {"quantiles_within", DurationHistogram::kWithin}};
+}
+
+/// The part of `window` that lies in the periods, which are in order and apart.
+Duration time_within(const std::vector<TimeWindow>& periods, TimeWindow window) {
+  Duration total{};
+  for (auto next = std::ranges::upper_bound(periods, window.from, {}, &TimeWindow::until);
+       next != periods.end() && next->from < window.until; ++next)
+    total += std::min(next->until, window.until) - std::max(next->from, window.from);
+  return total;
 }
 
 }  // namespace
@@ -61,7 +71,7 @@ std::string DiskUse::summary() const {
   std::string line = fmt::format("{} writes, {} syncs", rounded_count(writes), rounded_count(syncs.count()));
   if (writes_lost > 0) line += fmt::format(", {} writes lost", rounded_count(writes_lost));
   if (waits.count() > 0)
-    line += fmt::format(" · wait {} median, {} p99, {} worst", rounded(waits.percentile(50)),
+    line += fmt::format(" · wait about {} median, about {} p99, {} worst", rounded(waits.percentile(50)),
                         rounded(waits.percentile(99)), rounded(waits.most()));
   return line;
 }
@@ -92,19 +102,14 @@ std::string DiskUse::loss_cause() const {
                      unsafe_fsync.empty() ? "`power_failure`, `outages`" : fmt::format("`fsync: {}`", unsafe_fsync));
 }
 
-void DiskObserver::OneDisk::end_sync(Instant at) {
-  if (blocked_since) blocked += at.time - *blocked_since;
-  if (syncing_since) {
-    busy += at.time - syncing_since->time;
-    busy_under_load += at.loaded - syncing_since->loaded;
-  }
+void DiskObserver::OneDisk::end_sync(Time at) {
+  if (blocked_since) blocked += at - *blocked_since;
+  if (syncing_since && !busy.empty() && busy.back().until == *syncing_since)
+    busy.back().until = at;
+  else if (syncing_since)
+    busy.push_back({*syncing_since, at});
   blocked_since.reset();
   syncing_since.reset();
-}
-
-DiskObserver::Instant DiskObserver::instant(Time at) const {
-  const Duration passed = std::max(at - now_.time, Duration::zero());
-  return {now_.time + passed, now_.loaded + (work_.any() ? passed : Duration::zero())};
 }
 
 void DiskObserver::abandon_sync(AgentId id) {
@@ -112,8 +117,7 @@ void DiskObserver::abandon_sync(AgentId id) {
 }
 
 void DiskObserver::observe(const Event& event) {
-  now_ = instant(event.time);
-  work_.observe(event);
+  now_ = std::max(now_, event.time);
   if (event.kind == EventKind::stopped) abandon_sync(event.agent);
   if (event.kind != EventKind::emitted) return;
   observe_disk(event.agent, *event.record);
@@ -135,7 +139,7 @@ void DiskObserver::observe_disk(AgentId id, const Record& record) {
                          use_.waits.add(synced.waited);
                          disks_[id].end_sync(now_);
                        },
-                       [&](const DiskBlocked&) { disks_[id].blocked_since = now_.time; },
+                       [&](const DiskBlocked&) { disks_[id].blocked_since = now_; },
                        [&](const DiskInterrupted& interrupted) {
                          use_.writes_lost += interrupted.lost;
                          use_.messages_held += interrupted.held;
@@ -145,23 +149,29 @@ void DiskObserver::observe_disk(AgentId id, const Record& record) {
                        [&](const DiskRecovered&) { use_.recoveries++; }});
 }
 
-DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, Time end,
+DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, Time end, const std::vector<TimeWindow>& loaded,
                                const std::vector<HostUse>& hosts) const {
-  const Instant last = instant(work_.any() ? end : last_event);
+  const Time last = std::max(now_, !loaded.empty() && loaded.back().until == kNever ? end : last_event);
+  const Duration under_load = time_within(loaded, {kStartOfRun, last});
   DiskUse use = use_;
   Duration longest{}, longest_under_load{};
   for (auto [id, disk] : disks_) {
     disk.end_sync(last);
     const std::string name = facts.roster.name(id);
-    if (disk.busy > longest) {
-      longest = disk.busy;
-      use.busiest = name;
-      use.utilisation = seconds(longest) / seconds(last.time - kStartOfRun);
+    Duration busy{}, busy_under_load{};
+    for (const TimeWindow& sync : disk.busy) {
+      busy += sync.until - sync.from;
+      busy_under_load += time_within(loaded, sync);
     }
-    if (disk.busy_under_load > longest_under_load) {
-      longest_under_load = disk.busy_under_load;
+    if (busy > longest) {
+      longest = busy;
+      use.busiest = name;
+      use.utilisation = seconds(longest) / seconds(last - kStartOfRun);
+    }
+    if (busy_under_load > longest_under_load) {
+      longest_under_load = busy_under_load;
       use.busiest_under_load = name;
-      use.utilisation_under_load = seconds(longest_under_load) / seconds(last.loaded);
+      use.utilisation_under_load = seconds(longest_under_load) / seconds(under_load);
     }
     if (disk.blocked > Duration::zero()) use.stalled.push_back(name);
     use.blocked = std::max(use.blocked, disk.blocked);

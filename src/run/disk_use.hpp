@@ -12,7 +12,7 @@
 #include "core/duration_histogram.hpp"
 #include "core/event.hpp"
 #include "core/roster.hpp"
-#include "run/open_work.hpp"
+#include "core/time_window.hpp"
 #include "trace/usage.hpp"
 
 namespace conclave {
@@ -49,39 +49,32 @@ struct DiskUse {
 
 class DiskObserver final : public Observer {
  public:
-  explicit DiskObserver(const RunFacts& facts) : work_(facts) {}
-
-  EventKinds interests() const override { return work_.interests() | EventKinds{EventKind::stopped}; }
+  EventKinds interests() const override { return {EventKind::emitted, EventKind::stopped}; }
   void observe(const Event& event) override;
 
-  /// The run lasts until `last_event`, as for `hosts`, unless work is still open, which waits until `end`.
-  DiskUse conclude(const RunFacts& facts, Time last_event, Time end, const std::vector<HostUse>& hosts) const;
+  /// The run lasts until `last_event`, as for `hosts`, unless work is still open, which waits until `end`. `loaded` are
+  /// the periods in which work was open, in order and apart.
+  DiskUse conclude(const RunFacts& facts, Time last_event, Time end, const std::vector<TimeWindow>& loaded,
+                   const std::vector<HostUse>& hosts) const;
 
  private:
-  struct Instant {
-    Time time;
-    Duration loaded;  ///< the total time so far in which work was open
-  };
   struct OneDisk {
-    Duration busy{};
-    Duration busy_under_load{};
+    std::vector<TimeWindow> busy;  ///< in order and apart
     Duration blocked{};
-    std::optional<Instant> syncing_since;
+    std::optional<Time> syncing_since;
     std::optional<Time> blocked_since;
     bool lost_writes = false;
 
     /// Counts the sync in progress, whether it has finished or not.
-    void end_sync(Instant at);
+    void end_sync(Time at);
   };
 
-  Instant instant(Time at) const;
   void observe_disk(AgentId id, const Record& record);
   void abandon_sync(AgentId id);
 
   DiskUse use_;
   std::map<AgentId, OneDisk> disks_;
-  OpenWork work_;
-  Instant now_{};
+  Time now_{};
 };
 
 }  // namespace conclave

@@ -93,6 +93,12 @@ Experiment Experiment::record_to(std::filesystem::path folder, bool trace) const
   return changed;
 }
 
+Experiment Experiment::tables() const {
+  Experiment changed = *this;
+  changed.tables_ = true;
+  return changed;
+}
+
 std::string Experiment::validate() const {
   return Loader::load(*this).errors;
 }
@@ -104,7 +110,9 @@ ExperimentResult Experiment::run() const {
     if (!loaded.scenario) throw ExperimentError(loaded.errors);
     const Scenario& scenario = *loaded.scenario;
     if (!folder_.empty()) check_run_folder(folder_, scenario, scenario_inputs(scenario, inputs));
-    return json_line(run_scenario(scenario, {folder_, trace_ ? Recording::Trace::plain : Recording::Trace::none}));
+    Recording recording{folder_, trace_ ? Recording::Trace::plain : Recording::Trace::none};
+    if (tables_) recording.keep_tables();
+    return json_line(run_scenario(scenario, recording));
   };
   const JobResult ended = *run_job(job, {1, time_limit_.value_or(kNoTimeLimit), OnInterrupt::ignore});
   if (ended.timed_out)

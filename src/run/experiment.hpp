@@ -65,6 +65,8 @@ class Experiment {
   [[nodiscard]] Experiment time_limit(std::chrono::nanoseconds limit) const;
   /// Writes a run folder, as `conclave run --out` does. By default nothing is written.
   [[nodiscard]] Experiment record_to(std::filesystem::path folder, bool trace = true) const;
+  /// Like `--tables`: keeps every list in the results whole, and adds work_units.csv to a run folder without a trace.
+  [[nodiscard]] Experiment tables() const;
 
   /// The errors that `conclave validate` would print; empty if there are none.
   std::string validate() const;
@@ -83,6 +85,7 @@ class Experiment {
   std::optional<std::chrono::nanoseconds> time_limit_;
   std::filesystem::path folder_;
   bool trace_ = false;
+  bool tables_ = false;
 };
 
 }  // namespace conclave

@@ -18,8 +18,10 @@
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
 #include "run/long_timers.hpp"
-#include "run/time_series.hpp"
+#include "run/user_work.hpp"
+#include "run/work_ledger.hpp"
 #include "run/work_summary.hpp"
+#include "run/work_table.hpp"
 #include "trace/ladder.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
@@ -59,9 +61,37 @@ void add_long_timers(const Run& run, Report& report) {
     report.warnings.push_back(std::move(*warning));
 }
 
+using NamedOutcomes = std::vector<std::pair<std::string, std::unique_ptr<Outcome>>>;
+
+/// Those of the scenario's families. They borrow `detail`.
+NamedOutcomes make_outcomes(const Scenario& scenario, const RunFacts& facts, const ResultDetail& detail) {
+  NamedOutcomes outcomes;
+  for (const std::string& name : OutcomeCatalog::names()) {
+    if (!has_family(scenario, find_component(OutcomeKind::kName, name)->family)) continue;
+    Diagnostics none;
+    outcomes.emplace_back(name, OutcomeCatalog::configure(name, Value(), none).make(facts));
+    outcomes.back().second->set_result_detail(detail);
+  }
+  return outcomes;
+}
+
+/// Also names the kinds of users' protocols in the report, and adds the warnings about them.
+WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work, Report& report) {
+  WorkLedger ledger(report.result.end.at);
+  for (const auto& [name, outcome] : outcomes)
+    for (const WorkAccount* account : outcome->work_accounts())
+      if (report.detail.auxiliary_work || account->kind().role != WorkRole::auxiliary) ledger.add(*account);
+  const std::size_t built_in = ledger.entries().size();
+  for (const WorkAccount* account : user_work.accounts()) ledger.add(*account);
+  for (std::size_t i = built_in; i < ledger.entries().size(); i++) report.user_work.push_back(ledger.entries()[i].name);
+  for (std::string& warning : user_work.warnings()) report.warnings.push_back(std::move(warning));
+  return ledger;
+}
+
 }  // namespace
 
-Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
+Report judge_run(const Scenario& scenario, Run& run, RunOptions options, ResultDetail detail, Output* work_table) {
+  detail.auxiliary_work = scenario.over_time || work_table;
   Roster roster = scenario.roster;
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty()) options.observers.push_back(&strikes);
@@ -71,12 +101,7 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
       roster,         scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
       run.estimate(), &recorder};
   CheckerSet checkers(scenario, facts);
-  std::vector<std::pair<std::string, std::unique_ptr<Outcome>>> outcomes;
-  for (const std::string& name : OutcomeCatalog::names()) {
-    if (!has_family(scenario, find_component(OutcomeKind::kName, name)->family)) continue;
-    Diagnostics none;
-    outcomes.emplace_back(name, OutcomeCatalog::configure(name, Value(), none).make(facts));
-  }
+  const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
   checkers.subscribe(options.observers);
   for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
   const FaultLog faults(roster, recorder.timeline());
@@ -85,17 +110,16 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
   for (const WarningSourceInfo& source : warning_sources())
     if (has_family(scenario, source.family)) options.observers.push_back(sources.emplace_back(source.make()).get());
 
-  std::optional<TimeSeries> series;
-  if (scenario.over_time) options.observers.push_back(&series.emplace(*scenario.over_time, facts));
+  UserWork user_work(facts);
+  options.observers.push_back(&user_work);
 
   std::optional<DiskObserver> disks;
   if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
-    options.observers.push_back(&disks.emplace(facts));
+    options.observers.push_back(&disks.emplace());
 
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
-  if (disks) report.disk = disks->conclude(facts, report.result.last_event, end.at, report.result.metrics.hosts);
-  if (series) report.over_time = series->value(end);
+  report.detail = detail;
   report.warnings = strikes.missed(report.result);
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
@@ -116,7 +140,13 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options) {
     report.outcomes.push_back({name, outcome->value(end), outcome->summary(end)});
     observed.push_back(outcome.get());
   }
-  summarise_work(observed, faults, report);
+  const WorkLedger ledger = collect_work(outcomes, user_work, report);
+  if (disks)
+    report.disk =
+        disks->conclude(facts, report.result.last_event, end.at, ledger.open_periods(), report.result.metrics.hosts);
+  if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
+  if (work_table) write_work_table(ledger, roster, *work_table);
+  summarise_work(ledger, observed, faults, report);
   add_long_timers(run, report);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
@@ -135,7 +165,10 @@ Report record_run(const Scenario& scenario, Run& run, const Recording& recording
     options.observers.push_back(&*trace);
     options.observers.push_back(&ladder);
   }
-  Report report = judge_run(scenario, run, std::move(options));
+  std::optional<Output> work_table;
+  if (trace || recording.work_table) work_table.emplace(folder.path() / kWorkTableFile);
+  Report report = judge_run(scenario, run, std::move(options), recording.detail, work_table ? &*work_table : nullptr);
+  if (work_table) work_table->close();
   if (recording.amend) recording.amend(report);
   if (trace_file) trace_file->close();
   if (trace_file) write_file(folder.path() / kLadderFile, ladder.ladder().json());
@@ -155,7 +188,8 @@ nlohmann::ordered_json run_file(const std::filesystem::path& file, const Overrid
 nlohmann::ordered_json run_scenario(const Scenario& scenario, const Recording& recording) {
   try {
     Run run(scenario);
-    return report_value(recording.folder.empty() ? judge_run(scenario, run) : record_run(scenario, run, recording));
+    return report_value(recording.folder.empty() ? judge_run(scenario, run, {}, recording.detail)
+                                                 : record_run(scenario, run, recording));
   } catch (const PlatformError& error) {
     throw std::runtime_error(fmt::format("{}: error: platform: {}", scenario.file.string(), error.what()));
   }

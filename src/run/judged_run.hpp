@@ -8,11 +8,14 @@
 #include "engine/run.hpp"
 #include "run/report.hpp"
 #include "scenario/load.hpp"
+#include "trace/output.hpp"
 
 namespace conclave {
 
 /// Starts the run and judges it; `options` may bring further observers. Requires that `run` has not been started.
-Report judge_run(const Scenario& scenario, Run& run, RunOptions options = {});
+/// The rows of the work ledger are written to `work_table`, unless that is null.
+Report judge_run(const Scenario& scenario, Run& run, RunOptions options = {}, ResultDetail detail = {},
+                 Output* work_table = nullptr);
 
 /// Where the results go, and whether with a trace.
 struct Recording {
@@ -20,6 +23,14 @@ struct Recording {
   std::filesystem::path folder;
   Trace trace = Trace::plain;
   std::function<void(Report&)> amend{};  ///< adds what only the caller knows, before the report is written
+  ResultDetail detail{};
+  bool work_table = false;  ///< also without a trace
+
+  /// As `conclave run --tables` does.
+  void keep_tables() {
+    detail.cover_all();
+    work_table = true;
+  }
 };
 
 /// The same, and publishes the results in a folder. Throws OutputError.

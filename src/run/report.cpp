@@ -40,6 +40,12 @@ Json value_of(const CheckResult& check, const Roster& roster) {
 
 Json metrics_value(const Report& report) {
   Json metrics = report.result.metrics.value();
+  for (const char* key : {"hosts", "links"}) {
+    Json all = std::move(metrics[key]);
+    const std::size_t total = all.size(), listed = std::min(total, report.detail.entries_most(key, kUsesListed));
+    all.erase(all.begin() + static_cast<std::ptrdiff_t>(listed), all.end());
+    put_list(metrics, key, std::move(all), total);
+  }
   if (report.disk) metrics["disk"] = report.disk->value();
   return metrics;
 }
@@ -62,6 +68,8 @@ Json verdict_value(const Report& report) {
           {"seed", report.scenario.seed},
           {"version", CONCLAVE_VERSION},
           {"executor", report.plan.executor},
+          {"network", report.plan.network},
+          {"simgrid", report.plan.simgrid_version},
           {"fingerprint", report.result.fingerprint.text()},
           {"decisions_fingerprint", report.result.decisions_fingerprint.text()},
           {"verdict", report.verdict()},
@@ -69,6 +77,7 @@ Json verdict_value(const Report& report) {
           {"warnings", warnings},
           {"notes", report.notes},
           {"work", work_value(report.work)},
+          {"work_timing", report.work_timing},
           {"causes", report.causes},
           {"scenario_hash", report.scenario_hash},
           {"sim_time_s", seconds(report.result.last_event)}};

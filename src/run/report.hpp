@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/outcome.hpp"
+#include "core/result_detail.hpp"
 #include "engine/run.hpp"
 #include "run/checker_set.hpp"
 #include "run/disk_use.hpp"
@@ -31,6 +32,9 @@ struct Report {
   nlohmann::ordered_json over_time{};   ///< null unless the scenario asks for it
   std::vector<std::string> warnings{};  ///< what makes the verdict say less than it seems to
   std::vector<WorkCount> work{};
+  nlohmann::ordered_json work_timing{};  ///< by kind of work: its period, rate and latencies
+  std::vector<std::string> user_work{};  ///< the kinds that no outcome describes
+  ResultDetail detail{};
   std::vector<std::string> causes{};  ///< evidence of why work is undone or late
   std::optional<DiskUse> disk{};      ///< if a group has disks
   double wall_time_s = 0;

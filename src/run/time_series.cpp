@@ -2,128 +2,127 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <vector>
 
 namespace conclave {
 
-using OrderedJson = nlohmann::ordered_json;
+namespace {
 
-WorkSeries::Step& WorkSeries::step_at(std::vector<Step>& steps, Time at) const {
-  const auto number = static_cast<std::size_t>((at - after_) / every_);
-  if (number >= steps.size()) steps.resize(number + 1);
-  return steps[number];
-}
+/// Sums of durations, which can exceed 64 bits.
+__extension__ using NanosecondSum = __int128;
 
-void WorkSeries::open_between(std::vector<Step>& steps, Time from, Time until) const {
-  from = std::max(from, after_);
-  if (until <= from) return;
-  const auto first = (from - after_) / every_, last = (until - after_) / every_;
-  step_at(steps, until);
-  if (first == last) {
-    steps[static_cast<std::size_t>(first)].open_ns += (until - from).count();
-    return;
+class WorkSeries {
+ public:
+  WorkSeries(Time after, Duration every, Time until)
+      : after_(after),
+        every_(every),
+        until_(until),
+        steps_(std::max<std::size_t>(1, static_cast<std::size_t>((until - after + every - Duration(1)) / every))) {}
+
+  void add(const WorkUnit& unit) {
+    add_open(std::max(unit.offered, after_), std::min(unit.ended, until_), unit.count);
+    if (unit.offered >= after_) step_at(unit.offered).begun += unit.count;
+    if (unit.state == WorkState::open || unit.ended < after_) return;
+    Step& step = step_at(std::max(after_, unit.ended - Duration(1)));  // an end on a border is of the step before
+    (unit.state == WorkState::completed ? step.done : step.failed) += unit.count;
+    if (unit.state != WorkState::completed || unit.offered < after_) return;
+    step.timed++;
+    step.took += (unit.ended - unit.offered).count();
+    step.longest = std::max(step.longest, unit.ended - unit.offered);
   }
-  steps[static_cast<std::size_t>(first)].open_ns += (after_ + (first + 1) * every_ - from).count();
-  steps[static_cast<std::size_t>(first) + 1].opened++;
-  steps[static_cast<std::size_t>(last)].opened--;
-  steps[static_cast<std::size_t>(last)].open_ns += (until - after_ - last * every_).count();
-}
 
-void WorkSeries::close(Time from, Time until, bool done) {
-  open_between(steps_, from, until);
-  if (from >= after_) step_at(steps_, from).begun++;
-  if (until < after_) return;
-  (done ? done_ : failed_)++;
-  if (!done) return;
-  Step& step = step_at(steps_, std::max(after_, until - Duration{1}));  // an end on a border is of the step before
-  step.done++;
-  if (from < after_) return;
-  step.timed++;
-  step.took_ns += (until - from).count();
-  latency_.add(until - from);
-}
-
-void WorkSeries::end(const Key& key, Time at, bool done) {
-  const auto work = open_.find(key);
-  if (work == open_.end()) return;
-  close(work->second, at, done);
-  open_.erase(work);
-}
-
-void WorkSeries::did(Time from, Time until) {
-  close(from, until, true);
-}
-
-OrderedJson WorkSeries::value(Time until) const {
-  std::vector<Step> steps = steps_;
-  for (const auto& [key, from] : open_) {
-    open_between(steps, from, until);
-    if (from >= after_) step_at(steps, from).begun++;
+  /// Adds the totals for a period of this length, and returns the steps.
+  nlohmann::ordered_json conclude(Duration period, nlohmann::ordered_json& out) const {
+    auto list = nlohmann::ordered_json::array();
+    Step total;
+    for (std::size_t i = 0; i < steps_.size(); i++) {
+      const Step& step = steps_[i];
+      const Duration length = std::min(every_, until_ - start_of(i));
+      total.throughout += step.throughout;
+      const NanosecondSum open = step.open + total.throughout * length.count();
+      total.open += open;
+      total.begun += step.begun;
+      total.done += step.done;
+      total.failed += step.failed;
+      if (length > Duration::zero()) list.push_back(step_value(step, start_of(i), length, open));
+    }
+    out["begun"] = total.begun;
+    out["done"] = total.done;
+    out["failed"] = total.failed;
+    out["done_per_s"] = rate_per_second(total.done, period);
+    out["open"] = mean_open(total.open, period);
+    return list;
   }
-  OrderedJson list = OrderedJson::array();
-  std::uint64_t begun = 0;
-  std::int64_t open_ns = 0, throughout = 0;
-  for (std::size_t i = 0; i < steps.size(); i++) {
-    const Step& step = steps[i];
-    const Time start = after_ + static_cast<std::int64_t>(i) * every_;
-    const Duration length = std::min(every_, until - start);
-    throughout += step.opened;
-    const std::int64_t open_here = step.open_ns + throughout * length.count();
-    open_ns += open_here;
-    begun += step.begun;
-    if (length <= Duration::zero()) continue;  // the end falls on the beginning of a step
-    list.push_back({{"at_s", seconds(start - kStartOfRun)},
-                    {"begun_per_s", static_cast<double>(step.begun) / seconds(length)},
-                    {"done_per_s", static_cast<double>(step.done) / seconds(length)},
-                    {"open", static_cast<double>(open_here) / static_cast<double>(length.count())},
-                    {"latency_ns",
-                     step.timed ? OrderedJson(step.took_ns / static_cast<std::int64_t>(step.timed)) : OrderedJson()}});
-  }
-  const Duration all = std::max(until - after_, Duration{1});
-  const auto measured = [this](Duration time) {
-    return latency_.count() > 0 ? OrderedJson(time.count()) : OrderedJson();
+
+ private:
+  struct Step {
+    std::uint64_t begun = 0, done = 0, failed = 0;
+    std::uint64_t timed = 0;       ///< of those that are done: offered after the warm-up
+    Duration longest{};            ///< of the timed ones
+    NanosecondSum took = 0;        ///< likewise
+    NanosecondSum open = 0;        ///< of units that were open for a part of the step
+    NanosecondSum throughout = 0;  ///< units that are open for the whole step, less those of the step before
   };
-  return {{"begun", begun},
-          {"done", done_},
-          {"failed", failed_},
-          {"done_per_s", static_cast<double>(done_) / seconds(all)},
-          {"open", static_cast<double>(open_ns) / static_cast<double>(all.count())},
-          {"latency_ns",
-           {{"mean", measured(latency_.mean())},
-            {"p50", measured(latency_.percentile(50))},
-            {"p90", measured(latency_.percentile(90))},
-            {"p99", measured(latency_.percentile(99))},
-            {"max", measured(latency_.most())}}},
-          {"steps", std::move(list)}};
-}
 
-TimeSeries::TimeSeries(const OverTimeSection& steps, const RunFacts& facts) : steps_(steps), roster_(facts.roster) {
-  for (const MakeWorkSource make : work_sources()) sources_.push_back(make(facts));
-}
-
-EventKinds TimeSeries::interests() const {
-  EventKinds kinds{EventKind::emitted};
-  for (const auto& source : sources_) kinds = kinds | source->interests();
-  return kinds;
-}
-
-void TimeSeries::observe(const Event& event) {
-  now_ = event.time;
-  for (const auto& source : sources_)
-    if (source->interests().contains(event.kind) && source->observe(event, *this)) last_ = now_;
-  if (event.kind != EventKind::emitted) return;
-  for (const WorkTracker track : work_trackers())
-    if (track(event, roster_, *this)) last_ = now_;
-}
-
-OrderedJson TimeSeries::value(const RunEnd& run_end) const {
-  Time until = run_end.at;
-  if (std::all_of(work_.begin(), work_.end(), [](const auto& entry) { return entry.second.idle(); })) {
-    const Duration since = std::max(Duration::zero(), last_ - Time(steps_.after));
-    until = std::min(until, Time(steps_.after) + (since + steps_.every - Duration{1}) / steps_.every * steps_.every);
+  std::size_t position(Time at) const {
+    return std::min(static_cast<std::size_t>((at - after_) / every_), steps_.size() - 1);
   }
-  OrderedJson out = OrderedJson::object();
-  for (const auto& [name, work] : work_)
-    if (!work.empty()) out[std::string(name)] = work.value(until);
+  Step& step_at(Time at) { return steps_[position(at)]; }
+  Time start_of(std::size_t step) const { return after_ + static_cast<std::int64_t>(step) * every_; }
+
+  void add_open(Time from, Time until, std::uint64_t count) {
+    if (until <= from) return;
+    const std::size_t first = position(from), last = position(until);
+    const auto units = static_cast<NanosecondSum>(count);
+    if (first == last) {
+      steps_[first].open += units * (until - from).count();
+      return;
+    }
+    steps_[first].open += units * (start_of(first + 1) - from).count();
+    steps_[first + 1].throughout += units;
+    steps_[last].throughout -= units;
+    steps_[last].open += units * (until - start_of(last)).count();
+  }
+
+  static double mean_open(NanosecondSum open, Duration period) {
+    return period > Duration::zero() ? static_cast<double>(open) / static_cast<double>(period.count()) : 0;
+  }
+
+  static nlohmann::ordered_json step_value(const Step& step, Time start, Duration length, NanosecondSum open) {
+    nlohmann::ordered_json mean, longest;
+    if (step.timed > 0) {
+      mean = static_cast<std::int64_t>(step.took / static_cast<std::int64_t>(step.timed));
+      longest = step.longest.count();
+    }
+    return {{"at_s", seconds(start)},
+            {"length_s", seconds(length)},
+            {"begun_per_s", rate_per_second(step.begun, length)},
+            {"done_per_s", rate_per_second(step.done, length)},
+            {"failed_per_s", rate_per_second(step.failed, length)},
+            {"open", mean_open(open, length)},
+            {"latency_ns", std::move(mean)},
+            {"latency_max_ns", std::move(longest)}};
+  }
+
+  const Time after_;
+  const Duration every_;
+  const Time until_;
+  std::vector<Step> steps_;
+};
+
+}  // namespace
+
+nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Duration every, Time end) {
+  const TimeWindow period = account.period(end, after);
+  WorkSeries series(after, every, period.until);
+  account.each(end, [&](const WorkUnit& unit) { series.add(unit); });
+  nlohmann::ordered_json out{{"definition", account.kind().definition},
+                             {"from_ns", nanoseconds(period.from)},
+                             {"until_ns", nanoseconds(period.until)}};
+  nlohmann::ordered_json steps = series.conclude(period.until - period.from, out);
+  out["latency_ns"] = account.summary(WorkSpan::latency, end, after).value();
+  out["service_ns"] = account.summary(WorkSpan::service, end, after).value();
+  out["steps"] = std::move(steps);
   return out;
 }
 

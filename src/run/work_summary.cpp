@@ -11,6 +11,7 @@
 #include "run/fault_log.hpp"
 #include "run/report.hpp"
 #include "run/tcp_summary.hpp"
+#include "run/work_ledger.hpp"
 
 namespace conclave {
 
@@ -98,15 +99,28 @@ void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
 
 }  // namespace
 
-void summarise_work(std::span<const Outcome* const> outcomes, const FaultLog& faults, Report& report) {
+void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const FaultLog& faults,
+                    Report& report) {
   const RunEnd& end = report.result.end;
+  std::vector<WorkCount> required;
+  for (const WorkLedger::Entry& entry : ledger.entries()) {
+    const WorkRole role = entry.account->kind().role;
+    if (role != WorkRole::auxiliary) report.work.push_back(entry.count);
+    if (role == WorkRole::workload) required.push_back(entry.count);
+  }
   for (const Outcome* outcome : outcomes)
-    for (WorkCount& work : outcome->work(end))
-      if (work.offered > 0) report.work.push_back(std::move(work));
+    for (const WorkCount& work : outcome->work(end)) {
+      if (work.offered == 0) continue;
+      required.push_back(work);
+      // An outcome's own count replaces that of a tracker for the same kind.
+      std::erase_if(report.work, [&](const WorkCount& known) { return known.kind == work.kind; });
+      report.work.push_back(work);
+    }
+  report.work_timing = ledger.timing_value();
   if (end.interrupted) return;
 
   bool incomplete = false, open = false;
-  for (const WorkCount& work : report.work) {
+  for (const WorkCount& work : required) {
     if (work.failed == 0 && work.open() == 0) continue;
     report.warnings.push_back(incomplete_warning(work));
     incomplete = true;

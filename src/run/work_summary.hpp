@@ -10,10 +10,12 @@
 namespace conclave {
 
 class FaultLog;
+class WorkLedger;
 struct Report;
 
-/// Sets `work` and `causes`, and adds the warnings. Requires the report's result and checks.
-void summarise_work(std::span<const Outcome* const> outcomes, const FaultLog& faults, Report& report);
+/// Sets `work`, `work_timing` and `causes`, and adds the warnings. Requires the report's result and checks.
+void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const FaultLog& faults,
+                    Report& report);
 
 /// The object `work` of the results.
 nlohmann::ordered_json work_value(std::span<const WorkCount> work);

@@ -5,8 +5,8 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "core/csv.hpp"
 #include "core/json.hpp"
-#include "sweep/csv.hpp"
 
 namespace conclave {
 

@@ -103,8 +103,10 @@ RunReport simulate_point(const Campaign& campaign, const Scenario& scenario, con
     RunReport report{.run = {.resolved = key_of_scenario(campaign, scenario, files)}};
     const ProgramFiles program_files(scenario);
     const SortedJson results = [&] {  // the programs and their working folders end with the run
+      ResultDetail detail;
+      for (const MetricSpec& metric : campaign.sweep.metrics) detail.cover(metric.path);
       Run run(scenario);
-      return report_value(judge_run(scenario, run));
+      return report_value(judge_run(scenario, run, {}, detail));
     }();
     keep_verdict(results, report.run);
     keep_metrics(campaign.sweep.metrics, results, report);

@@ -4,7 +4,8 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 
-#include "core/median.hpp"
+#include "core/percentile.hpp"
+#include "core/result_detail.hpp"
 
 namespace conclave {
 
@@ -19,8 +20,13 @@ std::optional<std::size_t> read_number(std::string_view text) {
   return value;
 }
 
+/// The values that a path leads to.
+struct PathMatches : std::vector<const Json*> {
+  bool partial = false;  ///< the path runs through all entries of a shortened list
+};
+
 /// Collects what `path` leads to from `from`; `[]` stands for every entry of a list.
-void follow(const Json& from, std::string_view path, std::vector<const Json*>& found) {
+void follow(const Json& from, std::string_view path, PathMatches& found) {
   if (path.starts_with('.')) path.remove_prefix(1);
   if (path.empty()) return found.push_back(&from);
   if (path.starts_with('[')) {
@@ -39,7 +45,12 @@ void follow(const Json& from, std::string_view path, std::vector<const Json*>& f
   // A key may hold dots itself: the shortest beginning of the path that is a key is the step.
   for (std::size_t end = path.find_first_of(".[");; end = path.find_first_of(".[", end + 1)) {
     const auto entry = from.find(std::string(path.substr(0, end)));
-    if (entry != from.end()) return follow(*entry, end == path.npos ? std::string_view() : path.substr(end), found);
+    if (entry != from.end()) {
+      const std::string_view rest = end == path.npos ? std::string_view() : path.substr(end);
+      const auto shortened = from.find(kShortenedKey);
+      if (rest.starts_with("[]") && shortened != from.end() && shortened->contains(entry.key())) found.partial = true;
+      return follow(*entry, rest, found);
+    }
     if (end == path.npos) return;
   }
 }
@@ -56,32 +67,33 @@ std::optional<double> aggregate(std::string_view function, std::vector<double> v
   for (const double value : values) sum += value;
   if (function == "sum") return sum;
   if (function == "mean") return sum / static_cast<double>(values.size());
-  std::sort(values.begin(), values.end());
-  if (function == "min") return values.front();
-  if (function == "max") return values.back();
-  if (function == "median") return median(std::move(values));
+  if (function == "min") return std::ranges::min(values);
+  if (function == "max") return std::ranges::max(values);
+  if (function == "median") return percentile(values, 50);
   if (!function.starts_with('p')) return std::nullopt;
   const auto percent = read_number(function.substr(1));
   if (!percent || *percent == 0 || *percent > 100) return std::nullopt;
-  return values[(values.size() * *percent + 99) / 100 - 1];
+  return percentile(values, *percent);
 }
 
 void collect(const Json& from, const std::string& path, std::vector<std::string>& paths) {
   if (from.is_number()) return paths.push_back(path);
   if (!from.is_object()) return;
-  for (const auto& [key, value] : from.items()) collect(value, path.empty() ? key : path + "." + key, paths);
+  for (const auto& [key, value] : from.items())
+    if (key != kShortenedKey) collect(value, path.empty() ? key : path + "." + key, paths);
 }
 
 }  // namespace
 
 std::optional<Json> find_result(const Json& results, std::string_view path) {
-  std::vector<const Json*> found;
+  PathMatches found;
   const std::size_t open = path.find('(');
   if (open == std::string_view::npos || !path.ends_with(')')) {
     follow(results, path, found);
-    return found.size() == 1 ? std::optional<Json>(*found.front()) : std::nullopt;
+    return found.size() == 1 && !found.partial ? std::optional<Json>(*found.front()) : std::nullopt;
   }
   follow(results, path.substr(open + 1, path.size() - open - 2), found);
+  if (found.partial) return std::nullopt;
   const std::string_view function = path.substr(0, open);
   if (function == "count") return Json(found.size());
   std::vector<double> values;
@@ -100,12 +112,13 @@ std::optional<double> find_number(const Json& results, std::string_view path) {
 std::vector<std::optional<double>> find_series(const Json& results, std::string_view path) {
   const std::size_t each = path.find("[]");
   if (each == std::string_view::npos || path.ends_with(')')) return {};
-  const std::optional<Json> list = find_result(results, path.substr(0, each));
+  PathMatches entries;
+  follow(results, path.substr(0, each + 2), entries);
   std::vector<std::optional<double>> series;
-  if (!list || !list->is_array()) return series;
+  if (entries.partial) return series;
   const std::string_view rest = path.substr(each + 2);
-  for (const Json& entry : *list) {
-    const std::optional<Json> found = find_result(entry, rest);
+  for (const Json* entry : entries) {
+    const std::optional<Json> found = find_result(*entry, rest);
     series.push_back(found ? as_number(*found) : std::nullopt);
   }
   return series;
@@ -113,7 +126,7 @@ std::vector<std::optional<double>> find_series(const Json& results, std::string_
 
 std::vector<std::string> number_paths(const Json& results) {
   std::vector<std::string> paths;
-  for (const char* part : {"metrics", "outcome", "over_time", "sim_time_s", "work"})
+  for (const char* part : {"metrics", "outcome", "over_time", "sim_time_s", "work", "work_timing"})
     if (const auto entry = results.find(part); entry != results.end()) collect(*entry, part, paths);
   std::sort(paths.begin(), paths.end());
   return paths;

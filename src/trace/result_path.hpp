@@ -14,6 +14,7 @@
 namespace conclave {
 
 /// The value of that name; nothing if there is none, or if no entry of a list has one. A `count` is always there.
+/// No value is computed from a shortened list (core/result_detail.hpp): the result is nothing, also for `count`.
 std::optional<nlohmann::json> find_result(const nlohmann::json& results, std::string_view path);
 
 /// The same as a number; true counts as 1.
@@ -23,8 +24,8 @@ std::optional<double> find_number(const nlohmann::json& results, std::string_vie
 /// path names no list.
 std::vector<std::optional<double>> find_series(const nlohmann::json& results, std::string_view path);
 
-/// The names of all numbers that are not in lists: of `metrics`, `outcome`, `over_time` and `sim_time_s`, in the order
-/// of the alphabet.
+/// The names of all numbers that are not in lists: of `metrics`, `outcome`, `over_time`, `sim_time_s`, `work` and
+/// `work_timing`, in the order of the alphabet.
 std::vector<std::string> number_paths(const nlohmann::json& results);
 
 }  // namespace conclave

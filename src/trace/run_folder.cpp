@@ -59,10 +59,11 @@ nlohmann::json verdict_in(const fs::path& folder) {
 }
 
 /// People edit scenario.yaml to run it again, so its hash is compared where the verdict has one. The other files are
-/// JSON objects, or compressed.
+/// JSON objects, compressed, or a table with its header.
 bool written_by_run(const fs::path& folder, std::string_view name) {
   if (std::error_code error; !fs::is_regular_file(folder / name, error)) return false;
   std::ifstream stream(folder / name, std::ios::binary);
+  if (std::string header; name == kWorkTableFile) return !std::getline(stream, header) || header == kWorkTableHeader;
   if (name != "scenario.yaml") return name.ends_with(".zst") || stream.peek() == '{' || stream.peek() == EOF;
   const nlohmann::json verdict = verdict_in(folder);
   if (!verdict.is_object() || !verdict.contains("scenario_hash")) return true;

@@ -12,10 +12,15 @@ namespace conclave {
 /// The file by which a folder is known as that of a run.
 inline constexpr std::string_view kVerdictFile = "verdict.json";
 
+/// One row for each unit of work, below this header.
+inline constexpr std::string_view kWorkTableFile = "work_units.csv";
+inline constexpr std::string_view kWorkTableHeader =
+    "kind,owner,number,part,peer,state,count,offered_ns,started_ns,ended_ns,latency_ns";
+
 /// The files that a run may write. Nothing else in a run folder is ever replaced or removed.
-inline constexpr std::array<std::string_view, 8> kRunFiles{"scenario.yaml",  "metrics.json", "outcome.json",
+inline constexpr std::array<std::string_view, 9> kRunFiles{"scenario.yaml",  "metrics.json", "outcome.json",
                                                            "over_time.json", "trace.jsonl",  "trace.jsonl.zst",
-                                                           "ladder.json",    kVerdictFile};
+                                                           "ladder.json",    kWorkTableFile, kVerdictFile};
 
 /// The value of `scenario_hash` in verdict.json, from the text of scenario.yaml. Line endings do not count.
 std::string scenario_hash(std::string text);

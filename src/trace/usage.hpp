@@ -33,18 +33,18 @@ struct TrunkUse {
   double most() const { return peak; }
 };
 
-/// As many as are listed in results.
+/// As many as results list, unless all are asked for.
 inline constexpr std::size_t kUsesListed = 32;
 
-/// Those that were used most, most of all first, in the order given where that is equal.
+/// All of them, the most used first, in the order given where that is equal.
 template <class Use>
 std::vector<Use> busiest(std::vector<Use> uses) {
   std::vector<std::pair<double, std::size_t>> ranks(uses.size());
   for (std::size_t i = 0; i < uses.size(); i++) ranks[i] = {-uses[i].most(), i};
-  const auto end = ranks.begin() + static_cast<std::ptrdiff_t>(std::min(uses.size(), kUsesListed));
-  std::partial_sort(ranks.begin(), end, ranks.end());
+  std::sort(ranks.begin(), ranks.end());
   std::vector<Use> listed;
-  for (auto rank = ranks.begin(); rank != end; ++rank) listed.push_back(std::move(uses[rank->second]));
+  listed.reserve(uses.size());
+  for (const auto& [use, position] : ranks) listed.push_back(std::move(uses[position]));
   return listed;
 }
 

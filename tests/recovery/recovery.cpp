@@ -33,6 +33,7 @@
 #include "run/checker_set.hpp"
 #include "scenario/load.hpp"
 #include "words/delivery/events.hpp"
+#include "work_marks.hpp"
 
 namespace conclave {
 namespace {
@@ -72,7 +73,7 @@ class Observation final : public Observer, private WorkLog {
     now_ = event.time;
     if (event.kind == EventKind::dropped && static_cast<DropReason>(event.amount) != DropReason::host_off) dropped++;
     if (event.kind == EventKind::emitted) {
-      for (const WorkTracker track : work_trackers()) track(event, roster_, *this);
+      for (const WorkTracker track : kWorkMarks) track(event, roster_, *this);
       if (now_ >= kNewWorkAt) emitters[event.type->name].insert(event.agent);
     } else if (now_ < kNewWorkAt && event.kind != EventKind::sent) {
       steps.insert({now_, event.agent});

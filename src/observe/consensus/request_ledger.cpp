@@ -8,17 +8,18 @@
 
 namespace conclave {
 
-RequestLedger::RequestLedger(const RunFacts& facts) : roster_(facts.roster), timeline_(facts.roster) {
+RequestLedger::RequestLedger(const RunFacts& facts)
+    : roster_(facts.roster), estimate_(facts.estimate), timeline_(facts) {
   for (const Group& group : roster_.groups()) {
     if (group.protocol != "consensus_client" || group.agents.count == 0) continue;
     const AgentsEstimate load = facts.estimate.of(group.agents);
     const std::uint64_t requests = load.requests / group.agents.count;
-    const bool all_at_once = requests > 1 && load.every <= kClosedLoopEvery;
+    const OfferSchedule first = offer_schedule(facts.estimate, group.agents.first);
+    const bool all_at_once = first.requests > 0 ? first.burst() : requests > 1 && load.every <= kClosedLoopEvery;
     if (configured_option<bool>(facts.estimate, group, "closed_loop").value_or(all_at_once))
       has_closed_loop_ = true;
     else
-      workloads_.emplace(group.agents.first,
-                         Workload{load.every, requests, offer_schedule(facts.estimate, group.agents.first)});
+      workloads_.emplace(group.agents.first, Workload{load.every, requests});
   }
 }
 
@@ -52,13 +53,13 @@ const RequestLedger::Entry* RequestLedger::on_requested(const Event& event) {
   const auto workload = workloads_.find(roster_.group_of(event.agent).agents.first);
   if (workload == workloads_.end()) return nullptr;
   Client& client = clients_[event.agent];
+  if (client.last_number == 0) client.offers = offer_schedule(estimate_, event.agent);
   const std::uint64_t steps = event.message - client.last_number;
   // A busy client takes up a request later than the workload offers it.
   const bool scheduled = client.last_number > 0 && workload->second.requests > 0;
   client.last_offered =
       scheduled ? std::min(event.time, client.last_offered + repeated(workload->second.every, steps)) : event.time;
-  if (const OfferSchedule& offers = workload->second.offers; offers.requests > 0)
-    client.last_offered = std::min(event.time, offers.at(event.message));
+  if (client.offers.requests > 0) client.last_offered = std::min(event.time, client.offers.at(event.message));
   client.last_number = event.message;
   skipped_ += steps - 1;
   const Name name{event.agent, event.message};
@@ -67,7 +68,7 @@ const RequestLedger::Entry* RequestLedger::on_requested(const Event& event) {
 
 void RequestLedger::on_fault(const Event& event) {
   const auto& fault = *event.record->as<FaultInjected>();
-  if (fault.what == "crashed") {
+  if (fault_effect(event) == FaultEffect::crashed) {
     Client& client = clients_[event.agent];
     client.crashed = true;
     client.stopped = client.stopped || fault.behaviour == "crash";
@@ -75,7 +76,7 @@ void RequestLedger::on_fault(const Event& event) {
     const auto latest = incomplete_.find({event.agent, client.last_number});
     if (latest != incomplete_.end() && !latest->second.issued && latest->second.event.number + 1 == event.number)
       latest->second.lost = true;
-  } else if (fault.what.starts_with("recovered")) {
+  } else if (is_process_restart(fault_effect(event))) {
     Client& client = clients_[event.agent];
     client.crashed = false;
     const bool state_lost = FaultTimeline::loses_state(event);
@@ -95,7 +96,7 @@ RequestLedger::Unseen RequestLedger::unseen(Time end) const {
       if (!roster_.truthful(id)) continue;
       const auto known = clients_.find(id);
       const Client client = known == clients_.end() ? Client{} : known->second;
-      OfferSchedule offers = workload.offers;
+      OfferSchedule offers = offer_schedule(estimate_, id);
       if (offers.requests == 0 && client.last_number > 0)
         offers = {client.last_offered - repeated(workload.every, client.last_number - 1), workload.every,
                   workload.requests};

@@ -41,7 +41,7 @@ class RequestLedger {
     std::optional<Entry> completed;
   };
 
-  /// Borrows the roster.
+  /// Borrows the roster and the estimate.
   explicit RequestLedger(const RunFacts& facts);
 
   Change observe(const Event& event);
@@ -59,6 +59,8 @@ class RequestLedger {
   Unseen unseen(Time end) const;
   /// True if the agent is a client in a closed loop.
   bool closed_loop(AgentId id) const;
+  /// True if the agent is a client whose requests count from the workload's schedule.
+  bool open_loop(AgentId id) const { return workloads_.contains(roster_.group_of(id).agents.first); }
   /// True if some group of clients is a closed loop.
   bool has_closed_loop() const { return has_closed_loop_; }
 
@@ -67,11 +69,11 @@ class RequestLedger {
   struct Workload {
     Duration every;
     std::uint64_t requests;  ///< of each agent
-    OfferSchedule offers;    ///< has no requests if the estimate does not know the start
   };
   struct Client {
     std::uint64_t last_number = 0;  ///< that the workload has offered
     Time last_offered{};
+    OfferSchedule offers{};  ///< from its first request on; has no requests if the estimate does not know them
     bool crashed = false;
     bool stopped = false;  ///< permanently
   };
@@ -80,6 +82,7 @@ class RequestLedger {
   void on_fault(const Event& event);
 
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
   FaultTimeline timeline_;
   std::map<AgentId, Workload> workloads_;  ///< by the first agent of the group
   std::map<AgentId, Client> clients_;

@@ -54,6 +54,10 @@ class TrafficOffers {
     return faults.was_down(event.agent, {offered, event.time}) ? event.time : offered;
   }
 
+  /// Both are 0 unless the agent runs `traffic`.
+  std::uint64_t messages_per_request(AgentId id) const { return senders_[index(id)].burst; }
+  std::uint64_t copies_per_message(AgentId id) const { return senders_[index(id)].receivers; }
+
   Unsent unsent(AgentId id, const FaultTimeline& faults, Time end) const {
     const Sender& sender = senders_[index(id)];
     const OfferSchedule offers = backlog_.schedule(id);

@@ -1,59 +1,35 @@
-// How hierarchy events appear in reports and time series.
+// How hierarchy events appear in reports.
 
 #include "core/reporting.hpp"
 
-#include "words/hierarchy/job_events.hpp"
-
 namespace conclave {
-
 namespace {
 
-bool track_hierarchy_work(const Event& event, const Roster&, WorkLog& log) {
-  const Record& record = *event.record;
-  const std::uint64_t agent = index(event.agent);
-  if (const auto* job = record.as<JobSubmitted>()) {
-    log.begin("jobs", {agent, job->job});
-  } else if (const auto* accepted = record.as<JobAccepted>()) {
-    log.end("jobs", {agent, accepted->job});
-  } else if (const auto* finished = record.as<TaskFinished>()) {
-    log.completed("tasks", finished->elapsed);
-  } else {
-    return false;
-  }
-  return true;
-}
-
-bool register_hierarchy_reporting() {
-  add_work_tracker(track_hierarchy_work);
-  return add_phrases({
-      {"assignment_certified", "assigns the roles ({method})"},
-      {"escalated", "escalates its work to its manager"},
-      {"job_accepted", "receives the result of its job: {completed} tasks done, {failed} failed"},
-      {"job_finished", "has settled all tasks of its job"},
-      {"job_started", "begins the job"},
-      {"job_submitted", "submits a job of {tasks} tasks"},
-      {"leader_elected", "leads term {epoch.term}"},
-      {"member_declined", "has no role for {@member}"},
-      {"member_joined", "takes position {position} in term {epoch.term} (manager: {@manager})"},
-      {"performance_predicted", "expects the job to take {~makespan}"},
-      {"place_left", "leaves its position: {reason}"},
-      {"reorganised", "changes its organisation: {reason}"},
-      {"result_lost", "has lost the result of task {task}, which is executed again"},
-      {"role_assigned", "gives the role {role} to {@holder}"},
-      {"structure_designed", "designs a structure of {members} members: {structure}"},
-      {"structure_ready", "has heard from all {members} members"},
-      {"suspected", "suspects {@suspect} after {~silence} of silence"},
-      {"task_analysed", "analyses a job of {tasks} tasks"},
-      {"task_finished", "has done task {task} in {~elapsed}"},
-      {"task_settled", "settles task {task}, done by {@worker}"},
-      {"task_started", "begins task {task}"},
-      {"work_restarted", "restarts the work of incident {incident}"},
-      {"work_stopped", "stops the work of {@report}"},
-  });
-}
-
-const bool registered = register_hierarchy_reporting();
+const bool registered = add_phrases({
+    {"assignment_certified", "assigns the roles ({method})"},
+    {"escalated", "escalates its work to its manager"},
+    {"job_accepted", "receives the result of its job: {completed} tasks done, {failed} failed"},
+    {"job_finished", "has settled all tasks of its job"},
+    {"job_started", "begins the job"},
+    {"job_submitted", "submits a job of {tasks} tasks"},
+    {"leader_elected", "leads term {epoch.term}"},
+    {"member_declined", "has no role for {@member}"},
+    {"member_joined", "takes position {position} in term {epoch.term} (manager: {@manager})"},
+    {"performance_predicted", "expects the job to take {~makespan}"},
+    {"place_left", "leaves its position: {reason}"},
+    {"reorganised", "changes its organisation: {reason}"},
+    {"result_lost", "has lost the result of task {task}, which is executed again"},
+    {"role_assigned", "gives the role {role} to {@holder}"},
+    {"structure_designed", "designs a structure of {members} members: {structure}"},
+    {"structure_ready", "has heard from all {members} members"},
+    {"suspected", "suspects {@suspect} after {~silence} of silence"},
+    {"task_analysed", "analyses a job of {tasks} tasks"},
+    {"task_finished", "has done task {task} in {~elapsed}"},
+    {"task_settled", "settles task {task}, done by {@worker}"},
+    {"task_started", "begins task {task}"},
+    {"work_restarted", "restarts the work of incident {incident}"},
+    {"work_stopped", "stops the work of {@report}"},
+});
 
 }  // namespace
-
 }  // namespace conclave

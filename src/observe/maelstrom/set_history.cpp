@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/percentile.hpp"
+
 namespace conclave {
 
 const SetHistory::Operation* SetHistory::Element::lost_in() const {
@@ -73,7 +75,8 @@ std::vector<Duration> SetHistory::stable_latencies() const {
 }
 
 Duration SetHistory::percentile(const std::vector<Duration>& sorted, std::size_t percent) {
-  return sorted[std::min(sorted.size() - 1, sorted.size() * percent / 100)];
+  std::vector<Duration> values = sorted;
+  return conclave::percentile(values, percent);
 }
 
 }  // namespace conclave

@@ -5,7 +5,8 @@
 // Definitions. The surplus of a task done by a bidder is what it is worth less what it truly costs; worth is that of
 // the scoring rule where that is quasi-linear, else the reserve. The welfare of an auction is the surplus of who did
 // its tasks; one left undone brings nothing. The optimum is the most that one task each could have brought for the
-// bidders who were asked, whether the call or their bids were lost on the way or they had no room to bid; what nobody
+// bidders who were asked and meet the task's requirements, whether the call or their bids were lost on the way or they
+// had no room to bid; what nobody
 // does at a gain is best left undone, so it is never below zero. It is exact, by a minimum-cost flow
 // (words/auction/best_assignment.hpp), for a single task and for lots of up to kOptimumBids bids; beyond that it is not
 // given. The shortfall is their difference, the gap its share of the optimum, which an optimum of zero has only if
@@ -22,8 +23,9 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/median.hpp"
 #include "core/outcome.hpp"
+#include "core/percentile.hpp"
+#include "core/result_detail.hpp"
 #include "core/units.hpp"
 #include "outcomes/auction/auction_ledger.hpp"
 #include "outcomes/values.hpp"
@@ -49,7 +51,7 @@ class AuctionOutcome final : public Outcome {
   AuctionOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), seed_(facts.seed), ledger_(facts) {}
 
   EventKinds interests() const override { return AuctionLedger::kInterests; }
-  std::vector<WorkCount> work(const RunEnd& end) const override { return {ledger_.work(end)}; }
+  std::vector<const WorkAccount*> work_accounts() const override { return {&ledger_.account()}; }
   std::vector<std::string> causes(const RunEnd& end) const override { return ledger_.causes(end); }
 
   void observe(const Event& event) override {
@@ -67,10 +69,7 @@ class AuctionOutcome final : public Outcome {
                              if (Auction* auction = find(event, assessed.auction))
                                auction->assessed.emplace(assessed.bidder, record(assessed));
                            },
-                           [&](const BidScored& scored) {
-                             if (Auction* auction = find(event, scored.auction))
-                               auction->scored.push_back(record(scored));
-                           },
+                           [&](const BidScored& scored) { on_scored(event, scored); },
                            [&](const TaskAwarded& awarded) { on_awarded(event, awarded); },
                        });
     dispatch<BidderAbility, PricesCutOff, TaskPutOff, TaskHeld, TaskBegun, TaskLeft, ContractEnded, BidderPaid,
@@ -101,14 +100,15 @@ class AuctionOutcome final : public Outcome {
                        });
   }
 
-  OrderedJson value(const RunEnd&) const override {
+  OrderedJson value(const RunEnd& run_end) const override {
     if (auctions_.empty()) return {};
     const Totals totals = count();
+    const WorkCount tasks = ledger_.account().count(run_end.at);
     OrderedJson out{{"auctions_total", auctions_.size()},
-                    {"tasks", totals.tasks},
-                    {"done", totals.done},
-                    {"failed", totals.failed},
-                    {"open", totals.tasks - totals.done - totals.failed},
+                    {"tasks", tasks.offered},
+                    {"done", tasks.completed},
+                    {"failed", tasks.failed},
+                    {"open", tasks.open()},
                     {"awards", totals.awards},
                     {"phantoms", totals.phantoms},
                     {"executed_twice", totals.twice},
@@ -124,20 +124,23 @@ class AuctionOutcome final : public Outcome {
     OrderedJson& ends = out["contract_ends"] = OrderedJson::object();
     for (const auto& [end, count] : ends_) ends[std::string(name(end))] = count;
     out["time_to_award_median_ns"] = totals.time_to_award.count();
-    OrderedJson& list = out["auctions"] = OrderedJson::array();
+    OrderedJson list = OrderedJson::array();
+    const std::size_t most = result_detail().entries_most("auctions", kAuctionsListed);
     for (const auto& [name, auction] : auctions_) {
-      if (list.size() == kAuctionsListed) break;
+      if (list.size() == most) break;
       list.push_back(value_of_auction(name, auction));
     }
+    put_list(out, "auctions", std::move(list), auctions_.size());
+    out["definitions"] = {{"time_to_award_median_ns", "from a task's last call for bids to the first award after it"}};
     return out;
   }
 
   std::string summary(const RunEnd& end) const override {
     if (auctions_.empty()) return {};
     const Totals totals = count();
-    std::string text =
-        fmt::format("{} of {} tasks done, {} failed in {} auctions, {} awards", totals.done,
-                    std::max(totals.tasks, ledger_.work(end).offered), totals.failed, auctions_.size(), totals.awards);
+    const WorkCount tasks = ledger_.account().count(end.at);
+    std::string text = fmt::format("{} of {} tasks done, {} failed in {} auctions, {} awards", tasks.completed,
+                                   tasks.offered, tasks.failed, auctions_.size(), totals.awards);
     text += fmt::format(" · paid {:.6g}, welfare {:.6g}", static_cast<double>(paid_) / 1e6,
                         static_cast<double>(totals.welfare) / 1e6);
     if (totals.optimum_known) {
@@ -167,10 +170,12 @@ class AuctionOutcome final : public Outcome {
     Time opened_at;
     std::shared_ptr<const AuctionOpened> opened;
     std::uint64_t bids = 0;
+    std::uint64_t scores = 0;
     std::vector<std::shared_ptr<const BidScored>>
         scored;  ///< once it is over, the first kBidsListed and those that won
     std::map<AgentId, std::shared_ptr<const CapabilityAssessed>> assessed;  ///< likewise
     std::map<std::uint64_t, End> tasks;
+    std::set<std::pair<std::uint64_t, AgentId>> excluded;  ///< tasks and honest bidders that miss a requirement
   };
   /// A time for which a bidder held a task.
   struct Work {
@@ -185,7 +190,7 @@ class AuctionOutcome final : public Outcome {
     Millionths cost = 0, quality = 0, performance = 0;
   };
   struct Totals {
-    std::uint64_t tasks = 0, done = 0, failed = 0, awards = 0, phantoms = 0, twice = 0;
+    std::uint64_t awards = 0, phantoms = 0, twice = 0;
     std::uint64_t missed = 0;              ///< not done, although somebody could have done it at a gain
     std::map<AgentId, Millionths> earned;  ///< by bidder, what it was paid less what its work cost it
     Millionths welfare = 0, optimum = 0;
@@ -209,6 +214,17 @@ class AuctionOutcome final : public Outcome {
       if (latest) latest->next_call = event.time;
       latest = &auction.tasks[task.number];
     }
+  }
+
+  void on_scored(const Event& event, const BidScored& bid) {
+    Auction* auction = find(event, bid.auction);
+    if (!auction) return;
+    auction->scores++;
+    auction->scored.push_back(std::static_pointer_cast<const BidScored>(event.record));
+    // The price is the bidder's choice, and its reliability the auctioneer's estimate.
+    const auto says = [&](std::string_view reason) { return bid.infeasible.starts_with(reason); };
+    if (roster_.truthful(bid.bidder) && (says("takes ") || says("has a quality ") || says("has a performance ")))
+      auction->excluded.emplace(bid.task, bid.bidder);
   }
 
   void on_left(const Event& event, const TaskLeft& left) {
@@ -236,14 +252,15 @@ class AuctionOutcome final : public Outcome {
   }
 
   /// Keeps the bids that will be written out: the first kBidsListed and those that won.
-  static void forget_unlisted(Auction& auction) {
+  void forget_unlisted(Auction& auction) const {
+    const std::size_t most = result_detail().entries_most("bids", kBidsListed);
     std::vector<std::shared_ptr<const BidScored>> kept;
     std::map<AgentId, std::shared_ptr<const CapabilityAssessed>> assessed;
     for (const auto& bid : auction.scored) {
       const auto& awards = auction.tasks.at(bid->task).awards;
       const bool won =
           std::any_of(awards.begin(), awards.end(), [&](const auto& award) { return award->bidder == bid->bidder; });
-      if (!won && kept.size() >= kBidsListed) continue;
+      if (!won && kept.size() >= most) continue;
       kept.push_back(bid);
       if (const auto known = auction.assessed.find(bid->bidder); known != auction.assessed.end())
         assessed.insert(*known);
@@ -308,6 +325,16 @@ class AuctionOutcome final : public Outcome {
     return result;
   }
 
+  /// False if the task's own requirements rule the bidder out. One that has done the task counts in any case.
+  static bool is_eligible(const Auction& auction, const AuctionTask& task, AgentId bidder, const Ability& ability) {
+    const auto& closed = auction.tasks.at(task.number).closed;
+    if (closed && closed->done && closed->bidder == bidder) return true;
+    const bool too_slow =
+        ability.performance > 0 &&
+        static_cast<double>(task.operations) > seconds(task.within) * static_cast<double>(ability.performance);
+    return ability.quality >= task.quality_least && !too_slow && !auction.excluded.contains({task.number, bidder});
+  }
+
   /// By bidder and position of the task, what it could have brought.
   std::vector<Pairing> possible(const Name& name, const Auction& auction) const {
     std::vector<Pairing> pairings;
@@ -315,6 +342,7 @@ class AuctionOutcome final : public Outcome {
     const auto rule = make_by_name<ScoringCatalog>(auction.opened->terms.scoring);
     const auto add = [&](AgentId bidder, std::size_t at, const Ability& ability) {
       if (tasks.size() > 1 && auction.tasks.at(tasks[at].number).put_off) return;  // it counts in a later auction
+      if (!is_eligible(auction, tasks[at], bidder, ability)) return;
       pairings.push_back({.left = index(bidder),
                           .right = static_cast<std::uint32_t>(at),
                           .gain = surplus(auction.opened->terms, *rule, tasks[at], ability)});
@@ -399,13 +427,11 @@ class AuctionOutcome final : public Outcome {
       totals.missed += missed(name, auction).size();
       for (const auto& [number, end] : auction.tasks) {
         if (end.put_off) continue;
-        totals.tasks++;
         if (!end.awards.empty()) times.push_back(end.first_award - auction.opened_at);
-        if (end.closed) (end.closed->done ? totals.done : totals.failed)++;
         count_executions(name, number, end, totals);
       }
     }
-    if (!times.empty()) totals.time_to_award = median(std::move(times));
+    if (!times.empty()) totals.time_to_award = percentile(times, 50);
     return totals;
   }
 
@@ -432,13 +458,11 @@ class AuctionOutcome final : public Outcome {
 
   // Writing.
 
-  /// The first kBidsListed bidders who worked or were paid.
+  /// Of all bidders who worked or were paid.
   OrderedJson earned(const Totals& totals) const {
     OrderedJson out = OrderedJson::object();
-    for (const auto& [bidder, amount] : totals.earned) {
-      if (out.size() == kBidsListed) break;
-      out[roster_.name(bidder)] = units(amount);
-    }
+    auto& members = out.get_ref<OrderedJson::object_t&>();  // an insertion by key would search all earlier ones
+    for (const auto& [bidder, amount] : totals.earned) members.emplace_back(roster_.name(bidder), units(amount));
     return out;
   }
 
@@ -469,7 +493,7 @@ class AuctionOutcome final : public Outcome {
                     {"welfare", units(reached.welfare)}};
     if (const std::optional<Millionths> best = optimum(name, auction)) add_benchmark(out, reached.welfare, *best);
     out["tasks"] = std::move(tasks);
-    out["bids"] = std::move(bids);
+    put_list(out, "bids", std::move(bids), auction.scores);
     return out;
   }
 

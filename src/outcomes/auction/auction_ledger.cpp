@@ -31,12 +31,27 @@ std::string_view contract_cause(ContractEnd end) {
 
 }  // namespace
 
+AuctionLedger::AuctionLedger(const RunFacts& facts)
+    : roster_(facts.roster),
+      faults_(facts),
+      offered_(facts),
+      offers_(facts, faults_),
+      account_({.name = "auctioned_tasks",
+                .definition = "a task offered to an auctioneer, started at the first call for bids and ended when the "
+                              "auctioneer closes it"},
+               faults_, [this](Time end, const WorkAccount::Visit& visit) {
+                 for (const auto& [name, task] : tasks_) visit(task.unit);
+                 each_uncalled(end, visit);
+               }) {}
+
 void AuctionLedger::observe(const Event& event) {
   faults_.observe(event);
   offered_.observe(event);
+  if (roster_.group_of(event.agent).protocol == "auctioneer") offers_.observe(event);
   if (event.kind != EventKind::emitted) return;
   const auto not_done = [&](const auto& said) -> Task& {
-    Task& task = tasks_[{event.agent, said.task}];
+    on_called(event, said.task);
+    Task& task = tasks_.at({event.agent, said.task});
     task.auction = said.auction;
     task.reason = said.reason;
     return task;
@@ -45,12 +60,7 @@ void AuctionLedger::observe(const Event& event) {
       *event.record, Overload{
                          [&](const AuctionOpened& opened) {
                            auctions_.try_emplace({event.agent, opened.auction});
-                           for (const AuctionTask& task : opened.tasks) {
-                             const auto [entry, first] = tasks_.try_emplace({event.agent, task.number});
-                             if (!first) continue;
-                             entry->second.called = event.time;
-                             called_[event.agent]++;
-                           }
+                           for (const AuctionTask& task : opened.tasks) on_called(event, task.number);
                          },
                          [&](const BidTaken& taken) { on_bid(event, taken.auction, taken.bidder, false); },
                          [&](const BidRefused& refused) {
@@ -59,7 +69,9 @@ void AuctionLedger::observe(const Event& event) {
                          },
                          [&](const TaskPutOff& later) { not_done(later); },
                          [&](const TaskClosed& closed) {
-                           not_done(closed).state = closed.done ? Task::State::done : Task::State::failed;
+                           WorkUnit& unit = not_done(closed).unit;
+                           unit.end(event.time, closed.done);
+                           if (closed.done) unit.peer = closed.bidder;
                          },
                          [&](const ContractEnded& ended) { ends_[ended.end]++; },
                          [&](const PricesCutOff&) { cut_off_++; },
@@ -82,34 +94,33 @@ std::uint64_t AuctionLedger::late_bids(AgentId auctioneer, std::uint64_t auction
   return found == auctions_.end() ? 0 : found->second.late;
 }
 
-std::vector<AgentId> AuctionLedger::auctioneers() const {
-  std::vector<AgentId> all;
+void AuctionLedger::on_called(const Event& event, std::uint64_t task) {
+  const auto [entry, first] = tasks_.try_emplace({event.agent, task});
+  if (!first) return;
+  WorkUnit& unit = entry->second.unit;
+  unit = {.owner = event.agent, .number = task, .offered = event.time, .started = event.time};
+  if (!offers_.has(event.agent, 1)) return;  // an auctioneer that is embedded in a layer has no workload
+  const std::uint64_t request = (task - 1) / offered_.lot(event.agent) + 1;
+  if (!offers_.has(event.agent, request)) return;
+  unit.offered = offers_.offered(event.agent, request);
+  served_.add(event.agent, request);
+}
+
+void AuctionLedger::each_uncalled(Time end, const WorkAccount::Visit& visit) const {
   for (const Group& group : roster_.groups())
-    if (group.protocol == "auctioneer")
-      for (const AgentId agent : group.agents)
-        if (roster_.truthful(agent)) all.push_back(agent);
-  return all;
-}
-
-std::uint64_t AuctionLedger::uncalled(AgentId auctioneer, Time end) const {
-  const std::uint64_t offered = offered_.requests(auctioneer, faults_, end) * offered_.lot(auctioneer);
-  const auto called = called_.find(auctioneer);
-  return offered - std::min(offered, called == called_.end() ? 0 : called->second);
-}
-
-WorkCount AuctionLedger::work(const RunEnd& end) const {
-  WorkCount count{.kind = "auctioned_tasks", .offered = tasks_.size()};
-  for (const auto& [name, task] : tasks_) {
-    count.completed += task.state == Task::State::done;
-    count.failed += task.state == Task::State::failed;
-  }
-  for (const AgentId auctioneer : auctioneers()) count.offered += uncalled(auctioneer, end.at);
-  return count;
+    for (const AgentId auctioneer : group.agents) {
+      if (group.protocol != "auctioneer" || !roster_.truthful(auctioneer)) continue;
+      const std::uint64_t lot = offered_.lot(auctioneer);
+      offers_.each_unserved(auctioneer, served_, lot, end, [&](WorkUnit unit) {
+        unit.number = (unit.number - 1) * lot + 1;
+        visit(unit);
+      });
+    }
 }
 
 std::string AuctionLedger::cause_of_failure(const Key& name, const Task& task) const {
   const auto says = [&](std::string_view part) { return task.reason.find(part) != std::string::npos; };
-  const bool failed = task.state == Task::State::failed;
+  const bool failed = task.unit.state == WorkState::failed;
   const std::string_view retries = !failed        ? ""
                                    : says(" due") ? " before `due`"
                                                   : " and ran out of retries (`reawards`, `recalls`)";
@@ -133,11 +144,10 @@ std::string AuctionLedger::cause_of_failure(const Key& name, const Task& task) c
 }
 
 std::string AuctionLedger::cause_of(const Key& name, const Task& task, Time end) const {
-  if (task.state == Task::State::done) return {};
-  if (task.state == Task::State::open) {
-    if (faults_.down(name.first, end)) return "stayed open at an auctioneer that is down";
-    if (faults_.lost_state(name.first, {task.called, kNever})) return "vanished when an auctioneer lost its state";
-  }
+  if (task.unit.state == WorkState::completed) return {};
+  if (task.unit.state == WorkState::open && lost_by_owner(task.unit, faults_, end))
+    return faults_.down(name.first, end) ? "remained with an auctioneer that is down"
+                                         : "vanished when an auctioneer lost its state";
   return task.reason.empty() ? std::string() : cause_of_failure(name, task);
 }
 
@@ -150,10 +160,10 @@ std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
   std::map<std::string, std::uint64_t> tasks;
   for (const auto& [name, task] : tasks_)
     if (std::string cause = cause_of(name, task, end.at); !cause.empty()) tasks[std::move(cause)]++;
-  for (const AgentId auctioneer : auctioneers())
-    if (const std::uint64_t count = uncalled(auctioneer, end.at); count > 0)
-      tasks[faults_.downtimes(auctioneer).empty() ? "still waited for the first call (`earliest`)"
-                                                  : "reached an auctioneer while it was down"] += count;
+  each_uncalled(end.at, [&](const WorkUnit& unit) {
+    tasks[lost_by_owner(unit, faults_, end.at) ? "reached an auctioneer while it was down"
+                                               : "still waited for the first call (`earliest`)"] += unit.count;
+  });
   for (const auto& [cause, count] : tasks) all.push_back(fmt::format("{} {}", tasks_text(count), cause));
   std::uint64_t contracts = 0;
   for (const auto& [how, count] : ends_) contracts += count;

@@ -11,7 +11,8 @@
 
 #include "core/outcome.hpp"
 #include "observe/auction/offered_tasks.hpp"
-#include "observe/fault_timeline.hpp"
+#include "observe/offer_log.hpp"
+#include "observe/work_account.hpp"
 #include "words/auction/events.hpp"
 
 namespace conclave {
@@ -20,11 +21,11 @@ class AuctionLedger {
  public:
   static constexpr EventKinds kInterests = FaultTimeline::kInterests | OfferedTasks::kInterests;
 
-  explicit AuctionLedger(const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster), offered_(facts) {}
+  explicit AuctionLedger(const RunFacts& facts);
 
   void observe(const Event& event);
 
-  WorkCount work(const RunEnd& end) const;
+  const WorkAccount& account() const { return account_; }
   std::vector<std::string> causes(const RunEnd& end) const;
   /// Truthful bidders whose bid reached this auction only after its deadline.
   std::uint64_t late_bids(AgentId auctioneer, std::uint64_t auction) const;
@@ -39,8 +40,7 @@ class AuctionLedger {
     std::uint64_t late = 0;
   };
   struct Task {
-    enum class State { open, done, failed } state = State::open;
-    Time called;
+    WorkUnit unit;
     std::uint64_t auction = 0;  ///< the last one that ended without the task being done
     std::string reason;         ///< why that one ended so
   };
@@ -49,20 +49,22 @@ class AuctionLedger {
   /// Completes "3 tasks ". Empty if there is no evidence.
   std::string cause_of(const Key& name, const Task& task, Time end) const;
   std::string cause_of_failure(const Key& name, const Task& task) const;
-  /// The tasks that were requested from this auctioneer but never offered in an auction.
-  std::uint64_t uncalled(AgentId auctioneer, Time end) const;
-  std::vector<AgentId> auctioneers() const;
+  void on_called(const Event& event, std::uint64_t task);
+  /// Visits the tasks that were offered to an auctioneer and never called for.
+  void each_uncalled(Time end, const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;
   FaultTimeline faults_;
-  OfferedTasks offered_;
+  OfferedTasks offered_;  ///< asked only for the size of lots
+  OfferLog offers_;
+  ServedRequests served_;
   std::map<Key, Bidding> auctions_;
   std::map<Key, Task> tasks_;
-  std::map<AgentId, std::uint64_t> called_;  ///< distinct tasks, by auctioneer
   std::map<ContractEnd, std::uint64_t> ends_;
   std::uint64_t timely_ = 0;
   std::uint64_t late_ = 0;
   std::uint64_t cut_off_ = 0;
+  WorkAccount account_;
 };
 
 }  // namespace conclave

@@ -7,12 +7,15 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/keyed_units.hpp"
+#include "observe/work_account.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/best_bundles.hpp"
@@ -23,7 +26,20 @@ namespace {
 
 class Bundles final : public Outcome {
  public:
-  Bundles(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+  Bundles(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster),
+        faults_(facts),
+        tasks_({.name = "bundle_tasks",
+                .definition = "a task of a group that bids for bundles, offered when the bidding begins and completed "
+                              "when an agent has executed it"},
+               faults_,
+               [this](Time end, const WorkAccount::Visit& visit) {
+                 each_task(end, [&](Fate, const WorkUnit& unit) { visit(unit); });
+               }),
+        bundles_({.name = "bundles",
+                  .definition = "the bidding of one agent, completed when it first regards its bundle as agreed",
+                  .role = WorkRole::auxiliary},
+                 faults_, [this](Time, const WorkAccount::Visit& visit) { biddings_.each(visit); }) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 
@@ -31,7 +47,11 @@ class Bundles final : public Outcome {
     if (faults_.observe(event)) return;
     if (event.record->as<BundlesBegun>()) {
       members_[event.agent].begun = std::static_pointer_cast<const BundlesBegun>(event.record);
+      members_[event.agent].begun_at = std::min(members_[event.agent].begun_at, event.time);
+      biddings_.start({index(event.agent)}, {.owner = event.agent, .offered = event.time, .started = event.time});
     } else if (event.record->as<BundleAgreed>()) {
+      biddings_.end({index(event.agent)}, event.time, true);
+      members_[event.agent].agreed_at = event.time;
       members_[event.agent].agreed = std::static_pointer_cast<const BundleAgreed>(event.record);
       last_ = event.time;
     } else if (const auto* begun = event.record->as<TaskBegun>(); begun && begun->auctioneer == kNobody) {
@@ -87,15 +107,7 @@ class Bundles final : public Outcome {
     return text;
   }
 
-  std::vector<WorkCount> work(const RunEnd& end) const override {
-    WorkCount count{.kind = "bundle_tasks"};
-    for (const auto& [fate, tasks] : fates(end.at)) {
-      count.offered += tasks;
-      if (fate == Fate::done) count.completed += tasks;
-      if (fate == Fate::failed || fate == Fate::unwanted || fate == Fate::no_room) count.failed += tasks;
-    }
-    return {count};
-  }
+  std::vector<const WorkAccount*> work_accounts() const override { return {&tasks_, &bundles_}; }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
     static const std::map<Fate, std::string_view> kCauses{
@@ -105,7 +117,9 @@ class Bundles final : public Outcome {
         {Fate::no_room, "found no agent with free `capacity`"},
         {Fate::unwanted, "had no holder although agents had room (`value`, `costs`, or a claim of a faulty agent)"}};
     std::vector<std::string> all;
-    for (const auto& [fate, tasks] : fates(end.at))
+    std::map<Fate, std::uint64_t> fates;
+    each_task(end.at, [&](Fate fate, const WorkUnit&) { fates[fate]++; });
+    for (const auto& [fate, tasks] : fates)
       if (const auto cause = kCauses.find(fate); cause != kCauses.end())
         all.push_back(fmt::format("{} {} {}", tasks, tasks == 1 ? "task" : "tasks", cause->second));
     return all;
@@ -124,45 +138,77 @@ class Bundles final : public Outcome {
   struct Member {
     std::shared_ptr<const BundlesBegun> begun;
     std::shared_ptr<const BundleAgreed> agreed;
+    Time begun_at = kNever, agreed_at{};
     std::set<std::size_t> done;  ///< positions of the tasks that it has executed
     std::vector<Work> work;      ///< in order
   };
 
-  /// The number of tasks with each fate. Each group has its own tasks.
-  std::map<Fate, std::uint64_t> fates(Time end) const {
-    std::map<Fate, std::uint64_t> all;
-    for (const Group& group : roster_.groups())
-      for (const Fate fate : fates_in(group, end)) all[fate]++;
-    return all;
+  /// What became of a task with one agent.
+  struct Holding {
+    Fate fate;
+    Time ended = kNever;
+    AgentId holder = kNobody;
+    Time started = kNever;
+    auto operator<=>(const Holding&) const = default;
+  };
+  /// Each group has its own tasks.
+  struct GroupTasks {
+    std::size_t count = 0;
+    Time offered = kNever, agreed{};
+    bool bidding = false, room = false;
+    std::map<std::size_t, Holding> held;
+
+    void note(std::size_t task, const Holding& holding) {
+      Holding& known = held.try_emplace(task, holding).first->second;
+      known = std::min(known, holding);
+    }
+  };
+
+  template <class Visit>
+  void each_task(Time end, const Visit& visit) const {
+    for (std::size_t position = 0; position < roster_.groups().size(); position++) {
+      GroupTasks tasks;
+      for (const AgentId id : roster_.groups()[position].agents)
+        if (const auto member = members_.find(id); member != members_.end() && member->second.begun)
+          add_holdings(id, member->second, end, tasks);
+      const Holding unheld =
+          tasks.bidding ? Holding{Fate::undecided}
+                        : Holding{tasks.room ? Fate::unwanted : Fate::no_room, std::max(tasks.offered, tasks.agreed)};
+      for (std::size_t task = 0; task < tasks.count; task++) {
+        const auto held = tasks.held.find(task);
+        const Holding& best = held == tasks.held.end() ? unheld : held->second;
+        WorkUnit unit{.number = task + 1,
+                      .part = position,
+                      .peer = best.holder,
+                      .offered = tasks.offered,
+                      .started = best.started};
+        if (best.ended != kNever) unit.end(best.ended, best.fate == Fate::done);
+        visit(best.fate, unit);
+      }
+    }
   }
 
-  std::vector<Fate> fates_in(const Group& group, Time end) const {
-    std::size_t tasks = 0;
-    bool bidding = false, room = false;
-    std::map<std::size_t, Fate> held;
-    const auto note = [&](std::size_t task, Fate fate) {
-      Fate& known = held.try_emplace(task, fate).first->second;
-      known = std::min(known, fate);
-    };
-    for (auto at = members_.lower_bound(group.agents.first); at != members_.end(); ++at) {
-      const auto& [id, member] = *at;
-      if (!group.agents.contains(id)) break;
-      if (!member.begun) continue;
-      tasks = std::max(tasks, member.begun->worth.scores.size());
-      for (const std::size_t task : member.done) note(task, Fate::done);
-      bidding = bidding || (!member.agreed && faults_.live(id, end));
-      if (!member.agreed) continue;
-      room = room || member.agreed->tasks.size() < member.begun->capacity;
-      std::set<std::size_t> left;
-      for (const Work& work : member.work)
-        if (work.to) left.insert(work.task - 1);
-      for (const std::size_t task : member.agreed->route())
-        note(task, left.contains(task) ? Fate::failed : faults_.down(id, end) ? Fate::holder_down : Fate::in_progress);
+  void add_holdings(AgentId id, const Member& member, Time end, GroupTasks& tasks) const {
+    tasks.count = std::max(tasks.count, member.begun->worth.scores.size());
+    tasks.offered = std::min(tasks.offered, member.begun_at);
+    tasks.bidding = tasks.bidding || (!member.agreed && faults_.live(id, end));
+    std::map<std::size_t, const Work*> latest;
+    for (const Work& work : member.work) {
+      latest[work.task - 1] = &work;
+      if (work.executed) tasks.note(work.task - 1, {Fate::done, work.to.value_or(end), id, work.from});
     }
-    std::vector<Fate> all(tasks, bidding ? Fate::undecided : room ? Fate::unwanted : Fate::no_room);
-    for (const auto& [task, fate] : held)
-      if (task < tasks) all[task] = fate;
-    return all;
+    if (!member.agreed) return;
+    tasks.agreed = std::max(tasks.agreed, member.agreed_at);
+    tasks.room = tasks.room || member.agreed->tasks.size() < member.begun->capacity;
+    const std::optional<Time> lost = lost_by_owner({.owner = id, .offered = member.agreed_at}, faults_, end);
+    for (const std::size_t task : member.agreed->route()) {
+      const Work* work = latest.contains(task) ? latest.at(task) : nullptr;
+      const Time started = work ? work->from : kNever;
+      if (work && work->to)
+        tasks.note(task, {Fate::failed, *work->to, id, started});
+      else
+        tasks.note(task, {lost ? Fate::holder_down : Fate::in_progress, lost.value_or(kNever), id, started});
+    }
   }
 
   void on_left(const Event& event, const TaskLeft& left) {
@@ -218,6 +264,8 @@ class Bundles final : public Outcome {
   FaultTimeline faults_;
   std::map<AgentId, Member> members_;
   Time last_;
+  KeyedUnits biddings_;
+  WorkAccount tasks_, bundles_;
 };
 
 const bool registered =

@@ -1,5 +1,5 @@
 // What a run reports of its reliable broadcasts: how many were begun, how many everyone honest has delivered, and how
-// long that took, from the broadcast by an honest origin to its last delivery. An agent with a crash behaviour, or
+// long that took, from the offer to an honest origin to its last delivery. An agent with a crash behaviour, or
 // whose host stays off, is excused from the broadcasts during which it was down.
 
 #include <fmt/format.h>
@@ -11,12 +11,11 @@
 #include <utility>
 
 #include "core/component.hpp"
-#include "core/median.hpp"
 #include "core/outcome.hpp"
 #include "core/quorum.hpp"
 #include "core/units.hpp"
-#include "observe/fault_timeline.hpp"
-#include "observe/offer_schedule.hpp"
+#include "observe/offer_log.hpp"
+#include "observe/work_account.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/broadcast_events.hpp"
 #include "words/consensus/configured.hpp"
@@ -27,21 +26,29 @@ namespace {
 class BroadcastOutcome final : public Outcome {
  public:
   BroadcastOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), timeline_(facts.roster), backlog_(facts) {
+      : roster_(facts.roster),
+        timeline_(facts),
+        offers_(facts, timeline_),
+        account_({.name = "broadcasts",
+                  .definition = "a broadcast of an honest origin, completed at its last delivery once every honest "
+                                "agent has delivered it or is excused"},
+                 timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
     for (const Group& group : roster_.groups())
       if (group.protocol == "bracha")
         origins_[group.agents.first] =
             configured_option<std::uint32_t>(facts.estimate, group, "origins").value_or(group.agents.count);
   }
 
-  EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::requested}; }
+  EventKinds interests() const override { return OfferLog::kInterests; }
+  std::vector<const WorkAccount*> work_accounts() const override { return {&account_}; }
 
   void observe(const Event& event) override {
-    if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
-    if (backlog_.observe(event)) return on_requested(event);
+    const bool fault = timeline_.observe(event);
+    if (is_origin(event.agent)) offers_.observe(event);
+    if (fault || event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
     if (const auto* started = event.record->as<BroadcastStarted>()) {
       broadcasts_[{event.agent, started->number}].started = event.time;
-      unstarted_.erase({event.agent, started->number});
+      if (offers_.has(event.agent, started->number)) served_.add(event.agent, started->number);
     } else if (const auto* delivered = event.record->as<BroadcastDelivered>()) {
       Broadcast& broadcast = broadcasts_[{delivered->origin, delivered->number}];
       const AgentRange group = roster_.group_of(event.agent).agents;
@@ -55,42 +62,32 @@ class BroadcastOutcome final : public Outcome {
     }
   }
 
-  OrderedJson value(const RunEnd&) const override {
+  OrderedJson value(const RunEnd& end) const override {
     if (broadcasts_.empty()) return {};
     OrderedJson out{{"broadcasts", broadcasts_.size()}, {"deliveries", deliveries_}, {"complete", complete()}};
-    if (const std::vector<Duration> latencies = sorted_latencies(); !latencies.empty()) {
-      out["latency_median_ns"] = median(latencies).count();
-      out["latency_worst_ns"] = latencies.back().count();
+    if (const DurationSummary latency = account_.latency(end.at); latency.count > 0) {
+      out["latency_median_ns"] = latency.p50.count();
+      out["latency_worst_ns"] = latency.max.count();
     }
+    out["definitions"] = {{"broadcasts",
+                           "like `complete`, it counts what was started or delivered, also for Byzantine origins; "
+                           "`work.broadcasts` and the latencies cover what was offered to honest ones"}};
     return out;
   }
 
-  std::string summary(const RunEnd&) const override {
+  std::string summary(const RunEnd& end) const override {
     if (broadcasts_.empty()) return {};
-    std::string text = fmt::format("{} of {} broadcasts delivered by everyone honest", complete(), broadcasts_.size());
-    const std::vector<Duration> latencies = sorted_latencies();
-    if (latencies.empty()) return text;
-    return text + fmt::format(" · latency to the last delivery {} median, {} worst", rounded(median(latencies)),
-                              rounded(latencies.back()));
-  }
-
-  /// Counts the broadcasts of truthful origins. One fails if its origin was down and nobody delivered it.
-  std::vector<WorkCount> work(const RunEnd& end) const override {
-    WorkCount work{.kind = "broadcasts", .offered = unstarted_.size()};
-    add_unseen(end.at, work);
-    for (const auto& [name, offered] : unstarted_) work.failed += crashed_during(name.first, {offered, end.at});
-    for (const auto& [name, broadcast] : broadcasts_) {
-      if (!broadcast.started) continue;
-      work.offered++;
-      work.completed += is_complete(broadcast);
-      work.failed += broadcast.delivered.count() == 0 && crashed_during(name.first, {*broadcast.started, kNever});
-    }
-    return {work};
+    std::string text =
+        fmt::format("{} of {} broadcasts delivered by all honest agents", complete(), broadcasts_.size());
+    const DurationSummary latency = account_.latency(end.at);
+    if (latency.count == 0) return text;
+    return text + fmt::format(" · latency to the last delivery {} median, {} worst", rounded(latency.p50),
+                              rounded(latency.max));
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
     std::vector<std::string> causes;
-    const WorkCount all = work(end).front();
+    const WorkCount all = account_.count(end.at);
     if (all.failed > 0)
       causes.push_back(
           fmt::format("{} of {} broadcasts were lost because their origin was down", all.failed, all.offered));
@@ -125,29 +122,26 @@ class BroadcastOutcome final : public Outcome {
     Time begun() const { return started.value_or(first); }
   };
 
-  void on_requested(const Event& event) {
-    const AgentRange group = roster_.group_of(event.agent).agents;
+  /// True if the agent broadcasts the requests of its workload.
+  bool is_origin(AgentId id) const {
+    const AgentRange group = roster_.group_of(id).agents;
     const auto origins = origins_.find(group.first);
-    if (origins == origins_.end() || group.rank(event.agent) >= origins->second) return;
-    unstarted_.emplace(std::pair(event.agent, event.message), event.time);
-    taken_up_[event.agent]++;
+    return origins != origins_.end() && group.rank(id) < origins->second && roster_.truthful(id);
   }
 
-  /// Adds the requests that caused no event, because their origin's host was off or it was busy until the end.
-  void add_unseen(Time end, WorkCount& work) const {
-    for (const auto& [first, origins] : origins_) {
-      const AgentRange group = roster_.group_of(first).agents;
-      for (const AgentId id : AgentRange{first, std::min(origins, group.count)}) {
-        if (!roster_.truthful(id)) continue;
-        const std::uint64_t offered = backlog_.schedule(id).before(end);
-        const auto taken = taken_up_.find(id);
-        const std::uint64_t unseen = offered - std::min(offered, taken == taken_up_.end() ? 0 : taken->second);
-        const auto oldest = backlog_.oldest(id, timeline_, end);
-        const std::uint64_t waiting = oldest ? offered - oldest->number + 1 : 0;
-        work.offered += unseen;
-        if (crashed_during(id, {kStartOfRun, kNever})) work.failed += unseen - std::min(unseen, waiting);
-      }
+  void list_units(Time end, const WorkAccount::Visit& visit) const {
+    for (const auto& [name, broadcast] : broadcasts_) {
+      if (!broadcast.started) continue;
+      const auto& [origin, number] = name;
+      WorkUnit unit{.owner = origin,
+                    .number = number,
+                    .offered = offers_.has(origin, number) ? offers_.offered(origin, number) : *broadcast.started,
+                    .started = *broadcast.started};
+      if (is_complete(broadcast)) unit.end(broadcast.last, true);
+      visit(unit);
     }
+    for (const AgentId id : AgentRange{agent(0), roster_.size()})
+      if (is_origin(id)) offers_.each_unserved(id, served_, 1, end, visit);
   }
 
   /// True if the agent was down in a way that loses messages.
@@ -179,23 +173,16 @@ class BroadcastOutcome final : public Outcome {
     return static_cast<std::size_t>(std::count_if(broadcasts_.begin(), broadcasts_.end(),
                                                   [&](const auto& entry) { return is_complete(entry.second); }));
   }
-  std::vector<Duration> sorted_latencies() const {
-    std::vector<Duration> latencies;
-    for (const auto& [name, broadcast] : broadcasts_)
-      if (broadcast.started && is_complete(broadcast)) latencies.push_back(broadcast.last - *broadcast.started);
-    std::sort(latencies.begin(), latencies.end());
-    return latencies;
-  }
 
   const Roster& roster_;
   FaultTimeline timeline_;
-  OfferBacklog backlog_;
-  std::map<AgentId, std::uint64_t> taken_up_;  ///< requests, by origin
+  OfferLog offers_;
+  ServedRequests served_;
   std::map<AgentId, std::uint32_t> origins_;  ///< by the first agent of each group: how many broadcast their workload
   std::map<std::pair<AgentId, std::uint64_t>, Broadcast> broadcasts_;
-  std::map<std::pair<AgentId, std::uint64_t>, Time> unstarted_;  ///< offered by the workload, and when
   std::uint64_t deliveries_ = 0;
   std::uint64_t refused_ = 0;
+  WorkAccount account_;
 };
 
 const bool registered = OutcomeCatalog::add<BroadcastOutcome>(

@@ -8,9 +8,7 @@
 // Byzantine replica, or about one that has crashed without deciding. Groups have slots of their own. Replicas are
 // counted, never events: one that refuses a proposal twice has refused it.
 //
-// Requests are the clients' side: how long each took from being issued to being answered, and how many were answered a
-// second, both in the second half of the time between the first request and the last answer, when a closed loop of
-// clients has settled. request_summary.hpp counts and times them from the moment the workload offers them.
+// Requests are the clients' side. request_summary.hpp counts and times them from the moment the workload offers them.
 //
 // Recall is the share of all faulty agents whom an honest one has accused. Who is only silent or slow cannot be.
 //
@@ -20,7 +18,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -30,9 +27,10 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/median.hpp"
 #include "core/outcome.hpp"
+#include "core/percentile.hpp"
 #include "core/quorum.hpp"
+#include "core/result_detail.hpp"
 #include "core/units.hpp"
 #include "outcomes/consensus/diagnosis.hpp"
 #include "outcomes/consensus/request_summary.hpp"
@@ -64,14 +62,14 @@ class ConsensusOutcome final : public Outcome {
     const Record& record = *event.record;
     if (const auto* issued = record.as<RequestIssued>()) {
       issued_.try_emplace(issued->digest, Issued{event.time});
-      requests_.try_emplace({event.agent, issued->request}, Asked{event.time}).first->second.digest = issued->digest;
+      requests_[{event.agent, issued->request}].digest = issued->digest;
     } else if (const auto* proposed = record.as<Proposed>()) {
       Round& round = round_of(event.agent, proposed->sequence);
       if (!round.proposal) round.proposal = Proposal{proposed->view, proposed->digest, event.agent, event.time};
     } else if (const auto* completed = record.as<RequestCompleted>()) {
       const auto request = requests_.find({event.agent, completed->request});
       if (request == requests_.end()) return;
-      completions_.push_back({event.time, event.time - request->second.at});
+      completed_++;
       request->second.completed = true;
     } else if (roster_.truthful(event.agent)) {
       diagnosis_.observe(event);
@@ -82,45 +80,49 @@ class ConsensusOutcome final : public Outcome {
   OrderedJson value(const RunEnd& end) const override {
     if (empty()) return {};
     OrderedJson rounds = OrderedJson::array();
+    const std::size_t most = result_detail().entries_most("rounds", kRoundsListed);
     for (const auto& [slot, round] : rounds_) {
-      if (rounds.size() == kRoundsListed) break;
+      if (rounds.size() == most) break;
       rounds.push_back(round_json(slot, round, end.at));
     }
-    const std::size_t listed = rounds.size();
-    return {{"requests_offered", workload_.work(end.at).offered},
-            {"requests_issued", requests_.size()},
-            {"requests_completed", completions_.size()},
-            {"request_latency_ns", workload_.latency_json()},
-            {"reads_completed", workload_.reads_completed()},
-            {"read_latency_ns", workload_.latency_json(true)},
-            {"write_latency_ns", workload_.latency_json(false)},
-            {"client_wait_ns", workload_.wait_json()},
-            {"requests_settled", settled_json()},
-            {"requests_open", open_json()},
-            {"rounds_total", rounds_.size()},
-            {"rounds_decided", decided_rounds()},
-            {"rounds_listed", listed},
-            {"highest_view", views_},
-            {"accusations", accused_total_},
-            {"recall", recall()},
-            {"byzantine_detected", accusations_json(std::nullopt)},
-            {"rounds", std::move(rounds)}};
+    OrderedJson out{{"requests_offered", workload_.account().count(end.at).offered},
+                    {"requests_issued", requests_.size()},
+                    {"requests_completed", completed_}};
+    workload_.add_figures(out, end.at);
+    add_open_requests(out);
+    out["rounds_total"] = rounds_.size();
+    out["rounds_decided"] = decided_rounds();
+    out["rounds_listed"] = rounds.size();
+    out["round_latency_ns"] = round_latency(false).value();
+    out["highest_view"] = views_;
+    out["accusations"] = accused_total_;
+    out["recall"] = recall();
+    OrderedJson accusations = OrderedJson::array();
+    for (const Accusation& each : accusations_) accusations.push_back(accusation_json(each));
+    put_list(out, "byzantine_detected", std::move(accusations), accused_total_);
+    put_list(out, "rounds", std::move(rounds), rounds_.size());
+    out["definitions"] = {
+        {"rounds",
+         "a round is a slot of the log; its latency runs from the sending of its oldest request, or else from "
+         "its proposal, to the first honest decision"},
+        {"requests_completed",
+         "like `requests_issued`, it includes Byzantine clients, which `work.requests` leaves out"},
+        {"requests_settled",
+         "the requests that completed in the second half of the time from the first offer to the "
+         "last completion"}};
+    return out;
   }
 
   std::string summary(const RunEnd& end) const override {
     if (empty()) return {};
-    std::vector<Duration> latencies;
-    for (const auto& [slot, round] : rounds_)
-      if (round.reached_at && round.requests > 0) latencies.push_back(latency(round));  // empty ones wait for others
-    const WorkCount work = workload_.work(end.at);
-    std::string text = fmt::format("{} of {} requests completed, {} of {} rounds decided", work.completed, work.offered,
+    const WorkCount work = workload_.account().count(end.at);
+    std::string text = fmt::format("{} of {} requests completed, {} of {} slots decided", work.completed, work.offered,
                                    decided_rounds(), rounds_.size());
     if (!refused_.empty()) text += fmt::format(" · refused: {}", refused_.begin()->second);
     if (work.completed > 0) {
-      text += " · " + workload_.latency_text();
-    } else if (!latencies.empty()) {
-      text += fmt::format(" · round latency {} median, {} worst", rounded(median(latencies)),
-                          rounded(*std::max_element(latencies.begin(), latencies.end())));
+      text += " · " + workload_.latency_text(end.at);
+    } else if (const DurationSummary slots = round_latency(true); slots.count > 0) {  // empty ones wait for others
+      text += fmt::format(" · slot latency {} median, {} worst", rounded(slots.p50), rounded(slots.max));
     }
     if (const std::size_t split = split_rounds(); split > 0)
       text += fmt::format(" · {} slots with conflicting decisions", split);
@@ -131,10 +133,10 @@ class ConsensusOutcome final : public Outcome {
     return text;
   }
 
-  std::vector<WorkCount> work(const RunEnd& end) const override { return {workload_.work(end.at)}; }
+  std::vector<const WorkAccount*> work_accounts() const override { return {&workload_.account()}; }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
-    if (empty() && workload_.work(end.at).offered == 0) return {};
+    if (empty() && workload_.account().count(end.at).offered == 0) return {};
     std::vector<std::string> causes = diagnosis_.causes(end.at);
     std::map<std::string, std::size_t> refusals;
     for (const auto& [digest, reason] : refused_) refusals[reason]++;
@@ -177,6 +179,11 @@ class ConsensusOutcome final : public Outcome {
     std::uint64_t sequence;
     bool transferable;
     OrderedJson evidence;
+  };
+
+  struct SlotAccusations {
+    std::uint64_t total = 0;
+    std::vector<std::size_t> listed;  ///< positions in accusations_
   };
 
   bool empty() const { return requests_.empty() && rounds_.empty(); }
@@ -252,7 +259,10 @@ class ConsensusOutcome final : public Outcome {
   void on_accused(const Event& event, const Accused& accused) {
     accused_total_++;
     caught_.insert(accused.accused);
-    if (accusations_.size() == kAccusationsListed) return;
+    SlotAccusations& of_slot = accusations_by_sequence_[accused.sequence];
+    of_slot.total++;
+    if (accusations_.size() == result_detail().entries_most("byzantine_detected", kAccusationsListed)) return;
+    of_slot.listed.push_back(accusations_.size());
     OrderedJson evidence = OrderedJson::array();
     for (const RecordPtr& record : accused.evidence)
       evidence.push_back({{"kind", record->type->name}, {"digest", Digest::of(record->encode().bytes).text()}});
@@ -277,15 +287,16 @@ class ConsensusOutcome final : public Outcome {
   }
 
   /// The requests that never completed, each with its reason.
-  OrderedJson open_json() const {
+  void add_open_requests(OrderedJson& out) const {
     OrderedJson all = OrderedJson::array();
+    const std::size_t most = result_detail().entries_most("requests_open", kOpenListed);
+    std::uint64_t total = 0;
     for (const auto& [name, asked] : requests_) {
-      if (asked.completed) continue;
-      if (all.size() == kOpenListed) break;
+      if (asked.completed || total++ >= most) continue;
       all.push_back(
           {{"client", roster_.name(name.first)}, {"request", name.second}, {"reason", open_reason(asked.digest)}});
     }
-    return all;
+    put_list(out, "requests_open", std::move(all), total);
   }
 
   std::string open_reason(const Digest& digest) const {
@@ -319,28 +330,12 @@ class ConsensusOutcome final : public Outcome {
                                                   [](const auto& entry) { return entry.second.deciders.size() > 1; }));
   }
 
-  /// Null while no request has completed.
-  OrderedJson settled_json() const {
-    if (completions_.empty()) return {};
-    const auto first = std::min_element(requests_.begin(), requests_.end(),
-                                        [](const auto& a, const auto& b) { return a.second.at < b.second.at; });
-    const Time begin = first->second.at + (completions_.back().at - first->second.at) / 2;
-    std::vector<Duration> took;
-    for (const Completion& completion : completions_)
-      if (completion.at > begin) took.push_back(completion.took);
-    if (took.empty()) return {};
-    std::sort(took.begin(), took.end());
-    Duration sum{};
-    for (const Duration each : took) sum += each;
-    const double per_second = static_cast<double>(took.size()) / seconds(completions_.back().at - begin);
-    return {{"from_ns", nanoseconds(begin)},
-            {"requests", took.size()},
-            {"per_second", std::round(per_second * 10) / 10},
-            {"latency_ns",
-             {{"mean", sum.count() / static_cast<std::int64_t>(took.size())},
-              {"p50", took[took.size() / 2].count()},
-              {"p99", took[took.size() * 99 / 100].count()},
-              {"max", took.back().count()}}}};
+  /// Of all decided rounds, or of those that order requests.
+  DurationSummary round_latency(bool with_requests) const {
+    std::vector<Duration> latencies;
+    for (const auto& [slot, round] : rounds_)
+      if (round.reached_at && (round.requests > 0 || !with_requests)) latencies.push_back(latency(round));
+    return DurationSummary(std::move(latencies));
   }
 
   /// Requires that consensus was reached.
@@ -383,7 +378,7 @@ class ConsensusOutcome final : public Outcome {
       all["failed_in"] = failed_phase(round);
       all["reason"] = failure(round);
     }
-    all["byzantine_detected"] = accusations_json(sequence);
+    add_accusations(all, sequence);
     all["confidence"] = confidence(group.agents, round, end);
     return all;
   }
@@ -422,20 +417,23 @@ class ConsensusOutcome final : public Outcome {
     return "the run ended without a quorum";
   }
 
-  /// Of one round, or of all.
-  OrderedJson accusations_json(std::optional<std::uint64_t> sequence) const {
+  void add_accusations(OrderedJson& round, std::uint64_t sequence) const {
     OrderedJson all = OrderedJson::array();
-    for (const Accusation& each : accusations_) {
-      if (sequence && each.sequence != *sequence) continue;
-      all.push_back({{"agent", roster_.name(each.accused)},
-                     {"type", kOffenceNames[static_cast<std::size_t>(each.offence)]},
-                     {"detected_by", roster_.name(each.by)},
-                     {"view", each.view},
-                     {"sequence", each.sequence},
-                     {"transferable", each.transferable},
-                     {"evidence", each.evidence}});
-    }
-    return all;
+    const auto found = accusations_by_sequence_.find(sequence);
+    const bool any = found != accusations_by_sequence_.end();
+    if (any)
+      for (const std::size_t position : found->second.listed) all.push_back(accusation_json(accusations_[position]));
+    put_list(round, "byzantine_detected", std::move(all), any ? found->second.total : 0);
+  }
+
+  OrderedJson accusation_json(const Accusation& each) const {
+    return {{"agent", roster_.name(each.accused)},
+            {"type", kOffenceNames[static_cast<std::size_t>(each.offence)]},
+            {"detected_by", roster_.name(each.by)},
+            {"view", each.view},
+            {"sequence", each.sequence},
+            {"transferable", each.transferable},
+            {"evidence", each.evidence}};
   }
 
   /// Names with runs of neighbours joined: "replica[0..2]", "replica[5]".
@@ -466,20 +464,16 @@ class ConsensusOutcome final : public Outcome {
     bool executed = false;  ///< by an honest replica
   };
   struct Asked {
-    Time at;
     Digest digest{};  ///< as it was issued last
     bool completed = false;
   };
   std::map<Digest, Issued> issued_;
   std::map<Digest, std::string> refused_;  ///< requests that replicas would not keep, and the first reason
-  struct Completion {
-    Time at;
-    Duration took;
-  };
   std::map<std::pair<AgentId, std::uint64_t>, Asked> requests_;
-  std::vector<Completion> completions_;  ///< in the order of time
+  std::uint64_t completed_ = 0;
   std::map<Slot, Round> rounds_;
   std::vector<Accusation> accusations_;
+  std::map<std::uint64_t, SlotAccusations> accusations_by_sequence_;
   std::uint64_t accused_total_ = 0;
   std::set<AgentId> caught_;  ///< whom honest agents have accused
   std::uint64_t views_ = 0;   ///< the highest view that anyone has entered

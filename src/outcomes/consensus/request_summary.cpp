@@ -3,8 +3,8 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <cmath>
 
-#include "core/median.hpp"
 #include "core/units.hpp"
 #include "outcomes/values.hpp"
 
@@ -12,105 +12,122 @@ namespace conclave {
 
 namespace {
 
-OrderedJson distribution_json(std::vector<Duration> values) {
-  if (values.empty()) return {};
-  std::sort(values.begin(), values.end());
-  const auto count = static_cast<std::int64_t>(values.size());
-  std::int64_t mean = 0, remainder = 0;  // the sum can exceed 64 bits
-  for (const Duration value : values) {
-    mean += value.count() / count;
-    remainder += value.count() % count;
-  }
-  return {{"mean", mean + remainder / count},
-          {"p50", median(values).count()},
-          {"p99", values[values.size() * 99 / 100].count()},
-          {"max", values.back().count()}};
+OrderedJson summary_or_null(const DurationSummary& summary) {
+  return summary.count > 0 ? summary.value() : OrderedJson();
 }
 
 }  // namespace
 
+RequestSummary::RequestSummary(const RunFacts& facts)
+    : roster_(facts.roster),
+      ledger_(facts),
+      offers_(facts, ledger_.timeline()),
+      account_({.name = "requests",
+                .definition = "a request of an honest client, started when the client sends it and completed when the "
+                              "client accepts the result; in a closed loop it is offered when it is sent",
+                .alias = "offered_requests"},
+               ledger_.timeline(), [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {}
+
 void RequestSummary::observe(const Event& event) {
-  const auto request = ledger_.observe(event).completed;
+  const RequestLedger::Change change = ledger_.observe(event);
+  if (event.kind != EventKind::requested || change.offered) offers_.observe(event);
+  if (event.kind == EventKind::requested && change.offered) served_.add(event.agent, event.message);
+  const auto& request = change.completed;
   if (!request) return;
-  latencies_.push_back(event.time - request->offered);
-  waits_.push_back(request->issued.value_or(request->offered) - request->offered);
-  reads_.push_back(request->read);
+  completed_.push_back({event.agent, request->read, request->name.second, request->offered,
+                        request->issued.value_or(request->offered), event.time});
+  worst_ = std::max(worst_, event.time - request->offered);
 }
 
-std::vector<Duration> RequestSummary::latencies_of(bool reads) const {
-  std::vector<Duration> chosen;
-  for (std::size_t i = 0; i < latencies_.size(); i++)
-    if (reads_[i] == reads) chosen.push_back(latencies_[i]);
-  return chosen;
-}
-
-std::uint64_t RequestSummary::reads_completed() const {
-  return static_cast<std::uint64_t>(std::count(reads_.begin(), reads_.end(), true));
-}
-
-WorkCount RequestSummary::work(Time end) const {
-  const RequestLedger::Unseen unseen = ledger_.unseen(end);
-  WorkCount work{.kind = "requests",
-                 .offered = latencies_.size() + ledger_.incomplete().size() + unseen.lost + unseen.waiting,
-                 .completed = latencies_.size(),
-                 .failed = unseen.lost};
-  // A closed loop always has requests in flight. They are open work only if it has stalled.
-  const Duration worst = latencies_.empty() ? Duration{} : *std::max_element(latencies_.begin(), latencies_.end());
+void RequestSummary::list_units(Time end, const WorkAccount::Visit& visit) const {
+  for (const Completed& request : completed_)
+    visit({.owner = request.client,
+           .number = request.number,
+           .offered = request.offered,
+           .started = request.issued,
+           .ended = request.at,
+           .state = WorkState::completed});
   for (const auto& [name, request] : ledger_.incomplete()) {
-    if (ledger_.abandoned(request))
-      work.failed++;
-    else if (!latencies_.empty() && ledger_.closed_loop(name.first) && end - request.offered <= 2 * worst)
-      work.offered--;
+    const WorkUnit unit{.owner = name.first,
+                        .number = name.second,
+                        .offered = request.offered,
+                        .started = request.issued.value_or(kNever),
+                        .taken_up = request.issued || offers_.taken_up(name.first, name.second)};
+    // A closed loop always has requests in flight. They are open work only if it has stalled.
+    const bool in_flight =
+        !completed_.empty() && ledger_.closed_loop(name.first) && end - request.offered <= 2 * worst_;
+    if (!in_flight || lost_by_owner(unit, timeline(), end)) visit(unit);
   }
-  return work;
+  for (const AgentId id : AgentRange{agent(0), roster_.size()})
+    if (roster_.truthful(id) && ledger_.open_loop(id)) offers_.each_unserved(id, served_, 1, end, visit);
 }
 
-OrderedJson RequestSummary::latency_json() const {
-  return distribution_json(latencies_);
+DurationSummary RequestSummary::latency_of(bool reads) const {
+  std::vector<Duration> chosen;
+  for (const Completed& request : completed_)
+    if (request.read == reads) chosen.push_back(request.at - request.offered);
+  return DurationSummary(std::move(chosen));
 }
 
-OrderedJson RequestSummary::latency_json(bool reads) const {
-  return distribution_json(latencies_of(reads));
+/// Null while no request has completed.
+OrderedJson RequestSummary::settled_json(Time end) const {
+  if (completed_.empty()) return {};
+  const Time first = account_.period(end).from, last = completed_.back().at, middle = first + (last - first) / 2;
+  std::vector<Duration> took;
+  for (const Completed& request : completed_)
+    if (request.at > middle) took.push_back(request.at - request.offered);
+  if (took.empty()) return {};
+  const DurationSummary latency(std::move(took));
+  const double per_second = static_cast<double>(latency.count) / seconds(last - middle);
+  return {{"from_ns", nanoseconds(middle)},
+          {"until_ns", nanoseconds(last)},
+          {"requests", latency.count},
+          {"per_second", std::round(per_second * 10) / 10},
+          {"latency_ns", latency.value()}};
 }
 
-OrderedJson RequestSummary::wait_json() const {
-  return distribution_json(waits_);
+void RequestSummary::add_figures(OrderedJson& out, Time end) const {
+  const DurationSummary reads = latency_of(true);
+  out["request_latency_ns"] = summary_or_null(account_.latency(end));
+  out["reads_completed"] = reads.count;
+  out["read_latency_ns"] = summary_or_null(reads);
+  out["write_latency_ns"] = summary_or_null(latency_of(false));
+  out["client_wait_ns"] = summary_or_null(account_.summary(WorkSpan::wait, end));
+  out["requests_settled"] = settled_json(end);
 }
 
-std::string RequestSummary::latency_text() const {
-  if (latencies_.empty()) return {};
-  const Duration longest_wait = *std::max_element(waits_.begin(), waits_.end());
-  std::string text = fmt::format("request latency {} median, {} worst", rounded(median(latencies_)),
-                                 rounded(*std::max_element(latencies_.begin(), latencies_.end())));
+std::string RequestSummary::latency_text(Time end) const {
+  if (completed_.empty()) return {};
+  const DurationSummary all = account_.latency(end), reads = latency_of(true);
+  const Duration longest_wait = account_.summary(WorkSpan::wait, end).max;
+  std::string text = fmt::format("request latency {} median, {} worst", rounded(all.p50), rounded(all.max));
   if (longest_wait >= std::chrono::milliseconds(1))
     text += fmt::format(", including up to {} in the client", rounded(longest_wait));
   else if (ledger_.has_closed_loop())
     text += ", in a closed loop";
-  const std::uint64_t reads = reads_completed();
-  if (reads > 0) text += fmt::format(" · read latency {} median", rounded(median(latencies_of(true))));
-  if (reads > 0 && reads < latencies_.size())
-    text += fmt::format(" · write latency {} median", rounded(median(latencies_of(false))));
+  if (reads.count > 0) text += fmt::format(" · read latency {} median", rounded(reads.p50));
+  if (reads.count > 0 && reads.count < all.count)
+    text += fmt::format(" · write latency {} median", rounded(latency_of(false).p50));
   return text;
 }
 
 std::vector<std::string> RequestSummary::causes(Time end) const {
   std::vector<std::string> causes;
-  const WorkCount all = work(end);
+  const WorkCount all = account_.count(end);
   if (all.failed > 0)
     causes.push_back(fmt::format("{} of {} requests were lost because their client was down", all.failed, all.offered));
 
-  // A wait matters if it is the larger part of the latency.
   std::uint64_t waited = 0, waiting = 0;
   Duration longest{};
-  for (std::size_t i = 0; i < waits_.size(); i++) {
-    waited += waits_[i] > latencies_[i] - waits_[i];
-    longest = std::max(longest, waits_[i]);
-  }
-  for (const auto& [name, request] : ledger_.incomplete()) {
-    if (request.issued || ledger_.abandoned(request)) continue;
-    waiting++;
-    longest = std::max(longest, end - request.offered);
-  }
+  account_.each(end, [&](const WorkUnit& request) {
+    if (request.state == WorkState::completed) {
+      waited += request.started - request.offered > request.ended - request.started;  // the larger part of its latency
+      longest = std::max(longest, request.started - request.offered);
+    } else if (request.state == WorkState::open && request.taken_up && request.started == kNever) {
+      waiting++;
+      longest = std::max(longest, end - request.offered);
+    }
+  });
   if (waited + waiting > 0)
     causes.push_back(fmt::format("{} of {} requests queued in their client for up to {}{} (`outstanding`, `every`)",
                                  waited + waiting, all.offered, rounded(longest),

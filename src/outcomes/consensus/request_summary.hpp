@@ -2,43 +2,52 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
 
-#include "core/outcome.hpp"
 #include "observe/consensus/request_ledger.hpp"
+#include "observe/offer_log.hpp"
+#include "observe/work_account.hpp"
 
 namespace conclave {
 
 class RequestSummary {
  public:
-  explicit RequestSummary(const RunFacts& facts) : ledger_(facts) {}
+  explicit RequestSummary(const RunFacts& facts);
 
   /// Takes the events of RequestLedger::kInterests.
   void observe(const Event& event);
 
   const FaultTimeline& timeline() const { return ledger_.timeline(); }
-  WorkCount work(Time end) const;
-  /// From the offer to the result; null if no request has completed.
-  nlohmann::ordered_json latency_json() const;
-  /// From the offer until the client issued it, for the same requests.
-  nlohmann::ordered_json wait_json() const;
-  /// The same as latency_json(), for the reads or for the writes alone.
-  nlohmann::ordered_json latency_json(bool reads) const;
-  std::uint64_t reads_completed() const;
+  const WorkAccount& account() const { return account_; }
+  /// Adds the latencies of all requests, of reads and of writes, the wait in the client, and the settled throughput.
+  void add_figures(nlohmann::ordered_json& out, Time end) const;
   /// For the console; empty if no request has completed.
-  std::string latency_text() const;
+  std::string latency_text(Time end) const;
   /// The causes that lie with the clients.
   std::vector<std::string> causes(Time end) const;
 
  private:
-  std::vector<Duration> latencies_of(bool reads) const;
+  struct Completed {
+    AgentId client;
+    bool read;
+    std::uint64_t number;
+    Time offered, issued, at;
+  };
 
+  void list_units(Time end, const WorkAccount::Visit& visit) const;
+  DurationSummary latency_of(bool reads) const;
+  nlohmann::ordered_json settled_json(Time end) const;
+
+  const Roster& roster_;
   RequestLedger ledger_;
-  std::vector<Duration> latencies_;
-  std::vector<Duration> waits_;
-  std::vector<bool> reads_;  ///< which of them are reads
+  OfferLog offers_;
+  ServedRequests served_;
+  std::deque<Completed> completed_;  ///< in the order of time
+  Duration worst_{};
+  WorkAccount account_;
 };
 
 }  // namespace conclave

@@ -2,7 +2,7 @@
 // sent and how long they took, and what layers found wrong with the numbering. A copy is a message for one receiver.
 // Rates over time show what totals hide: a storm of repetitions, or a backlog that grows.
 //
-// Means and variances are those of all copies; percentiles are those of a histogram (core/duration_histogram.hpp).
+// Counts cover all copies. Latencies are those of the work ledger: from the offer, between honest agents.
 
 #include <fmt/format.h>
 
@@ -13,14 +13,13 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/duration_histogram.hpp"
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
 #include "observe/delivery/copy_book.hpp"
-#include "observe/delivery/traffic_offers.hpp"
-#include "observe/fault_timeline.hpp"
+#include "observe/work_account.hpp"
 #include "outcomes/delivery/delivery_causes.hpp"
+#include "outcomes/delivery/message_offers.hpp"
 #include "outcomes/rates.hpp"
 #include "outcomes/values.hpp"
 #include "words/delivery/events.hpp"
@@ -83,16 +82,25 @@ struct SenderStack {
 class DeliveryOutcome final : public Outcome {
  public:
   DeliveryOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), timeline_(facts.roster), causes_(facts.roster), offers_(facts) {
+      : roster_(facts.roster),
+        timeline_(facts),
+        causes_(facts.roster),
+        offers_(facts, timeline_),
+        account_({.name = "messages",
+                  .definition = "a copy of a message between honest agents, started when it is submitted and completed "
+                                "at its first receipt; it has failed if it was given up and never received"},
+                 timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
     for (const Group& group : roster_.groups())
       stacks_.insert(stacks_.end(), group.agents.count, SenderStack(group, facts.estimate));
   }
 
-  EventKinds interests() const override { return TrafficOffers::kInterests; }
+  EventKinds interests() const override { return OfferLog::kInterests; }
+  std::vector<const WorkAccount*> work_accounts() const override { return {&account_}; }
 
   void observe(const Event& event) override {
-    offers_.observe(event, timeline_);
-    if (timeline_.observe(event) || event.kind != EventKind::emitted) return;
+    const bool fault = timeline_.observe(event);
+    offers_.observe(event);
+    if (fault || event.kind != EventKind::emitted) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       on_submitted(event, *submitted);
     } else if (const auto* received = event.record->as<MessageReceived>()) {
@@ -123,50 +131,39 @@ class DeliveryOutcome final : public Outcome {
             {"held_wait_ns", held_wait_.value()},
             {"skipped", skipped_},
             {"buffer_high_water", buffers_},
-            {"latency_ns",
-             {{"moments", latency_.value()},
-              {"median", histogram_.percentile(50).count()},
-              {"p90", histogram_.percentile(90).count()},
-              {"p99", histogram_.percentile(99).count()},
-              {"worst", histogram_.most().count()},
-              {"quantiles_within", DurationHistogram::kWithin}}},
+            {"latency_ns", latency_value(end.at)},
             {"complete_ns", complete().value()},
             {"attempts", attempts().value()},
             {"asked", asked_},
-            {"over_time", over_time(end)}};
+            {"over_time", over_time(end)},
+            {"definitions",
+             {{"sent",
+               "like the other counts and `over_time`, it covers the submitted copies of all agents; "
+               "`work.messages` and `latency_ns` cover the copies offered between honest ones"},
+              {"given_up", "by the sender, whether or not the copy was received"},
+              {"complete_ns", "from the submission of a message to the receipt of its last copy"}}}};
   }
 
-  std::string summary(const RunEnd&) const override {
+  std::string summary(const RunEnd& end) const override {
     if (copies_ == 0) return {};
     std::string text = fmt::format("{} of {} copies delivered", delivered_, copies_);
     if (duplicates_ > 0) text += fmt::format(", {} of them again", duplicates_);
     text += fmt::format(" · {} retransmissions, {} given up", retransmissions_, given_up_);
-    if (delivered_ > 0)
-      text +=
-          fmt::format(" · latency {} median, {} worst", rounded(histogram_.percentile(50)), rounded(histogram_.most()));
+    if (const DurationSummary latency = account_.latency(end.at); latency.count > 0)
+      text += fmt::format(" · latency {} median, {} worst", rounded(latency.p50), rounded(latency.max));
     return text;
   }
 
-  std::vector<WorkCount> work(const RunEnd& end) const override {
-    const TrafficOffers::Unsent never = unsent(end);
-    WorkCount work{.kind = "messages", .offered = never.copies, .failed = never.lost};
-    each_copy_of_work(end, [&](const MessageName&, AgentId, const Copy& copy) {
-      work.offered++;
-      work.completed += copy.receipts > 0;
-      work.failed += copy.receipts == 0 && copy.given_up;
-    });
-    return {work};
-  }
-
   std::vector<std::string> causes(const RunEnd& end) const override {
-    const TrafficOffers::Unsent never = unsent(end);
-    MissingCopies missing{.offered_while_down = never.lost, .not_submitted = never.copies - never.lost};
-    each_copy_of_work(end, [&](const MessageName& message, AgentId to, const Copy& copy) {
-      if (copy.receipts > 0 || copy.given_up) return;
-      const TimeWindow since = since_submission(copy, end);
-      if (timeline_.down(to, end.at)) {
+    MissingCopies missing;
+    list_units(end.at, [&](const WorkUnit& copy) {
+      if (copy.state != WorkState::open) return;
+      const bool lost = lost_by_owner(copy, timeline_, end.at).has_value();
+      if (copy.started == kNever) {
+        (lost ? missing.offered_while_down : missing.not_submitted) += copy.count;
+      } else if (timeline_.down(copy.peer, end.at)) {
         missing.receiver_down++;
-      } else if (timeline_.down(message.author, end.at) || timeline_.lost_state(message.author, since)) {
+      } else if (lost || timeline_.down(copy.owner, end.at)) {
         missing.sender_failed++;
       }
     });
@@ -174,11 +171,18 @@ class DeliveryOutcome final : public Outcome {
   }
 
  private:
+  /// Sixteen bytes, for runs of ten million.
   struct Copy {
-    std::int64_t nanoseconds;  ///< when it was submitted; once it is received, how long it took
-    std::uint32_t receipts = 0;
-    bool given_up = false;
-    bool confirmed = false;
+    Time submitted;
+    std::uint64_t took_ns : 61 = 0;  ///< until its first receipt, or else until it was given up
+    std::uint64_t received : 1 = 0;
+    std::uint64_t given_up : 1 = 0;
+    std::uint64_t confirmed : 1 = 0;
+
+    Duration took() const { return Duration(static_cast<std::int64_t>(took_ns)); }
+    void end(Time at) {
+      took_ns = static_cast<std::uint64_t>((at - submitted).count()) & ((std::uint64_t{1} << 61) - 1);
+    }
   };
   /// A message of another family counts as missing after this time, or twice the worst latency if that is longer.
   static constexpr Duration kInFlightFor = std::chrono::seconds(1);
@@ -191,19 +195,19 @@ class DeliveryOutcome final : public Outcome {
     submitted.to.each(event.agent, [&](AgentId) { copies_++; });
     rates_.add(kWritten, event.time, copies_ - before);
     causes_.submitted(event.agent, copies_ - before);
-    book_.submit(event.agent, submitted, {nanoseconds(event.time)});
+    book_.submit(event.agent, submitted, {event.time});
   }
 
   void on_received(const Event& event, const MessageReceived& received) {
     Copy* copy = book_.find(received.message, event.agent);
     if (!copy) return;
     rates_.add(kReceived, event.time);
-    if (copy->receipts++ > 0) return void(duplicates_++);
+    if (copy->received) return void(duplicates_++);
+    copy->received = true;
     delivered_++;
     if (!copy->given_up) rates_.add(kEnded, event.time);
-    copy->nanoseconds = nanoseconds(event.time) - copy->nanoseconds;
-    latency_.add(static_cast<std::uint64_t>(copy->nanoseconds));
-    histogram_.add(Duration(copy->nanoseconds));
+    copy->end(event.time);
+    longest_ = std::max(longest_, copy->took());
   }
 
   void on_settled(const Event& event, const MessageSettled& settled) {
@@ -215,8 +219,11 @@ class DeliveryOutcome final : public Outcome {
     }
     given_up_++;
     rates_.add(kGivenUp, event.time);
-    if (!copy || std::exchange(copy->given_up, true)) return;
-    if (copy->receipts == 0) rates_.add(kEnded, event.time);
+    if (!copy || copy->given_up) return;
+    copy->given_up = true;
+    if (copy->received) return;
+    copy->end(event.time);
+    rates_.add(kEnded, event.time);
   }
 
   void on_layer(const Event& event) {
@@ -267,46 +274,48 @@ class DeliveryOutcome final : public Outcome {
   std::uint64_t unsettled() const {
     std::uint64_t count = 0;
     book_.each([&](const MessageName& message, AgentId, const Copy& copy) {
-      count += !copy.given_up && !copy.confirmed && (copy.receipts == 0 || stacks_[index(message.author)].confirms);
+      count += !copy.given_up && !copy.confirmed && (!copy.received || stacks_[index(message.author)].confirms);
     });
     return count;
   }
 
-  TrafficOffers::Unsent unsent(const RunEnd& end) const {
-    TrafficOffers::Unsent all;
-    for (const AgentId id : AgentRange{agent(0), roster_.size()}) {
-      if (!roster_.truthful(id)) continue;
-      const TrafficOffers::Unsent own = offers_.unsent(id, timeline_, end.at);
-      all.copies += own.copies;
-      all.lost += own.lost;
-    }
-    return all;
-  }
-
-  /// Requires a copy that has not been received.
-  static TimeWindow since_submission(const Copy& copy, const RunEnd& end) {
-    return {Time(Duration(copy.nanoseconds)), end.at + Duration(1)};
-  }
-
-  /// Visits the copies between truthful agents. Another family reports its own work, and sends heartbeats until the
-  /// run ends. So its missing messages count only if they are overdue and neither end was down.
-  template <class Visit>
-  void each_copy_of_work(const RunEnd& end, Visit&& visit) const {
-    const Duration in_flight_for = std::max(kInFlightFor, 2 * histogram_.most());
+  /// Another family reports its own work, and sends heartbeats until the run ends. So its missing messages count only
+  /// if they are overdue and neither end was down.
+  void list_units(Time end, const WorkAccount::Visit& visit) const {
+    const Duration in_flight_for = std::max(kInFlightFor, 2 * longest_);
     book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
       if (!roster_.truthful(message.author) || !roster_.truthful(to)) return;
-      if (copy.receipts == 0 && stacks_[index(message.author)].carries) {
-        const TimeWindow since = since_submission(copy, end);
-        if (!copy.given_up && since.from + in_flight_for > end.at) return;
+      if (!copy.received && stacks_[index(message.author)].carries) {
+        const TimeWindow since{copy.submitted, end + Duration(1)};
+        if (!copy.given_up && since.from + in_flight_for > end) return;
         if (timeline_.was_down(to, since) || timeline_.was_down(message.author, since)) return;
       }
-      visit(message, to, copy);
+      WorkUnit unit{.owner = message.author,
+                    .number = message.number,
+                    .part = message.life,
+                    .peer = to,
+                    .offered = copy.submitted - offers_.wait(message),
+                    .started = copy.submitted};
+      if (copy.received || copy.given_up) unit.end(copy.submitted + copy.took(), copy.received);
+      visit(unit);
     });
+    offers_.each_unsubmitted(end, visit);
+  }
+
+  OrderedJson latency_value(Time end) const {
+    Moments moments;
+    list_units(end, [&](const WorkUnit& copy) {
+      if (copy.state == WorkState::completed)
+        moments.add(static_cast<std::uint64_t>((copy.ended - copy.offered).count()));
+    });
+    const DurationSummary latency = account_.latency(end);
+    return {{"moments", moments.value()}, {"median", latency.p50.count()}, {"p90", latency.p90.count()},
+            {"p99", latency.p99.count()}, {"worst", latency.max.count()},  {"quantiles_within", "0 %"}};
   }
 
   std::uint64_t given_up_but_delivered() const {
     std::uint64_t count = 0;
-    book_.each([&](const MessageName&, AgentId, const Copy& copy) { count += copy.given_up && copy.receipts > 0; });
+    book_.each([&](const MessageName&, AgentId, const Copy& copy) { count += copy.given_up && copy.received; });
     return count;
   }
 
@@ -318,7 +327,7 @@ class DeliveryOutcome final : public Outcome {
       if (last.second >= 0) complete.add(static_cast<std::uint64_t>(last.second));
     };
     book_.each([&](const MessageName& message, AgentId, const Copy& copy) {
-      const std::int64_t took = copy.receipts > 0 ? copy.nanoseconds : -1;
+      const std::int64_t took = copy.received ? copy.took().count() : -1;
       if (message != last.first) {
         close();
         last = {message, took};
@@ -349,7 +358,7 @@ class DeliveryOutcome final : public Outcome {
   const Roster& roster_;
   FaultTimeline timeline_;
   DeliveryCauses causes_;
-  TrafficOffers offers_;
+  MessageOffers offers_;
   std::vector<SenderStack> stacks_;  ///< by agent
   std::int64_t further_attempts_ = 0, further_squares_ = 0;
   CopyBook<Copy> book_;
@@ -358,11 +367,12 @@ class DeliveryOutcome final : public Outcome {
   std::uint64_t retransmissions_ = 0, dead_lettered_ = 0, expired_ = 0, refused_ = 0;
   std::uint64_t confirmed_ = 0, given_up_ = 0;
   std::uint64_t held_ = 0, skipped_ = 0;
-  Moments latency_, attempts_, held_wait_;
-  DurationHistogram histogram_;  ///< of the latency
+  Moments attempts_, held_wait_;
+  Duration longest_{};  ///< from a submission to its receipt
   std::map<std::string, std::uint64_t> violations_;
   std::map<std::string, std::uint64_t> buffers_;
   std::map<std::string, std::uint64_t> asked_;  ///< answers by state
+  WorkAccount account_;
 };
 
 const bool registered = OutcomeCatalog::add<DeliveryOutcome>(

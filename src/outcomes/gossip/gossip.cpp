@@ -8,22 +8,20 @@
 #include <string>
 
 #include "core/component.hpp"
-#include "core/median.hpp"
 #include "core/outcome.hpp"
+#include "core/percentile.hpp"
+#include "core/result_detail.hpp"
 #include "core/units.hpp"
-#include "observe/offer_schedule.hpp"
 #include "outcomes/gossip/gossip_traffic.hpp"
+#include "outcomes/gossip/gossip_work.hpp"
 #include "outcomes/gossip/spread.hpp"
 #include "outcomes/values.hpp"
-#include "words/gossip/publishing_plan.hpp"
 
 namespace conclave {
 namespace {
 
 constexpr std::size_t kMessagesListedMax = 1000;
 constexpr std::int64_t kCoverageSteps = 100;
-/// A message has stalled if nobody has received it for this long, and for as long as it had been spreading.
-constexpr Duration kStalledAfter = std::chrono::seconds(10);
 
 OrderedJson nanoseconds_or_null(std::optional<Duration> time) {
   return time ? OrderedJson(time->count()) : OrderedJson();
@@ -38,20 +36,11 @@ OrderedJson redundancy_or_null(std::uint64_t copies, std::uint64_t receipts) {
   return ratio_or_null(copies - std::min(copies, receipts), receipts);
 }
 
-/// Requires ascending order. All statistics are null if there are no values.
-OrderedJson duration_statistics(const std::vector<Duration>& sorted) {
-  OrderedJson out{{"count", sorted.size()}};
-  for (const char* name : {"least", "mean", "median", "p95", "p99", "worst"}) out[name] = nullptr;
-  if (sorted.empty()) return out;
-  double sum = 0;
-  for (const Duration value : sorted) sum += static_cast<double>(value.count());
-  out["least"] = sorted.front().count();
-  out["mean"] = static_cast<std::int64_t>(sum / static_cast<double>(sorted.size()));
-  out["median"] = median(sorted).count();
-  out["p95"] = sorted[covering_position(sorted.size(), 95)].count();
-  out["p99"] = sorted[covering_position(sorted.size(), 99)].count();
-  out["worst"] = sorted.back().count();
-  return out;
+/// All statistics are null if there are no values.
+OrderedJson duration_statistics(std::vector<Duration> values) {
+  const OrderedJson all = DurationSummary(std::move(values)).value();
+  return {{"count", all["count"]}, {"least", all["min"]}, {"mean", all["mean"]}, {"median", all["p50"]},
+          {"p95", all["p95"]},     {"p99", all["p99"]},   {"worst", all["max"]}};
 }
 
 /// The share of all live receivers that has a message, at equal steps from its publication to the last receipt.
@@ -75,15 +64,22 @@ std::string coverage_text(double coverage) {
 class GossipOutcome final : public Outcome {
  public:
   GossipOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), estimate_(facts.estimate), stop_at_(facts.stop_at), ledger_(facts.roster) {}
+      : roster_(facts.roster), ledger_(facts.roster), work_(facts, ledger_, [this](Time end) -> const GossipSpread& {
+          return spread({end, false});
+        }) {}
 
-  EventKinds interests() const override { return CoverageLedger::kInterests | EventKinds{EventKind::sent}; }
+  EventKinds interests() const override {
+    return CoverageLedger::kInterests | EventKinds{EventKind::sent, EventKind::requested};
+  }
+  std::vector<const WorkAccount*> work_accounts() const override { return {&work_.messages(), &work_.receipts()}; }
 
   void observe(const Event& event) override {
+    if (event.kind == EventKind::requested) return work_.observe(event);
     spread_.reset();
     observed_ = true;
     if (event.kind == EventKind::sent) return traffic_.observe(event);
     ledger_.observe(event);
+    work_.observe(event);
     if (event.kind != EventKind::emitted) return;
     const Record& record = *event.record;
     receipts_ += record.as<GossipReceived>() != nullptr;
@@ -95,7 +91,7 @@ class GossipOutcome final : public Outcome {
 
   OrderedJson value(const RunEnd& end) const override {
     const GossipSpread& all = spread(end);
-    if (is_idle(all)) return nullptr;
+    if (is_idle(end)) return nullptr;
     OrderedJson out{{"messages", all.messages.size()},
                     {"complete", all.complete()},
                     {"coverage", ratio_or_null(all.latencies.size(), all.live)},
@@ -112,24 +108,28 @@ class GossipOutcome final : public Outcome {
     add_traffic(out);
     out["coverage_over_time"] = coverage_over_time(all);
     OrderedJson listed = OrderedJson::array();
-    for (std::size_t i = 0; i < std::min(all.messages.size(), kMessagesListedMax); i++)
+    const std::size_t most = result_detail().entries_most("by_message", kMessagesListedMax);
+    for (std::size_t i = 0; i < std::min(all.messages.size(), most); i++)
       listed.push_back(message_value(all.messages[i]));
-    out["by_message"] = std::move(listed);
+    put_list(out, "by_message", std::move(listed), all.messages.size());
+    out["definitions"] = {{"latency_ns",
+                           "of single receipts, and like all times here from the publication; "
+                           "`work_timing.gossip_messages` runs from the offer to the last receipt"}};
     return out;
   }
 
   std::string summary(const RunEnd& end) const override {
     const GossipSpread& all = spread(end);
-    if (is_idle(all)) return {};
+    if (is_idle(end)) return {};
     if (all.messages.empty()) return "no gossip message was published";
     std::string lines = fmt::format("{} of {} gossip messages reached all live peers · coverage {}", all.complete(),
                                     all.messages.size(), coverage_text(all.coverage()));
     if (all.latencies.empty()) return lines;
     lines += fmt::format(" · hops {:.1f} mean, {} most\nmedian time to", all.hops_mean(), all.by_hops.size());
     for (std::size_t mark = 0; mark < kCoverageMarks.size(); mark++) {
-      const std::vector<Duration> times = all.times_to(mark);
+      std::vector<Duration> times = all.times_to(mark);
       lines += fmt::format("{} {}%: {}", mark > 0 ? " ·" : "", kCoverageMarks[mark],
-                           times.empty() ? "never" : rounded(median(times)));
+                           times.empty() ? "never" : rounded(percentile(times, 50)));
       if (!times.empty() && times.size() < all.messages.size())
         lines += fmt::format(" ({} of {})", times.size(), all.messages.size());
     }
@@ -139,24 +139,10 @@ class GossipOutcome final : public Outcome {
                                rounded_bytes(traffic_.payload.bytes), rounded_bytes(traffic_.control.bytes));
   }
 
-  /// A message is completed when all its live receivers have it. It has failed if it stalled before.
-  std::vector<WorkCount> work(const RunEnd& end) const override {
-    const GossipSpread& all = spread(end);
-    const std::uint64_t skipped = unpublished(all);
-    WorkCount count{.kind = "gossip_messages", .offered = all.messages.size() + skipped, .completed = all.complete()};
-    count.failed = skipped;
-    for (const MessageSpread& message : all.messages) {
-      const Duration spreading = message.last_receipt.value_or(Duration::zero());
-      const Time stalled_at = message.entry->second.published->time + spreading + std::max(spreading, kStalledAfter);
-      count.failed += !message.complete() && (message.lost_with_origin || stalled_at <= end.at);
-    }
-    return {count};
-  }
-
   std::vector<std::string> causes(const RunEnd& end) const override {
     const GossipSpread& all = spread(end);
     std::vector<std::string> found;
-    if (const std::uint64_t skipped = unpublished(all); skipped > 0)
+    if (const std::uint64_t skipped = work_.lost_unpublished(end.at); skipped > 0)
       found.push_back(fmt::format("{} gossip messages were not published, because their origin was down", skipped));
     if (const std::uint64_t lost = lost_with_origin(all); lost > 0)
       found.push_back(fmt::format("{} gossip messages reached nobody before their origin went down", lost));
@@ -175,7 +161,7 @@ class GossipOutcome final : public Outcome {
     return *spread_;
   }
 
-  bool is_idle(const GossipSpread& all) const { return !observed_ && unpublished(all) == 0; }
+  bool is_idle(const RunEnd& end) const { return !observed_ && work_.lost_unpublished(end.at) == 0; }
 
   std::string limits_text() const {
     std::vector<std::string> parts;
@@ -185,27 +171,6 @@ class GossipOutcome final : public Outcome {
 
   static std::uint64_t lost_with_origin(const GossipSpread& all) {
     return static_cast<std::uint64_t>(std::ranges::count(all.messages, true, &MessageSpread::lost_with_origin));
-  }
-
-  /// The messages that were due at a truthful `gossip_peer` before `stop_at`, and that it did not publish.
-  std::uint64_t unpublished(const GossipSpread& all) const {
-    std::map<AgentId, std::uint64_t> published;
-    for (const MessageSpread& message : all.messages) published[message.entry->first.origin]++;
-    std::uint64_t count = 0;
-    for (const Group& group : roster_.groups()) {
-      const auto plan = PublishingPlan::of(group, estimate_);
-      if (!plan) continue;
-      const std::uint64_t due = plan->due_by(stop_at_ - Duration(1));
-      const std::uint64_t requests = offer_schedule(estimate_, group.agents.first).before(stop_at_);
-      for (const AgentId id : group.agents) {
-        if (!roster_.truthful(id) || ledger_.timeline().downtimes(id).empty()) continue;
-        std::uint64_t offered = requests;
-        if (const auto first = plan->first_message(group.agents.rank(id), group.agents.count); first && *first < due)
-          offered += (due - *first - 1) / plan->publisher_count(group.agents.count) + 1;
-        count += offered - std::min(offered, published[id]);
-      }
-    }
-    return count;
   }
 
   void add_traffic(OrderedJson& out) const {
@@ -247,9 +212,8 @@ class GossipOutcome final : public Outcome {
   }
 
   const Roster& roster_;
-  const NetworkEstimate& estimate_;
-  const Time stop_at_;
   CoverageLedger ledger_;
+  GossipWork work_;
   GossipTraffic traffic_;
   std::uint64_t receipts_ = 0;  ///< by all agents and of all origins; likewise the next three
   std::uint64_t duplicates_ = 0;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/percentile.hpp"
+
 namespace conclave {
 namespace {
 
@@ -27,6 +29,7 @@ void GossipSpread::add(const CoverageLedger& ledger, const CoverageLedger::Publi
   const TimeWindow spreading{published, spread_horizon(ledger, entry.second, end)};
   const CoverageLedger::Coverage found = ledger.coverage(entry, spreading, kNever);
   MessageSpread message{.entry = &entry,
+                        .spreading = spreading,
                         .live = found.live(),
                         .reached = found.reached.size(),
                         .lost_with_origin = ledger.lost_with_origin(entry, spreading)};
@@ -40,7 +43,7 @@ void GossipSpread::add(const CoverageLedger& ledger, const CoverageLedger::Publi
     message.last_receipt = latencies.back();
   }
   for (std::size_t mark = 0; mark < kCoverageMarks.size() && message.live > 0; mark++)
-    if (const std::size_t position = covering_position(message.live, kCoverageMarks[mark]); position < message.reached)
+    if (const std::size_t position = nearest_rank(message.live, kCoverageMarks[mark]); position < message.reached)
       message.time_to[mark] = found.reached[position].time - published;
   if (first_missed == kNobody && !found.missed.empty()) first_missed = found.missed.front();
   live += message.live;

@@ -15,6 +15,7 @@ inline constexpr std::array<std::uint32_t, 4> kCoverageMarks{50, 90, 99, 100};
 
 struct MessageSpread {
   const CoverageLedger::Publications::value_type* entry = nullptr;
+  TimeWindow spreading{};  ///< a receiver that lacks it is live if it was up for all of this time
   std::uint64_t live = 0;
   std::uint64_t reached = 0;
   std::uint32_t hops_most = 0;
@@ -48,10 +49,5 @@ struct GossipSpread {
  private:
   void add(const CoverageLedger& ledger, const CoverageLedger::Publications::value_type& entry, Time end);
 };
-
-/// The position, among `count` ascending values, of the first that covers this percentage. Requires count > 0.
-inline std::size_t covering_position(std::uint64_t count, std::uint32_t percent) {
-  return (count * percent + 99) / 100 - 1;
-}
 
 }  // namespace conclave

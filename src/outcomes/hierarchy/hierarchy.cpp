@@ -12,18 +12,17 @@
 
 #include "core/component.hpp"
 #include "core/fault_events.hpp"
-#include "core/median.hpp"
 #include "core/outcome.hpp"
+#include "core/percentile.hpp"
+#include "core/result_detail.hpp"
 #include "core/units.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
+#include "outcomes/hierarchy/task_executions.hpp"
 #include "outcomes/values.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
 namespace {
-
-/// Assignments and profiles listed; more are only counted.
-constexpr std::size_t kAssignmentsListed = 200;
 
 /// Who believes to stand where. Whoever has been replaced and does not know it yet shares its place with its successor:
 /// the time of that is summed up over all places.
@@ -111,7 +110,8 @@ bool is_at_work(const RoleAssigned& role) {
 
 class HierarchyOutcome final : public Outcome {
  public:
-  HierarchyOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), progress_(facts) {}
+  HierarchyOutcome(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), progress_(facts), executions_(facts.roster, progress_.timeline()) {}
 
   EventKinds interests() const override {
     return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent};
@@ -125,6 +125,7 @@ class HierarchyOutcome final : public Outcome {
       return count_hand_over(event);
     }
     progress_.observe(event);
+    if (result_detail().auxiliary_work) executions_.observe(event);
     if (event.kind == EventKind::requested) return;
     if (event.kind == EventKind::stopped) return on_stopped(event);
     if (event.kind == EventKind::restarted) return on_restarted(event);
@@ -177,32 +178,41 @@ class HierarchyOutcome final : public Outcome {
     out["stale_refused"] = stale_;
     add_care(out);
     out["load_distribution"] = load(end.at);
+    out["definitions"] = {
+        {"latency_ns", "from the offer of a job to its report, also for a job that has failed"},
+        {"turnaround_ns", "from the submission of a job to its report"},
+        {"upper",
+         "Graham's bound for workers that all do any task at full speed and exchange data at no cost; "
+         "abilities, roles, data and messages can make the makespan longer"}};
     return out;
   }
 
   std::string summary(const RunEnd& end) const override {
     if (jobs_.empty()) return {};
-    const WorkCount jobs = progress_.jobs(end.at), tasks = progress_.tasks();
+    const WorkCount jobs = progress_.jobs().count(end.at), tasks = progress_.tasks().count(end.at);
     std::string text = fmt::format("{} of {} jobs done", jobs.completed, jobs.offered);
     if (tasks.failed > 0) text += fmt::format(" ({} of {} tasks failed)", tasks.failed, tasks.offered);
     if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr)
       text += fmt::format(" by a {}{} of {} members, span {}, {} level{}", s->structure,
                           s->structure == "tree" ? "" : " structure", s->members, s->span, s->levels,
                           s->levels == 1 ? "" : "s");
-    if (changes_ > 0) text += fmt::format(" · {} reorganisations took {}", changes_, rounded(down_));
+    if (changes_ > 0)
+      text += fmt::format(" · {} reorganisation{} took {}", changes_, changes_ == 1 ? "" : "s", rounded(down_));
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan)
       text += fmt::format(" · makespan {} predicted, {} measured",
                           rounded(first.predicted->as<PerformancePredicted>()->makespan), rounded(*first.makespan));
-    if (const std::vector<Duration> latencies = progress_.latencies(); !latencies.empty())
-      text += fmt::format(" · job latency from offer to result {} median, {} worst", rounded(median(latencies)),
-                          rounded(*std::max_element(latencies.begin(), latencies.end())));
+    if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
+      text += fmt::format(" · job latency from offer to result {} median, {} worst", rounded(latency.p50),
+                          rounded(latency.max));
     if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr; s && !s->quicker.empty())
       text += fmt::format(" · a faster structure is {}", s->quicker);
     return text;
   }
 
-  std::vector<WorkCount> work(const RunEnd& end) const override { return {progress_.jobs(end.at), progress_.tasks()}; }
+  std::vector<const WorkAccount*> work_accounts() const override {
+    return {&progress_.jobs(), &progress_.tasks(), &executions_.account()};
+  }
   std::vector<std::string> causes(const RunEnd& end) const override { return progress_.causes(end); }
 
  private:
@@ -271,7 +281,7 @@ class HierarchyOutcome final : public Outcome {
                            [&](const StructureReady&) { on_ready(event); },
                            [&](const PlaceLeft&) { on_left(event); },
                            [&](const JobSubmitted& job) { jobs_[job.job].submitted = event.time; },
-                           [&](const FaultInjected& fault) { on_fault(event, fault); },
+                           [&](const FaultInjected&) { on_fault(event); },
                        });
   }
 
@@ -287,9 +297,9 @@ class HierarchyOutcome final : public Outcome {
     come_back(event.agent, event.time);
   }
 
-  void on_fault(const Event& event, const FaultInjected& fault) {
-    if (fault.what == "crashed") on_stopped(event);
-    if (fault.what.starts_with("recovered")) on_restarted(event);
+  void on_fault(const Event& event) {
+    if (fault_effect(event) == FaultEffect::crashed) on_stopped(event);
+    if (is_process_restart(fault_effect(event))) on_restarted(event);
     if (FaultTimeline::loses_state(event)) on_left(event);
   }
 
@@ -498,7 +508,6 @@ class HierarchyOutcome final : public Outcome {
   OrderedJson profiles(Time end) const {
     OrderedJson all = OrderedJson::array();
     for (const auto& [agent, record] : members_) {
-      if (all.size() >= kAssignmentsListed) break;
       const auto& profile = *record->as<ProfileDeclared>();
       std::vector<std::uint32_t> left = profile.capacity;
       std::uint32_t held = 0;
@@ -525,10 +534,9 @@ class HierarchyOutcome final : public Outcome {
 
   void add_assignments(OrderedJson& out) const {
     OrderedJson& assignments = out["assignments"] = OrderedJson::array();
-    std::size_t total = 0;
     for (const auto& [holder, roles] : roles_)
       for (const RecordPtr& record : roles) {
-        if (!in_office(holder) || total++ >= kAssignmentsListed) continue;
+        if (!in_office(holder)) continue;
         const auto& role = *record->as<RoleAssigned>();
         assignments.push_back({{"role", role.role},
                                {"position", role.position},
@@ -538,6 +546,7 @@ class HierarchyOutcome final : public Outcome {
                                {"expected", role.expected},
                                {"adaptations", adaptations(role)}});
       }
+    const std::size_t total = assignments.size();
     out["assigned"] = total;
   }
 
@@ -563,17 +572,19 @@ class HierarchyOutcome final : public Outcome {
     std::int64_t total = 0;
     for (const std::int64_t each : busy) total += each;
     const std::int64_t there = std::max<std::int64_t>(1, attendance_.of_all(end).count() / 1000);
+    std::vector<std::int64_t> reordered = busy;
     return {{"workers", busy.size()},
             {"idle", std::count(busy.begin(), busy.end(), 0)},
             {"busy_share", static_cast<double>(total / there) / 1000},
             {"busy_mean_ns", total / static_cast<std::int64_t>(busy.size())},
-            {"busy_median_ns", median(busy)},
+            {"busy_median_ns", percentile(reordered, 50)},
             {"busy_least_ns", busy.front()},
             {"busy_most_ns", busy.back()}};
   }
 
   const Roster& roster_;
   JobProgress progress_;
+  TaskExecutions executions_;
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;

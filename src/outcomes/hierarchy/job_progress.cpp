@@ -3,21 +3,56 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
+#include "core/params.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
 
+JobProgress::JobProgress(const RunFacts& facts)
+    : roster_(facts.roster),
+      estimate_(facts.estimate),
+      faults_(facts),
+      offers_(facts, faults_),
+      job_account_({.name = "jobs",
+                    .definition = "a job, started when its owner submits it and ended when the owner has the report; "
+                                  "it has failed if one of its tasks has"},
+                   faults_, [this](Time end, const WorkAccount::Visit& visit) { list_jobs(end, visit); }),
+      task_account_({.name = "job_tasks",
+                     .definition = "a task of a job, counted once, started by its first execution and ended when a "
+                                   "root settles it"},
+                    faults_, [this](Time end, const WorkAccount::Visit& visit) { list_tasks(end, visit); }) {}
+
 void JobProgress::observe(const Event& event) {
-  if (event.kind == EventKind::requested) {
-    if (roster_.group_of(event.agent).protocol != "job_owner") return;
-    const std::uint64_t job = std::uint64_t{index(event.agent)} << 32 | event.message;
-    const Time offered = backlog_.schedule(event.agent).counts_from(event.message, event.time);
-    jobs_.try_emplace(job, Job{.owner = event.agent, .offered = offered});
-    taken_up_[event.agent]++;
-  } else if (!faults_.observe(event)) {
-    note_job_event(event);
-    note_organisation_event(event);
+  const bool fault = faults_.observe(event);
+  if (roster_.group_of(event.agent).protocol == "job_owner") offers_.observe(event);
+  if (fault || event.kind != EventKind::emitted) return;
+  note_job_event(event);
+  note_organisation_event(event);
+}
+
+void JobProgress::on_submitted(const Event& event, const JobSubmitted& submitted) {
+  const std::uint64_t request = submitted.job & UINT32_MAX;
+  const bool requested = offers_.has(event.agent, request);
+  if (requested) served_.add(event.agent, request);
+  const Job job{.owner = event.agent,
+                .offered = requested ? offers_.offered(event.agent, request) : event.time,
+                .submitted = event.time};
+  jobs_.try_emplace(submitted.job, job).first->second.tasks.resize(submitted.tasks);
+}
+
+/// The owner's report decides how many tasks have failed. It only counts them, so those that no honest root has settled
+/// as completed are taken first.
+void JobProgress::apply_report(Job& job, Time at) {
+  std::vector<Task*> order;
+  order.reserve(job.tasks.size());
+  for (const WorkState state : {WorkState::failed, WorkState::open, WorkState::completed})
+    for (Task& task : job.tasks)
+      if (task.state == state) order.push_back(&task);
+  for (std::size_t i = 0; i < order.size(); i++) {
+    const WorkState state = i < job.failed ? WorkState::failed : WorkState::completed;
+    if (std::exchange(order[i]->state, state) != state) order[i]->settled = at;
   }
 }
 
@@ -29,16 +64,19 @@ JobProgress::Task* JobProgress::find_task(std::uint64_t job, std::uint32_t task)
 void JobProgress::note_job_event(const Event& event) {
   const Record& record = *event.record;
   if (const auto* submitted = record.as<JobSubmitted>()) {
-    Job& job = jobs_.try_emplace(submitted->job, Job{.owner = event.agent, .offered = event.time}).first->second;
-    job.submitted = true;
-    job.tasks.resize(submitted->tasks);
+    on_submitted(event, *submitted);
   } else if (const auto* started = record.as<TaskStarted>()) {
-    if (Task* task = find_task(started->job, started->task)) task->started = true;
+    Task* task = find_task(started->job, started->task);
+    if (task && task->state == WorkState::open) task->started = std::min(task->started, event.time);
   } else if (const auto* settled = record.as<TaskSettled>()) {
     Task* task = find_task(settled->job, settled->task);
-    if (!task || !roster_.truthful(event.agent)) return;
-    if (!settled->completed && task->state != Task::State::failed) failures_[settled->reason]++;
-    task->state = settled->completed ? Task::State::completed : Task::State::failed;
+    if (!task || !roster_.truthful(event.agent) || jobs_.at(settled->job).accepted) return;
+    if (!settled->completed && task->state != WorkState::failed) failures_[settled->reason]++;
+    const WorkState state = settled->completed ? WorkState::completed : WorkState::failed;
+    if (std::exchange(task->state, state) != state) {
+      task->settled = event.time;
+      task->worker = settled->worker;
+    }
     last_result_ = event.time;
   } else if (const auto* predicted = record.as<PerformancePredicted>()) {
     const auto job = jobs_.find(predicted->job);
@@ -55,6 +93,7 @@ void JobProgress::note_job_event(const Event& event) {
     if (job == jobs_.end() || job->second.accepted) return;
     job->second.accepted = event.time;
     job->second.failed = accepted->sound ? accepted->failed : job->second.tasks.size();
+    apply_report(job->second, event.time);
   }
 }
 
@@ -80,36 +119,50 @@ void JobProgress::note_organisation_event(const Event& event) {
   }
 }
 
-std::uint64_t JobProgress::unseen(AgentId id, Time end) const {
-  if (!roster_.truthful(id) || roster_.group_of(id).protocol != "job_owner") return 0;
-  const std::uint64_t offered = backlog_.schedule(id).before(end);
-  const auto taken = taken_up_.find(id);
-  return offered - std::min(offered, taken == taken_up_.end() ? 0 : taken->second);
+std::uint64_t JobProgress::job_size(const Group& group) const {
+  const Value* options = estimate_.options(group.name, group.protocol);
+  const Value* job = options ? options->find("job") : nullptr;
+  if (!job || !job->is_map()) return 0;
+  if (const Value* graph = job->find("graph"); graph && !graph->items.empty()) return graph->items.size();
+  Diagnostics already_checked;
+  const Value* tasks = job->find("tasks");
+  return tasks ? ParamType<std::uint32_t>::read(*tasks, already_checked).value_or(0) : 0;
 }
 
-WorkCount JobProgress::jobs(Time end) const {
-  WorkCount count{.kind = "jobs", .offered = jobs_.size()};
-  for (const AgentId id : AgentRange{agent(0), roster_.size()}) count.offered += unseen(id, end);
-  for (const auto& [id, job] : jobs_)
-    if (job.accepted) (job.failed > 0 ? count.failed : count.completed)++;
-  return count;
-}
-
-WorkCount JobProgress::tasks() const {
-  WorkCount count{.kind = "job_tasks"};
-  for (const auto& [id, job] : jobs_) {
-    count.offered += job.tasks.size();
-    if (job.accepted) {
-      count.failed += job.failed;
-      count.completed += job.tasks.size() - std::min<std::uint64_t>(job.failed, job.tasks.size());
-      continue;
-    }
-    for (const Task& task : job.tasks) {
-      count.completed += task.state == Task::State::completed;
-      count.failed += task.state == Task::State::failed;
-    }
+void JobProgress::each_unsubmitted(Time end, bool as_tasks, const WorkAccount::Visit& visit) const {
+  for (const Group& group : roster_.groups()) {
+    if (group.protocol != "job_owner") continue;
+    const std::uint64_t size = as_tasks ? job_size(group) : 1;
+    for (const AgentId id : group.agents)
+      if (roster_.truthful(id)) offers_.each_unserved(id, served_, size, end, visit);
   }
-  return count;
+}
+
+WorkUnit JobProgress::unit_of(std::uint64_t id, const Job& job) {
+  WorkUnit unit{.owner = job.owner, .number = id & UINT32_MAX, .offered = job.offered, .started = job.submitted};
+  if (job.accepted) unit.end(*job.accepted, job.failed == 0);
+  return unit;
+}
+
+void JobProgress::list_jobs(Time end, const WorkAccount::Visit& visit) const {
+  for (const auto& [id, job] : jobs_) visit(unit_of(id, job));
+  each_unsubmitted(end, false, visit);
+}
+
+void JobProgress::list_tasks(Time end, const WorkAccount::Visit& visit) const {
+  for (const auto& [id, job] : jobs_)
+    for (std::size_t part = 0; part < job.tasks.size(); part++) {
+      const Task& task = job.tasks[part];
+      visit({.owner = job.owner,
+             .number = id & UINT32_MAX,
+             .part = part,
+             .peer = task.worker,
+             .offered = job.offered,
+             .started = task.started,
+             .ended = task.settled,
+             .state = task.state});
+    }
+  each_unsubmitted(end, true, visit);
 }
 
 std::optional<Duration> JobProgress::latency(std::uint64_t job) const {
@@ -119,16 +172,9 @@ std::optional<Duration> JobProgress::latency(std::uint64_t job) const {
   return accepted ? std::optional(*accepted - known->second.offered) : std::nullopt;
 }
 
-std::vector<Duration> JobProgress::latencies() const {
-  std::vector<Duration> all;
-  for (const auto& [id, job] : jobs_)
-    if (job.accepted) all.push_back(*job.accepted - job.offered);
-  return all;
-}
-
 std::vector<std::string> JobProgress::causes(const RunEnd& end) const {
   std::vector<std::string> causes;
-  if (jobs(end.at).offered == 0) return causes;
+  if (job_account_.count(end.at).offered == 0) return causes;
   explain_failures(causes);
   explain_open_jobs(end, causes);
   explain_organisation(end, causes);
@@ -155,14 +201,12 @@ void JobProgress::explain_failures(std::vector<std::string>& causes) const {
 
 void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>& causes) const {
   std::uint64_t owner_down = 0, unreported = 0, waiting = 0, running = 0, overdue = 0, started = 0, queued = 0;
-  for (const AgentId id : AgentRange{agent(0), roster_.size()})
-    (faults_.downtimes(id).empty() ? queued : owner_down) += unseen(id, end.at);
+  each_unsubmitted(end.at, false, [&](const WorkUnit& unit) {
+    (lost_by_owner(unit, faults_, end.at) ? owner_down : queued) += unit.count;
+  });
   for (const auto& [id, job] : jobs_) {
     if (job.accepted) continue;
-    if (!job.submitted && faults_.downtimes(job.owner).empty()) {
-      queued++;
-    } else if (!job.submitted || faults_.down(job.owner, end.at) ||
-               faults_.lost_state(job.owner, {job.offered, kNever})) {
+    if (lost_by_owner(unit_of(id, job), faults_, end.at)) {
       owner_down++;
     } else if (job.finished) {
       unreported++;
@@ -172,8 +216,8 @@ void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>&
       running++;
     } else {
       for (const Task& task : job.tasks) {
-        overdue += task.state == Task::State::open;
-        started += task.state == Task::State::open && task.started;
+        overdue += task.state == WorkState::open;
+        started += task.state == WorkState::open && task.started != kNever;
       }
     }
   }
@@ -183,7 +227,7 @@ void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>&
   const auto add_jobs = [&](std::uint64_t count, std::string_view text) {
     add(count, fmt::format("{} {}", count == 1 ? "job" : "jobs", text));
   };
-  add_jobs(owner_down, "stayed open because the owner was down or lost its state");
+  add_jobs(owner_down, "failed because the owner was down or lost its state");
   add_jobs(queued, "still waited for a busy owner");
   add_jobs(unreported, "had ended, but the report had not reached the owner (`retry` of the owner)");
   add_jobs(waiting, "had not been started by any root (`electors`, `retry` of the owner)");

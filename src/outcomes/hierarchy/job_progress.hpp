@@ -8,39 +8,39 @@
 #include <vector>
 
 #include "core/outcome.hpp"
-#include "observe/fault_timeline.hpp"
-#include "observe/offer_schedule.hpp"
+#include "observe/offer_log.hpp"
+#include "observe/work_account.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
 
 class JobProgress {
  public:
-  static constexpr EventKinds kInterests = FaultTimeline::kInterests | EventKinds{EventKind::requested};
+  static constexpr EventKinds kInterests = OfferLog::kInterests;
 
-  explicit JobProgress(const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster), backlog_(facts) {}
+  explicit JobProgress(const RunFacts& facts);
 
   void observe(const Event& event);
 
-  /// A job with a failed task counts as failed.
-  WorkCount jobs(Time end) const;
-  /// The tasks of a job that its owner never submitted are unknown, and are not counted.
-  WorkCount tasks() const;
+  const FaultTimeline& timeline() const { return faults_; }
+  const WorkAccount& jobs() const { return job_account_; }
+  const WorkAccount& tasks() const { return task_account_; }
   /// From the workload's request until the owner has the result.
   std::optional<Duration> latency(std::uint64_t job) const;
-  std::vector<Duration> latencies() const;
   std::uint64_t results_lost() const { return results_lost_; }
   std::vector<std::string> causes(const RunEnd& end) const;
 
  private:
   struct Task {
-    enum class State : std::uint8_t { open, completed, failed } state = State::open;
-    bool started = false;
+    Time started = kNever;
+    Time settled = kNever;  ///< when it got its present state
+    AgentId worker = kNobody;
+    WorkState state = WorkState::open;
   };
   struct Job {
     AgentId owner = kNobody;
     Time offered;
-    bool submitted = false;
+    Time submitted;
     std::vector<Task> tasks{};
     std::optional<Time> began{};
     Duration predicted{};
@@ -49,8 +49,15 @@ class JobProgress {
     std::uint64_t failed = 0;  ///< tasks, in the accepted report
   };
 
-  /// The jobs that the workload offered and this agent never took up.
-  std::uint64_t unseen(AgentId id, Time end) const;
+  static WorkUnit unit_of(std::uint64_t id, const Job& job);
+  void list_jobs(Time end, const WorkAccount::Visit& visit) const;
+  void list_tasks(Time end, const WorkAccount::Visit& visit) const;
+  /// Visits the jobs that the workload offered and their owner never submitted, or all their tasks.
+  void each_unsubmitted(Time end, bool as_tasks, const WorkAccount::Visit& visit) const;
+  /// The tasks in each job of a group, by its options.
+  std::uint64_t job_size(const Group& group) const;
+  void on_submitted(const Event& event, const JobSubmitted& submitted);
+  static void apply_report(Job& job, Time at);
   void note_job_event(const Event& event);
   void note_organisation_event(const Event& event);
   Task* find_task(std::uint64_t job, std::uint32_t task);
@@ -59,9 +66,10 @@ class JobProgress {
   void explain_organisation(const RunEnd& end, std::vector<std::string>& causes) const;
 
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
   FaultTimeline faults_;
-  OfferBacklog backlog_;
-  std::map<AgentId, std::uint64_t> taken_up_;  ///< requests, by owner
+  OfferLog offers_;
+  ServedRequests served_;
   std::map<std::uint64_t, Job> jobs_;
   std::map<std::string, std::uint64_t> failures_;  ///< by reason
   std::map<std::string, std::string> vacancies_;   ///< by role that has had no holder: the reason
@@ -75,6 +83,7 @@ class JobProgress {
   AgentId root_ = kNobody;
   std::optional<Time> electing_since_;
   Time last_result_;
+  WorkAccount job_account_, task_account_;
 };
 
 }  // namespace conclave

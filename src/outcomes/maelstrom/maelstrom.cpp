@@ -8,9 +8,11 @@
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
+#include "observe/keyed_units.hpp"
 #include "observe/maelstrom/final_reads.hpp"
 #include "observe/maelstrom/operation_faults.hpp"
 #include "observe/maelstrom/set_history.hpp"
+#include "observe/work_account.hpp"
 #include "words/maelstrom/events.hpp"
 #include "words/maelstrom/messages.hpp"
 
@@ -19,20 +21,30 @@ namespace {
 
 class MaelstromOutcome final : public Outcome {
  public:
-  MaelstromOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts.roster) {}
+  MaelstromOutcome(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster),
+        faults_(facts.roster),
+        timeline_(facts),
+        account_({.name = "operations",
+                  .definition = "an operation, offered when its client invokes it and completed by `ok` or by an error "
+                                "that is a regular answer"},
+                 timeline_, [this](Time, const WorkAccount::Visit& visit) { operations_.each(visit); }) {}
 
   EventKinds interests() const override { return OperationFaults::kInterests; }
 
   void observe(const Event& event) override {
     faults_.observe(event);
+    timeline_.observe(event);
     if (event.kind == EventKind::sent) count_message(event);
     if (event.kind != EventKind::emitted) return;
     sets_.observe(event);
     final_reads_.observe(event);
-    if (event.record->as<OperationBegun>()) {
-      begun_++;
+    if (const auto* begun = event.record->as<OperationBegun>()) {
+      operations_.start({index(event.agent), begun->process},
+                        {.owner = event.agent, .number = ++begun_, .offered = event.time, .started = event.time});
       open_since_[event.agent] = event.time;
     } else if (const auto* ended = event.record->as<OperationEnded>()) {
+      operations_.end({index(event.agent), ended->process}, event.time, is_completed(*ended));
       count_end(event, *ended);
     }
   }
@@ -53,6 +65,9 @@ class MaelstromOutcome final : public Outcome {
       const auto at = [&](std::size_t percent) { return nanoseconds(SetHistory::percentile(latencies, percent)); };
       all["stable_latency_ns"] = {{"min", at(0)}, {"p50", at(50)}, {"p95", at(95)}, {"p99", at(99)}, {"max", at(100)}};
     }
+    all["definitions"] = {{"fail",
+                           "as in Maelstrom, it includes regular answers such as a `cas` that found another value, "
+                           "which `work.operations` counts as completed"}};
     return all;
   }
 
@@ -62,9 +77,7 @@ class MaelstromOutcome final : public Outcome {
                        failed_, begun_ - ok_ - failed_, per_operation(between_servers_));
   }
 
-  std::vector<WorkCount> work(const RunEnd&) const override {
-    return {{.kind = "operations", .offered = begun_, .completed = completed_, .failed = ended_ - completed_}};
-  }
+  std::vector<const WorkAccount*> work_accounts() const override { return {&account_}; }
 
   std::vector<std::string> causes(const RunEnd&) const override {
     std::vector<std::pair<std::string, Failures>> sorted(failures_.begin(), failures_.end());
@@ -99,7 +112,7 @@ class MaelstromOutcome final : public Outcome {
 
   void count_end(const Event& event, const OperationEnded& ended) {
     ended_++, ok_ += ended.end == kOk, failed_ += ended.end == kFail;
-    if (is_completed(ended)) return void(completed_++);
+    if (is_completed(ended)) return;
     const std::size_t colon = ended.problem.find(": ");
     std::string reason = "got a malformed reply";
     if (ended.problem.starts_with("error")) reason = "ended with " + ended.problem.substr(0, colon);
@@ -120,12 +133,15 @@ class MaelstromOutcome final : public Outcome {
 
   const Roster& roster_;
   OperationFaults faults_;
+  FaultTimeline timeline_;
+  KeyedUnits operations_;
   SetHistory sets_;
   FinalReads final_reads_;
   std::map<AgentId, Time> open_since_;
   std::map<std::string, Failures> failures_;
-  std::uint64_t begun_ = 0, ended_ = 0, completed_ = 0, ok_ = 0, failed_ = 0;
+  std::uint64_t begun_ = 0, ended_ = 0, ok_ = 0, failed_ = 0;
   std::uint64_t messages_ = 0, between_servers_ = 0;
+  WorkAccount account_;
 };
 
 const bool registered = OutcomeCatalog::add<MaelstromOutcome>(

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 #include <optional>
 #include <set>
 #include <span>
@@ -13,9 +12,12 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/median.hpp"
 #include "core/outcome.hpp"
+#include "core/percentile.hpp"
+#include "core/result_detail.hpp"
+#include "observe/keyed_units.hpp"
 #include "observe/membership/model.hpp"
+#include "observe/work_account.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {
@@ -51,13 +53,9 @@ OrderedJson nanoseconds_or_null(std::optional<Duration> duration) {
   return duration ? OrderedJson(duration->count()) : OrderedJson();
 }
 
-OrderedJson duration_statistics(const std::vector<Duration>& durations) {
-  if (durations.empty()) return {{"count", 0}, {"mean", nullptr}, {"median", nullptr}, {"max", nullptr}};
-  const Duration sum = std::accumulate(durations.begin(), durations.end(), Duration::zero());
-  return {{"count", durations.size()},
-          {"mean", sum.count() / static_cast<std::int64_t>(durations.size())},
-          {"median", median(durations).count()},
-          {"max", std::ranges::max(durations).count()}};
+OrderedJson duration_statistics(const DurationSummary& summary) {
+  const OrderedJson all = summary.value();
+  return {{"count", all["count"]}, {"mean", all["mean"]}, {"median", all["p50"]}, {"max", all["max"]}};
 }
 
 std::string counted(std::uint64_t count, std::string_view noun) {
@@ -66,7 +64,21 @@ std::string counted(std::uint64_t count, std::string_view noun) {
 
 class MembershipOutcome final : public Outcome, private MembershipModel {
  public:
-  MembershipOutcome(const NoOptions&, const RunFacts& facts) : MembershipModel(facts) {
+  MembershipOutcome(const NoOptions&, const RunFacts& facts)
+      : MembershipModel(facts),
+        faults_(facts),
+        detection_account_({.name = "detections",
+                            .definition = "a failure of an honest member, completed when all live members list it as "
+                                          "dead; one that restarts before that needs no detection"},
+                           faults_, [this](Time, const WorkAccount::Visit& visit) { list_detections(visit); }),
+        rejoin_account_({.name = "rejoins",
+                         .definition = "a live member that others list as dead, completed when no live member does"},
+                        faults_, [this](Time, const WorkAccount::Visit& visit) { list_rejoins(visit); }),
+        suspicion_account_({.name = "suspicions",
+                            .definition = "one member's suspicion of another, completed by a declaration of death; it "
+                                          "has failed if it is refuted",
+                            .role = WorkRole::auxiliary},
+                           faults_, [this](Time, const WorkAccount::Visit& visit) { suspicions_.each(visit); }) {
     const Duration period = (clusters().empty() ? SwimOptions{} : clusters().front().options).probe_interval;
     step_ = period * std::max<std::int64_t>(1, ((facts.stop_at - kStartOfRun) / period - 1) / kSeriesStepsMax + 1);
   }
@@ -79,8 +91,10 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
       steps_.push_back(with_levels(std::exchange(current_, {})));
     }
     if (event.kind == EventKind::sent) return count_message(event);
+    faults_.observe(event);
     apply(event);
     if (event.kind != EventKind::emitted || !is_member(event.agent)) return;
+    if (result_detail().auxiliary_work) follow_suspicions(event);
     failed_probes_ += event.record->as<ProbeFailed>() != nullptr;
     refutations_ += event.record->as<ClaimRefuted>() != nullptr;
   }
@@ -88,40 +102,41 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
   OrderedJson value(const RunEnd& end) const override {
     if (clusters().empty()) return {};
     const Step total = totals();
-    return {{"members", member_count()},
-            {"failures", failures_.size()},
-            {"detected", durations(&Failure::all_informed).size()},
-            {"first_suspicion_ns", duration_statistics(durations(&Failure::first_suspicion))},
-            {"first_declaration_ns", duration_statistics(durations(&Failure::first_declaration))},
-            {"all_informed_ns", duration_statistics(durations(&Failure::all_informed))},
-            {"rejoin_ns", duration_statistics(rejoin_times_)},
-            {"false_suspicions", total.false_suspicions},
-            {"false_deaths", total.false_deaths},
-            {"refutations", refutations_},
-            {"live_listed_dead_at_end", live_listed_dead()},
-            {"probes", probes_},
-            {"failed_probes", failed_probes_},
-            {"messages", total.messages},
-            {"bytes", total.bytes},
-            {"messages_per_member_period", per_member_period(total.messages, end)},
-            {"bytes_per_member_period", per_member_period(total.bytes, end)},
-            {"detections", failures_value()},
-            {"series", series_value(end)}};
+    OrderedJson out{{"members", member_count()},
+                    {"failures", failures_.size()},
+                    {"detected", detection_account_.count(end.at).completed},
+                    {"first_suspicion_ns", duration_statistics(durations(&Failure::first_suspicion))},
+                    {"first_declaration_ns", duration_statistics(durations(&Failure::first_declaration))},
+                    {"all_informed_ns", duration_statistics(detection_account_.latency(end.at))},
+                    {"rejoin_ns", duration_statistics(rejoin_account_.latency(end.at))},
+                    {"false_suspicions", total.false_suspicions},
+                    {"false_deaths", total.false_deaths},
+                    {"refutations", refutations_},
+                    {"live_listed_dead_at_end", live_listed_dead()},
+                    {"probes", probes_},
+                    {"failed_probes", failed_probes_},
+                    {"messages", total.messages},
+                    {"bytes", total.bytes},
+                    {"messages_per_member_period", per_member_period(total.messages, end)},
+                    {"bytes_per_member_period", per_member_period(total.bytes, end)}};
+    put_list(out, "detections", failures_value(), failures_.size());
+    out["series"] = series_value(end);
+    return out;
   }
 
   std::string summary(const RunEnd& end) const override {
     if (clusters().empty()) return {};
-    const std::vector<Duration> informed = durations(&Failure::all_informed);
-    std::string text = fmt::format("{} · {} of {} detected by all", counted(member_count(), "member"), informed.size(),
+    const DurationSummary informed = detection_account_.latency(end.at);
+    std::string text = fmt::format("{} · {} of {} detected by all", counted(member_count(), "member"), informed.count,
                                    counted(failures_.size(), "failure"));
     std::vector<std::string> medians;
-    const auto add_median = [&](std::string_view name, const std::vector<Duration>& all) {
-      if (!all.empty()) medians.push_back(fmt::format("{} {}", name, rounded(median(all))));
+    const auto add_median = [&](std::string_view name, const DurationSummary& all) {
+      if (all.count > 0) medians.push_back(fmt::format("{} {}", name, rounded(all.p50)));
     };
     add_median("first suspicion", durations(&Failure::first_suspicion));
     add_median("first declaration", durations(&Failure::first_declaration));
     add_median("all informed", informed);
-    add_median("rejoin", rejoin_times_);
+    add_median("rejoin", rejoin_account_.latency(end.at));
     if (!medians.empty()) text += fmt::format("\nmedian time to {}", fmt::join(medians, ", "));
     const Step total = totals();
     return text + fmt::format("\n{}, {} · {:.2f} messages and {:.0f} B per member and period",
@@ -130,12 +145,8 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
                               per_member_period(total.bytes, end));
   }
 
-  /// A member that restarts before all have noticed its failure needs no detection.
-  std::vector<WorkCount> work(const RunEnd&) const override {
-    const std::uint64_t detected = durations(&Failure::all_informed).size();
-    return {
-        {.kind = "detections", .offered = detected + detections_.size(), .completed = detected},
-        {.kind = "rejoins", .offered = rejoin_times_.size() + live_listed_dead(), .completed = rejoin_times_.size()}};
+  std::vector<const WorkAccount*> work_accounts() const override {
+    return {&detection_account_, &rejoin_account_, &suspicion_account_};
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
@@ -268,7 +279,8 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     if (rejoin == rejoins_.end()) return;
     rejoin->second.mistaken.remove(observer);
     if (!rejoin->second.mistaken.empty()) return;
-    rejoin_times_.push_back(now - rejoin->second.since);
+    rejoined_.push_back(unit_about(member, rejoin->second.since));
+    rejoined_.back().end(now, true);
     rejoins_.erase(rejoin);
   }
 
@@ -277,11 +289,49 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     return latest != latest_failure_.end() && is_down(member) ? &failures_[latest->second] : nullptr;
   }
 
-  std::vector<Duration> durations(std::optional<Duration> Failure::*stage) const {
+  /// No single agent owns it.
+  static WorkUnit unit_about(AgentId member, Time since) {
+    return {.peer = member, .offered = since, .started = since};
+  }
+
+  void list_detections(const WorkAccount::Visit& visit) const {
+    for (std::size_t i = 0; i < failures_.size(); i++) {
+      const Failure& failure = failures_[i];
+      WorkUnit unit = unit_about(failure.member, failure.at);
+      unit.number = i + 1;
+      if (failure.all_informed) unit.end(failure.at + *failure.all_informed, true);
+      const auto awaited = detections_.find(failure.member);
+      if (failure.all_informed || (awaited != detections_.end() && awaited->second.failure == i)) visit(unit);
+    }
+  }
+
+  void list_rejoins(const WorkAccount::Visit& visit) const {
+    for (const WorkUnit& unit : rejoined_) visit(unit);
+    for (const AgentId member : listed_dead()) {
+      if (!is_live(member) || !listed_by_live_member(member)) continue;
+      const auto rejoin = rejoins_.find(member);
+      visit(unit_about(member, rejoin == rejoins_.end() ? up_since(member) : rejoin->second.since));
+    }
+  }
+
+  void follow_suspicions(const Event& event) {
+    const auto key = [&](AgentId member) { return KeyedUnits::Key{index(event.agent), index(member)}; };
+    if (const auto* suspected = event.record->as<MemberSuspected>()) {
+      WorkUnit unit = unit_about(suspected->member, event.time);
+      unit.owner = event.agent;
+      if (!suspicions_.is_open(key(suspected->member))) suspicions_.start(key(suspected->member), unit);
+    } else if (const auto* dead = event.record->as<MemberDead>()) {
+      suspicions_.end(key(dead->member), event.time, true);
+    } else if (const auto* alive = event.record->as<MemberAlive>()) {
+      suspicions_.end(key(alive->member), event.time, false);
+    }
+  }
+
+  DurationSummary durations(std::optional<Duration> Failure::*stage) const {
     std::vector<Duration> all;
     for (const Failure& failure : failures_)
       if (const std::optional<Duration>& reached = failure.*stage) all.push_back(*reached);
-    return all;
+    return DurationSummary(std::move(all));
   }
 
   std::uint64_t member_count() const {
@@ -334,7 +384,8 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
 
   OrderedJson failures_value() const {
     OrderedJson list = OrderedJson::array();
-    for (const Failure& failure : std::span(failures_).first(std::min(failures_.size(), kFailuresListedMax)))
+    const std::size_t most = result_detail().entries_most("detections", kFailuresListedMax);
+    for (const Failure& failure : std::span(failures_).first(std::min(failures_.size(), most)))
       list.push_back({{"member", roster().name(failure.member)},
                       {"down_at_ns", nanoseconds(failure.at)},
                       {"first_suspicion_ns", nanoseconds_or_null(failure.first_suspicion)},
@@ -367,7 +418,8 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
   std::map<AgentId, std::size_t> latest_failure_;
   std::map<AgentId, Detection> detections_;  ///< in progress
   std::map<AgentId, Rejoin> rejoins_;        ///< in progress
-  std::vector<Duration> rejoin_times_;
+  std::vector<WorkUnit> rejoined_;
+  KeyedUnits suspicions_;
   Accusations false_suspicions_;
   Accusations false_deaths_;
   std::uint64_t probes_ = 0;
@@ -377,6 +429,8 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
   Duration step_{};
   std::vector<Step> steps_;
   Step current_;
+  FaultTimeline faults_;
+  WorkAccount detection_account_, rejoin_account_, suspicion_account_;
 };
 
 const bool registered = OutcomeCatalog::add<MembershipOutcome>(

@@ -16,6 +16,7 @@ from ._records import Record, built_in, digest, event, kind_of, message, replace
 from ._registry import on
 from ._traits import Traits
 from ._types import AgentId, Digest, Duration, Payload, Signature, Unsigned
+from ._work import WorkUnitEnded, WorkUnitStarted
 
 if TYPE_CHECKING:
     from ._commands import explore, run, sweep
@@ -26,7 +27,7 @@ __all__ = [
     "Agent", "AgentId", "Behaviour", "Check", "Checker", "ConclaveError", "Counterexample", "Digest", "Disk", "Duration",
     "Exploration", "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep",
     "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
-    "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits",
+    "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted",
 ]
 
 # Imported at their first use, so that a simulation does not pay for them.

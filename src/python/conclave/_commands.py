@@ -17,20 +17,21 @@ Settings = Mapping[str, Any]
 
 
 def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | None = None, trace: bool = True,
-        out: Path | None = None, strict: bool = False, swarm: bool = False, twice: bool = False) -> Run:
+        out: Path | None = None, strict: bool = False, swarm: bool = False, twice: bool = False, tables: bool = False) -> Run:
     """Runs a scenario, which is a file or a dict. Paths in a dict are relative to the current folder.
 
     set: values to override, such as `{"agents.replica.count": 7}`.
     trace: record the events, for Run.events().
     out: the run folder; by default a temporary one, which is removed with the result.
     twice: check determinism by running it again in a new process.
+    tables: make Run.work() available without a trace, and keep long lists whole for Run.table().
     """
     given = "-" if isinstance(scenario, Mapping) else os.fspath(scenario)
     arguments = ["run", *_options(seed=seed, strict=strict, swarm=swarm, twice=twice), *_overrides(set), "--", given]
     temporary = None if out else tempfile.mkdtemp(prefix="conclave-")
     folder = pathlib.Path(out or os.path.join(temporary or "", "run")).absolute()
     try:
-        options = _options(json=True, out=folder, no_trace=not trace)
+        options = _options(json=True, out=folder, no_trace=not trace, tables=tables)
         done = call([arguments[0], *options, *arguments[1:]], _yaml(scenario) if given == "-" else "")
         result = Run(json.loads(done.stdout), folder, shlex.join(["conclave", *arguments]), done.returncode == 0, done.stderr)
     except BaseException:

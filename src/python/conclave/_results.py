@@ -3,12 +3,13 @@
 import dataclasses
 import importlib
 import importlib.util
+import io
 import json
 import pathlib
 import sys
 from typing import TYPE_CHECKING, Any, Iterator
 
-from ._program import ConclaveError
+from ._program import ConclaveError, call
 
 if TYPE_CHECKING:
     import pandas
@@ -86,6 +87,25 @@ class Run:
     def frame(self, kind: str | None = None) -> "pandas.DataFrame":
         """events() as a DataFrame."""
         return _import_pandas().DataFrame(self.events(kind))
+
+    def work(self, kind: str | None = None) -> "pandas.DataFrame":
+        """A row per unit of work, such as a request, task or message, of one kind or of all. Times are in nanoseconds."""
+        file = self.folder / "work_units.csv"
+        if not file.exists():
+            raise ConclaveError("this run has no work_units.csv: run it with tables=True")
+        times = {f"{name}_ns": "Int64" for name in ("offered", "started", "ended", "latency")}
+        texts = dict.fromkeys(("kind", "owner", "peer"), "str")
+        units = _import_pandas().read_csv(file, dtype={**times, **texts}, keep_default_na=False, na_values=[""])
+        kinds = list(units["kind"].unique())
+        if kind is not None and kind not in kinds:
+            raise KeyError(f"no work of the kind `{kind}`; the run has {', '.join(kinds) or 'none'}")
+        return units if kind is None else units[units["kind"] == kind].reset_index(drop=True)
+
+    def table(self, path: str) -> "pandas.DataFrame":
+        """A row per entry of a list in the results, such as `outcome.auction.auctions[].bids`. A long list needs tables=True."""
+        text = call(["table", "--", str(self.folder), path]).stdout
+        library = _import_pandas()
+        return library.read_csv(io.StringIO(text), keep_default_na=False, na_values=[""]) if text else library.DataFrame()
 
 
 @dataclasses.dataclass(frozen=True)

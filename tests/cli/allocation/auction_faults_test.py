@@ -90,7 +90,7 @@ class Recovery(AuctionTest):
     def test_an_auctioneer_that_lost_its_state_gets_bids_at_once(self):
         crash = "{ behaviour: crash_recover, agents: auctioneer, at: 5050ms, until: 5500ms, state: lost }"
         report = self.simulate(auction(faults=crash, bidder="capacity: 2"))
-        self.assert_work(report, 10, 9)
+        self.assert_work(report, 10, 9, 1)
         self.assertEqual(10, report["outcome"]["auction"]["auctions_total"])
         self.assert_cause(report, "1 task vanished when an auctioneer lost its state")
 
@@ -103,11 +103,11 @@ class Recovery(AuctionTest):
 class Verdicts(AuctionTest):
     def test_a_crash_of_the_auctioneer_excuses_only_what_follows(self):
         report = self.simulate(auction(faults="{ behaviour: crash, agents: auctioneer, at: 5050ms }"))
-        self.assert_work(report, 10, 5)
+        self.assert_work(report, 10, 5, 5)
         self.assert_cause(report, "4 tasks reached an auctioneer while it was down")
 
     def test_requests_to_a_host_that_is_off_are_counted(self):
-        self.assert_work(self.simulate(auction() + "outages: [{ host: host-0, at: 4500ms }]"), 10, 5)
+        self.assert_work(self.simulate(auction() + "outages: [{ host: host-0, at: 4500ms }]"), 10, 5, 5)
 
     def test_slow_and_paused_agents_violate_nothing(self):
         for fault in ("{ behaviour: pause, agents: auctioneer, from: 2050ms, until: 90s }",

@@ -314,5 +314,20 @@ class Scores(CliTest):
                 self.assertIn(careful["done"], range(least, 30))
 
 
+class Optimum(CliTest):
+    def test_it_leaves_out_bidders_that_the_task_excludes(self):
+        for task, weak in (({"quality_least": 0.8}, {"members": [{"cost": 10, "quality": 0.5}]}),
+                           ({"operations": "1Gf", "within": "5s"}, {"members": [{"cost": 10}], "speed": "100Mf"})):
+            for faults in ([], [{"link": "loss", "receivers": "weak"}]):
+                agents = [{"group": "buyer", "count": 1, "stack": ["auctioneer"], "workload": {"requests": 1},
+                           "auctioneer": {"mechanism": "second_price", "tasks": [task], "bidders": ["weak", "able"]}},
+                          {"group": "weak", "count": 1, "stack": ["bidder"], "bidder": weak},
+                          {"group": "able", "count": 1, "stack": ["bidder"], "bidder": {"members": [{"cost": 60, "quality": 0.9}]}}]
+                content = {"seed": 1, "platform": {"star": {"hosts": 3}}, "agents": agents, "faults": faults, "stop_at": "10s"}
+                with self.subTest(task=task, faults=faults):
+                    outcome = self.run_json(self.write("s.yaml", json.dumps(content)))["outcome"]["auction"]
+                    self.assertEqual((2, 1, 0), (outcome["auctions"][0]["asked"], outcome["done"], outcome["gap"]))
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -10,7 +10,7 @@ import unittest
 
 from support import ENDLESS, INTERRUPTED, OK, PROGRAM, PROJECT, TIME_LIMIT_S, CliTest, clean_environment, end, wait_until
 
-FILES = ["ladder.json", "metrics.json", "outcome.json", "scenario.yaml", "trace.jsonl", "verdict.json"]
+FILES = ["ladder.json", "metrics.json", "outcome.json", "scenario.yaml", "trace.jsonl", "verdict.json", "work_units.csv"]
 
 
 class Interrupt(CliTest):

@@ -32,6 +32,13 @@ class Commands(PythonTest):
         del run
         self.assertFalse(folder.exists())
 
+    def test_tables_need_no_trace(self):
+        run = conclave.run(PBFT_4, trace=False, tables=True, set={"agents.client.workload.requests": 6})
+        self.assertEqual(run.json["work_timing"]["requests"]["latency_ns"]["max"], run.work("requests")["latency_ns"].max())
+        self.assertEqual([1, 2, 3, 4, 5, 6], list(run.table("outcome.consensus.rounds")["round_id"]))
+        with self.assertRaisesRegex(KeyError, "the run has requests"):
+            run.work("orders")
+
     def test_failures_and_errors(self):
         self.define("class Mine(Base):\n    def on_start(self): 1 / 0")
         scenario = {"seed": 1, "python": [self.folder / "mine.py"], "platform": {"star": {"hosts": 1}}, "stop_at": "1s",

@@ -22,7 +22,7 @@ class Disks(Pages):
         self.open(self.report(self.write("s.yaml", SLOW_DISKS)))
         page = self.text("main")
         self.assertRegex(page, r"bottleneck\s+the disk of replica\[\d\], \d+% utilised")
-        self.assertRegex(page, r"wait for a sync\s+median 20(\.\d+)? ms")
+        self.assertRegex(page, r"wait for a sync\s+median about 20(\.\d+)? ms")
         # A request takes one sync and 4 ms in the network.
         self.assertAlmostEqual(20, float(re.search(r"([\d.]+) ms per result: waiting for a sync", page)[1]), delta=0.5)
 

@@ -36,12 +36,17 @@ class OverTime(CliTest):
         self.assertRegex(text, r"requests +10 completed per second, 0\.0\d+ open on average, "
                          r"\d\.\d+ ms mean latency, measured from 2 s")
 
+    def test_the_rate_does_not_depend_on_the_step(self):
+        for every in ("300ms", "1s", "3s", "1min"):
+            requests = self.course(self.write("steady.yaml", STEADY), "--set", f"over_time.every={every}")["requests"]
+            self.assertEqual((10, 2e9, 6e9), (requests["done_per_s"], requests["from_ns"], requests["until_ns"]))
+
     def test_tells_what_is_never_done(self):
         self.write("steady.yaml", STEADY + "faults: [ { behaviour: crash, agents: 'replica[2..3]', at: 4s } ]\n")
         steps = self.run_json("steady.yaml", "--no-trace", "--out", "run", code=CHECK_FAILED)["over_time"]["requests"]["steps"]
         self.assertEqual([10, 10, 0, 0], [step["done_per_s"] for step in steps[:4]])
         self.assertEqual(8, len(steps))  # to the end of the run, for work is open
-        self.assertEqual(1, steps[-1]["open"])  # the client waits for it
+        self.assertEqual(20, steps[-1]["open"])  # one is sent, and the others wait in the client
         self.assertIsNone(steps[-1]["latency_ns"])
 
     def test_of_every_family(self):

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CHECK_FAILED, OK, SMALL, CliTest
+from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest
 
 SAFETY_ONLY = SMALL.replace("validity, integrity, { progress: { within: 1s } }", "integrity")
 # The first of three requests completes; then there is no quorum.
@@ -63,6 +63,23 @@ class Work(CliTest):
         rows = self.expect(OK, self.conclave("sweep", "export", "sweep.yaml", "--format", "jsonl")).stdout.splitlines()
         found = [(row["verdict"], row["metrics"]["open"]["value"]) for row in map(json.loads, rows)]
         self.assertEqual([("pass", 2), ("fail", 2)], found)
+
+    def test_the_unreached_rest_of_a_burst_is_one_row(self):
+        self.write("s.yaml", "seed: 1\nplatform: { star: { hosts: 2 } }\nstop_at: 1s\nagents: [{ group: peer, count: 2, "
+                             "handling: 100ms, stack: [traffic], workload: { requests: 10000, every: 1ns } }]\n")
+        self.assertEqual(20000, self.run_json("s.yaml", "--out", "out")["work"]["messages"]["offered"])
+        self.assertLess(len((self.folder / "out/work_units.csv").read_text().splitlines()), 30)
+
+    def test_a_table_names_the_lists(self):
+        self.run_json(self.write("s.yaml", SAFETY_ONLY), "--no-trace", "--out", "out")
+        self.assertIn("outcome.consensus.rounds\n", self.expect(OK, self.conclave("table", "out")).stdout)
+        self.expect(OK, self.conclave("table", "out", "outcome.consensus.rounds", "-o", "slots.csv"))
+        self.assertEqual(["round_id", "1", "2", "3"], [line.split(",")[0]
+                                                       for line in (self.folder / "slots.csv").read_text().splitlines()])
+        self.assertIn("did you mean `outcome.consensus.rounds`",
+                      self.expect(USAGE, self.conclave("table", "out", "outcome.consensus.round")).stderr)
+        self.expect(USAGE, self.conclave("table", "out", "outcome.consensus.rounds", "-o", "out/outcome.json"))
+        self.expect(USAGE, self.conclave("table", "."))
 
     def test_a_series_without_completed_work_has_no_latency(self):
         self.write("s.yaml", STALLS.replace("integrity", "") + "over_time: { every: 1s, after: 1s }\n")

@@ -4,77 +4,37 @@ import { h, section } from "./dom.js";
 import { gantt } from "./gantt.js";
 import { gossip } from "./gossip.js";
 import { membership } from "./membership.js";
+import { olderBroadcastPlots, olderMessagePlots, olderRequestPlots } from "./older_runs.js";
 import { organisation } from "./organisation.js";
 import { overlay } from "./overlay.js";
+import { latencyPlot, points, rates, seconds, shortenedNote, spans, throughputPlot, whole } from "./plots.js";
 import { routeMap } from "./route_map.js";
 import { table } from "./table.js";
 import { duration, moment, rounded } from "./units.js";
 
-const seconds = (ns) => ns / 1e9;
-const spans = (faults) => faults.map((span) => span.map(seconds));
 /** A column of durations. Its cells show their units; the CSV file has nanoseconds. */
 const ms = (name, ns) => ({ name, unit: "ns", value: (row) => ns(row) ?? null, show: (row) => (ns(row) == null ? "–" : duration(ns(row))) });
 
-/** How often something happened in each of equal parts of the run, a second. */
-function rate(times, end, parts) {
-  const counts = new Array(parts).fill(0);
-  for (const time of times) counts[Math.min(Math.floor((time / end) * parts), parts - 1)]++;
-  const part = seconds(end) / parts;
-  return { x: counts.map((_, i) => (i + 0.5) * part), values: counts.map((count) => count / part) };
-}
-
-/** Points in the order of their times, or nothing: a curve through one point says nothing. */
-function points(title, name, found, faults) {
-  if (found.length < 2) return null;
-  found.sort((a, b) => a[0] - b[0]);
-  return curve({
-    title,
-    x: { name: "time [s]", values: found.map(([time]) => seconds(time)) },
-    y: name,
-    lines: [{ name, values: found.map(([, value]) => value), dots: true }],
-    faults: spans(faults),
-  });
-}
-
-function rates(title, named, faults) {
-  const seen = named.filter(([, times]) => times.length);
-  if (!seen.length) return null;
-  // Parts so long that a regular rhythm does not beat against them.
-  const parts = Math.min(60, Math.max(8, Math.floor(Math.min(...seen.map(([, times]) => times.length)) / 6)));
-  const end = Math.max(...seen.map(([, times]) => times[times.length - 1]), 1);
-  const lines = seen.map(([name, times]) => ({ name, ...rate(times, end, parts) }));
-  return curve({ title, x: { name: "time [s]", values: lines[0].x }, y: "per second", lines, faults: spans(faults) });
-}
-
-const timesOf = (trace, name) => {
-  const times = [];
-  const subject = trace.names.indexOf(name);
-  if (subject > 0) for (const row of trace.rowsOf((one) => trace.subject[one] === subject && trace.is(one, "emitted"))) times.push(trace.time[row]);
-  return times;
-};
-
-function consensus(outcome, trace, faults) {
-  const rounds = outcome.rounds;
-  const asked = new Map();
-  const latencies = [];
+function highestView(trace, faults) {
   const views = [];
-  if (trace) {
-    trace.eachSaid(["request_issued", "request_completed"], (row, said) => {
-      const key = `${trace.agent[row]} ${said.request}`;
-      if (said.digest !== undefined) asked.set(key, trace.time[row]);
-      else if (asked.has(key)) latencies.push([trace.time[row], (trace.time[row] - asked.get(key)) / 1e6]);
-    });
-    let highest = -1;
-    trace.eachSaid(["view_entered"], (row, said) => {
-      if (said.view > highest) views.push([trace.time[row], (highest = said.view)]);
-    });
-  }
+  let highest = -1;
+  trace.eachSaid(["view_entered"], (row, said) => {
+    if (said.view > highest) views.push([trace.time[row], (highest = said.view)]);
+  });
+  return points("Highest view", "view", views, faults);
+}
+
+function consensus(outcome, trace, faults, work) {
+  const rounds = outcome.rounds;
   const phases = (round) => Object.entries(round.phases || {}).map(([name, count]) => `${name} ${count}`).join(", ");
   return section("Consensus",
     h("div", { class: "figures" },
-      points("Request latency", "latency [ms]", latencies, faults),
-      trace && rates("Throughput", [["completed requests", timesOf(trace, "request_completed")], ["decisions of all replicas", timesOf(trace, "decided")]], faults),
-      points("Highest view", "view", views, faults)),
+      work ? [
+        latencyPlot("Request latency", work.requests, faults),
+        throughputPlot("Throughput", work.requests, { done: "completed requests", records: { decided: "decisions of all replicas" } }, faults),
+      ] : olderRequestPlots(trace, faults),
+      whole(trace, ["view_entered"], "Highest view", () => highestView(trace, faults))),
+    shortenedNote(outcome, "rounds", "slots"),
     table([
       { name: "slot", value: (round) => round.round_id },
       { name: "group", value: (round) => round.group },
@@ -90,6 +50,10 @@ function consensus(outcome, trace, faults) {
 
 /** `tasks` are those of the outcome, with their names. */
 function holdings(trace, tasks = []) {
+  return whole(trace, ["task_held", "task_left"], "Task assignment over time", () => holdingsChart(trace, tasks));
+}
+
+function holdingsChart(trace, tasks) {
   const names = new Map(tasks.filter((task) => task.name !== "task").map((task) => [`${task.auctioneer} ${task.task}`, task.name]));
   const nameOf = (auctioneer, task) => names.get(`${trace.nameOf(auctioneer)} ${task}`) || `task ${task}`;
   const held = new Map();
@@ -118,9 +82,10 @@ function auction(outcome, trace, faults) {
   const payments = [];
   trace?.eachSaid(["bidder_paid"], (row, said) => payments.push([trace.time[row], (paid += said.amount / 1e6)]));
   return section("Auctions",
-    trace && holdings(trace, tasks),
-    h("div", { class: "figures" }, points("Cumulative payments", "total paid", payments, faults)),
+    holdings(trace, tasks),
+    h("div", { class: "figures" }, whole(trace, ["bidder_paid"], "Cumulative payments", () => points("Cumulative payments", "total paid", payments, faults))),
     h("h3", {}, "Tasks"),
+    shortenedNote(outcome, "auctions", "auctions"),
     table([
       { name: "auction", value: (task) => task.auction },
       { name: "task", value: (task) => task.task },
@@ -131,6 +96,7 @@ function auction(outcome, trace, faults) {
       { name: "reason", value: (task) => task.reason },
     ], tasks, "tasks"),
     bids.length > 0 && h("h3", {}, "Bids"),
+    outcome.auctions.some((one) => one.shortened?.bids) && h("p", { class: "note" }, "The table leaves out some losing bids of large auctions. A run with --tables lists all."),
     bids.length > 0 && table([
       { name: "auction", value: (bid) => bid.auction },
       { name: "task", value: (bid) => bid.task },
@@ -145,7 +111,7 @@ function auction(outcome, trace, faults) {
 function bundles(outcome, trace) {
   return section("Task bundles",
     trace && h("div", { class: "figures" }, routeMap(trace)),
-    trace && holdings(trace),
+    holdings(trace),
     table([
       { name: "agent", value: (one) => one.agent },
       { name: "tasks in route order", value: (one) => (one.tasks || []).join(", ") },
@@ -171,7 +137,8 @@ function abandoned(trace, start) {
 function hierarchy(outcome, trace, faults) {
   const bars = [];
   const begun = new Map();
-  trace?.eachSaid(["task_started", "task_finished"], (row, said) => {
+  const executions = ["task_started", "task_finished"];
+  if (trace?.hasAll(executions)) trace.eachSaid(executions, (row, said) => {
     const key = `${trace.agent[row]} ${said.job} ${said.task}`;
     if (said.elapsed === undefined) begun.set(key, { row, lane: trace.nameOf(trace.agent[row]), from: trace.time[row], name: said.task_name || `task ${said.task}` });
     else if (begun.has(key)) {
@@ -181,9 +148,9 @@ function hierarchy(outcome, trace, faults) {
   });
   for (const bar of begun.values()) bars.push({ ...bar, until: abandoned(trace, bar.row), label: `${bar.name}, never finished`, bad: true });
   return section("Hierarchy",
-    trace && organisation(trace),
-    trace && gantt("Task execution", bars.sort((a, b) => a.from - b.from), faults),
-    trace && bars.length > 1 && load(bars, faults),
+    whole(trace, ["member_joined", "place_left"], "Reporting structure", () => organisation(trace)),
+    whole(trace, executions, "Task execution", () =>
+      [gantt("Task execution", bars.sort((a, b) => a.from - b.from), faults), bars.length > 1 && load(bars, faults)]),
     table([
       { name: "job", value: (job) => jobName(job.job, trace) },
       { name: "tasks completed", value: (job) => job.completed },
@@ -211,35 +178,23 @@ function load(bars, faults) {
   }));
 }
 
-function delivery(outcome, trace, faults) {
-  if (!trace) return null;
-  const submitted = new Map();
-  const latencies = [];
+function bufferLevels(trace, faults) {
   const levels = [];
-  trace.eachSaid(["message_submitted", "message_received", "buffer_level"], (row, said) => {
-    if (said.level !== undefined) levels.push([trace.time[row], said.level]);
-    else if (said.message === undefined) submitted.set(`${trace.agent[row]} ${said.life} ${said.number}`, trace.time[row]);
-    else {
-      const from = submitted.get(`${said.message.author} ${said.message.life} ${said.message.number}`);
-      if (from !== undefined) latencies.push([trace.time[row], (trace.time[row] - from) / 1e6]);
-    }
-  });
-  return section("Message delivery", h("div", { class: "figures" },
-    points("End-to-end latency", "latency [ms]", latencies, faults),
-    rates("Message rates", [["submitted", timesOf(trace, "message_submitted")], ["delivered", timesOf(trace, "message_received")],
-      ["retransmitted", timesOf(trace, "retransmitted")], ["dead-lettered", timesOf(trace, "dead_lettered")]], faults),
-    points("Peak buffer occupancy", "messages", levels, faults)), facts(outcome));
+  trace.eachSaid(["buffer_level"], (row, said) => levels.push([trace.time[row], said.level]));
+  return points("Peak buffer occupancy", "messages", levels, faults);
 }
 
-function broadcast(outcome, trace, faults) {
-  const started = new Map();
-  const latencies = [];
-  trace?.eachSaid(["broadcast_started", "broadcast_delivered"], (row, said) => {
-    const key = `${said.origin ?? trace.agent[row]} ${said.number}`;
-    if (trace.subjectOf(row) === "broadcast_started") started.set(key, trace.time[row]);
-    else if (started.has(key)) latencies.push([trace.time[row], (trace.time[row] - started.get(key)) / 1e6]);
-  });
-  return section("Reliable broadcast", h("div", { class: "figures" }, points("Delivery latency", "latency [ms]", latencies, faults)), facts(outcome));
+function delivery(outcome, trace, faults, work) {
+  const lines = { offered: "offered", done: "delivered", records: { retransmitted: "retransmitted", dead_lettered: "dead-lettered" } };
+  return section("Message delivery", h("div", { class: "figures" },
+    work ? [latencyPlot("End-to-end latency", work.messages, faults), throughputPlot("Message rates", work.messages, lines, faults)]
+      : olderMessagePlots(trace, faults),
+    whole(trace, ["buffer_level"], "Peak buffer occupancy", () => bufferLevels(trace, faults))), facts(outcome));
+}
+
+function broadcast(outcome, trace, faults, work) {
+  return section("Reliable broadcast",
+    h("div", { class: "figures" }, work ? latencyPlot("Delivery latency", work.broadcasts, faults) : olderBroadcastPlots(trace, faults)), facts(outcome));
 }
 
 /** The operations of Maelstrom's clients, in the order of their invocations. */
@@ -260,16 +215,18 @@ function history(trace) {
   return operations;
 }
 
-function maelstrom(outcome, trace, faults) {
-  const operations = trace ? history(trace) : [];
+function maelstrom(outcome, trace, faults, work) {
+  const records = ["operation_begun", "operation_ended"];
+  const operations = trace?.hasAll(records) ? history(trace) : [];
   const ended = operations.filter((one) => one.until !== undefined);
   const ends = (end) => ended.filter((one) => one.end === end).map((one) => one.until).sort((a, b) => a - b);
   const bar = (one) => ({ ...one, until: one.until ?? trace.activeUntil, label: `${one.name} ${one.argument}: ${one.end}`, bad: one.end !== "ok" });
   return section("Operations",
     h("div", { class: "figures" },
-      points("Operation latency", "latency [ms]", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults),
+      work ? latencyPlot("Operation latency", work.operations, faults)
+        : points("Operation latency", "latency [ms]", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults),
       rates("Operations by result", ["ok", "fail", "info"].map((end) => [end, ends(end)]), faults)),
-    gantt("Operations of each client", operations.map(bar), faults),
+    whole(trace, records, "Operations of each client", () => gantt("Operations of each client", operations.map(bar), faults)),
     operations.length > 0 && table([
       { name: "client", value: (one) => one.lane },
       { name: "invoked", unit: "ns", value: (one) => one.from, show: (one) => moment(one.from) },
@@ -297,7 +254,21 @@ function facts(outcome) {
 
 const VIEWS = { consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom, gossip, membership, overlay };
 
-export function families(outcomes, trace, faults) {
-  return Object.entries(outcomes).map(([family, outcome]) =>
-    VIEWS[family] ? VIEWS[family](outcome, trace, faults) : section(`Outcome: ${family}`, facts(outcome)));
+/** The kinds of work that the views above plot. */
+const PLOTTED = ["requests", "broadcasts", "messages", "operations"];
+
+function otherWork(work, faults) {
+  const plots = Object.entries(work ?? {}).filter(([kind]) => !PLOTTED.includes(kind)).flatMap(([kind, data]) => {
+    const name = kind.replaceAll("_", " ");
+    const latency = latencyPlot(`Latency of ${name}`, data, faults);
+    return latency ? [latency, throughputPlot(`Throughput of ${name}`, data, { offered: "offered", done: "completed" }, faults)] : [];
+  });
+  return plots.length > 0 && section("Work over time", h("div", { class: "figures" }, plots));
+}
+
+/** `work` is the data of the work ledger by kind, or null if the run folder has no work_units.csv. */
+export function families(outcomes, trace, faults, work) {
+  const sections = Object.entries(outcomes).map(([family, outcome]) =>
+    VIEWS[family] ? VIEWS[family](outcome, trace, faults, work) : section(`Outcome: ${family}`, facts(outcome)));
+  return [...sections, otherWork(work, faults)];
 }

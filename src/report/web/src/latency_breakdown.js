@@ -84,14 +84,14 @@ export function waits(trace, meanClientWait) {
     spent.other += Math.max(trace.time[at] - since, 0);
     spent.client += meanClientWait;
   }
-  return { spent, results: ends.length };
+  return { spent, results: ends.length, total: all.length };
 }
 
 export function latencyBreakdown(trace, outcome) {
   const found = waits(trace, outcome.consensus?.client_wait_ns?.mean ?? 0);
   const all = found && Object.values(found.spent).reduce((sum, time) => sum + time, 0);
   if (!all) return null;
-  const { spent, results } = found;
+  const { spent, results, total } = found;
   let x = 0;
   const parts = PARTS.filter(([name]) => spent[name] > 0);
   const bars = parts.map(([name, , fill]) => {
@@ -100,7 +100,8 @@ export function latencyBreakdown(trace, outcome) {
     return svg("rect", { x: x - width, y: 0, width, height: 22, fill }, svg("title", {}, name));
   });
   return section("Latency breakdown",
-    h("p", { class: "quiet" }, "An estimate: a timer or a computation is assumed to start at the previous input of its agent. With heartbeats, most work counts as timers."),
+    h("p", { class: "quiet" }, "An estimate: a timer or a computation is assumed to start at the previous input of its agent. With heartbeats, most work counts as timers.",
+      results < total && ` It follows ${results} of the ${total} results, evenly spaced.`),
     svg("svg", { viewBox: "0 0 1000 22", class: "share", role: "img", preserveAspectRatio: "none", "aria-label": parts.map(([name]) => `${name} ${Math.round((spent[name] / all) * 100)}%`).join(", ") }, bars),
     h("dl", {}, parts.map(([name, about, colour]) => [
       h("dt", {}, h("i", { class: "dot", style: `background: ${colour}` }), name),

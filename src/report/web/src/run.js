@@ -38,51 +38,22 @@ function checksOf(checks) {
 
 function numbers(metrics, verdict) {
   const latency = metrics.latency_ns || {};
-  const { disk } = metrics;
+  const { disk, tcp } = metrics;
   const dropped = Object.entries(metrics.messages_dropped_by_reason || {}).filter(([, value]) => value);
   const facts = [
-    ['simulated time', duration(verdict.sim_time_s * 1e9)],
-    [
-      'messages',
-      `${count(metrics.messages_sent)} sent, ${count(metrics.messages_delivered)} delivered, ${
-          count(metrics.messages_dropped)} dropped`
-    ],
-    dropped.length &&
-        [
-          'dropped, by reason',
-          dropped.map(([reason, value]) => `${reason.replaceAll('_', ' ')}: ${count(value)}`).join(', ')
-        ],
-    latency.count &&
-        [
-          'message latency',
-          `median ${duration(latency.p50)}, 99th percentile ${duration(latency.p99)}, maximum ${duration(latency.max)}`
-        ],
-    ['bytes sent', count(metrics.bytes_sent)],
-    metrics.tcp &&
-        [
-          'TCP',
-          `${count(metrics.tcp.segments)} segments, ${count(metrics.tcp.lost_segments)} lost, ${
-              count(metrics.tcp.timeouts)} timeouts`
-        ],
-    metrics.tcp &&
-        [
-          'mean wait in TCP',
-          `${duration(metrics.tcp.waited_ns.for_window)} for the congestion window, ${
-              duration(metrics.tcp.waited_ns.for_repair)} for retransmissions, ${
-              duration(metrics.tcp.waited_ns.at_core_links)} at core links`
-        ],
-    disk &&
-        ['disks', `${count(disk.writes)} writes, ${count(disk.syncs)} syncs, ${count(disk.writes_lost)} writes lost`],
-    disk?.syncs &&
-        [
-          'wait for a sync',
-          `median ${duration(disk.wait_ns.p50)}, 99th percentile ${duration(disk.wait_ns.p99)}, maximum ${
-              duration(disk.wait_ns.max)}`
-        ],
-    disk?.bottleneck && ['bottleneck', `the disk of ${disk.busiest}, ${Math.round(disk.utilisation * 100)}% utilised`],
-    ['timers fired', count(metrics.timers_fired)],
-    ['fingerprint', verdict.fingerprint],
-    ['scenario', `${verdict.scenario}, seed ${verdict.seed}, conclave ${verdict.version}`],
+    ["simulated time", duration(verdict.sim_time_s * 1e9)],
+    ["messages", `${count(metrics.messages_sent)} sent, ${count(metrics.messages_delivered)} delivered, ${count(metrics.messages_dropped)} dropped`],
+    dropped.length && ["dropped, by reason", dropped.map(([reason, value]) => `${reason.replaceAll("_", " ")}: ${count(value)}`).join(", ")],
+    latency.count && ["message latency", `median about ${duration(latency.p50)}, 99th percentile about ${duration(latency.p99)}, maximum ${duration(latency.max)}`],
+    ["bytes sent", count(metrics.bytes_sent)],
+    tcp && ["TCP", `${count(tcp.segments)} segments, ${count(tcp.lost_segments)} lost, ${count(tcp.timeouts)} timeouts`],
+    tcp && ["mean wait in TCP", `${duration(tcp.waited_ns.for_window)} for the congestion window, ${duration(tcp.waited_ns.for_repair)} for retransmissions, ${duration(tcp.waited_ns.at_core_links)} at core links`],
+    disk && ["disks", `${count(disk.writes)} writes, ${count(disk.syncs)} syncs, ${count(disk.writes_lost)} writes lost`],
+    disk?.syncs && ["wait for a sync", `median about ${duration(disk.wait_ns.p50)}, 99th percentile about ${duration(disk.wait_ns.p99)}, maximum ${duration(disk.wait_ns.max)}`],
+    disk?.bottleneck && ["bottleneck", `the disk of ${disk.busiest}, ${Math.round(disk.utilisation * 100)}% utilised`],
+    ["timers fired", count(metrics.timers_fired)],
+    ["fingerprint", verdict.fingerprint],
+    ["scenario", `${verdict.scenario}, seed ${verdict.seed}, conclave ${verdict.version}`],
   ].filter(Boolean);
   return h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]));
 }
@@ -129,6 +100,7 @@ function noReturn(lost) {
 export function runReport(about) {
   const { verdict, story } = about;
   const trace = about.roster && new Trace(about);
+  const faults = trace ? faultIntervals(trace) : [];
   let pick = () => {};
   let view;
   let details;
@@ -156,6 +128,7 @@ export function runReport(about) {
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, h("span", { class: `verdict ${verdict.verdict === "pass" ? "good" : "bad"}` }, WORDS[verdict.verdict] || verdict.verdict), " ", story.sentence),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
+    (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${note}`)),
     causes(story, verdict.verdict === "pass", goTo),
     about.lost && noReturn(about.lost),
     workSection(verdict),
@@ -164,8 +137,10 @@ export function runReport(about) {
     checksOf(verdict.checks),
     trace ? h("div", {}, view.view(about.rows.share), details.element)
       : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above without --no-trace."),
-    families(about.outcome, trace, trace ? faultIntervals(trace) : []),
-    trace && latencyBreakdown(trace, about.outcome),
+    families(about.outcome, trace, faults, about.work_plots),
+    trace && (about.rows.share > 1
+      ? h("p", { class: "note" }, "There is no latency breakdown, because it needs every message of the trace.")
+      : latencyBreakdown(trace, about.outcome)),
     section("Metrics", numbers(about.metrics, verdict)),
     section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),
   ];

@@ -29,6 +29,8 @@ export class Trace {
   constructor(about) {
     Object.assign(this, about.columns);
     this.names = about.names;
+    /** The kinds of records of which the page has only a share. No plot may count or pair them. */
+    this.sampled = new Set(about.names.filter((_, i) => about.rows.sampled[i]));
     this.groups = about.roster.groups;
     this.faulty = new Set(about.roster.faulty);
     /** Null for an older trace, which does not tell Byzantine from benignly faulty agents. */
@@ -96,6 +98,10 @@ export class Trace {
     const begin = this.textAt[at];
     const text = decoder.decode(this.texts.subarray(begin, begin + this.text_size[at]));
     return text.includes("\\u00") ? readable(JSON.parse(text)) : JSON.parse(text);
+  }
+
+  hasAll(names) {
+    return names.every((name) => !this.sampled.has(name));
   }
 
   /** Calls visit(row, record) for all that agents have said under one of these names. */

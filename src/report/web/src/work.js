@@ -1,9 +1,24 @@
 // The run's work by kind, and the evidence for why some of it is not done.
 import { h, section } from "./dom.js";
 import { table } from "./table.js";
+import { duration, rounded } from "./units.js";
 
-/** `work` and `causes` are those of verdict.json. Older runs have neither. */
-export function workSection({ work = {}, causes = [] }) {
+function timingTable(timing) {
+  const rows = Object.entries(timing).map(([kind, figures]) => ({ kind: kind.replaceAll("_", " "), ...figures }));
+  const time = (name, ns) => ({ name, unit: "ns", value: ns, show: (row) => (ns(row) == null ? "–" : duration(ns(row))) });
+  return rows.length > 0 && [h("h3", {}, "Throughput, and latency from the offer"), table([
+    { name: "kind", value: (row) => row.kind },
+    { name: "completed per second", value: (row) => row.completed_per_s, show: (row) => rounded(row.completed_per_s, 4) },
+    time("measured from", (row) => row.from_ns),
+    time("until", (row) => row.until_ns),
+    time("median", (row) => row.latency_ns.p50),
+    time("99th percentile", (row) => row.latency_ns.p99),
+    time("maximum", (row) => row.latency_ns.max),
+  ], rows, "work timing")];
+}
+
+/** `work`, `work_timing` and `causes` are those of verdict.json. Older runs lack some. */
+export function workSection({ work = {}, work_timing: timing = {}, causes = [] }) {
   const rows = Object.entries(work ?? {}).map(([kind, counts]) => ({ kind: kind.replaceAll("_", " "), ...counts }));
   if (!rows.length && !causes.length) return null;
   const undone = (name) => ({ name, value: (row) => row[name], show: (row) => h("span", { class: row[name] > 0 ? "bad" : null }, String(row[name])) });
@@ -15,5 +30,6 @@ export function workSection({ work = {}, causes = [] }) {
       undone("failed"),
       undone("open"),
     ], rows, "work"),
+    timingTable(timing),
     causes.length > 0 && [h("h3", {}, "Possible causes"), h("ul", { "aria-label": "possible causes" }, causes.map((cause) => h("li", {}, cause)))]);
 }

@@ -1,4 +1,4 @@
-#include "sweep/csv.hpp"
+#include "core/csv.hpp"
 
 #include <charconv>
 #include <string_view>

@@ -1,0 +1,49 @@
+// The events by which a user's protocol enters its own units of work in the run's work ledger:
+//
+//   out.emit(WorkUnitStarted{.kind = "orders", .number = request.number, .request = request.number});
+//   out.emit(WorkUnitEnded{.kind = "orders", .number = order, .owner = customer});
+//
+// The built-in families need neither, because their own events mark their work.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/ids.hpp"
+#include "core/record.hpp"
+
+namespace conclave {
+
+/// The agent starts a unit of work, and is its owner. It has no effect on a unit that is still open.
+struct WorkUnitStarted : RecordOf<WorkUnitStarted> {
+  static constexpr std::string_view kName = "work_unit_started";
+  std::string kind;          ///< in the plural, and a key in the results
+  std::uint64_t number = 0;  ///< among the owner's units of this kind
+  /// The workload's request that it serves, whose offer starts the latency; 0 if there is none. Once an agent has named
+  /// a request, every request of its group counts as work of this kind, whether it is started or not.
+  std::uint64_t request = 0;
+  static void fields(auto& self, auto& field) {
+    field("kind", self.kind);
+    field("number", self.number);
+    field("request", self.request);
+  }
+};
+
+/// A unit of work is completed or has failed. It has no effect unless the unit is open.
+struct WorkUnitEnded : RecordOf<WorkUnitEnded> {
+  static constexpr std::string_view kName = "work_unit_ended";
+  std::string kind;
+  std::uint64_t number = 0;
+  std::optional<AgentId> owner{};  ///< nothing for the agent's own unit
+  bool failed = false;
+  static void fields(auto& self, auto& field) {
+    field("kind", self.kind);
+    field("number", self.number);
+    field("owner", self.owner);
+    field("failed", self.failed);
+  }
+};
+
+}  // namespace conclave

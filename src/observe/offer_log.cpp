@@ -1,0 +1,82 @@
+#include "observe/offer_log.hpp"
+
+#include <algorithm>
+
+#include "core/fault_events.hpp"
+
+namespace conclave {
+
+void ServedRequests::add(AgentId id, std::uint64_t number) {
+  std::vector<bool>& numbers = numbers_[id];
+  if (numbers.size() < number) numbers.resize(number);
+  numbers[number - 1] = true;
+}
+
+bool ServedRequests::contains(AgentId id, std::uint64_t number) const {
+  const auto known = numbers_.find(id);
+  return known != numbers_.end() && number <= known->second.size() && known->second[number - 1];
+}
+
+void OfferLog::observe(const Event& event) {
+  if (event.kind == EventKind::requested) return on_requested(event);
+  const FaultEffect effect = fault_effect(event);
+  if (effect != FaultEffect::crashed && !is_process_restart(effect)) return;
+  // The step that reports a crash or a restart may be the one that was given the request.
+  const auto known = workloads_.find(event.agent);
+  if (known != workloads_.end() && known->second.last_event + 1 == event.number)
+    known->second.taken_up.back() = effect != FaultEffect::crashed;
+}
+
+void OfferLog::on_requested(const Event& event) {
+  if (event.message == 0) return;
+  auto known = workloads_.find(event.agent);
+  if (known == workloads_.end())
+    known = workloads_.emplace(event.agent, Workload{offer_schedule(estimate_, event.agent)}).first;
+  Workload& workload = known->second;
+  if (event.message <= workload.taken_up.size()) return;
+  const auto downtimes = faults_.downtimes(event.agent);
+  const auto last_crash = std::find_if(downtimes.rbegin(), downtimes.rend(),
+                                       [](const Downtime& one) { return one.cause == Downtime::Cause::crash; });
+  workload.taken_up.resize(event.message);
+  workload.taken_up.back() = last_crash == downtimes.rend() || !last_crash->window.contains(event.time);
+  workload.last_event = event.number;
+  if (is_scheduled(workload.schedule)) return;
+  while (workload.times.size() + 1 < event.message)  // skipped while the host was off
+    workload.times.push_back(std::min(workload.schedule.at(workload.times.size() + 1), event.time));
+  workload.times.push_back(event.time);
+}
+
+bool OfferLog::has(AgentId id, std::uint64_t number) const {
+  const auto known = workloads_.find(id);
+  return known != workloads_.end() && number > 0 && number <= known->second.taken_up.size();
+}
+
+bool OfferLog::taken_up(AgentId id, std::uint64_t number) const {
+  return has(id, number) && workloads_.at(id).taken_up[number - 1];
+}
+
+Time OfferLog::offered(AgentId id, std::uint64_t number) const {
+  const Workload& workload = workloads_.at(id);
+  return is_scheduled(workload.schedule) ? workload.schedule.at(number) : workload.times[number - 1];
+}
+
+void OfferLog::each_unserved(AgentId id, const ServedRequests& served, std::uint64_t size, Time end,
+                             const WorkAccount::Visit& visit) const {
+  if (size == 0) return;
+  std::uint64_t number = 1;
+  for (; has(id, number); number++)
+    if (!served.contains(id, number))
+      visit({.owner = id,
+             .number = number,
+             .offered = offered(id, number),
+             .taken_up = taken_up(id, number),
+             .count = size});
+  const OfferSchedule schedule = offer_schedule(estimate_, id);
+  for (const std::uint64_t due = schedule.before(end); number <= due;) {
+    const std::uint64_t requests = schedule.burst() ? due - number + 1 : 1;
+    visit({.owner = id, .number = number, .offered = schedule.at(number), .taken_up = false, .count = requests * size});
+    number += requests;
+  }
+}
+
+}  // namespace conclave

@@ -1,0 +1,64 @@
+// The requests that workloads have offered, for the sources of the work ledger: when each was offered, and which of
+// them never became a unit of work.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/offers.hpp"
+#include "observe/work_account.hpp"
+
+namespace conclave {
+
+/// The requests for which a source lists units of its own. It takes one bit for each request.
+class ServedRequests {
+ public:
+  /// Requires a number that OfferLog::has().
+  void add(AgentId id, std::uint64_t number);
+  bool contains(AgentId id, std::uint64_t number) const;
+
+ private:
+  std::map<AgentId, std::vector<bool>> numbers_;
+};
+
+class OfferLog {
+ public:
+  static constexpr EventKinds kInterests = FaultTimeline::kInterests | EventKinds{EventKind::requested};
+
+  /// Borrows the estimate and the timeline.
+  OfferLog(const RunFacts& facts, const FaultTimeline& faults) : estimate_(facts.estimate), faults_(faults) {}
+
+  /// Takes the events of kInterests, after the timeline has seen them.
+  void observe(const Event& event);
+
+  /// True if the request has caused a `requested` event, or a later one has.
+  bool has(AgentId id, std::uint64_t number) const;
+  /// True if the request reached the agent while that was up or paused.
+  bool taken_up(AgentId id, std::uint64_t number) const;
+  /// The time in the workload's schedule. A request of a burst is offered when the agent is ready for it. Requires
+  /// has().
+  Time offered(AgentId id, std::uint64_t number) const;
+  /// Visits `size` open units for each request before `end` that is not served. They have the request's number. The
+  /// rest of a burst that the agent has not reached is visited once, with the time and number of its first request.
+  void each_unserved(AgentId id, const ServedRequests& served, std::uint64_t size, Time end,
+                     const WorkAccount::Visit& visit) const;
+
+ private:
+  struct Workload {
+    OfferSchedule schedule;
+    std::vector<bool> taken_up{};  ///< by number, from 1
+    std::vector<Time> times{};     ///< likewise, unless the schedule gives them
+    std::uint64_t last_event = 0;  ///< the agent's number of its latest `requested` event
+  };
+
+  static bool is_scheduled(const OfferSchedule& schedule) { return schedule.requests > 0 && !schedule.burst(); }
+  void on_requested(const Event& event);
+
+  const NetworkEstimate& estimate_;
+  const FaultTimeline& faults_;
+  std::map<AgentId, Workload> workloads_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,72 @@
+// When the messages of `traffic` were offered, and which offered ones were never submitted.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "observe/delivery/traffic_offers.hpp"
+#include "observe/offer_log.hpp"
+
+namespace conclave {
+
+class MessageOffers {
+ public:
+  /// Borrows the timeline.
+  MessageOffers(const RunFacts& facts, const FaultTimeline& faults)
+      : roster_(facts.roster), sizes_(facts), offers_(facts, faults), senders_(facts.roster.size()) {}
+
+  /// Takes the events of OfferLog::kInterests, after the timeline has seen them.
+  void observe(const Event& event) {
+    if (sizes_.messages_per_request(event.agent) == 0) return;
+    offers_.observe(event);
+    if (event.kind != EventKind::emitted) return;
+    if (const auto* submitted = event.record->as<MessageSubmitted>()) on_submitted(event, *submitted);
+  }
+
+  /// From the offer to the submission; zero for a message that serves no request.
+  Duration wait(const MessageName& message) const {
+    const auto known = waits_.find({message.author, message.life});
+    return known != waits_.end() && message.number <= known->second.size() ? known->second[message.number - 1]
+                                                                           : Duration::zero();
+  }
+
+  void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const {
+    for (const AgentId id : AgentRange{agent(0), roster_.size()})
+      if (roster_.truthful(id))
+        offers_.each_unserved(id, served_, sizes_.messages_per_request(id) * sizes_.copies_per_message(id), end, visit);
+  }
+
+ private:
+  struct Sender {
+    std::uint64_t request = 0;  ///< the latest that it has served or skipped
+    std::uint64_t owed = 0;     ///< messages of that request
+  };
+
+  /// A sender serves the requests that it has taken up in their order. After a pause there can be several.
+  void on_submitted(const Event& event, const MessageSubmitted& submitted) {
+    Sender& sender = senders_[index(event.agent)];
+    while (sender.owed == 0 && offers_.has(event.agent, sender.request + 1)) {
+      if (!offers_.taken_up(event.agent, ++sender.request)) continue;
+      sender.owed = sizes_.messages_per_request(event.agent);
+      served_.add(event.agent, sender.request);
+    }
+    if (sender.owed == 0) return;
+    sender.owed--;
+    const Duration waited = event.time - offers_.offered(event.agent, sender.request);
+    if (waited <= Duration::zero() || submitted.number == 0) return;
+    std::vector<Duration>& waits = waits_[{event.agent, submitted.life}];
+    if (waits.size() < submitted.number) waits.resize(submitted.number);
+    waits[submitted.number - 1] = waited;
+  }
+
+  const Roster& roster_;
+  const TrafficOffers sizes_;
+  OfferLog offers_;
+  ServedRequests served_;
+  std::vector<Sender> senders_;                                               ///< by agent
+  std::map<std::pair<AgentId, std::uint64_t>, std::vector<Duration>> waits_;  ///< by author and life, if any waited
+};
+
+}  // namespace conclave

@@ -1,0 +1,42 @@
+// Plots for a run folder without work_units.csv, as releases before 0.3 wrote it. Their latencies start at the sending.
+import { points, rates, timesOf, whole } from "./plots.js";
+
+/** `keyOf(row, record)` is equal for a `start` record and its `end` records. */
+function latencyFromSending(title, trace, [start, end], keyOf, faults) {
+  return whole(trace, [start, end], title, () => {
+    const started = new Map();
+    const latencies = [];
+    trace.eachSaid([start, end], (row, said) => {
+      const key = keyOf(row, said);
+      if (trace.subjectOf(row) === start) started.set(key, trace.time[row]);
+      else if (started.has(key)) latencies.push([trace.time[row], (trace.time[row] - started.get(key)) / 1e6]);
+    });
+    return points(title, "latency from sending [ms]", latencies, faults);
+  });
+}
+
+function recordRates(title, trace, lines, faults) {
+  return whole(trace, Object.keys(lines), title, () =>
+    rates(title, Object.entries(lines).map(([record, name]) => [name, timesOf(trace, record)]), faults));
+}
+
+export const olderRequestPlots = (trace, faults) => [
+  latencyFromSending("Request latency", trace, ["request_issued", "request_completed"], (row, said) => `${trace.agent[row]} ${said.request}`, faults),
+  recordRates("Throughput", trace, { request_completed: "completed requests", decided: "decisions of all replicas" }, faults),
+];
+
+export const olderBroadcastPlots = (trace, faults) =>
+  latencyFromSending("Delivery latency", trace, ["broadcast_started", "broadcast_delivered"],
+    (row, said) => `${said.origin ?? trace.agent[row]} ${said.number}`, faults);
+
+export function olderMessagePlots(trace, faults) {
+  const keyOf = (row, said) => {
+    const { author = trace.agent[row], life, number } = said.message ?? said;
+    return `${author} ${life} ${number}`;
+  };
+  const lines = { message_submitted: "submitted", message_received: "delivered", retransmitted: "retransmitted", dead_lettered: "dead-lettered" };
+  return [
+    latencyFromSending("End-to-end latency", trace, ["message_submitted", "message_received"], keyOf, faults),
+    recordRates("Message rates", trace, lines, faults),
+  ];
+}

@@ -1,0 +1,82 @@
+#include "report/work_plots.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "run/time_series.hpp"
+#include "run/work_table.hpp"
+#include "trace/run_folder.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// With more completed units, the latency plot shows the mean and the maximum of each step.
+constexpr std::uint64_t kLatencyDotsMax = 20'000;
+/// Steps are so long that a regular rhythm does not beat against them.
+constexpr std::uint64_t kUnitsPerPlotStep = 6, kPlotStepsMin = 8, kPlotStepsMax = 60;
+
+nlohmann::ordered_json records_by_step(const CausalTrace& trace, Duration every, Time until, std::size_t steps) {
+  std::map<std::string_view, std::vector<std::uint64_t>> counts;
+  for (const CausalTraceRow& row : trace.rows()) {
+    if (row.kind != EventKind::emitted || row.time_ns > nanoseconds(until) || steps == 0) continue;
+    std::vector<std::uint64_t>& of_name = counts[trace.subject(row)];
+    of_name.resize(steps);
+    of_name[std::min(static_cast<std::size_t>(std::max<std::int64_t>(row.time_ns - 1, 0) / every.count()),
+                     steps - 1)]++;
+  }
+  auto out = nlohmann::ordered_json::object();
+  for (const auto& [name, of_name] : counts) out[std::string(name)] = of_name;
+  return out;
+}
+
+/// The units are final, so no fault timeline changes them.
+nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, const CausalTrace* trace) {
+  const Roster nobody;
+  const FaultTimeline no_faults(nobody);
+  const WorkAccount account({}, no_faults, [&](Time, const WorkAccount::Visit& visit) {
+    for (const WorkUnit& unit : units) visit(unit);
+  });
+  const WorkCount count = account.count(end);
+  const Time until = account.period(end).until;
+  const auto parts =
+      static_cast<std::int64_t>(std::clamp(count.offered / kUnitsPerPlotStep, kPlotStepsMin, kPlotStepsMax));
+  const Duration every = std::max(Duration(1), (until - kStartOfRun + Duration(parts - 1)) / parts);
+  nlohmann::ordered_json steps = time_series(account, kStartOfRun, every, end).at("steps"), latencies;
+  if (count.completed <= kLatencyDotsMax) {
+    latencies = nlohmann::ordered_json::array();
+    for (const WorkUnit& unit : units)
+      if (unit.state == WorkState::completed)
+        latencies.push_back({nanoseconds(unit.ended), (unit.ended - unit.offered).count()});
+  }
+  auto records = trace ? records_by_step(*trace, every, until, steps.size()) : nlohmann::ordered_json::object();
+  return {{"steps", std::move(steps)}, {"latencies", std::move(latencies)}, {"records", std::move(records)}};
+}
+
+}  // namespace
+
+nlohmann::ordered_json work_plots(const std::filesystem::path& folder, const nlohmann::ordered_json& verdict,
+                                  const CausalTrace* trace) {
+  const std::filesystem::path file = folder / kWorkTableFile;
+  if (std::error_code none; !verdict.contains("work_timing") || !std::filesystem::exists(file, none)) return {};
+  const nlohmann::ordered_json& timing = verdict.at("work_timing");
+  std::vector<std::string> kinds;
+  for (const auto& [kind, figures] : timing.items()) kinds.push_back(kind);
+  auto units = read_work_table(file, kinds);
+  auto out = nlohmann::ordered_json::object();
+  for (const std::string& kind : kinds) {
+    const auto completed = std::ranges::count(units[kind], WorkState::completed, &WorkUnit::state);
+    if (const auto& timed = timing.at(kind).at("latency_ns").at("count"); timed != completed)
+      throw UserError(fmt::format("{}: damaged: it has {} completed units of `{}`, and the run had {}", file.native(),
+                                  completed, kind, timed.get<std::uint64_t>()));
+    out[kind] = plots_of(units[kind], Time(Duration(timing.at(kind).at("until_ns").get<std::int64_t>())), trace);
+  }
+  return out;
+}
+
+}  // namespace conclave

@@ -1,0 +1,62 @@
+// The work that users' protocols define: by the events of core/work_events.hpp, by trackers (core/reporting.hpp) or by
+// sources (core/work_source.hpp).
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/work_events.hpp"
+#include "core/work_source.hpp"
+#include "observe/keyed_units.hpp"
+#include "observe/offer_log.hpp"
+
+namespace conclave {
+
+class UserWork final : public Observer, private WorkLog {
+ public:
+  /// Events of further kinds are ignored, with a warning.
+  static constexpr std::size_t kKindsMax = 100;
+
+  explicit UserWork(const RunFacts& facts);
+
+  EventKinds interests() const override;
+  void observe(const Event& event) override;
+
+  /// In the order of their names.
+  std::vector<const WorkAccount*> accounts() const;
+  std::vector<std::string> warnings() const;
+
+ private:
+  struct Kind {
+    Kind(const UserWork& work, WorkKind about);
+
+    KeyedUnits units;
+    ServedRequests served;
+    std::set<AgentId> groups;  ///< the first agents of the groups whose requests are work of this kind
+    WorkAccount account;
+  };
+
+  void begin(std::string_view kind, const Key& key) override;
+  void end(std::string_view kind, const Key& key, bool done) override;
+  void completed(std::string_view kind, Duration elapsed) override;
+  void on_started(const WorkUnitStarted& started);
+  /// Makes the kind at its first use.
+  Kind& kind_called(std::string_view name, WorkRole role);
+  void list_units(const Kind& kind, Time until, const WorkAccount::Visit& visit) const;
+
+  const Roster& roster_;
+  FaultTimeline faults_;
+  OfferLog offers_;
+  std::vector<std::unique_ptr<WorkSource>> sources_;
+  std::map<std::string, Kind, std::less<>> kinds_;
+  std::uint64_t ignored_ = 0;           ///< units of kinds beyond kKindsMax
+  std::uint64_t unknown_requests_ = 0;  ///< units that name a request that their owner has not been given
+  EventPlace now_;                      ///< the event that is being observed
+};
+
+}  // namespace conclave

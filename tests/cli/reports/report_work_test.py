@@ -1,0 +1,87 @@
+"""A report's plots cover all work and all payments, and show the latencies of the console."""
+
+import csv
+import io
+import json
+import unittest
+
+from report_test import Pages
+from support import OK, SMALL, USAGE
+
+RAFT_RESTART = """\
+seed: 3
+platform: { star: { hosts: 4, latency: 2ms } }
+agents:
+  - { group: server, count: 3, stack: [raft] }
+  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 80, every: 20ms, start: 1s } }
+faults: [{ behaviour: crash, agents: "server[leader]", at: 2s }]
+stop_at: 6s
+"""
+AUCTIONS = """\
+seed: 1
+platform: { star: { hosts: 3 } }
+agents:
+  - { group: auctioneer, count: 1, stack: [auctioneer], workload: { requests: 20, every: 1s } }
+  - { group: bidder, count: 2, stack: [bidder] }
+stop_at: 30s
+"""
+
+
+class WorkPlots(Pages):
+    def plotted(self, title):
+        """The rows of the CSV file that the figure offers."""
+        text = self.browser.run(f"""new Promise(done => {{
+            URL.createObjectURL = blob => {{ blob.text().then(done); return "#"; }};
+            HTMLAnchorElement.prototype.click = () => {{}};
+            const figure = [...document.querySelectorAll("figure")].find(one => one.innerText.includes({title!r}));
+            [...figure.querySelectorAll("button")].find(button => button.innerText === "CSV").click();
+        }})""")
+        return [[float(cell) for cell in row] for row in list(csv.reader(io.StringIO(text)))[1:]]
+
+    def test_latency_includes_the_wait_in_the_client_and_needs_no_trace(self):
+        result = self.run_json(self.write("s.yaml", RAFT_RESTART), "--no-trace", "--tables", "--out", "out")
+        expected = result["work_timing"]["requests"]
+        self.open(self.report("out"))
+        latencies = [1e6 * row[1] for row in self.plotted("Request latency")]
+        self.assertEqual(80, len(latencies))
+        self.assertGreater(expected["latency_ns"]["mean"], 2 * expected["service_ns"]["mean"])
+        self.assertAlmostEqual(expected["latency_ns"]["mean"], sum(latencies) / 80, delta=1)
+        rates = self.plotted("Throughput")
+        self.assertAlmostEqual(80, sum(row[1] for row in rates) * (rates[1][0] - rates[0][0]), places=3)
+
+    def pad_trace(self, line, count):
+        with (self.folder / "out/trace.jsonl").open("a") as trace:
+            trace.writelines(line % (30 * 10**9, 10**6 + number) for number in range(count))
+
+    def test_a_sampled_page_has_all_payments_and_omits_what_it_cannot_count(self):
+        paid = self.run_json(self.write("s.yaml", AUCTIONS), "--out", "out")["outcome"]["auction"]["paid"]
+        self.pad_trace('{"t":%d,"agent":1,"n":%d,"event":"emitted","record":{"name":"task_held"}}\n', 600_000)
+        self.open(self.report("out"))
+        self.assertIn("The diagram has 1 in 2 messages", self.text("main"))
+        payments = self.plotted("Cumulative payments")
+        self.assertEqual(20, len(payments))
+        self.assertAlmostEqual(paid, payments[-1][1])
+        self.assertIn("“Task assignment over time” is left out", self.text("main"))
+
+    def test_a_folder_of_an_earlier_release_is_plotted_from_its_trace(self):
+        self.expect(OK, self.conclave("run", self.write("s.yaml", SMALL), "--out", "out"))
+        (self.folder / "out/work_units.csv").unlink()
+        verdict = json.loads((self.folder / "out/verdict.json").read_text())
+        del verdict["work_timing"]
+        self.write("out/verdict.json", json.dumps(verdict))
+        self.open(self.report("out"))
+        self.assertEqual(3, len(self.plotted("Request latency")))
+
+    def test_a_damaged_table_is_reported(self):
+        self.expect(OK, self.conclave("run", self.write("s.yaml", SMALL), "--out", "out"))
+        lines = (self.folder / "out/work_units.csv").read_text().splitlines()
+        self.write("out/work_units.csv", "\ufeff" + "\r\n".join(lines))
+        self.report("out")
+        for damaged, message in ((lines[:-1], "it has 2 completed units"), (lines[1:], ":1: damaged"),
+                                 ([*lines, "requests,client[0],4,0,,completed,1,5e9,,,"], ":5: damaged")):
+            self.write("out/work_units.csv", "\n".join(damaged))
+            self.assertIn(message, self.expect(USAGE, self.conclave("report", "out", "-o", "report.html")).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
