@@ -6,6 +6,7 @@ import unittest
 
 from support import CliTest
 
+MS = 1_000_000
 GOSSIP = """\
 seed: 1
 platform: {{ star: {{ hosts: 40, latency: 25ms, bandwidth: 50Mbps }} }}
@@ -94,13 +95,18 @@ class Coverage(ExcuseTest):
 
     def test_faults_after_the_last_copy_excuse_nobody(self):
         self.assertFalse(self.passes(FANOUT))
-        for fault in ("link: partition, agents: peer, from: 2s, lasts: 5s", "behaviour: crash, agents: peer, at: 2s"):
+        for fault in ("link: partition, agents: peer, from: 1500ms, lasts: 5s", "behaviour: crash, agents: peer, at: 1500ms"):
             self.assertFalse(self.passes(FANOUT, fault), fault)
 
     def test_a_pause_excuses_as_much_as_it_delays(self):
         pause = 'behaviour: pause, agents: ["peer[3]", "peer[37]"], from: 1150ms, lasts: %s'
         self.assertTrue(self.passes(RING.replace("500ms", "1100ms"), pause % "2s"))
-        self.assertFalse(self.passes(RING, pause % "5ms"))
+        # These two get the message at 1.503 s, and those behind them would have been late anyway.
+        self.assertFalse(self.passes(RING.replace("500ms", "505ms"),
+                                     'behaviour: pause, agents: ["peer[10]", "peer[30]"], from: 1502ms, lasts: 5ms'))
+        # One of the late peers is paused, but for far less than it is late.
+        check, = self.simulate(MESH, "behaviour: pause, agents: peer, from: 3100ms, lasts: 10ms")["checks"]
+        self.assertIn("of 39 live", check["detail"])
 
 
 class Membership(ExcuseTest):
@@ -128,8 +134,8 @@ class FaultsWithoutEffect(ExcuseTest):
 
     @staticmethod
     def draw_fault(draws, group, times):
-        # Just after an event, where a checker is most likely to be looking.
-        period = f"from: {draws.choice(times) + draws.randrange(1, 3_000_000)}ns, lasts: {draws.choice(('1ns', '1us', '1ms'))}"
+        start = draws.randrange(times[0] * MS, times[1] * MS)
+        period = f"from: {start}ns, lasts: {draws.choice(('1ns', '1us', '100us'))}"
         return draws.choice((f"link: partition, agents: {group}, {period}", f"link: partition, senders: {group}, {period}",
                              f"link: loss, {period}", f"behaviour: pause, agents: {group}, {period}",
                              f"behaviour: slow, by: 1s, agents: {group}, {period}",
@@ -137,12 +143,13 @@ class FaultsWithoutEffect(ExcuseTest):
 
     def test_verdicts_stay(self):
         draws = random.Random(7)
-        for text, group in ((RING, "peer"), (FANOUT, "peer"), (MESH, "peer"), (ACCUSED, '"member[0]"'),
-                            (UNDETECTED, '"member[1..5]"'), (LATE, "replica"), (ORDERED, "peer")):
+        # Each scenario has the milliseconds in which an excuse would decide its verdict.
+        for text, group, times in ((RING, "peer", (1460, 1500)), (FANOUT, "peer", (1460, 1700)), (MESH, "peer", (3280, 3300)),
+                                   (ACCUSED, '"member[0]"', (4000, 12000)), (UNDETECTED, '"member[1..5]"', (2000, 4000)),
+                                   (LATE, "replica", (0, 2500)), (ORDERED, "peer", (0, 1200))):
             expected = [(check["name"], check["verdict"]) for check in self.simulate(text, trace=True)["checks"]]
             self.assertIn("fail", [verdict for _, verdict in expected], text)
             steps = self.steps()
-            times = [step[0] for step in steps if step[2] == "emitted" and 0 < step[0] < steps[-1][0] - 3_000_000]
             compared = 0
             for _ in range(8):
                 fault = self.draw_fault(draws, group, times)
