@@ -298,7 +298,7 @@ OF_COMPONENT = {
     "leave_out": [with_fault(programs("echo"), "leave_out", "n", fields=["echo"])],
     "churn": [with_fault(PLAIN, "churn", "replica[3]", up={"mean": "50ms", **shape}, down={"mean": "50ms", **shape}, until="1s")
               for shape in ({}, {"distribution": "pareto"}, {"distribution": "normal"})],
-    **{name: [STORED] for name in ("power_failure", "process_kill", "disk_stall")},
+    **{name: [STORED] for name in ("power_failure", "process_kill", "disk_stall", "disk_slow")},
     "crash_recover": [PLAIN, with_fault(PLAIN, "crash_recover", "replica[0]", at="20ms", lasts="1s")],
     "clock_step": [auction()],
     "replay": [with_fault(PLAIN, "replay", "replica[3]", probability="20%")],
@@ -397,6 +397,7 @@ VALUES = {
     "starve.victims": [["client[0]"]],
     "hidden_lock.confidant": ["replica[3]"],
     "hidden_lock.roles": [["proposal"]],
+    "isolate.peers": [["client"]],
     "towards": [["auctioneer[1]"]],
     "winner": ["bidder[3]"],
     "ring.members": [["bidder[1]", "bidder[2]", "bidder[3]"]],

@@ -123,6 +123,7 @@ add_behaviours("any", "consensus/pbft", "replica", {
     "delay": {"by": "20ms", "spread": "20ms"}, "silent": {}, "slow": {"by": "200us"},
     "equivocate": {}, "forge_signature": {}, "omit": {"sends": "30%", "receives": "30%"}, "replay": {"probability": "30%"},
     "second_self": {"misses": [{"agents": ["replica[2]"]}], "tells": [{"agents": ["replica[3]"]}]},
+    "isolate": {"from": "300ms", "until": "600ms"},
     "twins": {}, "withhold": {"when": {"role": "vote"}, "shown": {"role": "new_view"}}})
 add_fault("any/pause", "consensus/pbft", lambda size, length: {
     "behaviour": "pause", "agents": tenth("replica", size), "from": "100ms", "until": f"{600 * length}ms"})
@@ -130,6 +131,7 @@ CASES["disk/raft"] = dataclasses.replace(CASES["consensus/raft"], scenario=lambd
     CASES["consensus/raft"].scenario(size, length)))
 add_behaviours("disk", "disk/raft", "replica", {
     fault: {"at": "300ms", "lasts": "300ms"} for fault in ("process_kill", "power_failure", "disk_stall")})
+add_behaviours("disk", "disk/raft", "replica", {"disk_slow": {"factor": 5}})
 for fault, settings in {"clock_drift": {"rate": 0.5, "from": "100ms"}, "clock_freeze": {"from": "100ms", "lasts": "300ms"},
                         "clock_step": {"at": "100ms", "by": "-2s"}}.items():
     add_fault(f"any/{fault}", "consensus/pbft", lambda size, _, fault=fault, settings=settings: {

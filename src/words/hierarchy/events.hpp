@@ -4,6 +4,7 @@
 // in nanoseconds. So no result of a hierarchy hangs on floating point.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -367,6 +368,10 @@ struct PlaceLeft : RecordOf<PlaceLeft> {
     field("reason", self.reason);
   }
 };
+
+/// The `reason` of a Reorganised that removes a member: it is silent, too slow, or has misbehaved.
+inline constexpr std::array<std::string_view, 3> kRemovalReasons{"somebody is silent", "somebody is too slow",
+                                                                 "somebody has lied"};
 
 /// A root has changed its organisation.
 struct Reorganised : RecordOf<Reorganised> {

@@ -192,15 +192,14 @@ void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, Lo
 }
 
 void HierarchyMember::apply_removals(const View& view, Outbox& out) {
-  constexpr std::string_view kReasons[] = {"somebody is silent", "somebody is too slow", "somebody has lied"};
   if (!staffing_.has_removals() || !rooted()) return;
   known_.revision++;
   std::vector<OrgNode> nodes = place_.nodes();
   for (const auto& [gone, reason] : staffing_.take_removals()) {
-    const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), std::size(kReasons) - 1);
+    const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), kRemovalReasons.size() - 1);
     office_.forget(gone);
     nodes = without(std::move(nodes), gone);
-    out.emit(Reorganised{.epoch = known_, .reason = std::string(kReasons[why]), .about = gone, .forced = true});
+    out.emit(Reorganised{.epoch = known_, .reason = std::string(kRemovalReasons[why]), .about = gone, .forced = true});
   }
   for (const AgentId each : std::set<AgentId>(staffing_.waiting())) nodes = with_newcomer(std::move(nodes), each);
   enact(view, std::move(nodes), out);
