@@ -5,7 +5,7 @@ import math
 import random
 import unittest
 
-from support import CHECK_FAILED, OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, PBFT_4, PROJECT, USAGE, CliTest
 
 SEGMENT, HEADERS = 1448, 52
 
@@ -112,6 +112,47 @@ class Sharing(TcpTest):
         self.assert_latency(self.metrics(star(5, 4, 10), agents, {"initial_window": 1000}), "min", each)
         fair = self.metrics(star(5, 4, 10), agents, {"initial_window": 1000, "queue": "fair"})
         self.assert_latency(fair, "min", 4 * each, 4 * 16 * SEGMENT / 4e6)  # within one round of turns
+
+
+class PlatformFiles(TcpTest):
+    def platform(self, links, routes, hosts):
+        """`links` are (name, Mbit/s, latency in ms, sharing policy), and `routes` are (source, destination, links)."""
+        lines = ["<?xml version='1.0'?>", "<!DOCTYPE platform SYSTEM 'https://simgrid.org/simgrid.dtd'>",
+                 "<platform version='4.1'><zone id='z' routing='Full'>"]
+        lines += [f"<host id='{host}' speed='1Gf'/>" for host in hosts]
+        lines += [f"<link id='{name}' bandwidth='{mbit}Mbps' latency='{ms}ms' sharing_policy='{policy}'/>"
+                  for name, mbit, ms, policy in links]
+        lines += [f"<route src='{a}' dst='{b}'>{''.join(f'<link_ctn id={name!r}/>' for name in way)}</route>"
+                  for a, b, way in routes]
+        self.write("p.xml", "\n".join(lines + ["</zone></platform>"]))
+        return {"file": "p.xml"}
+
+    def dumbbell(self, policy, complete):
+        """a and b reach c and d over a trunk of 10 Mbit/s. Without all routes, each is looked up when it is used."""
+        links = [(host * 2, 100, 0.25, "SHARED") for host in "abcd"] + [("trunk", 10, 0.5, policy)]
+        routes = [(a, b, [a * 2, "trunk", b * 2]) for a in "ab" for b in "cd"]
+        routes += [(a, b, [a * 2, b * 2]) for a, b in ("ab", "cd") if complete]
+        return self.platform(links, routes, "abcd")
+
+    def test_senders_share_a_trunk_but_not_a_fat_pipe(self):
+        agents = [source(2_000_000, count=2, pattern="pair"), sink(count=2)]
+        for complete in True, False:
+            for policy, sharing in ("SHARED", 2), ("FATPIPE", 1):
+                with self.subTest(complete=complete, policy=policy):
+                    metrics = self.metrics(self.dumbbell(policy, complete), agents)
+                    self.assert_latency(metrics, "max", 1 + sharing * wire_ms(2_000_000, 10), 0.002)
+
+    def test_both_directions_share_a_half_duplex_link(self):
+        platform = self.platform([("slow", 10, 0.5, "SHARED"), ("fast", 1000, 0.5, "SHARED")], [("a", "b", ["slow", "fast"])], "ab")
+        agents = [source(2_000_000, name="a", to="b"), source(2_000_000, name="b", to="a")]
+        for queue in "fifo", "fair":
+            self.assert_latency(self.metrics(platform, agents, {"queue": queue}), "max", 2 * wire_ms(2_000_000, 10))
+
+    def test_a_link_outage_stalls_a_connection(self):
+        metrics = self.metrics(self.dumbbell("SHARED", True), [source(100, count=2, pattern="pair"), sink(count=2)],
+                               outages=[{"link": "trunk", "at": "0s", "until": "500ms"}])
+        self.assertEqual(0, metrics["messages_dropped"])
+        self.assert_latency(metrics, "max", 202 + 202 + 404 + 1)  # the probe and two timeouts
 
 
 VOTE = """\
@@ -266,6 +307,13 @@ class Protocols(TcpTest):
             group["stack"] = ["exactly_once", "traffic"]
         result = self.run_scenario(star(2, 200, 1000), agents, checks=["conservation"])
         self.assertLess(result["metrics"]["bytes_sent"], 3.2e6)
+
+    def test_swarm_and_explore_run_over_tcp(self):
+        tcp = ("--set", "network.transport=tcp", "--jobs", 1)
+        self.expect(OK, self.conclave("swarm", PROJECT / "scenarios/swarm/exactly_once.yaml", "--seeds", 10, *tcp))
+        self.expect(OK, self.conclave("explore", PBFT_4, "--schedules", 200, *tcp))
+        self.expect(CHECK_FAILED, self.conclave("explore", PBFT_4, "--schedules", 20_000, "--byzantine", 2, *tcp))
+        self.assertIn("tcp", self.run_json("found.yaml", "--no-trace", code=CHECK_FAILED)["metrics"])
 
 
 class Advice(TcpTest):

@@ -109,6 +109,12 @@ network:
   fluid: CM02
   header: 40B
   loopback: 10us
+  transport: none
+  queue: fifo
+  idle_restart: true
+  initial_window: 10
+  max_rto: 2min
+  user_timeout: 924600ms
 crypto:
   signatures: ed25519
   sign: 0ns
