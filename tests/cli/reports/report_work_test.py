@@ -12,9 +12,9 @@ RAFT_RESTART = """\
 seed: 3
 platform: { star: { hosts: 4, latency: 2ms } }
 agents:
-  - { group: server, count: 3, stack: [raft] }
+  - { group: replica, count: 3, stack: [raft] }
   - { group: client, count: 1, stack: [consensus_client], workload: { requests: 80, every: 20ms, start: 1s } }
-faults: [{ behaviour: crash, agents: "server[leader]", at: 2s }]
+faults: [{ behaviour: crash, agents: "replica[leader]", at: 2s }]
 stop_at: 6s
 """
 AUCTIONS = """\

@@ -60,11 +60,13 @@ TEST_CASE("outcomes: broadcasts end with their last honest delivery, and the med
   for (const AgentId by : {kFirst, kSecond}) deliver(1, by, 5ms), deliver(2, by, 5ms), deliver(3, by, 5ms);
   deliver(1, kThird, 10ms);
   deliver(2, kThird, 30ms);
-  CHECK(stage.value() == Json{{"broadcasts", 3},
-                              {"deliveries", 8},
-                              {"complete", 2},
-                              {"latency_median_ns", 20'000'000},
-                              {"latency_worst_ns", 30'000'000}});
+  Json value = stage.value();
+  value.erase("definitions");
+  CHECK(value == Json{{"broadcasts", 3},
+                      {"deliveries", 8},
+                      {"complete", 2},
+                      {"latency_median_ns", 20'000'000},
+                      {"latency_worst_ns", 30'000'000}});
 }
 
 TEST_CASE("outcomes: a copy counts once however often it comes, and what never came is unsettled") {

@@ -41,6 +41,15 @@ TEST_CASE("a function makes one number of a list") {
   CHECK(number("count(outcome.auction.rounds[])") == 0);
 }
 
+TEST_CASE("no number is computed from a shortened list") {
+  const auto results = nlohmann::json::parse(R"({"a": [{"b": [1, 2], "shortened": {"b": {}}}, {"b": [4]}], "c": [7]})");
+  for (const char* path : {"sum(a[].b[])", "count(a[0].b[])"}) CHECK_MESSAGE(!find_number(results, path), path);
+  CHECK(find_series(results, "a[0].b[]").empty());
+  CHECK(find_number(results, "a[0].b[1]") == 2);
+  CHECK(find_number(results, "sum(a[1].b[])") == 4);
+  CHECK(find_number(results, "sum(c[])") == 7);
+}
+
 TEST_CASE("a path that leads nowhere has no number") {
   for (const char* path :
        {"", "metrics", "metrics.", "metrics.mesages_sent", "verdict", "outcome.consensus.rounds[9].ns",
