@@ -208,10 +208,12 @@ TEST_CASE("maelstrom: the checkers of IDs and echoes agree with comparing all pa
                                                "-9223372036854775809",
                                                "-9223372036854775810"};
   std::vector<std::size_t> chosen;
+  std::string function = "generate";
   const auto generate = [&](Random& draws) {
     TimedHistory history = random_schedule(draws, 3);
     chosen.clear();
     for (TimedOperation& each : history) {
+      each.function = function;
       chosen.push_back(draws.below(kTexts.size()));
       each.answered = parse_exact_json(kTexts[chosen.back()]);
       each.asked = parse_exact_json(kTexts[chosen.back() == 5 ? 6 : chosen.back()]);
@@ -224,6 +226,7 @@ TEST_CASE("maelstrom: the checkers of IDs and echoes agree with comparing all pa
         if (history[a].ok() && history[b].ok() && chosen[a] == chosen[b]) return false;
     return true;
   });
+  function = "echo";
   compare_with_oracle("echoes", 2000, generate, [&](const TimedHistory& history) {
     return std::count(chosen.begin(), chosen.end(), 5) == 0 &&
            std::all_of(history.begin(), history.end(), [](const auto& each) { return each.ok(); });
