@@ -406,9 +406,6 @@ VALUES = {
     "false_suspicion.victims": [["member[4]"]],
 }
 
-# Options whose value is written into messages or events even where it is not used.
-RECORDED = set()
-
 # Options for which no scenario here shows an effect, with the reason.
 NOT_SHOWN = {
     "auctioneer.criteria.weight": "the weights must add up to 1, so one cannot change alone",

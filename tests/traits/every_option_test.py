@@ -13,7 +13,7 @@ import re
 import subprocess
 import unittest
 
-from option_scenarios import NOT_SHOWN, OF_COMPONENT, OF_FAMILY, RECORDED, VALUES, VICTIMS
+from option_scenarios import NOT_SHOWN, OF_COMPONENT, OF_FAMILY, VALUES, VICTIMS
 from support import CliTest, OK, clean_environment
 
 BY_TYPE = {
@@ -166,7 +166,8 @@ class EveryOptionTest(CliTest):
                 before = first.setdefault(position, not any(replaced) and self.simulate(scenario) or after)
                 if any(f".{dotted(path)}` has no effect" in note for note in after[1]):
                     reported.add(position)
-                    if f"{component['name']}.{dotted(path)}" not in RECORDED and after[0] != before[0]:
+                    # The fingerprint may change, because some options are copied into messages and events.
+                    if {**after[0], "fingerprint": ""} != {**before[0], "fingerprint": ""}:
                         return f"is reported as unused, but {value} changes scenario {position}"
                 elif after[0] != before[0]:
                     return ""

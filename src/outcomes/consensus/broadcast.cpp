@@ -34,7 +34,7 @@ class BroadcastOutcome final : public Outcome {
                                 "agent has delivered it or is excused"},
                  timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
     for (const Group& group : roster_.groups())
-      if (group.protocol == "bracha")
+      if (!replica_traits(group).executes_requests)
         origins_[group.agents.first] =
             configured_option<std::uint32_t>(facts.estimate, group, "origins").value_or(group.agents.count);
   }
