@@ -150,9 +150,9 @@ def growing():
     return scenario([group("member", 9, "hierarchy_member", hierarchy_member={"span": 3, **roles}), *owners])
 
 
-def gossip(layer, faults=(LOSS,), options=None, stop_at="3s", **sections):
+def gossip(layer, faults=(LOSS,), options=None, stop_at="3s", payload="2kB", **sections):
     return scenario([group("peer", 14, f"{layer} gossip_peer", overlay={"k_out": {"k": 5}}, **{layer: options or {}},
-                           gossip_peer={"messages": 3, "every": "20ms", "payload": "2kB"})], faults, stop_at, **sections)
+                           gossip_peer={"messages": 3, "every": "20ms", "payload": payload})], faults, stop_at, **sections)
 
 
 def overtaken(layer):
@@ -274,7 +274,8 @@ OF_COMPONENT = {
                   hierarchy([crash("member", "0s")], star={"bandwidth": "1kbps"}, stop_at="10min"),
                   hierarchy(job={"file": WORKFLOWS[0]}, requests=1)],
     **{layer: [gossip(layer), overtaken(layer)] for layer in ("flood", "forward_once", "push", "pull", "push_pull", "rumour")},
-    "gossipsub": [gossip("gossipsub"), overtaken("gossipsub"),
+    "gossipsub": [gossip("gossipsub"), overtaken("gossipsub"), gossip("gossipsub", [], {"validation_delay": "100ms"}),
+                  gossip("gossipsub", [], payload="300kB", star={"bandwidth": "20Mbps"}, stop_at="6s"),
                   gossip("gossipsub", [crash("peer[1..6]", "1500ms")], {"d": 3, "d_low": 3, "d_high": 3}, "12s"),
                   gossip("gossipsub", [{**LOSS, "probability": "60%"}], {"d": 2}),
                   gossip("gossipsub", [restart("peer[1]", "1500ms", "11s")], {"d": 3}, "14s")],
@@ -392,6 +393,7 @@ VALUES = {
     "leave_out.to": [["n[0]"]],
     "alters.field": ["view"],
     "agents": [["replica[2]"]],
+    "isolate.peers": [["replica[3]"]],
     "withhold.to": [["replica[1]"]],
     "except": [["replica[3]"]],
     "starve.victims": [["client[0]"]],
