@@ -58,6 +58,8 @@ class ConnectionsView {
   virtual std::uint64_t unsent_bytes(AgentId peer) const = 0;
   /// An estimate of how long they will wait; zero if there are none.
   virtual Duration window_wait(AgentId peer) const = 0;
+  /// Bytes that were written after the last acknowledged one, whether they have been sent or not.
+  virtual std::uint64_t unacknowledged_bytes(AgentId peer) const = 0;
 
  protected:
   ConnectionsView() = default;
@@ -88,6 +90,9 @@ struct View {
     return connections ? backlog() + connections->window_wait(peer) : backlog();
   }
   std::uint64_t unsent_bytes(AgentId peer) const { return connections ? connections->unsent_bytes(peer) : 0; }
+  std::uint64_t unacknowledged_bytes(AgentId peer) const {
+    return connections ? connections->unacknowledged_bytes(peer) : 0;
+  }
 };
 
 class Protocol {

@@ -164,6 +164,7 @@ void TcpConnection::acknowledge(Time now, const Burst& burst) {
     repair_->reason = *burst.lost;
     return;
   }
+  acknowledged_ = std::max(acknowledged_, std::min(burst.range.end, sent_));
   measure(now - burst.sent, burst.arrived);
   const std::uint32_t acknowledged = burst.arrived + (repair_ ? std::exchange(repair_->unheard, 0) : 0);
   in_flight_ -= acknowledged;

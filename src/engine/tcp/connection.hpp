@@ -43,6 +43,7 @@ class TcpConnection {
   /// True if a new connection would behave in the same way.
   bool is_initial() const { return idle() && window_.is_initial(); }
   std::uint64_t unsent_bytes() const { return written_ - sent_ + (repair_ ? repair_->resend.bytes() : 0); }
+  std::uint64_t unacknowledged_bytes() const { return idle() ? 0 : written_ - acknowledged_; }
   /// Those that no burst has completed.
   std::size_t queued_messages() const { return messages_.size(); }
   /// An estimate of the time until the window has let all bytes go.
@@ -120,6 +121,7 @@ class TcpConnection {
   std::uint64_t written_ = 0;  ///< bytes
   std::uint64_t sent_ = 0;     ///< of these, given to bursts
   std::uint64_t left_ = 0;     ///< of these, past the sender's link
+  std::uint64_t acknowledged_ = 0;  ///< the end of the furthest acknowledged burst
   std::uint64_t last_burst_ = 0;
   std::uint32_t in_flight_ = 0;  ///< segments
   Duration smoothed_;

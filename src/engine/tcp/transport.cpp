@@ -74,10 +74,20 @@ void TcpTransport::stop(Time now, Agent& agent) {
   while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.begin(), DropReason::host_off, counters().reset);
 }
 
-std::uint64_t TcpTransport::unsent_bytes(AgentId peer) const {
+const TcpConnection* TcpTransport::connection_to(AgentId peer) const {
   const Sockets& sockets = network_.endpoint(viewer_).sockets;
   const auto socket = sockets.find(peer);
-  return socket == sockets.end() || now_ >= socket->second.reset_at ? 0 : socket->second.connection.unsent_bytes();
+  return socket == sockets.end() || now_ >= socket->second.reset_at ? nullptr : &socket->second.connection;
+}
+
+std::uint64_t TcpTransport::unsent_bytes(AgentId peer) const {
+  const TcpConnection* connection = connection_to(peer);
+  return connection ? connection->unsent_bytes() : 0;
+}
+
+std::uint64_t TcpTransport::unacknowledged_bytes(AgentId peer) const {
+  const TcpConnection* connection = connection_to(peer);
+  return connection ? connection->unacknowledged_bytes() : 0;
 }
 
 Duration TcpTransport::window_wait(AgentId peer) const {

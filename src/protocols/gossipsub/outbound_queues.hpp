@@ -3,7 +3,9 @@
 //
 //   admit() --> queue: `outbound_queue` copies --> stream buffer: 256 KiB --> connection and link
 //
-// The copies themselves wait in the network or in the send queue. This type only tracks how many have not left yet.
+// The copies themselves wait in the network or in the send queue. This type only tracks how many have not arrived.
+// Under TCP they wait before the congestion window, or in the unbounded queue of a slow receiver's link. A real stream
+// would keep the latter at the sender, so they count too once they have been unacknowledged for two round trips.
 #pragma once
 
 #include <cstdint>
@@ -33,23 +35,29 @@ class GossipSubOutboundQueues {
   void on_heartbeat(const View& view);
 
  private:
-  /// The copies to one peer that have not left, oldest first.
+  /// The copies to one peer that are not known to have arrived, oldest first.
   class Backlog {
    public:
     bool empty() const { return first_ == copies_.size(); }
-    /// The number of copies that are behind the stream buffer.
-    std::size_t queued() const;
+    /// The number of copies behind the stream buffer that are unsent, or that left before `overdue`.
+    std::size_t queued(Time overdue) const;
     void push(std::uint64_t bytes, Time leaves_link);
-    void remove_sent(const View& view, AgentId peer);
+    void update(const View& view, AgentId peer);
 
    private:
     struct Copy {
       std::uint64_t offset;  ///< of its first byte in the stream
       Time leaves_link;      ///< predicted, if only the link delays it
     };
+    /// The first copy that does not fit into a stream buffer that begins with this one.
+    std::size_t behind_buffer(std::size_t front) const;
+    /// The first copy from `front` on that is on the link or among the last `bytes` of the stream.
+    std::size_t first_pending(std::size_t front, Time now, std::uint64_t bytes) const;
+
     std::vector<Copy> copies_;
-    std::size_t first_ = 0;  ///< earlier entries have left
-    std::uint64_t end_ = 0;  ///< the offset of the next copy
+    std::size_t first_ = 0;   ///< earlier entries are acknowledged
+    std::size_t unsent_ = 0;  ///< earlier entries have left
+    std::uint64_t end_ = 0;   ///< the offset of the next copy
     Time updated_ = kNever;
   };
   Duration transmission(std::uint64_t bytes) const;
@@ -57,6 +65,7 @@ class GossipSubOutboundQueues {
   std::map<AgentId, Backlog> backlogs_;
   Time link_free_{};  ///< when the link will have sent all admitted copies
   Bandwidth bandwidth_;
+  Duration round_trip_;
   std::optional<std::uint32_t> capacity_;
   std::optional<Duration> timeout_;
 };

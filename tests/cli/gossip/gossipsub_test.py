@@ -214,6 +214,18 @@ class Queues(GossipSubTest):
     def test_a_copy_that_would_wait_too_long_is_dropped(self):
         self.assert_receipts(self.burst(20, "100kB", outbound_timeout="50ms"), 7, "outbound_timeout")  # 0, 8, ... 48 ms
 
+    def test_under_tcp_a_slow_peer_gets_recent_messages_instead_of_a_growing_backlog(self):
+        # The link of peer[1] carries half of the messages. At 80 ms each, the buffer and 32 more copies take 3.7 s.
+        scenario = peers(2, None, {"mcache_gossip": 0}, {"messages": 1000, "every": "40ms", "payload": "20kB"}, "90s",
+                         network={"transport": "tcp"}, faults=[{"link": "bandwidth", "agents": "peer[1]", "limit": "2Mbps"}])
+        bounded = self.result(scenario)["outcome"]["gossip"]
+        unbounded = self.result(scenario, "--set", "agents.peer.gossipsub.outbound_queue=1000")["outcome"]["gossip"]
+        self.assertIn("outbound_queue", bounded["limits_reached"])
+        self.assertAlmostEqual(550, bounded["receipts"], delta=80)
+        self.assertLess(bounded["latency_ns"]["worst"], 10 * S)
+        self.assertEqual(1000, unbounded["receipts"])
+        self.assertGreater(unbounded["latency_ns"]["worst"], 35 * S)
+
     def test_a_full_validation_queue_drops_copies(self):
         self.assert_receipts(self.burst(20, "100B", validation_delay="100ms", validation_queue=8), 8, "validation_queue")
 
