@@ -121,8 +121,7 @@ void DiskObserver::observe(const Event& event) {
   if (event.kind == EventKind::stopped) abandon_sync(event.agent);
   if (event.kind != EventKind::emitted) return;
   observe_disk(event.agent, *event.record);
-  const auto* fault = event.record->as<FaultInjected>();
-  if (fault && fault->what == "crashed") abandon_sync(event.agent);
+  if (fault_effect(event) == FaultEffect::crashed) abandon_sync(event.agent);
 }
 
 void DiskObserver::observe_disk(AgentId id, const Record& record) {

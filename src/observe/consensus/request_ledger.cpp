@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/fault_events.hpp"
+#include "core/fault_traits.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
@@ -71,7 +72,7 @@ void RequestLedger::on_fault(const Event& event) {
   if (fault_effect(event) == FaultEffect::crashed) {
     Client& client = clients_[event.agent];
     client.crashed = true;
-    client.stopped = client.stopped || fault.behaviour == "crash";
+    client.stopped = client.stopped || benign_fault(fault.behaviour) == BenignFault::stop;
     // The step that reports the crash may be the one that was given a request.
     const auto latest = incomplete_.find({event.agent, client.last_number});
     if (latest != incomplete_.end() && !latest->second.issued && latest->second.event.number + 1 == event.number)

@@ -45,7 +45,7 @@ class TrafficOffers {
     Sender& sender = senders_[index(event.agent)];
     if (backlog_.observe(event)) sender.owed += sender.burst;
     if (event.kind != EventKind::emitted || sender.owed == 0) return event.time;
-    if (const auto* fault = event.record->as<FaultInjected>(); fault && fault->what.starts_with("recovered"))
+    if (is_process_restart(fault_effect(event)))
       sender.owed = sender.burst;  // only the request of this step can still be served
     if (!event.record->as<MessageSubmitted>()) return event.time;
     sender.owed--;

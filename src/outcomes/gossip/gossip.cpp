@@ -64,7 +64,7 @@ std::string coverage_text(double coverage) {
 class GossipOutcome final : public Outcome {
  public:
   GossipOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), ledger_(facts.roster), work_(facts, ledger_, [this](Time end) -> const GossipSpread& {
+      : roster_(facts.roster), ledger_(facts), work_(facts, ledger_, [this](Time end) -> const GossipSpread& {
           return spread({end, false});
         }) {}
 

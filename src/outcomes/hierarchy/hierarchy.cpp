@@ -320,7 +320,7 @@ class HierarchyOutcome final : public Outcome {
     down_since_ = down_since_.value_or(event.time);
     // Only a removal ends a role. A member that is placed or elected anew may keep its role, which is not announced
     // again.
-    if (!change.reason.starts_with("somebody is ") && change.reason != "somebody has lied") return;
+    if (std::ranges::find(kRemovalReasons, change.reason) == kRemovalReasons.end()) return;
     if (change.epoch.term < term_) return;  // that root has been replaced
     if (auto roles = roles_.extract(change.about)) {
       removed_[change.about] = {change.epoch, std::move(roles.mapped())};

@@ -23,7 +23,7 @@ class MaelstromOutcome final : public Outcome {
  public:
   MaelstromOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
-        faults_(facts.roster),
+        faults_(facts),
         timeline_(facts),
         account_({.name = "operations",
                   .definition = "an operation, offered when its client invokes it and completed by `ok` or by an error "

@@ -11,38 +11,48 @@
 
 namespace conclave {
 
+namespace {
+
+/// The first rows of the table: the fault bound, the timers and the sizes.
+Params<Raft::Options> raft_limit_params() {
+  using Options = Raft::Options;
+  constexpr Duration kLeast = std::chrono::nanoseconds(1);
+  return Params<Options>()
+      .add("f", &Options::f, "number of crashed replicas to tolerate; by default the maximum, (n - 1) / 2")
+      .add("election_timeout", &Options::election_timeout,
+           "minimum time without a message from the leader before a replica starts an election. If not set, at "
+           "least twice the estimated time of an election, and one heartbeat plus 3 times the time to send an "
+           "entry to all followers",
+           {.least = kLeast})
+      .add("election_spread", &Options::election_spread,
+           "maximum random time added to each election timeout. If not set, at least (n - 1) / 2 times the time in "
+           "which a request for votes reaches all replicas, so that few candidates compete, and at least a derived "
+           "`election_timeout`")
+      .add("heartbeat", &Options::heartbeat,
+           "time between two heartbeats of the leader. If not set, long enough that heartbeats take at most 10% of "
+           "the leader's link and processor, and shorter than `election_timeout`",
+           {.least = kLeast})
+      .add("entries_per_append", &Options::entries_per_append, "maximum number of log entries in one message",
+           {.least = 1})
+      .add("batch_bytes", &Options::batch_bytes,
+           "maximum size of the entries in one message; a larger entry is sent alone. If not set, the size that the "
+           "leader can send to all followers in a quarter of `election_timeout` minus `heartbeat`",
+           {.least = ByteCount{1}})
+      .add("entries_in_flight", &Options::entries_in_flight,
+           "maximum number of unacknowledged log entries per follower", {.least = 1})
+      .add("history", &Options::history,
+           "number of executed log entries kept for followers that have fallen behind; one that lacks more gets a "
+           "snapshot of the state")
+      .add("state", &Options::state, "size of the application state that a snapshot carries",
+           {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}});
+}
+
+}  // namespace
+
 const ParamTable& Raft::Options::params() {
   constexpr Duration kLeast = std::chrono::nanoseconds(1);
   static const auto table =
-      Params<Options>()
-          .add("f", &Options::f, "number of crashed replicas to tolerate; by default the maximum, (n - 1) / 2")
-          .add("election_timeout", &Options::election_timeout,
-               "minimum time without a message from the leader before a replica starts an election. If not set, at "
-               "least twice the estimated time of an election, and one heartbeat plus 3 times the time to send an "
-               "entry to all followers",
-               {.least = kLeast})
-          .add("election_spread", &Options::election_spread,
-               "maximum random time added to each election timeout. If not set, at least (n - 1) / 2 times the time in "
-               "which a request for votes reaches all replicas, so that few candidates compete, and at least a derived "
-               "`election_timeout`")
-          .add("heartbeat", &Options::heartbeat,
-               "time between two heartbeats of the leader. If not set, long enough that heartbeats take at most 10% of "
-               "the leader's link and processor, and shorter than `election_timeout`",
-               {.least = kLeast})
-          .add("entries_per_append", &Options::entries_per_append, "maximum number of log entries in one message",
-               {.least = 1})
-          .add(
-              "batch_bytes", &Options::batch_bytes,
-              "maximum size of the entries in one message; a larger entry is sent alone. If not set, the size that the "
-              "leader can send to all followers in a quarter of `election_timeout` minus `heartbeat`",
-              {.least = ByteCount{1}})
-          .add("entries_in_flight", &Options::entries_in_flight,
-               "maximum number of unacknowledged log entries per follower", {.least = 1})
-          .add("history", &Options::history,
-               "number of executed log entries kept for followers that have fallen behind; one that lacks more gets a "
-               "snapshot of the state")
-          .add("state", &Options::state, "size of the application state that a snapshot carries",
-               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}})
+      raft_limit_params()
           .add("retransmit", &Options::retransmit,
                "`paced`: a silent follower gets empty probes unless the entries are small, and entries wait while the "
                "leader's link is congested. `eager`: every heartbeat repeats unacknowledged entries, which can cause a "
