@@ -12,21 +12,25 @@ namespace conclave::bench {
 namespace {
 
 /// The CPU time and the peak memory of a run on one thread without a trace. A failed check fails the row.
-Case run_over(const std::string& transport, const std::string& scenario) {
+Case run_over(const std::string& transport, const std::string& scenario, const std::vector<std::string>& settings) {
   return {transport == "tcp" ? "conclave" : "without TCP", [=] {
             const conclave::Scratch scratch;
-            Measurement measured = cpu_time_of(
-                {CONCLAVE_PROGRAM, "run", fmt::format("{}/{}", CONCLAVE_SOURCE_DIR, scenario), "--threads", "1",
-                 "--no-trace", "--out", scratch.path() / "run", "--set", "network.transport=" + transport});
+            const std::string file = fmt::format("{}/{}", CONCLAVE_SOURCE_DIR, scenario), out = scratch.path() / "run";
+            std::vector<std::string> command{CONCLAVE_PROGRAM, "run",   file, "--threads", "1",
+                                             "--no-trace",     "--out", out};
+            command.insert(command.end(), {"--set", "network.transport=" + transport});
+            for (const std::string& setting : settings) command.insert(command.end(), {"--set", setting});
+            Measurement measured = cpu_time_of(command);
             measured.work = 1;
             return measured;
           }};
 }
 
-Row with_and_without_tcp(std::string title, const std::string& scenario, std::vector<Target> targets) {
+Row with_and_without_tcp(std::string title, const std::string& scenario, std::vector<Target> targets,
+                         const std::vector<std::string>& settings = {}) {
   return {.title = std::move(title),
           .counts = "runs",
-          .cases = {run_over("tcp", scenario), run_over("none", scenario)},
+          .cases = {run_over("tcp", scenario, settings), run_over("none", scenario, settings)},
           .targets = std::move(targets),
           .repeats = 3};
 }
@@ -60,7 +64,8 @@ Row fan_out_row() {
 
 std::vector<Row> tcp_rows() {
   return {with_and_without_tcp("tcp/waku: 1000 nodes, 500 kB", "scenarios/published/waku_500kB.yaml",
-                               {times_the_time(1, 2.5)}),
+                               {times_the_time(1, 2.5)},
+                               {"network.idle_restart=false", "agents.peer.gossipsub.flood_bandwidth=100Mbps"}),
           with_and_without_tcp("tcp/pbft: 3000 replicas", "tests/bench/scenarios/pbft_3000.yaml",
                                {times_the_time(1, 3), within_mebibytes(1024)}),
           with_and_without_tcp("tcp/gossipsub: 100 000 peers", "tests/bench/scenarios/gossipsub.yaml",

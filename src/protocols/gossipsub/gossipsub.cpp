@@ -157,7 +157,9 @@ class GossipSub final : public Dissemination {
     cache_.put(copy);
     const GossipId& id = id_of(copy);
     const bool floods = from == view.self && options_.flood_publish;
-    if (floods && !is_large(copy) && !bounds_outbound()) return out.put(Send{peers().all_except(kNobody), copy});
+    const std::uint32_t flooded = floods ? flood_fanout(copy) : 0;
+    if (floods && flooded == outside_mesh() && !is_large(copy) && !bounds_outbound())
+      return out.put(Send{peers().all_except(kNobody), copy});
 
     std::vector<AgentId> receivers;
     receivers.reserve(mesh_.links().size());
@@ -165,7 +167,15 @@ class GossipSub final : public Dissemination {
       if (link.peer != from && link.peer != id.origin) receivers.push_back(link.peer);
     holders_.exclude(id, receivers);
     send_copies(view, copy, std::move(receivers), out);
-    if (floods) send_copies(view, copy, sample_outside_mesh(outside_mesh()), out);
+    if (floods) send_copies(view, copy, sample_outside_mesh(flooded), out);
+  }
+
+  /// How many peers outside the mesh get a message from its origin.
+  std::uint32_t flood_fanout(const GossipCopy& copy) const {
+    if (!options_.flood_bandwidth) return outside_mesh();
+    const Duration each = AgentsEstimate{.bandwidth = *options_.flood_bandwidth}.transmission(publication_bytes(copy));
+    const std::int64_t copies = options_.heartbeat / std::max(each, Duration(1));
+    return static_cast<std::uint32_t>(std::clamp<std::int64_t>(copies - std::ssize(mesh_.links()), 0, outside_mesh()));
   }
 
   /// `receivers` must ascend.

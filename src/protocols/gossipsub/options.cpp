@@ -85,6 +85,11 @@ const ParamTable& GossipSubOptions::params() {
                {.most = kCacheHeartbeatsMax})
           .add("prune_backoff", &Self::prune_backoff, "time for which a pruned link is not grafted again")
           .add("flood_publish", &Self::flood_publish, "the origin sends to all its neighbours, not only to its mesh")
+          .add("flood_bandwidth", &Self::flood_bandwidth,
+               "the origin sends only as many copies as this bandwidth carries in one heartbeat, but always to its "
+               "mesh. nim-libp2p assumes 100Mbps",
+               {.least = Bandwidth{1}})
+          .only_if("flood_publish is true")
           .add("idontwant", &Self::idontwant,
                "send IDONTWANT for large messages, and do not forward a message to peers that have declined it")
           .add("withdraw_copies", &Self::withdraw_copies,
@@ -176,7 +181,7 @@ RelayProfile gossipsub_profile(const Value& resolved, const Deployment& deployme
   // Grafts of other peers raise the mean mesh degree above `d`.
   profile.copies = std::min(degree, options.d + options.d / 2);
   profile.origin_copies = options.flood_publish ? degree : profile.copies;
-  if (diameter <= 1 && options.flood_publish) return profile;
+  if (diameter <= 1 && options.flood_publish && !options.flood_bandwidth) return profile;
   // The last members are reached one hop after a tree would reach them, because the mesh has cycles.
   profile.hops = std::min(others, std::max(diameter, tree_depth(peers.members(), std::max(options.d, 1u) - 1)) + 1);
   // Without a mesh, each hop waits for an IHAVE and an IWANT.

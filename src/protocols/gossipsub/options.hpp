@@ -19,6 +19,7 @@ struct GossipSubOptions : DisseminationOptions {
   std::uint32_t mcache_len = 5;
   std::uint32_t mcache_gossip = 3;
   bool flood_publish = true;
+  std::optional<Bandwidth> flood_bandwidth;
   bool idontwant = true;
   Probability gossip_factor = Probability::of(0.25);
   ByteCount idontwant_threshold{1024};

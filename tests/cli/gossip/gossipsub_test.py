@@ -66,6 +66,14 @@ class Forwarding(GossipSubTest):
                 served = sorted(receiver for _, _, sender, receiver in trace.deliveries("gossip_envelope") if sender == 0)
                 self.assertEqual(list(range(1, 30)) if flood else sorted(trace.meshes()[0]), served)
 
+    def test_flood_bandwidth_limits_the_copies_to_one_heartbeat(self):
+        # A copy takes 50 ms at 1.6 Mbit/s, and a little more with its id and signature.
+        for bandwidth, copies in ("1600kbps", 19), ("1Gbps", 29), ("1kbps", 0):
+            _, trace = self.traced(peers(30, None, {"flood_bandwidth": bandwidth}, {"start": "3s", "payload": "10kB"}, "3200ms"))
+            served = {receiver for _, _, sender, receiver in trace.deliveries("gossip_envelope") if sender == 0}
+            self.assertLessEqual(trace.meshes()[0], served)
+            self.assertEqual(max(copies, len(trace.meshes()[0])), len(served))
+
     def test_validation_delays_each_hop_and_the_publish_delay_counts_once(self):
         line = self.edge_list((i, i + 1) for i in range(3))
         options = {"validation_delay": "12ms", "publish_delay": "150ms"}

@@ -308,6 +308,13 @@ class Protocols(TcpTest):
         result = self.run_scenario(star(2, 200, 1000), agents, checks=["conservation"])
         self.assertLess(result["metrics"]["bytes_sent"], 3.2e6)
 
+    def test_the_first_message_of_waku_s_study_is_a_cold_start(self):
+        settings = ["network={transport: tcp, idle_restart: false}", "agents.peer.gossipsub.flood_bandwidth=100Mbps",
+                    "agents.peer.gossip_peer.messages=1", "stop_at=17s"]
+        result = self.run_json(PROJECT / "scenarios/published/waku_500kB.yaml", "--no-trace",
+                               *(word for setting in settings for word in ("--set", setting)))
+        self.assert_latency(result["outcome"]["gossip"], "mean", 6629, 0.15)
+
     def test_swarm_and_explore_run_over_tcp(self):
         tcp = ("--set", "network.transport=tcp", "--jobs", 1)
         self.expect(OK, self.conclave("swarm", PROJECT / "scenarios/swarm/exactly_once.yaml", "--seeds", 10, *tcp))
