@@ -96,7 +96,7 @@ std::vector<std::string> spaced_cells(const SheetRow& row) {
   return cells;
 }
 
-/// A row of words is split only if most rows are, because otherwise it is a title or a footnote.
+/// A row of words is split only if most rows are such and few have numbers. Otherwise it is a title or a footnote.
 void split_edges_at_spaces(std::vector<SheetRow>& rows) {
   std::size_t of_words = 0;
   for (SheetRow& row : rows) {
@@ -108,8 +108,11 @@ void split_edges_at_spaces(std::vector<SheetRow>& rows) {
       of_words++;
     }
   }
-  const auto numbered = [](const SheetRow& row) { return row.filled() > 1 && looks_like_agent(row.cell(0)); };
-  if (2 * of_words < rows.size() || (!rows.empty() && numbered(rows.back()))) return;
+  const auto numbered = [](const SheetRow& row) {
+    return looks_like_agent(row.cell(0)) && looks_like_agent(row.cell(1));
+  };
+  const auto of_numbers = static_cast<std::size_t>(std::count_if(rows.begin(), rows.end(), numbered));
+  if (2 * of_words < rows.size() || 10 * of_numbers >= rows.size()) return;
   for (SheetRow& row : rows)
     if (std::vector<std::string> cells = spaced_cells(row); !cells.empty()) row.cells = std::move(cells);
 }
@@ -127,8 +130,9 @@ class EdgeRowsReader {
     const bool numbered = has_numbered_nodes();
     const std::optional<std::size_t> below_titles = find_titles(numbered);
     out_.ends_guessed = !below_titles && !chosen_.from && !chosen_.to;
-    const std::size_t first = below_titles ? *below_titles : numbered ? find_numbered_rows() : find_named_rows();
+    std::size_t first = below_titles ? *below_titles : numbered ? find_numbered_rows() : find_named_rows();
     if (!below_titles) out_.ends = {chosen_end(chosen_.from, "from", 0), chosen_end(chosen_.to, "to", 1)};
+    if (below_titles && first < rows_.size() && take_units(rows_[first])) first++;
     std::size_t end = rows_.size();
     while (end > first && rows_[end - 1].filled() == 1 && agent_cells(rows_[end - 1]) == 0) end--;
     if (end > first && end < rows_.size())
@@ -188,6 +192,15 @@ class EdgeRowsReader {
       return i + 1;
     }
     return std::nullopt;
+  }
+
+  /// If the row holds the units of the columns, adds them to their titles.
+  bool take_units(const SheetRow& row) {
+    const auto is_label = [&](std::size_t column) { return is_units_label(row.cell(column)); };
+    if (!is_label(out_.ends[0]) || !is_label(out_.ends[1]) || agent_cells(row) > 0) return false;
+    for (std::size_t column = 0; column < out_.header.cells.size(); column++)
+      if (!is_label(column)) out_.header.cells[column] += fmt::format(" ({})", unit_in_cell(row.cell(column)));
+    return true;
   }
 
   /// pandas numbers the columns if they have no names, and leaves the title of its index empty.

@@ -43,6 +43,18 @@ EdgeTable read_edge_table(std::string_view bytes, const GraphColumns& columns) {
   return read_edge_rows(read_sheet(text), columns);
 }
 
+/// Without letter case and a final period, and with full-width letters as ordinary ones.
+std::string label_as_spoken(std::string_view label) {
+  std::string plain;
+  for (std::size_t i = 0; i < label.size(); i++) {
+    const bool wide = i + 2 < label.size() && label[i] == '\xef' && (label[i + 1] == '\xbc' || label[i + 1] == '\xbd');
+    plain += wide ? static_cast<char>(0x20 + ((label[i + 1] & 1) << 6) + (label[i + 2] & 0x3f)) : label[i];
+    if (wide) i += 2;
+  }
+  if (plain.ends_with('.')) plain.pop_back();
+  return folded(plain);
+}
+
 class GraphBuilder {
  public:
   explicit GraphBuilder(EdgeTable table) { out_.table = std::move(table); }
@@ -53,7 +65,10 @@ class GraphBuilder {
       throw TableError("there is no edge; expected rows such as `0,1`, `peer[0],peer[1]` or `Oslo,Riga`");
     for (const SheetRow& row : table.rows) out_.edges.push_back({add(row, table.ends[0]), add(row, table.ends[1])});
     for (const std::string& label : table.nodes) add({label});
-    if (table.nodes.empty()) reject_stray_labels();
+    if (table.nodes.empty()) {
+      reject_stray_labels();
+      warn_of_similar_labels();
+    }
     sort_nodes();
     return std::move(out_);
   }
@@ -83,6 +98,25 @@ class GraphBuilder {
         fmt::format("line {}, column {}: found `{}`, expected a whole number or an agent's name, as in "
                     "the other rows",
                     stray->line, stray->column, stray->label));
+  }
+
+  void warn_of_similar_labels() {
+    std::map<std::string, const GraphNode*> spoken;
+    const GraphNode *combining = nullptr, *composed = nullptr;
+    for (const GraphNode& node : written_) {
+      if (is_numbered(node)) continue;
+      const GraphNode* first = spoken.try_emplace(label_as_spoken(node.label), &node).first->second;
+      if (first != &node)
+        return out_.table.warnings.push_back(
+            fmt::format("line {}: `{}` and `{}` are read as two nodes", node.line, first->label, node.label));
+      // The first bytes of most combining accents, and of the accented letters of Latin-1.
+      if (node.label.find('\xcc') != std::string::npos) combining = &node;
+      if (node.label.find('\xc3') != std::string::npos) composed = &node;
+    }
+    if (combining && composed && combining != composed)
+      out_.table.warnings.push_back(
+          fmt::format("line {}: `{}` and `{}` encode accents in two ways, so labels that look equal may be two nodes",
+                      combining->line, combining->label, composed->label));
   }
 
   /// `3` and `3.0` become one node.

@@ -13,9 +13,9 @@ class Loader(yaml.SafeLoader):
     """Editors read YAML 1.2, in which `on`, `off`, `yes` and `no` are texts."""
 
 
-Loader.yaml_implicit_resolvers = {first: [] if first and first in "oOyY" else [each for each in known if first not in ("n", "N")
-                                                                              or not each[0].endswith("bool")]
-                                  for first, known in yaml.SafeLoader.yaml_implicit_resolvers.items()}
+Loader.yaml_implicit_resolvers = {
+    first: [(tag, pattern) for tag, pattern in known if not tag.endswith("bool") or first in "tTfF"]
+    for first, known in yaml.SafeLoader.yaml_implicit_resolvers.items()}
 
 PYTHON = """\
 import conclave
@@ -52,7 +52,7 @@ class Schema(CliTest):
         valid = ["include: base.yaml\n",
                  "include: base.yaml\nplatform: { star: { latency: 1ms } }\nagents: [{ group: replica, pbft: { batch: 2 } }]\n",
                  own + "python: [mine.py]\n",
-                 SMALL.replace("four replicas agree", "2024").replace("500us", "500  us") + "network:\n",
+                 SMALL.replace("four replicas agree", "2024").replace("500us", "500  us"),
                  SMALL.replace("stack: [pbft]", "stack: [pbft], pbft: null").replace("[agreement,", "[{ agreement: null },"),
                  SMALL.replace("stop_at", "  - { group: p, stack: [flood, gossip_peer], overlay: { file: ring.csv } }\nstop_at")]
         invalid = [own, SMALL.replace("seed: 7\n", ""), SMALL.replace("hosts: 5, ", ""), SMALL.replace("count: 4, ", ""),

@@ -78,12 +78,16 @@ class Overlays(Graphs):
     def test_guesses_and_unused_columns_are_reported(self):
         self.milliseconds("city,partner\nBern,Gent\nGent,Oslo\n", STAR)
         self.assertIn("line 2: the edges are taken to begin here", self.report["warnings"][0])
+        for twin, words in (("gent", "`Gent` and `gent` are read as two nodes"), ("Ge\u0301nt", "encode accents in two ways")):
+            self.milliseconds(f"from,to\nBérn,Gent\nBérn,{twin}\n", STAR)
+            self.assertIn(words, self.report["warnings"][0])
         self.milliseconds(GRAPHML, STAR)
         self.assertIn("from `n0` as peer[0] to `n10` as peer[3]", self.report["notes"][0])
         self.assertIn("an overlay does not use the column `latency_ms`", self.report["notes"][1])
 
     def test_errors_name_the_cause(self):
-        self.assertIn("the graph has 3 nodes, from `a` to `c`, but the overlay has 4", self.error("a,b\nb,c\n", STAR, group=", count: 4"))
+        self.assertIn("the graph has 3 nodes, from `a` to `c`, but the overlay has 4",
+                      self.error("a,b\nb,c\n", STAR, group=", count: 4"))
         for graph, cause in ((gzip.compress(b"0 1\n1 2\n")[:-3], "the gzip data is cut off"),
                              ("%%MatrixMarket matrix coordinate pattern general\n3 3 3\n1 2\n2 3\n", "3 entries are announced"),
                              ("%%MatrixMarket matrix coordinate pattern general\n3 3 1\n0 2\n", "line 3, column 1: found `0`"),
@@ -116,6 +120,7 @@ class Platforms(Graphs):
     def test_latencies_in_every_form(self):
         for graph, keys in ((GRAPHML, ""),
                             ("source,destination,min,avg,max\n0,1,1,20,99\n1,2,1,40,99\n2,3,1,60,99\n", ""),
+                            ("from,to,latency\n,,s\n0,1,.01\n1,2,.02\n2,3,.03\n", ""),
                             ("from;to;RTT (s)\n0;1;0,02\n1;2;0,04\n2;3;60ms\n", ""),
                             ("from,to,delay_us\n1,0,5000\n0,1,10000\n2,1,20000\n2,3,\n", ", latency: 30ms"),
                             ("%%MatrixMarket matrix coordinate real symmetric\n4 4 3\n2 1 .01\n3 2 .02\n4 3 .03\n",
@@ -144,7 +149,8 @@ class RoundTripRows(CliTest):
     def test_equal_the_matrix(self):
         resolved = []
         for table in (",a,b,c\na,2,11,31\nb,11,1,20\nc,31,20,1\n",
-                      "source,destination,min,avg,max,mdev\na,a,1,2,3,1\na,b,1,9,99,1\na,b,1,11,99,1\nb,a,1,12,99,1\nc,b,1,20,99,1\n"):
+                      "source,destination,min,avg,max,mdev\na,a,1,2,3,1\na,b,1,9,99,1\na,b,1,11,99,1\n"
+                      "b,a,1,12,99,1\nc,b,1,20,99,1\n"):
             self.write("rtt.csv", table)
             self.write("x.yaml", "seed: 1\nplatform: { regions: { file: rtt.csv } }\nstop_at: 1s\n"
                                  "agents: [{ group: a, count: 3, stack: [traffic] }]\n")
