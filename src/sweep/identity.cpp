@@ -80,6 +80,11 @@ std::string run_key(const Provenance& provenance, const Point& point, std::uint6
   return hash_of(text + fmt::format("{}\n", seed));
 }
 
+std::string results_key(Provenance provenance, const Point& point, std::uint64_t seed) {
+  provenance.metrics.clear();
+  return run_key(provenance, point, seed);
+}
+
 std::string resolved_key(const Provenance& provenance, const Value& resolved, const std::string& file_hashes) {
   Value scenario = resolved;
   std::erase_if(scenario.entries, [](const Value::Entry& entry) { return entry.key == "title"; });

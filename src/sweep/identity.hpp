@@ -38,6 +38,9 @@ std::string content_of_revision_1(const Sweep& sweep, const Value& document);
 /// Names a run for good: the same point and seed of the same campaign have the same key on every machine.
 std::string run_key(const Provenance& provenance, const Point& point, std::uint64_t seed);
 
+/// Equal for runs that differ only in the metrics that are kept of them.
+std::string results_key(Provenance provenance, const Point& point, std::uint64_t seed);
+
 /// RunRecord::resolved of a run: `resolved` is the scenario as it runs, defaults and seed included, and `file_hashes`
 /// are those of its input files.
 std::string resolved_key(const Provenance& provenance, const Value& resolved, const std::string& file_hashes);

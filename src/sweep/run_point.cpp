@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "core/diagnostics.hpp"
 #include "engine/platform/platform.hpp"
@@ -14,6 +15,7 @@
 #include "sweep/run_report.hpp"
 #include "sweep/units.hpp"
 #include "trace/result_path.hpp"
+#include "trace/stored_results.hpp"
 
 namespace conclave {
 
@@ -110,6 +112,7 @@ RunReport simulate_point(const Campaign& campaign, const Scenario& scenario, con
     }();
     keep_verdict(results, report.run);
     keep_metrics(campaign.sweep.metrics, results, report);
+    report.run.packed_results = pack_results(results);
     used = program_files.hashes();
     for (const std::filesystem::path& file : program_files.too_large())
       report.run.warnings.push_back(fmt::format(
@@ -145,6 +148,16 @@ std::string run_point(const Campaign& campaign, SweepTask task) {
     if (!campaign.identity_files.contains(path))
       report.run.inputs.push_back({RunInputs(campaign.plan).relative_path(path), hash});
   return report.bytes();
+}
+
+std::optional<RunRecord> with_metrics_of(const Campaign& campaign, RunRecord stored) {
+  const std::optional<SortedJson> results = unpack_results(std::exchange(stored.packed_results, {}));
+  if (!results) return std::nullopt;
+  RunReport report{.run = std::move(stored)};
+  report.run.metrics.clear();
+  keep_metrics(campaign.sweep.metrics, *results, report);
+  if (!report.missing.empty()) return std::nullopt;  // a new run lists more, or tells why the metric is missing
+  return std::move(report.run);
 }
 
 RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::string>& missing) {

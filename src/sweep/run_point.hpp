@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 
 #include "process/workers.hpp"
@@ -16,6 +17,9 @@ std::string run_point(const Campaign& campaign, SweepTask task);
 
 /// RunRecord::resolved of a run, without running it. Empty if its scenario is refused.
 std::string resolved_key(const Campaign& campaign, SweepTask task);
+
+/// A stored run with the campaign's metrics, read from its whole results. Nothing unless they have all of them.
+std::optional<RunRecord> with_metrics_of(const Campaign& campaign, RunRecord stored);
 
 /// In the parent: the result. `missing` gets a hint for each metric that the results do not have.
 RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::string>& missing);

@@ -53,6 +53,9 @@ struct RunRecord {
   std::vector<std::string> warnings{};
   std::vector<RunInput> inputs{};  ///< the run is valid only while these files have these hashes
   std::vector<std::string> notes{};
+  /// See trace/stored_results.hpp. Only a new run and Store::with_whole_results() have them; journals do not.
+  std::string packed_results{};
+  std::string results_key{};  ///< see results_key()
 
   bool ok() const { return status == kRunOk; }
 };

@@ -120,14 +120,30 @@ class SweepRunner {
     if (store_)
       for (RunRecord& run : store_->with_results_of(resolved))
         if (!inputs_.changed(run.inputs)) return std::move(run);
+    if (std::optional<RunRecord> run = store_ ? run_with_other_metrics(*store_, task) : std::nullopt) {
+      run->resolved = resolved;
+      return run;
+    }
     const RunRecord* run = known_ ? known_->with_results_of(resolved) : nullptr;
     return run ? std::optional(*run) : std::nullopt;
+  }
+
+  std::optional<RunRecord> run_with_other_metrics(const Store& store, SweepTask task) {
+    std::optional<RunRecord> stored = store.with_whole_results(results_key_of(task));
+    if (!stored || inputs_.changed(stored->inputs)) return std::nullopt;
+    return with_metrics_of(campaign_, std::move(*stored));
+  }
+
+  std::string results_key_of(SweepTask task) const {
+    return results_key(campaign_.plan.provenance, campaign_.sweep.points[task.point],
+                       campaign_.seed(task.point, task.repetition));
   }
 
   void assign(RunRecord& run, SweepTask task) const {
     run.point = task.point;
     run.seed = campaign_.seed(task.point, task.repetition);
     run.key = run_key(campaign_.plan.provenance, campaign_.sweep.points[task.point], run.seed);
+    run.results_key = results_key_of(task);
   }
 
   std::size_t number_of(SweepTask task) const { return task.repetition * campaign_.sweep.points.size() + task.point; }

@@ -88,6 +88,11 @@ CREATE TABLE IF NOT EXISTS run_notes (
   run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, text TEXT NOT NULL
 ) STRICT;
 CREATE INDEX IF NOT EXISTS run_notes_of_run ON run_notes (run);
+CREATE TABLE IF NOT EXISTS run_results (
+  run INTEGER PRIMARY KEY REFERENCES runs(id) ON DELETE CASCADE,
+  key TEXT NOT NULL UNIQUE,  -- see RunRecord::results_key
+  packed BLOB NOT NULL
+) STRICT;
 )";
 
 /// Takes runs out of the current campaign and frees their keys. A further condition follows.
@@ -191,7 +196,7 @@ struct Store::Parts {
       database->exec("PRAGMA synchronous=NORMAL; PRAGMA foreign_keys=ON");
     }
     check_schema(writing);
-    if (writing && !database->tableExists("run_notes")) migrate();
+    if (writing && !database->tableExists("run_results")) migrate();
     has_details = database->tableExists("run_inputs");
     has_run_notes = database->tableExists("run_notes");
     has_notes = database->tableExists("notes");
@@ -297,6 +302,13 @@ struct Store::Parts {
       insert_row("INSERT INTO failed_checks VALUES (?, ?, ?)", check.name, check.detail);
     for (const std::string& warning : run.warnings) insert_row("INSERT INTO warnings VALUES (?, ?)", warning);
     for (const std::string& note : run.notes) insert_row("INSERT INTO run_notes VALUES (?, ?)", note);
+    if (!run.packed_results.empty()) {
+      SQLite::Statement& statement = prepared("INSERT OR REPLACE INTO run_results VALUES (?, ?, ?)");
+      statement.bind(1, id);
+      statement.bind(2, run.results_key);
+      statement.bind(3, run.packed_results.data(), static_cast<int>(run.packed_results.size()));
+      statement.exec();
+    }
     for (const RunInput& input : run.inputs)
       insert_row("INSERT INTO run_inputs VALUES (?, ?, ?)", input.path, input.hash);
   }
@@ -543,7 +555,7 @@ void Store::supersede_points(const std::vector<std::size_t>& points) {
                     kSupersede));
     change.bind(1, json_line(Json(points)));
     change.exec();
-    parts_->database->exec("UPDATE notes SET resolved = ''");
+    parts_->database->exec("UPDATE notes SET resolved = ''; DELETE FROM run_results");
     transaction.commit();
   });
 }
@@ -598,6 +610,20 @@ std::vector<RunRecord> Store::with_results_of(const std::string& resolved) const
                          run.resolved = resolved;
                          found.push_back(std::move(run));
                        });
+  });
+  return found;
+}
+
+std::optional<RunRecord> Store::with_whole_results(const std::string& results_key) const {
+  std::optional<RunRecord> found;
+  parts_->guarded([&] {
+    SQLite::Statement query(*parts_->database, "SELECT run, packed FROM run_results WHERE key = ?");
+    query.bind(1, results_key);
+    if (!query.executeStep()) return;
+    parts_->visit_runs("WHERE r.id = ?", query.getColumn(0).getString(), [&](RunRecord&& run, const std::string&) {
+      run.packed_results = query.getColumn(1).getString();
+      found = std::move(run);
+    });
   });
   return found;
 }

@@ -51,7 +51,8 @@ class Store {
   /// Removes the runs that used this version of a file from the current campaign. They stay in the database, where
   /// other_runs() counts them.
   void supersede_runs_using(const RunInput& input);
-  /// The same for all runs of these points. Afterwards with_results_of() finds none of the runs stored so far.
+  /// The same for all runs of these points. Afterwards with_results_of() and with_whole_results() find none of the
+  /// runs stored so far.
   void supersede_points(const std::vector<std::size_t>& points);
   /// Calls visit for each run of the current campaign whose point is in the plan, by point and seed. What is hidden is
   /// left out unless it is wanted too.
@@ -60,6 +61,8 @@ class Store {
   void each_run_of(const SweepPlan& plan, const std::function<void(RunRecord&&)>& visit) const;
   /// The runs of any sweep that were made of this, see RunRecord::resolved. Their places are those in their own sweeps.
   std::vector<RunRecord> with_results_of(const std::string& resolved) const;
+  /// The run with this RunRecord::results_key, if its whole results are stored.
+  std::optional<RunRecord> with_whole_results(const std::string& results_key) const;
   std::size_t points_without_runs() const;
   /// Runs of other programs, scenarios or metrics, which are kept but not shown.
   std::size_t other_runs() const;

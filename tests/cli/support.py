@@ -6,6 +6,8 @@ Every test file runs by itself: CONCLAVE=build/conclave PYTHONPATH=tests/cli pyt
 import json
 import os
 import pathlib
+import resource
+import signal
 import subprocess
 import tempfile
 import time
@@ -80,6 +82,16 @@ def clean_environment(changes=None):
     environment = {key: value for key, value in os.environ.items() if key not in ("CI", "NO_COLOR")}
     environment.update(changes or {})
     return environment
+
+
+def limit_files(limit_bytes):
+    """What a child does before it starts: from then on its writes fail beyond this size, as on a full disk."""
+
+    def limit():
+        signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+        resource.setrlimit(resource.RLIMIT_FSIZE, (limit_bytes, limit_bytes))
+
+    return limit
 
 
 def wait_until(condition, what):

@@ -1,22 +1,10 @@
 """Results that cannot be written: exit code 2, a message that names the file, and nothing half-written."""
 
 import os
-import resource
-import signal
 import subprocess
 import unittest
 
-from support import OK, PROGRAM, TIME_LIMIT_S, USAGE, CliTest, clean_environment
-
-
-def limit_files(limit_bytes):
-    """What a child does before it starts: from then on its writes fail beyond this size, as on a full disk."""
-
-    def limit():
-        signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
-        resource.setrlimit(resource.RLIMIT_FSIZE, (limit_bytes, limit_bytes))
-
-    return limit
+from support import OK, PROGRAM, TIME_LIMIT_S, USAGE, CliTest, clean_environment, limit_files
 
 
 class SearchState(CliTest):

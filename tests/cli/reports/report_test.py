@@ -181,7 +181,8 @@ metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
         self.open(self.report("near.yaml", "results/far.sqlite", "ruled.yaml"))
         self.assertEqual([("near", "not set", 2, ""), ("far", "4", 40, ""), ("far", "5", 40, ""),
                           ("ruled", "not set", 1, "not reached: all values are equal")],
-                         [(row["sweep"], row["count"], round(float(row["worst [ms]"])), row["stop rule"]) for row in self.rows("points")])
+                         [(row["sweep"], row["count"], round(float(row["worst [ms]"])), row["stop rule"])
+                          for row in self.rows("points")])
         for text in ("far: the points are not paired", "ruled: 0 of 1 points reached ±5%"):
             self.assertIn(text, self.text("body"))
         self.assertIn("mac", self.rows("notes")[0]["note"])

@@ -5,8 +5,7 @@ import sqlite3
 import subprocess
 import unittest
 
-from bad_output_test import limit_files
-from support import ENDLESS, PROGRAM, USAGE, clean_environment, end, wait_until
+from support import ENDLESS, PROGRAM, USAGE, clean_environment, end, limit_files, wait_until
 from sweep_support import SWEEP, TINY, Sweeps
 
 
@@ -102,7 +101,7 @@ class BadInput(Sweeps):
 
     def test_full_disk(self):
         self.write("sweep.yaml", SWEEP.replace("repetitions: 3", "repetitions: 20"))
-        result = self.run_sweep(code=USAGE, preexec_fn=limit_files(150_000))
+        result = self.run_sweep(code=USAGE, preexec_fn=limit_files(220_000))
         self.assertIn("is the disk full?", result.stderr)
         there = self.status()["runs"]
         self.assertGreater(there, 0)

@@ -20,7 +20,8 @@ seed: 1
 platform: { star: { hosts: 12 } }
 agents:
   - { group: member, count: 3, stack: [hierarchy_member], hierarchy_member: { structure: flat } }
-  - { group: owner, count: 1, stack: [job_owner], job_owner: { job: { tasks: 4, work: 1Gf, spread: 80% } }, workload: { requests: 1 } }
+  - { group: owner, count: 1, stack: [job_owner], job_owner: { job: { tasks: 4, work: 1Gf, spread: 80% } },
+      workload: { requests: 1 } }
 stop_at: 10s
 """
 AUCTION = """\
@@ -65,7 +66,8 @@ class Variants(Designs):
         self.design("parameters: [grid: { agents.replica.count: [4] }]", "[tiny.yaml, other/raft.yaml]")
         self.run_sweep()
         self.assertEqual([1, 40], self.latencies_ms())
-        self.assertEqual([("tiny.yaml",) * 2, ("other/raft.yaml",) * 2], [(row["scenario_file"], row["scenario"]) for row in self.rows()])
+        self.assertEqual([("tiny.yaml",) * 2, ("other/raft.yaml",) * 2],
+                         [(row["scenario_file"], row["scenario"]) for row in self.rows()])
         self.write("other/raft.yaml", RAFT.replace("5ms", "30ms").replace("within: 2s", "within: 1ms"))
         said = self.run_sweep().stdout
         self.assertIn("1 runs done", said)
@@ -83,7 +85,8 @@ class Variants(Designs):
       - { agents.replica.stack: [[raft]], agents.replica.raft.heartbeat: 10ms }""", "tiny.yaml")
         self.assertEqual([("[pbft]", "1"), ("[pbft]", "2"), ("[raft]", "10ms")], self.points())
         self.assertIn("3 runs done", self.run_sweep().stdout)
-        overridden = self.conclave("run", "tiny.yaml", "--set", "agents.replica.pbft.batch=2", "--set", "agents.replica.stack=[raft]")
+        overridden = self.conclave("run", "tiny.yaml", "--set", "agents.replica.pbft.batch=2",
+                                   "--set", "agents.replica.stack=[raft]")
         self.assertIn("`pbft` is not in the stack", self.expect(USAGE, overridden).stderr)
 
     def test_exclude_names_a_stack(self):
@@ -139,6 +142,22 @@ class Notes(Designs):
             self.assertEqual([note], json.loads(self.export(database, "--format", "jsonl"))["notes"])
             self.assertEqual([note], list(conclave.load_sweep(self.folder / database)["notes"]))
         self.assertEqual([(note, "")], [(row["notes"], row["warnings"]) for row in self.rows()])
+
+
+class FurtherMetrics(Designs):
+    def keep(self, metrics, *options, code=OK):
+        self.write("sweep.yaml", f"scenario: raft.yaml\nrepetitions: 2\nmetrics: {json.dumps(metrics)}\n")
+        return self.run_sweep(*options, code=code).stdout
+
+    def test_are_read_from_stored_results(self):
+        self.keep(["metrics.messages_sent"])
+        more = ["metrics.messages_sent", "sim_time_s", "mean(outcome.consensus.rounds[].latency_ns)"]
+        self.assertIn(": 0 runs done", self.keep(more))
+        self.assertIn(": 2 runs done", self.keep(more, "--db", "fresh.sqlite"))
+        self.assertEqual(self.export("fresh.sqlite"), self.export())
+        self.assertIn(": 2 runs done", self.keep(["metrics.nothing"], code=CHECK_FAILED))
+        self.write("raft.yaml", RAFT.replace("5ms", "6ms"))
+        self.assertIn(": 2 runs done", self.keep(["metrics.bytes_sent"]))
 
 
 class StopRule(Designs):
