@@ -88,6 +88,20 @@ class RunOptions:
         return options
 
 
+def shown_lines(output: str, pattern: str) -> list[str]:
+    """The matching lines. Those of a run's summary keep the indented lines that continue them."""
+    lines: list[str] = []
+    continues = False
+    for line in output.splitlines():
+        continuation = bool(re.match(r" {17,}\S", line))
+        matches = bool(re.search(pattern, line))
+        if matches or (continuation and continues):
+            lines.append(line.rstrip())
+        if not continuation:
+            continues = matches and bool(re.match(r"(  ✔|    (?!work |messages )\w+ )", line))
+    return lines
+
+
 def run_block(shell: Shell, language: str, body: str, options: RunOptions) -> str:
     """Executes a fenced block and returns its new content."""
     prompt = r"\$ " if language == "console" else ""
@@ -97,7 +111,7 @@ def run_block(shell: Shell, language: str, body: str, options: RunOptions) -> st
     transcript = ""
     for number, command in enumerate(commands, 1):
         output = shell.run(command, options.code if number == len(commands) else 0)
-        lines = [line.rstrip() for line in output.splitlines() if re.search(options.shown, line)]
+        lines = shown_lines(output, options.shown)
         transcript += "".join(f"{line}\n" for line in [f"$ {command}", *lines])
     if options.shown and transcript == "".join(f"$ {command}\n" for command in commands):
         raise PageError(f"no line of the output matches `{options.shown}`")
