@@ -89,6 +89,8 @@ const Value* DerivedOptions::find(std::string_view group, std::string_view compo
   const Group* found = scenario_.roster.find(group);
   if (!found) return nullptr;
   const auto position = static_cast<std::size_t>(found - scenario_.roster.groups().data());
+  if (component == "disk" && scenario_.groups[position].disk)
+    return scenario_.resolved.find("agents")->items[position].find(component);
   return stacks_.empty() ? options_in(scenario_.groups[position], component) : options_in(stacks_[position], component);
 }
 

@@ -35,7 +35,7 @@ class EstimateWithout final : public NetworkEstimate, public OfferSchedules, pub
     return path;
   }
   const Value* options(std::string_view group, std::string_view component) const override {
-    return real_.options(group, component);
+    return cause_ == TimerCause::disks && component == "disk" ? nullptr : real_.options(group, component);
   }
   OfferSchedule offers(AgentId id) const override { return offer_schedule(real_, id); }
   const OfferedLoad* load(AgentId id) const override { return offered_load(real_, {id, 1}); }
@@ -123,7 +123,7 @@ std::optional<std::string> long_timer_note(const std::vector<DerivedTimer>& time
   std::vector<std::string> causes = causes_of(*first, derive, estimate, roster);
   if (causes.empty()) causes.emplace_back("the other options and the size of the group");
   std::string note = fmt::format("`{}` is {} instead of its default of {}, because of {}", first->path,
-                                 text(first->value), text(*first->plain), fmt::join(causes, " and "));
+                                 text(first->value), text(*first->plain), fmt::join(causes, ", and "));
   for (auto other = first + 1; other != timers.end(); ++other)
     if (is_far_above_default(*other))
       note += fmt::format("; `{}` is {}", other->path.substr(other->path.rfind('.') + 1), text(other->value));

@@ -19,7 +19,7 @@ struct Clients {
   PathEstimate path;           ///< to the replicas
   const OfferedLoad* offered;  ///< null if the estimate does not know the workload
   MessageEstimate mean;        ///< a request of the mean size
-  Duration cost;               ///< of such a request, on the leader's link or processor
+  Duration cost;               ///< of such a request, on the leader's link, processor or disk
   Duration idle_latency;       ///< from a request to its result, if it meets no queue
   std::optional<std::uint32_t> outstanding;
   bool open_loop;
@@ -32,16 +32,50 @@ struct Clients {
   }
 };
 
+constexpr MessageEstimate kVoteEstimate{.bytes = 140, .signatures = 1};
+
+template <class T>
+std::optional<T> option_in(const Value* options, std::string_view name) {
+  const Value* value = options ? options->find(name) : nullptr;
+  Diagnostics already_checked;
+  return value ? ParamType<T>::read(*value, already_checked) : std::nullopt;
+}
+
+/// The time that a request spends in syncs. Each can wait for one that is in progress.
+Duration sync_latency(const Deployment& deployment, const Group& replicas) {
+  return repeated(deployment.estimate.of(replicas.agents).sync, std::uint64_t{2} * replica_traits(replicas).syncs);
+}
+
+/// The time for which this many bytes occupy the disks. A leader that rotates syncs them before the others get
+/// them, and no other proposal overlaps with that.
+Duration disk_time(const Deployment& deployment, const Group& replicas, std::uint64_t bytes) {
+  const auto bandwidth = option_in<Bandwidth>(deployment.estimate.options(replicas.name, "disk"), "bandwidth");
+  return repeated(AgentsEstimate{.bandwidth = bandwidth.value_or(Bandwidth{0})}.transmission(bytes),
+                  replica_traits(replicas).rotates_leader ? 2 : 1);
+}
+
+/// The time for which a replica processes the votes on this many open requests. They share a batch only as far as the
+/// protocol limits its concurrent proposals.
+Duration concurrent_votes(const Deployment& deployment, const Group& replicas, std::uint64_t requests) {
+  const ReplicaTraits& traits = replica_traits(replicas);
+  if (traits.rotates_leader) return {};
+  const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
+  if (traits.votes == VotePattern::to_leader) return repeated(replica.handling, requests * replica.count);
+  const std::uint64_t slots = configured_option<std::uint32_t>(deployment.estimate, replicas, "pipeline").value_or(1);
+  return repeated(replica.handling + replica.verify, std::min(requests, slots) * traits.phases * replica.count);
+}
+
 Duration idle_latency(const Deployment& deployment, const Group& replicas, const PathEstimate& path) {
-  constexpr MessageEstimate kVote{.bytes = 140, .signatures = 1};
   const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
   const MessageEstimate request{.bytes = path.senders.payload_bytes + kRequestOverheadBytes, .signatures = 1};
   const ReplicaTraits& traits = replica_traits(replicas);
-  const Duration phase =
-      traits.votes == VotePattern::all_to_all ? peers.all_to_all(kVote) : peers.fan_in(kVote) + peers.broadcast(kVote);
-  const Duration voting = traits.votes == VotePattern::to_leader ? peers.fan_in(kVote) : repeated(phase, traits.phases);
-  Duration latency = path.broadcast(request) + peers.broadcast(request) + voting + path.reversed().fan_in(kVote) +
-                     repeated(peers.senders.sync, std::uint64_t{2} * traits.syncs);
+  const Duration phase = traits.votes == VotePattern::all_to_all
+                             ? peers.all_to_all(kVoteEstimate)
+                             : peers.fan_in(kVoteEstimate) + peers.broadcast(kVoteEstimate);
+  const Duration voting =
+      traits.votes == VotePattern::to_leader ? peers.fan_in(kVoteEstimate) : repeated(phase, traits.phases);
+  Duration latency = path.broadcast(request) + peers.broadcast(request) + voting +
+                     path.reversed().fan_in(kVoteEstimate) + sync_latency(deployment, replicas);
   for (const std::string_view pause : {"batch_delay", "timeout_commit"})
     latency += configured_option<Duration>(deployment.estimate, replicas, pause).value_or(Duration{});
   return std::clamp(latency, Duration(1), kLongestDuration);
@@ -60,19 +94,16 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
       std::min(offered ? offered->mean_payload_bytes() : largest, largest) + kRequestOverheadBytes;
   const AgentsEstimate& leader = path.receivers;
   const std::uint64_t copies = std::max(replicas.agents.count, 2U) - 1;
-  const auto option = [&]<class T>(std::string_view name, T) -> std::optional<T> {
-    const Value* value = options ? options->find(name) : nullptr;
-    Diagnostics already_checked;
-    return value ? ParamType<T>::read(*value, already_checked) : std::nullopt;
-  };
-  return Clients{.group = &group,
-                 .path = path,
-                 .offered = offered,
-                 .mean = {.bytes = bytes, .signatures = 1},
-                 .cost = std::max(leader.handling + leader.verify, leader.transmission(copies * bytes)),
-                 .idle_latency = idle_latency(deployment, replicas, path),
-                 .outstanding = option("outstanding", std::uint32_t{}),
-                 .open_loop = offered && offered->open_loop() && !option("closed_loop", bool{}).value_or(false)};
+  return Clients{
+      .group = &group,
+      .path = path,
+      .offered = offered,
+      .mean = {.bytes = bytes, .signatures = 1},
+      .cost = std::max({leader.handling + leader.verify, leader.transmission(copies * bytes),
+                        disk_time(deployment, replicas, bytes)}),
+      .idle_latency = idle_latency(deployment, replicas, path),
+      .outstanding = option_in<std::uint32_t>(options, "outstanding"),
+      .open_loop = offered && offered->open_loop() && !option_in<bool>(options, "closed_loop").value_or(false)};
 }
 
 /// The share of the leader's time that open loops take while their rate is highest, in percent. It is limited, because
@@ -105,10 +136,15 @@ std::vector<Clients> all_clients(const Deployment& deployment, const Group& repl
   std::vector<Clients> all;
   for (const Group& group : deployment.roster.groups())
     if (const std::optional<Clients> clients = clients_of(deployment, group, replicas)) all.push_back(*clients);
-  // A leader that rotates proposes nothing while the others vote, so rounds grow until their batches carry the load.
-  const std::int64_t busy = replica_traits(replicas).rotates_leader ? open_loop_utilisation(all) : 0;
+  const std::int64_t busy = open_loop_utilisation(all);
   for (Clients& clients : all) {
-    clients.latency = std::min(clients.idle_latency * 200 / (100 - busy) + kAllowance, kLongestDuration);
+    // Batches grow until they carry the load. That slows down each sync, and each round if the leader rotates, because
+    // it proposes nothing while the others vote.
+    const Duration batched = replica_traits(replicas).rotates_leader
+                                 ? clients.idle_latency
+                                 : std::min(sync_latency(deployment, replicas), clients.idle_latency);
+    const Duration loaded = clients.idle_latency - batched + batched * 100 / (100 - busy);
+    clients.latency = std::min(2 * loaded + kAllowance, kLongestDuration);
     const std::uint64_t each = clients.outstanding ? *clients.outstanding : sessions_for(clients);
     clients.sessions = std::min(each * clients.group->agents.count, clients.path.senders.requests);
   }
@@ -168,6 +204,14 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
       load.per_round += clients.open_within(clients.latency);
     load.request_broadcast = std::max(load.request_broadcast, clients.path.broadcast(largest));
     load.burst = std::min(load.burst + receiving(sessions), kLongestDuration);
+    if (clients.open_loop) {
+      const Duration writing = disk_time(deployment, replicas, sessions * clients.mean.bytes);
+      load.writing = std::min(load.writing + writing, kLongestDuration);
+      // A leader that only collects votes keeps sending heartbeats while its disk is busy.
+      const bool waits = replica_traits(replicas).votes != VotePattern::to_leader;
+      const Duration more = concurrent_votes(deployment, replicas, sessions) + (waits ? writing : Duration::zero());
+      load.burst = std::min(load.burst + more, kLongestDuration);
+    }
     load.queue = std::min(load.queue + receiving(clients.open_within(queue)), kLongestDuration);
   }
   load.sessions = std::max<std::uint64_t>(load.sessions, 1);

@@ -17,6 +17,7 @@ struct ClientLoad {
   Duration request_broadcast{};  ///< until the slowest client's request has reached every replica
   Duration burst{};              ///< for one replica to receive and verify a request of every session, latency excluded
   Duration queue{};              ///< the same for the requests that queue at it without a fault
+  Duration writing{};            ///< for the disks to write the open requests of open loops
   std::uint64_t mean_request_bytes = 0;  ///< of the group with the largest requests
   std::uint64_t sessions_max = 0;        ///< that the clients can open, for example during a long fault
   std::uint64_t per_round = 0;           ///< requests that one proposal must carry to keep up with open loops

@@ -82,7 +82,7 @@ bool reads_by_quorum(Probability read_only, std::optional<ClientReads> reads, co
 /// The time that a request waits for disks. Each sync on its way can wait for one that is in progress.
 Duration disk_latency(const Deployment& deployment, const Group& replicas) {
   const std::uint64_t syncs = replica_traits(replicas).syncs;
-  return repeated(deployment.estimate.of(replicas.agents).sync, 2 * syncs);
+  return repeated(deployment.estimate.of(replicas.agents).sync, 2 * syncs) + client_load(deployment, replicas).writing;
 }
 
 /// The fault-free time from a request to its result, if every session has a request ahead of it. A protocol without

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "scenario/draft.hpp"
+#include "scenario/import/gzip.hpp"
 #include "scenario/named_file.hpp"
 #include "scenario/workload/rate_profile.hpp"
 
@@ -94,8 +95,9 @@ bool read_replay_file(ReplaySection& replay, Location at, bool find_sizes, Draft
   if (!lines_before) return false;
   std::vector<std::string> found;
   try {
-    replay.table =
-        read_arrival_table(text_of_file(path), replay, find_sizes, {draft.diagnostics, found, *lines_before});
+    std::string text = text_of_file(path);
+    if (is_gzip(text)) text = gunzip(text);
+    replay.table = read_arrival_table(text, replay, find_sizes, {draft.diagnostics, found, *lines_before});
   } catch (const TableError& error) {
     draft.diagnostics.error(at, fmt::format("{}: {}", replay.file, error.what()));
   }
