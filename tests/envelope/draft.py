@@ -38,6 +38,7 @@ class Case:
     features: frozenset[str]  # the names of its components, network and kinds of fault
     oracle: Oracle
     bytes_limit: float
+    report_oracle: Oracle = lambda report: ()  # takes the whole report instead of its `outcome`
 
 
 class Draft:

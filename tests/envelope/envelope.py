@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Run random scenarios with default timers and check that each completes its work with bounded traffic.
 
-Every scenario is feasible by construction: no link or processor is more than 30% loaded, faults stay within the
-protocol's fault model, and partitions and outages end. Scenario FAMILY:SEED is the same on every machine.
+Every scenario is feasible by construction: faults stay within the protocol's fault model, partitions and outages end,
+and no link, processor or disk is more than 30% loaded, or 80% in the family `load`.
+Scenario FAMILY:SEED is the same on every machine.
 The exit code is 1 if a scenario fails for a reason that known_defects.py does not list.
 """
 

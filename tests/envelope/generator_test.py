@@ -4,6 +4,7 @@ CONCLAVE=build/conclave python3 tests/envelope/generator_test.py
 """
 
 import dataclasses
+import itertools
 import json
 import os
 import pathlib
@@ -14,7 +15,7 @@ import unittest
 import families
 import judge
 import totals
-from draft import Case
+from draft import Case, microseconds
 from known_defects import known_defect
 from networks import NETWORKS
 
@@ -40,6 +41,23 @@ class GeneratorTest(unittest.TestCase):
                   "crash_recover", "lost state", "byzantine", "long fault", *(network.name for network in NETWORKS)}
         self.assertEqual(wanted - FEATURES, set())
         self.assertTrue(any(len(case.scenario["faults"]) >= 4 for case in CASES))
+
+    def test_every_kind_of_load_is_generated(self) -> None:
+        wanted = {"poisson", "random phase", "bursts", "on and off", "random sizes", "80% load", "fan-in",
+                  "busy link", "busy processor", "busy disk", "busy receiver", "busy workers"}
+        self.assertEqual(wanted - FEATURES, set())
+
+    def test_the_bottleneck_reaches_its_load(self) -> None:
+        """On a LAN, because over longer distances requests share the votes of a batch."""
+        for protocol, bottleneck, use in (("raft", "busy link", "sending"), ("pbft", "busy processor", "handling"),
+                                          ("traffic", "busy receiver", "handling"), ("traffic", "busy link", "receiving")):
+            cases = (families.generate("load", seed) for seed in itertools.count(1))
+            case = next(case for case in cases if {protocol, bottleneck, "80% load", "random phase", "lan"} <= case.features
+                        and not case.scenario["faults"])
+            report = judge.run(PROGRAM, case).report
+            busy = max(host[use] for host in report["metrics"]["hosts"]) * report["sim_time_s"]
+            length = next(microseconds(group["workload"]["duration"]) for group in case.scenario["agents"] if "workload" in group)
+            self.assertAlmostEqual(0.8, busy / length * 1e6, delta=0.1, msg=case.name)
 
     def test_no_scenario_sets_a_timer(self) -> None:
         for case in CASES:

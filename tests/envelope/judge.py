@@ -23,6 +23,7 @@ def problems_in(case: Case, report: Json) -> list[str]:
     problems = [f"{check['name']}: {check['detail']}" for check in report["checks"] if check["verdict"] != "pass"]
     try:
         problems += case.oracle(report["outcome"])
+        problems += case.report_oracle(report)
     except KeyError as missing:
         problems.append(f"the outcome has no {missing}")
     if report["metrics"]["bytes_sent"] > case.bytes_limit:

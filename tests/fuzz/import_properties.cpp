@@ -7,6 +7,7 @@
 #include <sstream>
 #include <stdexcept>
 
+#include "scenario/import/arrival_table.hpp"
 #include "scenario/import/edge_list.hpp"
 #include "scenario/import/graph_links.hpp"
 #include "scenario/import/gzip.hpp"
@@ -99,6 +100,23 @@ std::string meaning_as_records(std::string_view text) {
   return diagnostics.empty() ? params_detail::inline_text(rows) : "";
 }
 
+std::string meaning_as_arrivals(std::string_view text) {
+  Diagnostics diagnostics;
+  std::vector<std::string> warnings;
+  const ArrivalTable table = read_arrival_table(text, {}, true, {diagnostics, warnings});
+  require_import(table.times.empty() != diagnostics.empty(), "a table of arrivals has rows or an error");
+  require_import(table.sizes.empty() || table.sizes.size() == table.times.size(), "each arrival has a size, or none");
+  std::string meaning;
+  Duration previous{};
+  for (const Duration time : table.times) {
+    require_import(time >= previous && time <= kLongestDuration, "arrivals ascend within the longest run");
+    meaning += fmt::format(" {}", time.count());
+    previous = time;
+  }
+  for (const std::uint32_t size : table.sizes) meaning += fmt::format(" {}B", size);
+  return meaning;
+}
+
 std::string meaning_as_edges(std::string_view text) {
   Roster roster;
   const AgentRange peers = roster.add("peer", 8, "");
@@ -187,8 +205,8 @@ ImportResult check_imports(std::string_view text) {
   ImportResult result;
   try {
     result.accepted += accepted_as_workflow(text);
-    for (const auto meaning :
-         {meaning_as_round_trips, meaning_as_costs, meaning_as_records, meaning_as_edges, meaning_as_graph})
+    for (const auto meaning : {meaning_as_round_trips, meaning_as_costs, meaning_as_records, meaning_as_arrivals,
+                               meaning_as_edges, meaning_as_graph})
       result.accepted += accepted_as_table(text, meaning);
   } catch (const ImportViolation& violation) {
     result.violation = fmt::format("violated: {}", violation.what());

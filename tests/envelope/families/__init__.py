@@ -3,7 +3,7 @@
 from typing import Callable
 
 from draft import Case, Draft
-from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, membership, pipeline, tcp
+from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, load, membership, pipeline, tcp
 
 FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "consensus": consensus.generate,
@@ -15,6 +15,7 @@ FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "pipeline": pipeline.generate,
     "gossip": gossip.generate,
     "membership": membership.generate,
+    "load": load.generate,
 }
 OVER_TCP = [FAMILIES[name] for name in
             ("consensus", "broadcast", "delivery", "auction", "hierarchy", "pipeline", "gossip", "membership")]

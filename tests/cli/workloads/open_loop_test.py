@@ -1,0 +1,80 @@
+"""Clients and derived timers follow the offered load."""
+
+import re
+import unittest
+
+from workload_support import WorkloadTest
+
+ETCD = {"heartbeat": "100ms", "election_timeout": "1s", "election_spread": "1s"}
+
+
+def cluster(protocol, workload, clients=5, latency="500us", options=None, client=None, **keys):
+    return {"seed": 1, "platform": {"star": {"hosts": 5 + clients, "latency": latency}},
+            "crypto": {"signatures": "modelled", "sign": "20us", "verify": "50us"},
+            "agents": [{"group": "replica", "count": 5, "stack": [protocol], protocol: options or {}},
+                       {"group": "client", "count": clients, "stack": ["consensus_client"], "consensus_client": client or {},
+                        "workload": workload}],
+            "stop_at": "20s", **keys}
+
+
+def idle_sessions(protocol, outstanding, **keys):
+    """25 requests per second. Their number would let the sessions fill, but their rate does not."""
+    return cluster(protocol, {"requests": 12_000, "every": "200ms", "payload": "512B"}, client={"outstanding": outstanding},
+                   faults=[{"behaviour": "crash", "agents": "replica[leader]", "at": "2s"}], stop_at="7100ms", **keys)
+
+
+class OpenLoop(WorkloadTest):
+    def recorded(self, option):
+        return re.search(rf"\b{option}: (\w+)", (self.folder / "out/scenario.yaml").read_text())[1]
+
+    def test_unused_sessions_change_nothing(self):
+        for protocol, option, default in (("raft", "election_timeout", "150ms"), ("pbft", "view_timeout", "2s")):
+            with self.subTest(protocol):
+                few, many = (self.report(idle_sessions(protocol, count), "--no-trace") for count in (100, 10_000))
+                self.assertEqual(default, self.recorded(option))
+                self.assertEqual((few["fingerprint"], []), (many["fingerprint"], many["notes"]))
+
+    def test_the_settings_of_etcd_get_no_warning(self):
+        self.assertEqual([], self.report(idle_sessions("raft", 10_000, options=ETCD), "--no-trace")["warnings"])
+        busy = cluster("raft", {"arrivals": "poisson", "every": "320us", "duration": "1min", "start": "1s"}, latency="75ms",
+                       options=ETCD, stop_at="1ms")
+        self.assertEqual([], [text for text in self.report(busy, "--no-trace")["warnings"] if "election_timeout" in text])
+
+    def test_a_real_burst_raises_the_timers_and_a_note_says_why(self):
+        burst = {"requests": 10_000, "every": "1us", "start": "1s"}
+        report = self.report(cluster("raft", burst, client={"outstanding": 10_000}, stop_at="1ms"), "--no-trace")
+        note = next(text for text in report["notes"] if "election_timeout" in text)
+        self.assertIn(f"is {self.recorded('election_timeout')} instead of its default of 150ms, because of", note)
+        self.assertIn("concurrent requests", note)
+        self.assertNotIn("latencies", note)
+        report = self.report(cluster("raft", burst, client={"outstanding": 10_000}, options=ETCD, stop_at="1ms"), "--no-trace")
+        self.assertTrue(any("election_timeout` is 1s, but it needs" in text for text in report["warnings"]), report["warnings"])
+
+    def test_the_note_names_a_long_latency(self):
+        notes = self.report(cluster("raft", {"requests": 1}, latency="300ms"), "--no-trace")["notes"]
+        self.assertRegex(notes[0], r"election_timeout` is \w+ instead of its default of 150ms, because of latencies of up to 600")
+
+    def test_an_open_loop_needs_no_number_of_sessions(self):
+        workload = {"arrivals": "poisson", "every": "10ms", "start": "3s", "duration": "2s"}
+        for protocol in ("pbft", "hotstuff", "tendermint", "raft"):
+            with self.subTest(protocol):
+                report = self.report(cluster(protocol, workload, clients=2, latency="40ms"), "--no-trace", "--strict")
+                self.assertEqual(0, report["work_timing"]["requests"]["wait_ns"]["p99"] // 1_000_000)
+                self.assertGreater(int(self.recorded("outstanding")), 30)
+        self.assertEqual(report["fingerprint"], self.run_json("out/scenario.yaml", "--no-trace")["fingerprint"])
+
+    def test_fixed_intervals_and_closed_loops_keep_one_session(self):
+        for workload, client in (({"requests": 2}, {}), ({"requests": 2, "arrivals": "poisson"}, {"closed_loop": True})):
+            self.report(cluster("pbft", workload, client=client), "--no-trace")
+            self.assertEqual("1", self.recorded("outstanding"))
+
+    def test_random_phases_remove_the_queue_of_clients_in_lockstep(self):
+        def median(**phase):
+            report = self.report(cluster("pbft", {"requests": 1, "every": "3s", **phase}, clients=300), "--no-trace")
+            return report["work_timing"]["requests"]["latency_ns"]["p50"]
+        self.assertLess(median(phase="random"), 6e6)
+        self.assertGreater(median(), 30e6)
+
+
+if __name__ == "__main__":
+    unittest.main()
