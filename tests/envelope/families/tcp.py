@@ -28,6 +28,10 @@ class TcpNetwork(Network):
 
 
 class TcpDraft(Draft):
+    def payload(self, sizes: Sequence[int], copies: int) -> int:
+        """One connection can be too slow even for the first size. The time between requests allows for that."""
+        return super().payload(sizes, copies) if self.network.transmission(sizes[0] * copies) < 1 else sizes[0]
+
     def resumption(self, interrupted_for: float) -> float:
         """The retransmission timeout doubles, so the wait can be as long as the interruption."""
         return interrupted_for + 2 * self.network.delay + TIMEOUT_MARGIN
