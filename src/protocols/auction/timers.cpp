@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/offers.hpp"
 #include "core/roster.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/commit_estimate.hpp"
@@ -59,6 +60,24 @@ Duration queueing_time(const PathEstimate& path, MessageEstimate call, MessageEs
   return path.senders.requests == 1 ? Duration() : polling_time(path, call, bid) - path.round_trip(call, bid);
 }
 
+/// The longest queue at an auctioneer whose workload is an open loop: the most by which the work of the auctions in any
+/// window exceeds that window. Longer windows than those tried matter only in an overload, which no timer suits.
+Duration offered_queue(const NetworkEstimate& estimate, AgentRange auctioneers, std::uint64_t bidders) {
+  constexpr std::uint64_t kOtherInputs = 6;  // the request, timers, the answer and the result
+  constexpr std::uint64_t kWindowAuctionsMax = 1024;
+  const OfferedLoad* load = offered_load(estimate, auctioneers);
+  if (!load || !load->open_loop()) return {};
+  const AgentsEstimate own = estimate.of(auctioneers);
+  const Duration cost = std::max(repeated(own.handling + own.verify, bidders + kOtherInputs),
+                                 own.transmission(bidders * kTypicalCall.bytes));
+  Duration longest{};
+  for (std::uint64_t auctions = 1; auctions <= kWindowAuctionsMax; auctions *= 2) {
+    const Duration window = repeated(cost, auctions);
+    longest = std::max(longest, repeated(cost, load->most_for_one_agent(window)) - window);
+  }
+  return longest;
+}
+
 bool any_task_has_due(const AuctioneerOptions& options) {
   return std::any_of(options.tasks.begin(), options.tasks.end(),
                      [](const TaskOptions& task) { return task.due.has_value(); });
@@ -86,24 +105,24 @@ Duration publishing_time(const AuctioneerOptions& options, const PathEstimate& p
   return path.broadcast(results) - path.message(results);
 }
 
-void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Derivation& derivation) {
+void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Duration queue, Derivation& derivation) {
   const std::string reason = fmt::format("the bids of {} bidders take that long to arrive", path.receivers.count);
   const bool in_rounds = options.make_mechanism()->in_rounds();
   const Duration first =
       polling_time(path, call_size(options), bid_size(in_rounds ? 1 : options.lot)) + publishing_time(options, path);
   if (in_rounds) {
     const Duration round = polling_time(path, quote_size(options.lot), bid_size(1));
-    derivation.at_least("round", options.round, 2 * round, round, reason);
+    derivation.at_least("round", options.round, 2 * (round + queue), round, reason);
   }
   const Duration plain = options.bidding_most();
   Duration window = plain;
-  derivation.at_least("bid_window", window, 2 * first, first, reason);
+  derivation.at_least("bid_window", window, 2 * (first + queue), first, reason);
   if (window != plain) options.bid_window = window;
 }
 
 void derive_contracts(AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
-                      Derivation& derivation) {
-  const Duration queueing = queueing_time(path, call_size(options), bid_size(options.lot));
+                      Duration queue, Derivation& derivation) {
+  const Duration queueing = queueing_time(path, call_size(options), bid_size(options.lot)) + queue;
   const Duration round_trip = path.round_trip(kContractMessage, kContractMessage);
   const Duration all_awards = path.broadcast(kContractMessage, options.lot) + path.reversed().message(kContractMessage);
   const Duration consensus = contract_commit_delay(deployment) + leader_change_allowance(options, deployment);
@@ -144,8 +163,9 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
 void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation) {
   const AuctioneerOptions plain = options;
   const PathEstimate path = path_to_bidders(options, deployment);
-  derive_bidding(options, path, derivation);
-  derive_contracts(options, deployment, path, derivation);
+  const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path.receivers.count);
+  derive_bidding(options, path, queue, derivation);
+  derive_contracts(options, deployment, path, queue, derivation);
   warn_of_overlap(options, deployment, path, derivation);
   // A task's `due` is the user's value, so it takes precedence over derived timers.
   const Duration needed = options.bidding_most() + options.answer_within;
@@ -163,12 +183,16 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
 
 void derive_timers(BidderOptions& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate path = deployment.estimate.between(everyone(deployment), deployment.group.agents);
+  Duration queue{};  // not for `margin`, which counts against a task's `within`; the auctioneer's `grace` covers it
+  for (const Group& group : deployment.roster.groups())
+    if (deployment.estimate.options(group.name, "auctioneer"))
+      queue = std::max(queue, offered_queue(deployment.estimate, group.agents, path.receivers.count));
   const Duration delays = queueing_time(path, kTypicalCall, bid_size(1)) + contract_commit_delay(deployment);
   const Duration start = path.message(kContractMessage);
   const Duration round_trip = path.round_trip(kContractMessage, kContractMessage);
   derivation.at_least("margin", options.margin, 2 * (start + delays), start,
                       "the start of a contract takes that long to arrive, which a short task cannot make up");
-  derivation.at_least("patience", options.patience, 2 * (round_trip + delays), round_trip,
+  derivation.at_least("patience", options.patience, 2 * (round_trip + delays + queue), round_trip,
                       "an answer and the start of its contract take that long");
 }
 
