@@ -217,10 +217,11 @@ fuzz: tools ## fuzz the message decoders, the scenario loader and the table and 
 	  -dict=../tests/fuzz/imports.dict imports ../tests/fuzz/imports
 
 golden: TARGET := --target conclave conclave_unit
-golden: build ## rewrite expected notebooks and fingerprints, then show the diff
+golden: build ## rewrite expected notebooks, fingerprints and totals, then show the diff
 	@REWRITE=1 $(BUILD)/tests/conclave_unit -tc='*notebook*' || echo "some notebooks cannot be read: see above"
 	@$(BUILD)/conclave test --update
-	@git status --short tests/notebooks scenarios
+	@/usr/bin/python3 -B tests/envelope/envelope.py $(BUILD)/conclave --count 700 --jobs $(JOBS) --record tests/envelope/totals.json
+	@git status --short tests/notebooks tests/envelope scenarios
 
 pictures: TARGET := --target conclave
 pictures: build ## draw the pictures of the documentation again

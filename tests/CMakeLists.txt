@@ -15,16 +15,19 @@ target_include_directories(conclave_test_options INTERFACE ${CMAKE_CURRENT_SOURC
 target_link_libraries(conclave_test_options INTERFACE doctest::doctest)
 
 # Tests are compiled one folder at a time, like the product. These files define a helper whose name another file of their
-# folder has too, so they are compiled separately.
-set(SEPARATE
-    unit/auction/auction_bidder unit/auction/auction_parts unit/behaviours/behaviours_moments
-    unit/checkers/checker_integrity unit/checkers/checker_memory unit/checkers/checker_progress unit/checkers/checker_subjects
-    unit/consensus/consensus_pbft unit/consensus/consensus_tendermint unit/core/core_quorum_proof unit/delivery/delivery_parts
-    unit/outcomes/outcomes unit/scenario/scenario_bad_input unit/scenario/scenario_load unit/scenario/scenario_override
-    unit/trace/trace_shiviz engine/behaviour_test engine/executors_test engine/link_faults_test engine/outage_test
-    engine/rehearsal_test engine/simgrid_traffic_test)
-list(TRANSFORM SEPARATE APPEND .cpp)
-set_source_files_properties(${SEPARATE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# folder has too, so each line forms a unit of its own.
+foreach(unit
+    "unit/auction/auction_bidder;unit/auction/auction_parts;unit/behaviours/behaviours_moments;unit/checkers/checker_integrity"
+    "unit/consensus/consensus_pbft;unit/core/core_quorum_proof;unit/delivery/delivery_parts;unit/scenario/scenario_bad_input;unit/scenario/scenario_load"
+    "unit/checkers/checker_memory;unit/consensus/consensus_tendermint;unit/scenario/scenario_override;unit/trace/trace_shiviz"
+    "unit/checkers/checker_progress" "unit/checkers/checker_subjects" "unit/outcomes/outcomes"
+    "engine/behaviour_test;engine/executors_test;engine/link_faults_test"
+    "engine/outage_test;engine/rehearsal_test;engine/simgrid_traffic_test")
+  list(GET unit 0 first)
+  string(MAKE_C_IDENTIFIER ${first} group)
+  list(TRANSFORM unit APPEND .cpp)
+  set_source_files_properties(${unit} PROPERTIES UNITY_GROUP ${group})
+endforeach()
 
 set_source_files_properties(source_dir.cpp PROPERTIES COMPILE_DEFINITIONS CONCLAVE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
@@ -34,7 +37,8 @@ target_link_libraries(conclave_test_main PUBLIC conclave_options conclave_test_o
 file(GLOB LAB_SOURCES lab/agent_host.cpp lab/rehearsal.cpp lab/words.cpp lab/world.cpp)
 add_library(conclave_lab OBJECT ${LAB_SOURCES})
 target_link_libraries(conclave_lab PUBLIC conclave_options conclave_test_options)
-target_precompile_headers(conclave_lab PRIVATE <deque> <set> <doctest/doctest.h> <fmt/format.h> <nlohmann/json.hpp>)
+target_precompile_headers(conclave_lab PRIVATE <deque> <filesystem> <fstream> <set> <sstream> <doctest/doctest.h> <fmt/format.h>
+                          <nlohmann/json.hpp> [["core/behaviour.hpp"]] [["core/checker.hpp"]])
 
 # Unit tests and lab notebooks: they do not start the engine, so they share one process.
 set(CONCLAVE_UNIT_FOLDERS "" CACHE STRING "Folders of tests/unit to build, separated by commas; all if empty")
