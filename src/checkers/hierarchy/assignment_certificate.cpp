@@ -1,7 +1,7 @@
 // Assignment certificate: what a root says of an assignment is so. Its cost is that of the holders it names, and no
 // assignment costs less than the bound that it claims. The second follows from its prices by weak duality (see
-// AssignmentCertified and protocols/hierarchy/root/assignment.hpp), whatever solver found them: libraries for assignment
-// problems are known to have returned wrong answers.
+// AssignmentCertified and protocols/hierarchy/root/assignment.hpp), whatever solver found them: libraries for
+// assignment problems are known to have returned wrong answers.
 //
 // `gap` is how far from the bound an assignment may be that claims to be optimal, in thousandths of what it costs,
 // since the bound may be 0: 0 where nothing but the number of roles limits agents.
