@@ -1,4 +1,4 @@
-// The example of docs/disks.md, which shows the lines between the two markers.
+// The example of docs/reference/cpp-api.md, which shows the lines between the two markers.
 
 #include <doctest/doctest.h>
 

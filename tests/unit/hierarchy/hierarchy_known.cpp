@@ -1,4 +1,4 @@
-// Known results about hierarchies, assignments, schedules and elections (docs/hierarchies.md, section "Known answers").
+// Known results about hierarchies, assignments, schedules and elections (docs/validation.md, section "Hierarchies").
 // Means are compared within four standard errors of the published value: each such test would be wrong by chance with
 // probability below 1e-4, but seeds are fixed, so it either is or is not.
 
@@ -204,7 +204,7 @@ TEST_CASE("hierarchy known: a tree is in place after 2 (n - 1) messages and 2 L 
 }
 
 TEST_CASE("hierarchy known: charters without answers reach the sum of (s (1 - p))^l members") {
-  // Four reports each, five levels, one message in twenty lost: 0.78753 of 1365 (docs/hierarchies.md).
+  // Four reports each, five levels, one message in twenty lost: 0.78753 of 1365 (docs/validation.md).
   Mean reached;
   for (std::uint64_t seed = 1; seed <= 60; seed++) {
     Rehearsal rehearsal(seed);
