@@ -197,7 +197,7 @@ TEST_CASE("every scenario of the repository is valid and resolves to itself") {
   std::size_t seen = 0;
   for (const auto& entry : fs::recursive_directory_iterator(source_dir() + "/scenarios")) {
     if (entry.path().extension() != ".yaml") continue;
-    // Their components would stay in this process. tests/cli/commands/run_test.py repeats them from their resolved form.
+    // Their components would stay in this process. resolved_scenarios_test.py repeats them from their resolved form.
     if (entry.path().parent_path().filename() == "python") continue;
     CAPTURE(entry.path().string());
     const Loaded loaded = load_scenario(entry.path());
