@@ -123,7 +123,7 @@ set_source_files_properties(src/explorer/exploration.cpp PROPERTIES SKIP_UNITY_B
                             COMPILE_DEFINITIONS CONCLAVE_VERSION="${PROJECT_VERSION}")
 conclave_part(explorer "${SOURCES}")
 file(GLOB SOURCES CONFIGURE_DEPENDS src/report/*.cpp)
-conclave_part(report "${SOURCES}")
+conclave_part(report "${SOURCES}" Boost::headers)  # its precompiled header was made with their flags
 file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/python/*.cpp)
 conclave_part(python "${SOURCES}" Eigen3::Eigen ${CMAKE_DL_LIBS})  # it needs neither the headers nor the library of Python
 
