@@ -19,7 +19,6 @@ namespace conclave {
 namespace {
 
 using std::chrono::milliseconds;
-using Verdict = DedupWindow::Verdict;
 
 double mean_wait(const Backoff& backoff, Duration base, int attempt) {
   const Stream words(7, "backoff test");
@@ -103,21 +102,21 @@ TEST_CASE("delivery parts: the adaptive timer is that of RFC 6298") {
 
 TEST_CASE("delivery parts: a window knows what was overtaken from what was had") {
   DedupWindow window(8);
-  CHECK(window.judge(3) == Verdict::fresh);
+  CHECK(window.judge(3) == DedupWindow::Verdict::fresh);
   window.mark(3);
   CHECK(window.low() == 0);
-  CHECK(window.judge(1) == Verdict::fresh);  // a high watermark alone would call it a duplicate
+  CHECK(window.judge(1) == DedupWindow::Verdict::fresh);  // a high watermark alone would call it a duplicate
   window.mark(1);
   CHECK(window.low() == 1);
   window.mark(2);
   CHECK(window.low() == 3);
-  CHECK(window.judge(2) == Verdict::duplicate);
-  CHECK(window.judge(11) == Verdict::fresh);
-  CHECK(window.judge(12) == Verdict::beyond);
+  CHECK(window.judge(2) == DedupWindow::Verdict::duplicate);
+  CHECK(window.judge(11) == DedupWindow::Verdict::fresh);
+  CHECK(window.judge(12) == DedupWindow::Verdict::beyond);
   window.raise(10);
   CHECK(window.low() == 10);
-  CHECK(window.judge(10) == Verdict::duplicate);
-  CHECK(window.judge(18) == Verdict::fresh);
+  CHECK(window.judge(10) == DedupWindow::Verdict::duplicate);
+  CHECK(window.judge(18) == DedupWindow::Verdict::fresh);
 }
 
 TEST_CASE("delivery parts: a window agrees with a set of all numbers") {
@@ -140,11 +139,11 @@ TEST_CASE("delivery parts: a window agrees with a set of all numbers") {
       const std::uint64_t sequence =
           low + random.below(size + 10) + (low > 5 ? 0 : 1) - std::min<std::uint64_t>(low, random.below(5));
       if (sequence == 0) continue;
-      const Verdict expected = sequence <= low || seen.contains(sequence) ? Verdict::duplicate
-                               : sequence - low > size                    ? Verdict::beyond
-                                                                          : Verdict::fresh;
+      const DedupWindow::Verdict expected = sequence <= low || seen.contains(sequence) ? DedupWindow::Verdict::duplicate
+                                            : sequence - low > size                    ? DedupWindow::Verdict::beyond
+                                                                                       : DedupWindow::Verdict::fresh;
       REQUIRE(window.judge(sequence) == expected);
-      if (expected == Verdict::fresh) {
+      if (expected == DedupWindow::Verdict::fresh) {
         window.mark(sequence);
         seen.insert(sequence);
         settle();

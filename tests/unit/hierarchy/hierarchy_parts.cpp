@@ -87,9 +87,9 @@ OrderPtr order_of(TaskName name) {
 }
 
 /// What a leader sees at some time.
-class Moment {
+class Instant {
  public:
-  explicit Moment(Duration at = {}) : keys_(SignatureScheme::modelled, 1, 4), random_(Stream(1, "moment")), at_(at) {
+  explicit Instant(Duration at = {}) : keys_(SignatureScheme::modelled, 1, 4), random_(Stream(1, "moment")), at_(at) {
     group_ = roster_.add("member", 4, "hierarchy_member");
   }
   View view() { return {agent(0), Time(at_), group_, roster_, random_, crypto_}; }
@@ -108,7 +108,7 @@ class Moment {
 TEST_CASE("hierarchy parts: the result of a loan that came back finds its way") {
   const AgentId a = agent(1), b = agent(2), c = agent(3);
   const TaskName name{1, 0};
-  Moment now;
+  Instant now;
   Outbox out;
   Exchange first, second, third;  // of a, whose manager wants the result, of b and of c
   first.reset({b, c}), second.reset({a, c}), third.reset({a, b});
@@ -129,7 +129,7 @@ TEST_CASE("hierarchy parts: the result of a loan that came back finds its way") 
 TEST_CASE("hierarchy parts: what was lent and not heard of is lent again, and counts once") {
   const AgentId a = agent(1), b = agent(2);
   const TaskName name{1, 0};
-  Moment start, later(std::chrono::seconds(2));
+  Instant start, later(std::chrono::seconds(2));
   Outbox out;
   Exchange lender, borrower;
   lender.reset({b}), borrower.reset({a});

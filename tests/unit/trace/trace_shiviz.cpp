@@ -18,19 +18,19 @@ namespace {
 
 constexpr std::string_view kPattern = R"((?<host>\S*) (?<clock>{.*})\n(?<time>\S*) (?<event>.*))";
 
-struct Verdict {
+struct LogCheck {
   std::string problem;              ///< empty when ShiViz would take the log
   std::vector<std::string> arrows;  ///< `host:clock -> host:clock`
 };
 
 /// Own entries count 1, 2, 3…; other entries grow at one host, and name an event that stands earlier in the log.
-Verdict judge(const std::string& log) {
+LogCheck judge(const std::string& log) {
   std::istringstream in(log);
   std::string first, second, head, text;
   std::getline(in, first);
   std::getline(in, second);
   if (first != kPattern || !second.empty()) return {"no header", {}};
-  Verdict verdict;
+  LogCheck verdict;
   std::map<std::string, std::map<std::string, std::uint64_t>> clocks;
   const std::regex line(R"((\S*) (\{.*\}))");
   while (std::getline(in, head) && std::getline(in, text)) {
@@ -114,7 +114,7 @@ client[0] {"client[0]":4}
 TEST_CASE("shiviz: clocks keep ShiViz's rules, and the judge knows when they do not") {
   Scratch scratch;
   const std::string log = exported(scratch, small_run(), small_roster());
-  const Verdict verdict = judge(log);
+  const LogCheck verdict = judge(log);
   CHECK(verdict.problem == "");
   CHECK(verdict.arrows == std::vector<std::string>{"client[0]:2 -> replica[0]:2", "replica[0]:3 -> client[0]:3"});
 
@@ -129,7 +129,7 @@ TEST_CASE("shiviz: messages that overtake each other never turn a clock back") {
   Scratch scratch;
   const std::vector<Event> events{sent(1, 0, 0, 1),         sent(2, 0, 1, 2),         delivered(3, 1, 0, 0, 2),
                                   delivered(4, 1, 1, 0, 1), delivered(5, 1, 2, 0, 2), delivered(6, 2, 0, 0, 1)};
-  const Verdict verdict = judge(exported(scratch, events, small_roster()));
+  const LogCheck verdict = judge(exported(scratch, events, small_roster()));
   CHECK(verdict.problem == "");
   CHECK(verdict.arrows == std::vector<std::string>{"replica[0]:2 -> replica[1]:1", "replica[0]:1 -> client[0]:1"});
 }
@@ -138,7 +138,7 @@ TEST_CASE("shiviz: chains of messages within one instant come in the order of ca
   Scratch scratch;
   const std::vector<Event> events{delivered(5, 0, 0, 1, 1), sent(5, 1, 0, 0), delivered(5, 1, 1, 2, 1),
                                   sent(5, 1, 2, 1), sent(5, 2, 0, 1)};
-  const Verdict verdict = judge(exported(scratch, events, small_roster()));
+  const LogCheck verdict = judge(exported(scratch, events, small_roster()));
   CHECK(verdict.problem == "");
   CHECK(verdict.arrows == std::vector<std::string>{"client[0]:1 -> replica[1]:2", "replica[1]:3 -> replica[0]:1"});
 }
