@@ -16,6 +16,7 @@ import re
 import sqlite3
 import subprocess
 import sys
+from warnings import warn
 
 try:
     import pandas
@@ -189,8 +190,12 @@ class Run:
 
     @property
     def rounds(self):
-        """The rounds of the consensus family."""
-        return pandas.DataFrame(self.outcome.get("consensus", {}).get("rounds", []))
+        """The rounds of the consensus family. Warns if the results hold only the first ones."""
+        consensus = self.outcome.get("consensus", {})
+        if cut := consensus.get("shortened", {}).get("rounds"):
+            warn(f"{self.folder} lists only {cut['listed']} of {cut['total']} rounds: run the scenario with --tables",
+                 stacklevel=2)
+        return pandas.DataFrame(consensus.get("rounds", []))
 
     def _lines(self):
         plain, packed = self.folder / "trace.jsonl", self.folder / "trace.jsonl.zst"

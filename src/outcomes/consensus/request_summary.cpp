@@ -7,6 +7,8 @@
 
 #include "core/units.hpp"
 #include "outcomes/values.hpp"
+#include "words/consensus/commitment.hpp"
+#include "words/consensus/events.hpp"
 
 namespace conclave {
 
@@ -24,7 +26,8 @@ RequestSummary::RequestSummary(const RunFacts& facts)
       offers_(facts, ledger_.timeline()),
       account_({.name = "requests",
                 .definition = "a request of an honest client, started when the client sends it and completed when the "
-                              "client accepts the result; in a closed loop it is offered when it is sent",
+                              "client accepts the result; in a closed loop and in the layer `committed` it is offered "
+                              "when it is sent",
                 .alias = "offered_requests"},
                ledger_.timeline(), [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {}
 
@@ -32,11 +35,29 @@ void RequestSummary::observe(const Event& event) {
   const RequestLedger::Change change = ledger_.observe(event);
   if (event.kind != EventKind::requested || change.offered) offers_.observe(event);
   if (event.kind == EventKind::requested && change.offered) served_.add(event.agent, event.message);
+  if (event.kind == EventKind::emitted) observe_layer_client(event);
   const auto& request = change.completed;
   if (!request) return;
   completed_.push_back({event.agent, request->read, request->name.second, request->offered,
                         request->issued.value_or(request->offered), event.time});
   worst_ = std::max(worst_, event.time - request->offered);
+}
+
+void RequestSummary::observe_layer_client(const Event& event) {
+  const Record& record = *event.record;
+  if (!record.as<RequestCompleted>() && !record.as<RequestIssued>() && !record.as<MessageCommitted>()) return;
+  if (!roster_.truthful(event.agent) || ledger_.open_loop(event.agent) || ledger_.closed_loop(event.agent)) return;
+  LayerClient& client = layer_clients_[event.agent];
+  if (record.as<RequestCompleted>()) client.freed = event.number;
+  if (record.as<RequestIssued>() && client.freed && *client.freed + 1 == event.number) client.waited++;
+  if (record.as<MessageCommitted>()) client.commits = true;
+}
+
+std::uint64_t RequestSummary::unmeasured_waits() const {
+  std::uint64_t count = 0;
+  for (const auto& [id, client] : layer_clients_)
+    if (client.commits) count += client.waited;
+  return count;
 }
 
 void RequestSummary::list_units(Time end, const WorkAccount::Visit& visit) const {
@@ -93,6 +114,7 @@ void RequestSummary::add_figures(OrderedJson& out, Time end) const {
   out["read_latency_ns"] = summary_or_null(reads);
   out["write_latency_ns"] = summary_or_null(latency_of(false));
   out["client_wait_ns"] = summary_or_null(account_.summary(WorkSpan::wait, end));
+  out["client_waits_unmeasured"] = unmeasured_waits();
   out["requests_settled"] = settled_json(end);
 }
 
@@ -108,6 +130,8 @@ std::string RequestSummary::latency_text(Time end) const {
   if (reads.count > 0) text += fmt::format(" · read latency {} median", rounded(reads.p50));
   if (reads.count > 0 && reads.count < all.count)
     text += fmt::format(" · write latency {} median", rounded(latency_of(false).p50));
+  if (const std::uint64_t waits = unmeasured_waits(); waits > 0)
+    text += fmt::format(" · this leaves out the wait of {} requests in `committed` (`outstanding`)", waits);
   return text;
 }
 

@@ -3,7 +3,9 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -37,6 +39,17 @@ class RequestSummary {
     Time offered, issued, at;
   };
 
+  /// The layer `committed` emits nothing when it hands a request to its client. That a request has waited for a session
+  /// shows only in that it is issued directly after another one has completed.
+  struct LayerClient {
+    std::optional<std::uint64_t> freed;  ///< the number of the event that has last freed a session
+    std::uint64_t waited = 0;
+    bool commits = false;
+  };
+
+  void observe_layer_client(const Event& event);
+  /// The issued requests whose latency lacks their wait for a session.
+  std::uint64_t unmeasured_waits() const;
   void list_units(Time end, const WorkAccount::Visit& visit) const;
   DurationSummary latency_of(bool reads) const;
   nlohmann::ordered_json settled_json(Time end) const;
@@ -47,6 +60,7 @@ class RequestSummary {
   ServedRequests served_;
   std::deque<Completed> completed_;  ///< in the order of time
   Duration worst_{};
+  std::map<AgentId, LayerClient> layer_clients_;
   WorkAccount account_;
 };
 

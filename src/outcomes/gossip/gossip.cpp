@@ -133,6 +133,7 @@ class GossipOutcome final : public Outcome {
       if (!times.empty() && times.size() < all.messages.size())
         lines += fmt::format(" ({} of {})", times.size(), all.messages.size());
     }
+    lines += wait_text(end.at);
     if (!limits_.empty()) lines += "\n" + limits_text();
     return lines + fmt::format("\n{:.2f} duplicates per receipt · payload {} · control {}",
                                static_cast<double>(duplicates_) / static_cast<double>(receipts_),
@@ -162,6 +163,16 @@ class GossipOutcome final : public Outcome {
   }
 
   bool is_idle(const RunEnd& end) const { return !observed_ && work_.lost_unpublished(end.at) == 0; }
+
+  /// A line with the latency from the offer, if that differs visibly from the times after the publication.
+  std::string wait_text(Time end) const {
+    const Duration longest = work_.messages().summary(WorkSpan::wait, end).max;
+    if (longest < std::chrono::milliseconds(1)) return {};
+    const DurationSummary all = work_.messages().latency(end);
+    return fmt::format(
+        "\nthese leave out up to {} before the publication · from the offer to 100%: {} median, {} worst",
+        rounded(longest), rounded(all.p50), rounded(all.max));
+  }
 
   std::string limits_text() const {
     std::vector<std::string> parts;

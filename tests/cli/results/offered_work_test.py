@@ -79,6 +79,27 @@ class OfferedWork(CliTest):
         report = self.simulate({**content, "faults": [{"behaviour": "crash", "agents": "replica", "at": "200ms"}]})
         self.assertEqual(1, report["work"]["requests"]["open"])
 
+    def console(self, content):
+        return self.expect(OK, self.conclave("run", self.write("console.yaml", json.dumps(content)), "--no-trace")).stdout
+
+    def test_the_unmeasured_waits_in_committed_are_counted(self):
+        for sessions, waits in ((1, 9), (3, 7), (10, 0)):
+            layer = {"messages": ["award"], "consensus_client": {"outstanding": sessions}}
+            content = scenario([group("source", 1, "committed", "auctioneer", committed=layer),
+                                group("bidder", 2, "committed", "bidder", committed=layer, bidder={"capacity": 10}),
+                                group("replica", 4, "pbft")], "commitment", 10, platform={"star": {"hosts": 7, "latency": "5ms"}})
+            content["agents"][0]["workload"]["every"] = "1ms"
+            with self.subTest(sessions=sessions):
+                self.assertEqual(waits > 0, f"leaves out the wait of {waits} requests" in self.console(content))
+                self.assertEqual(waits, self.simulate(content)["outcome"]["consensus"]["client_waits_unmeasured"])
+
+    def test_the_console_has_the_wait_before_a_publication(self):
+        content = scenario([group("source", 4, "flood", "gossip_peer", gossip_peer={"messages": 0})], "coverage", 1, stop_at="30s")
+        content["agents"][0]["workload"]["start"] = "1s"
+        self.assertNotIn("before the publication", self.console(content))
+        pause = {"behaviour": "pause", "agents": "source[0]", "from": "900ms", "until": "1500ms"}
+        self.assertIn("leave out up to 500 ms before the publication", self.console({**content, "faults": [pause]}))
+
     def test_a_job_is_named_after_its_owner(self):
         crash = {"behaviour": "crash", "agents": "member", "at": "0s"}
         report = self.simulate(family("jobs", 5, faults=[crash]), CHECK_FAILED)

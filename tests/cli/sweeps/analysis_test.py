@@ -103,6 +103,17 @@ class Run(Sweeps):
             self.assertEqual(report["metrics"]["messages_delivered"], (run.events["event"] == "delivered").sum())
             self.assertEqual([1], list(run.rounds["round_id"]))
 
+    def test_warns_about_shortened_rounds(self):
+        self.write("long.yaml", "seed: 1\nplatform: { star: { hosts: 2 } }\nstop_at: 12s\nagents:\n"
+                                "  - { group: replica, count: 1, stack: [raft] }\n"
+                                "  - { group: client, count: 1, stack: [consensus_client],\n"
+                                "      workload: { requests: 1010, every: 10ms } }\n")
+        total = self.run_json("long.yaml", "--no-trace", "--out", "out")["outcome"]["consensus"]["rounds_decided"]
+        with self.assertWarnsRegex(UserWarning, f"only 1000 of {total} rounds"):
+            self.assertEqual(1000, len(conclave.load_run(self.folder / "out").rounds))
+        self.run_json("long.yaml", "--no-trace", "--tables", "--out", "out")
+        self.assertEqual(total, len(conclave.load_run(self.folder / "out").rounds))
+
 
 class Figures(Sweeps):
     """What `make figures` runs: it takes minutes, so here only whether it can begin."""
