@@ -66,7 +66,8 @@ const bool registered = BehaviourCatalog::add<Crash>(
      .about = "The crash-stop fault: the agent is honest until `at`, and then ignores all messages and timers. With"
               " `when` it stops just before it would send a message of that protocol step. Crash-tolerant protocols"
               " tolerate a minority of these. With `agents: GROUP[leader]` and `at`, the agent that leads at that "
-              "time crashes. To stop a whole host and lose the messages in flight to it, use `outages`.",
+              "time crashes. With `until` or `lasts` it is a `crash_recover`. To stop a whole host and lose the "
+              "messages in flight to it, use `outages`.",
      .example = "- { behaviour: crash, agents: \"replica[3]\", at: 2s }",
      .traits = {.fault = {.kind = BenignFault::stop}}});
 

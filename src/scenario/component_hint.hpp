@@ -10,6 +10,7 @@
 
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
+#include "scenario/fault_period.hpp"
 
 namespace conclave {
 
@@ -37,7 +38,7 @@ void reject_unknown_keys(const ComponentInfo& component, std::vector<std::string
     const std::string message = fmt::format("unknown key `{}`", entry.key);
     const auto reports = [&](const Diagnostic& error) { return error.at == entry.at && error.message == message; };
     if (std::none_of(found.all().begin(), found.all().end(), reports)) return false;
-    diagnostics.error(entry.at, message, suggestion(entry.key, known));
+    diagnostics.error(entry.at, message, suggestion(entry.key, with_period_aliases(known)));
     return true;
   });
 }

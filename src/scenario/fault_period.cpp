@@ -6,7 +6,6 @@
 #include <optional>
 #include <string_view>
 
-#include "core/fault_traits.hpp"
 #include "scenario/draft.hpp"
 
 namespace conclave {
@@ -60,10 +59,8 @@ void refuse_period(Value& fault, const std::string& name, const std::vector<std:
   const bool begins = contains(declared, "at") || contains(declared, "from");
   for (const std::string_view key : {"at", "from", "until", "lasts"}) {
     if (!fault.find(key) || contains(declared, key)) continue;
-    diagnostics.error(
-        place_of(fault, key),
-        fmt::format("`{}` {}, so it has no `{}`", name, begins ? "does not end" : "applies to the whole run", key),
-        benign_fault(name) == BenignFault::stop ? "for an agent that restarts, use `crash_recover`" : "");
+    diagnostics.error(place_of(fault, key), fmt::format("`{}` {}, so it has no `{}`", name,
+                                                        begins ? "does not end" : "applies to the whole run", key));
     erase_key(fault, key);
   }
 }
@@ -78,6 +75,24 @@ std::vector<std::string> period_aliases(const std::vector<std::string>& declared
   return aliases;
 }
 
+std::vector<std::string> with_period_aliases(std::vector<std::string> declared) {
+  for (std::string& alias : period_aliases(declared)) declared.push_back(std::move(alias));
+  return declared;
+}
+
+const ComponentInfo* restart_instead_of(const ComponentInfo& behaviour) {
+  if (behaviour.traits.fault.kind != BenignFault::stop) return nullptr;
+  const std::vector<std::string> needed = behaviour.params->names();
+  if (contains(needed, "until") || contains(needed, "lasts")) return nullptr;
+  for (const ComponentInfo& other : all_components()) {
+    const FaultTraits& fault = other.traits.fault;
+    if (fault.kind != BenignFault::restart || fault.state_option.empty() || other.family != behaviour.family) continue;
+    const std::vector<std::string> names = other.params->names();
+    if (std::ranges::all_of(needed, [&](const std::string& name) { return contains(names, name); })) return &other;
+  }
+  return nullptr;
+}
+
 Value with_declared_period(const Value& fault, Diagnostics& diagnostics) {
   if (!fault.is_map()) return fault;
   const Value* link = fault.find("link");
@@ -85,6 +100,12 @@ Value with_declared_period(const Value& fault, Diagnostics& diagnostics) {
   const ComponentInfo* component =
       name ? find_component(link ? LinkKind::kName : BehaviourKind::kName, name->text) : nullptr;
   if (!component && !link) return fault;
+  const bool ends = fault.find("until") || fault.find("lasts");
+  if (const ComponentInfo* restart = ends && !link ? restart_instead_of(*component) : nullptr) {
+    Value restarting = fault;
+    restarting.find("behaviour")->text = restart->name;
+    return with_declared_period(restarting, diagnostics);
+  }
   std::vector<std::string> declared = component ? component->params->names() : std::vector<std::string>{};
   if (link) declared.insert(declared.end(), {"from", "until"});
   Value translated = translate_period(fault, declared, diagnostics);

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "core/value.hpp"
 
@@ -16,6 +17,11 @@ Value with_declared_period(const Value& fault, Diagnostics& diagnostics);
 /// The document, with each of its `outages` in the declared keys.
 Value with_declared_outage_periods(const Value& document, Diagnostics& diagnostics);
 
+/// The behaviour that replaces a permanent stop whose entry has an end: a restart with all of its options. May be null.
+const ComponentInfo* restart_instead_of(const ComponentInfo& behaviour);
+
+/// The names, with the keys of a period that are accepted besides them.
+std::vector<std::string> with_period_aliases(std::vector<std::string> declared);
 /// The keys of a period that are accepted besides the declared ones.
 std::vector<std::string> period_aliases(const std::vector<std::string>& declared);
 /// The key into which the loader translates one of these.

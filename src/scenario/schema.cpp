@@ -89,6 +89,11 @@ Json fault_schema() {
     entry["properties"].update(options["properties"]);
     if (options.contains("required"))
       entry["required"].insert(entry["required"].end(), options["required"].begin(), options["required"].end());
+    if (const ComponentInfo* restart = restart_instead_of(component)) {
+      const Json further = options_of(*restart);
+      for (const auto& option : further["properties"].items())
+        entry["properties"].emplace(option.key(), Json(option.value()));
+    }
     add_period_aliases(entry);
     kinds.push_back(std::move(entry));
   };

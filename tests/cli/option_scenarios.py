@@ -331,6 +331,8 @@ OF_COMPONENT = {
        for check, layer in (("causal_order", "causal"), ("common_order", "sequencer"), ("conservation", "fifo"),
                             ("dependency_order", "dag"), ("fifo_order", "fifo"), ("key_order", "per_key"),
                             ("no_duplication", "fifo"), ("sender_belief", "fifo"))},
+    "ignore_context": [with_fault(consensus(options={"context": {"payload_max": {"bytes": "1B"}}}),
+                                  "ignore_context", "replica[0]")],
     "epoch_rollback": [delivery("exactly_once", [AMNESIA])],
     "replay_late": [with_fault(delivery("exactly_once"), "replay_late", "peer[0]", after=2)],
     "auction_progress": [auction(), auction([{**NO_SHOW, "probability": "100%"}], {"reawards": 0})],
@@ -412,9 +414,9 @@ VALUES = {
 NOT_SHOWN = {
     "auctioneer.criteria.weight": "the weights must add up to 1, so one cannot change alone",
     "sender_belief.within": "the built-in layers confirm a message only after its delivery",
-    "hierarchy_member.speed": "every member declares its own speed, so it only enters the ranks of tasks",
+    "hierarchy_member.speed": "every member declares its own speed, which a note says",
     "reorganisations.calm": "it needs two voluntary reorganisations, which only large groups make",
-    "raft.f": "it is only checked against `count`, and bounds a search",
+    "raft.f": "it is only checked against `count`, and bounds a search, which a note says",
     "swim_layer.notify": "no built-in protocol reads the notices",
     **{f"maelstrom.{option}": "it acts on the program's process" for option in ("environment", "disk", "memory")},
     **{option: "nodes and clients must agree on it, so it cannot change alone"

@@ -1,7 +1,10 @@
 // Ignore context: an honest replica to which the data context of its group means nothing. As a leader it proposes what
 // the others must refuse, and as a backup it votes for such a proposal.
 //
-// It is the protocol itself, made without its context, so it needs to know nothing of how one proposes.
+// It is the protocol itself without its context, so it needs to know nothing of how one proposes. For the whole run it
+// is made without one; for a period, the context is suspended during each step.
+
+#include <utility>
 
 #include "core/behaviour.hpp"
 #include "words/consensus/data_context.hpp"
@@ -11,18 +14,27 @@ namespace {
 
 class IgnoreContext final : public Behaviour {
  public:
-  IgnoreContext(const NoOptions&, const Deployment& deployment)
-      : Behaviour("ignore_context", deployment, TimeWindow()) {}
+  struct Options : WindowOptions {
+    static const ParamTable& params() {
+      static const auto table = window_params<Options>();
+      return table;
+    }
+  };
+  IgnoreContext(const Options& options, const Deployment& deployment)
+      : Behaviour("ignore_context", deployment, options.window()) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (std::holds_alternative<Start>(input)) {
-      const WithoutContext meanwhile;
-      replace_inner(another_inner());
-      inject(out, "orders anything");
-    }
+    if (!acts(view)) return forward(view, input, out);
+    const WithoutContext meanwhile;
+    const bool whole_run = window().from == kStartOfRun && window().until == kNever;
+    if (whole_run && std::holds_alternative<Start>(input)) replace_inner(another_inner());
+    if (!std::exchange(begun_, true)) inject(out, "orders anything");
     forward(view, input, out);
   }
+
+ private:
+  bool begun_ = false;
 };
 
 const bool registered = BehaviourCatalog::add<IgnoreContext>(
@@ -30,7 +42,8 @@ const bool registered = BehaviourCatalog::add<IgnoreContext>(
      .family = "consensus",
      .summary = "proposes and votes for requests that the validity predicate rejects",
      .about = "The replica orders every request, regardless of the `context` of its group. Honest replicas must reject "
-              "its proposals, with the reason in `proposal_refused`, and replace it as leader.",
+              "its proposals, with the reason in `proposal_refused`, and replace it as leader. It keeps the requests "
+              "that it has accepted when the period ends.",
      .example = "- { behaviour: ignore_context, agents: \"replica[0]\" }",
      .traits = {.applies_if = "context is given and context is not any"}});
 

@@ -4,6 +4,30 @@
 
 namespace conclave {
 
+namespace {
+
+/// A context that refuses nothing during a step that runs within a WithoutContext.
+class SuspendableContext final : public DataContext {
+ public:
+  explicit SuspendableContext(std::unique_ptr<DataContext> context) : context_(std::move(context)) {}
+  std::string refusal(const RequestFacts& request) const override {
+    return WithoutContext::any() ? std::string() : context_->refusal(request);
+  }
+
+ private:
+  const std::unique_ptr<DataContext> context_;
+};
+
+DataContextCatalog::Chosen suspendable(DataContextCatalog::Chosen chosen) {
+  if (!chosen.make) return chosen;
+  chosen.make = [make = std::move(chosen.make)](const Deployment& deployment) -> std::unique_ptr<DataContext> {
+    return std::make_unique<SuspendableContext>(make(deployment));
+  };
+  return chosen;
+}
+
+}  // namespace
+
 thread_local int WithoutContext::alive_ = 0;
 
 std::string ParamType<DataContextChoice>::name() {
@@ -26,7 +50,7 @@ std::optional<DataContextChoice> ParamType<DataContextChoice>::read(const Value&
     return std::nullopt;
   }
   const Value options = with_options ? value.entries[0].value : Value::map(at);
-  return DataContextChoice{DataContextCatalog::configure(wanted, options, diagnostics)};
+  return DataContextChoice{suspendable(DataContextCatalog::configure(wanted, options, diagnostics))};
 }
 Value ParamType<DataContextChoice>::write(const DataContextChoice& choice) {
   if (choice.chosen.options.entries.empty()) return Value::scalar(choice.chosen.name);

@@ -64,16 +64,36 @@ class Periods(FaultModelTest):
                 self.assertNotIn(without, found)
                 self.assertNotIn(self.fingerprint(entry % "at: 1s, lasts: 900ms"), found)
 
-    def test_the_schema_has_all_four_keys_on_every_fault_that_can_begin_and_end(self):
+    def test_the_schema_has_all_four_keys_on_every_fault(self):
         schema = json.loads(self.expect(OK, self.conclave("schema")).stdout)["properties"]
         keys = {"at", "from", "until", "lasts"}
         self.assertLessEqual(keys, set(schema["outages"]["items"]["properties"]))
         lacking = {}
         for entry in schema["faults"]["items"]["oneOf"]:
             properties = entry["properties"]
-            if missing := keys - set(properties):
-                lacking[properties.get("behaviour", properties.get("link"))["const"]] = missing
-        self.assertEqual({"crash": {"until", "lasts"}, "ignore_context": keys}, lacking)
+            name = properties.get("behaviour", properties.get("link")).get("const")  # users' own faults have none
+            if name and (missing := keys - set(properties)):
+                lacking[name] = missing
+        self.assertEqual({}, lacking)
+
+    def test_a_crash_with_an_end_restarts(self):
+        for period in ("at: 1s, until: 2s", "from: 1s, lasts: 1s, state: lost", "when: { slot: 3 }, lasts: 1s"):
+            with self.subTest(period):
+                crash, restart = (self.fingerprint(f"faults: [{{ behaviour: {name}, {ONE}, {period} }}]", text=PBFT)
+                                  for name in ("crash", "crash_recover"))
+                self.assertEqual(restart, crash)
+
+    def test_the_context_is_ignored_only_in_its_period(self):
+        text = PBFT.replace("[pbft]", "[pbft], pbft: {{ context: {{ payload_max: {{ bytes: 1B }} }} }}")
+        text = text.replace("requests: 30", "requests: 1, payload: 2B").replace("[agreement, integrity]", "[]")
+
+        def proposals(period):
+            self.simulate(f'faults: [{{ behaviour: ignore_context, agents: "replica[0]", {period} }}]', text=text)
+            return [one["t"] for one in self.records("proposed") if one["agent"] in (0, "replica[0]")]
+
+        self.assertLess(proposals("until: 1s")[0], 100 * MS)
+        self.assertGreater(proposals("at: 500ms")[0], 500 * MS)
+        self.assertEqual([], proposals("at: 100ms, lasts: 100ms"))
 
     def test_two_instances_act_as_one_outside_their_period(self):
         for behaviour in ("twins", "two_faced"):
@@ -88,8 +108,8 @@ class Periods(FaultModelTest):
                              ("link: loss, from: 1s, until: 2s, lasts: 1s", "has both `until` and `lasts`"),
                              ("link: loss, lasts: soon", "soon"), ("link: loss, lasts: 0s", "`lasts` is 0"),
                              ("link: loss, when: { view: 1 }, lasts: 1s", "`lasts` needs a start time"),
-                             (f"behaviour: crash, {ONE}, at: 1s, lasts: 1s", "use `crash_recover`"),
-                             (f"behaviour: ignore_context, {ONE}, at: 1s", "applies to the whole run")):
+                             ("link: loss, last: 1s", "did you mean `lasts`"),
+                             (f"behaviour: silent, {ONE}, last: 1s", "did you mean `lasts`")):
             with self.subTest(fault):
                 errors = self.errors(f"faults: [{{ {fault} }}]")
                 self.assertIn(error, errors)
