@@ -117,8 +117,8 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, std::vector<std::
 }
 
 void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& replicas,
-                                            std::vector<std::string>& causes) {
-  const std::string_view option = leader_timeout_option(group.protocol);
+                                            std::vector<std::string>& causes) const {
+  const std::string_view option = leader_timeout_option(estimate_, group);
   if (replicas.elections.empty()) {
     if (const std::size_t views = replicas.timed_out.size(); views > 0)
       causes.push_back(fmt::format("{} {}{} of `{}` timed out (`{}`)", views,

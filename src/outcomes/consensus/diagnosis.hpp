@@ -40,7 +40,7 @@ class ConsensusDiagnosis {
   void add_excess_faults(const Group& group, std::vector<std::string>& causes) const;
   /// True if every replica that was down at that time has restarted from its disk.
   bool recovered_from_disks(const Group& group, Time at) const;
-  static void add_leader_changes(const Group& group, const Replicas& replicas, std::vector<std::string>& causes);
+  void add_leader_changes(const Group& group, const Replicas& replicas, std::vector<std::string>& causes) const;
   void add_laggards(const Group& group, const Replicas& replicas, Time end, std::vector<std::string>& causes) const;
   Replicas& replicas_of(AgentId id) { return groups_[roster_.group_of(id).agents.first]; }
 

@@ -96,6 +96,11 @@ class Causes(ConsensusTest):
         content = scenario("pbft", 7, {"requests": 1}, faults=[crash("replica[0..1]", "0s")])
         self.assertIn("2 views of `replica` timed out (`view_timeout`)", self.causes(content))
 
+    def test_the_timeout_that_was_set_is_named(self):
+        for option in "timeout", "timeout_propose":
+            content = scenario("tendermint", 7, {"requests": 1}, options={option: "1s"}, faults=[crash("replica[1..2]", "0s")])
+            self.assertIn(f"of `replica` timed out (`{option}`)", self.causes(content))
+
     def test_a_replica_that_is_behind(self):
         deaf = {"link": "loss", "probability": "100%", "receivers": "replica[3]", "from": "950ms"}
         content = scenario("pbft", 4, {"requests": 30}, faults=[deaf, crash("replica[2]", "1950ms")])
