@@ -63,10 +63,12 @@ class Swarm {
                      {"failed", findings_},
                      {"interrupted", interrupt_asked.load()},
                      {"findings", std::move(shown_)},
-                     {"warnings", warnings_json()}};
+                     {"warnings", advice_json(warnings_, "warning")},
+                     {"notes", advice_json(notes_, "note")}};
       fmt::print("{}\n", json_line(all));
     } else {
-      print_warnings();
+      print_advice(warnings_, Style(colour_allowed(stdout)).red("!") + " warning");
+      print_advice(notes_, "  note");
       fmt::print("{} passed, {} failed{}\n", runs_ - findings_, findings_, interrupt_asked ? ", interrupted" : "");
     }
     if (interrupt_asked) return kExitInterrupted;
@@ -74,46 +76,48 @@ class Swarm {
   }
 
  private:
-  /// The runs of one file that have the same warning, apart from its numbers.
-  struct WarningGroup {
+  /// The runs of one file that have the same warning or note, apart from its numbers.
+  struct AdviceGroup {
     std::uint64_t runs = 0;
     SwarmRun first;    ///< the one with the lowest seed
     std::string text;  ///< in that run
   };
+  using AdviceGroups =
+      std::map<std::pair<std::string, std::string>, AdviceGroup>;  ///< by file and text without numbers
 
-  void count_warnings(const SwarmRun& run) {
+  static void count_advice(const SwarmRun& run, const std::vector<std::string>& texts, AdviceGroups& groups) {
     std::set<std::string> counted;
-    for (const std::string& warning : run.warnings) {
-      const std::string key = without_numbers(warning);
+    for (const std::string& advice : texts) {
+      const std::string key = without_numbers(advice);
       if (!counted.insert(key).second) continue;
-      WarningGroup& group = warnings_[{run.file, key}];
+      AdviceGroup& group = groups[{run.file, key}];
       if (group.runs++ > 0 && group.first.seed < run.seed) continue;
       group.first = run;
-      group.text = warning;
+      group.text = advice;
     }
   }
 
-  Json warnings_json() const {
+  Json advice_json(const AdviceGroups& groups, const char* kind) const {
     Json all = Json::array();
-    for (const auto& [key, group] : warnings_)
+    for (const auto& [key, group] : groups)
       all.push_back({{"file", group.first.file},
                      {"runs", group.runs},
                      {"seed", group.first.seed},
-                     {"warning", group.text},
+                     {kind, group.text},
                      {"repeat", repeat_command(group.first)}});
     return all;
   }
 
-  void print_warnings() const {
-    const Style style(colour_allowed(stdout));
-    for (const auto& [key, group] : warnings_)
-      fmt::print("{} warning in {} {} of {}, first with seed {}: {}\n", style.red("!"), group.runs,
-                 group.runs == 1 ? "run" : "runs", group.first.file, group.first.seed, group.text);
+  static void print_advice(const AdviceGroups& groups, std::string_view label) {
+    for (const auto& [key, group] : groups)
+      fmt::print("{} in {} {} of {}, first with seed {}: {}\n", label, group.runs, group.runs == 1 ? "run" : "runs",
+                 group.first.file, group.first.seed, group.text);
   }
 
   void take(const SwarmRun& run) {
     runs_++;
-    count_warnings(run);
+    count_advice(run, run.warnings, warnings_);
+    count_advice(run, run.notes, notes_);
     const std::string& finding = run.finding;
     if (!command_.junit.empty())
       cases_.push_back({run.file, fmt::format("seed {}", run.seed), run.wall_time_s,
@@ -146,7 +150,8 @@ class Swarm {
   std::uint64_t findings_ = 0;
   Json shown_ = Json::array();   ///< for `--json`
   std::vector<TestCase> cases_;  ///< for `--junit`, in the order in which they ended
-  std::map<std::pair<std::string, std::string>, WarningGroup> warnings_;  ///< by file and text without numbers
+  AdviceGroups warnings_;
+  AdviceGroups notes_;
 };
 
 int execute(const SwarmCommand& command) {

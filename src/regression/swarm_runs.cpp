@@ -12,8 +12,9 @@ namespace conclave {
 
 namespace {
 
-/// Ends each warning in the output of a child process. The finding follows the warnings.
-constexpr char kWarningEnd = '\0';
+/// The output of a child process has its warnings and notes, each between one of these marks and kAdviceEnd, and then
+/// the finding.
+constexpr char kWarningMark = 'w', kNoteMark = 'n', kAdviceEnd = '\0';
 
 /// Runs in the child process.
 std::string output_of_run(const std::string& file, const Overrides& overrides) {
@@ -26,21 +27,24 @@ std::string output_of_run(const std::string& file, const Overrides& overrides) {
     if (!check.verdict.holds) finding += fmt::format("{}: {}\n", check.name, check.verdict.detail);
   if (!finding.empty())
     for (const std::string& fault : loaded.scenario->drawn) finding += fmt::format("drawn: {}\n", fault);
-  std::ranges::replace(finding, kWarningEnd, ' ');
+  std::ranges::replace(finding, kAdviceEnd, ' ');
   std::string output;
-  for (const std::string& warning : loaded.scenario->warnings) output += warning + kWarningEnd;
-  for (const std::string& warning : run.option_warnings()) output += warning + kWarningEnd;
+  const auto add = [&output](char mark, const std::vector<std::string>& texts) {
+    for (const std::string& advice : texts) output += mark + advice + kAdviceEnd;
+  };
+  add(kWarningMark, loaded.scenario->warnings);
+  add(kWarningMark, run.option_warnings());
+  add(kNoteMark, loaded.scenario->notes);
+  add(kNoteMark, run.option_notes());
   return output + finding;
 }
 
-/// Removes the warnings from the output.
-std::vector<std::string> take_warnings(std::string& output) {
-  std::vector<std::string> warnings;
+/// Divides the output of a child process into the warnings, the notes and the finding.
+void read_output(const std::string& output, SwarmRun& run) {
   std::size_t begin = 0;
-  for (std::size_t end; (end = output.find(kWarningEnd, begin)) != std::string::npos; begin = end + 1)
-    warnings.push_back(output.substr(begin, end - begin));
-  output.erase(0, begin);
-  return warnings;
+  for (std::size_t end; (end = output.find(kAdviceEnd, begin)) != std::string::npos; begin = end + 1)
+    (output[begin] == kNoteMark ? run.notes : run.warnings).push_back(output.substr(begin + 1, end - begin - 1));
+  run.finding = output.substr(begin);
 }
 
 }  // namespace
@@ -52,14 +56,14 @@ void run_swarm(const SwarmOptions& options, const std::function<void(const Swarm
     return output_of_run(file(number), {.set = options.set, .seed = seed(number), .swarm = true});
   };
   run_jobs(options.seeds * options.files.size(), {options.jobs, options.time_limit}, job, [&](JobResult&& run) {
-    std::string finding = std::move(run.output);
-    std::vector<std::string> warnings = take_warnings(finding);
+    SwarmRun ended{file(run.tag), seed(run.tag), {}, run.wall_time_s};
+    read_output(run.output, ended);
     if (run.timed_out) {
-      finding = fmt::format("takes too long: killed after {}\n", text(options.time_limit));
+      ended.finding = fmt::format("takes too long: killed after {}\n", text(options.time_limit));
     } else if (!run.crash.empty()) {
-      finding = fmt::format("crashed: {}\n", run.crash);
+      ended.finding = fmt::format("crashed: {}\n", run.crash);
     }
-    report({file(run.tag), seed(run.tag), std::move(finding), run.wall_time_s, std::move(warnings)});
+    report(ended);
   });
 }
 

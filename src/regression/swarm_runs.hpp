@@ -26,6 +26,7 @@ struct SwarmRun {
   std::string finding;  ///< failed checks, a crash or a timeout, in whole lines; empty if the run passed
   double wall_time_s = 0;
   std::vector<std::string> warnings{};  ///< from loading the scenario with its sampled faults
+  std::vector<std::string> notes{};     ///< likewise
 };
 
 /// Calls `report` as each run ends. An interrupt ends it early.

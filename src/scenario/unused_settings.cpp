@@ -10,6 +10,7 @@
 
 #include "core/overlay.hpp"
 #include "core/setting_scope.hpp"
+#include "scenario/draft.hpp"
 #include "scenario/sections.hpp"
 
 namespace conclave {
@@ -23,6 +24,34 @@ bool has_conditions(const ParamTable& table) {
   return std::ranges::any_of(table.params(), [](const ParamTable::Param& param) {
     return !param.condition.empty() || (param.section && has_conditions(*param.section));
   });
+}
+
+std::vector<std::string> split_text(const std::string& text, std::string_view separator) {
+  std::vector<std::string> pieces;
+  std::size_t begin = 0;
+  for (std::size_t end; (end = text.find(separator, begin)) != std::string::npos; begin = end + separator.size())
+    pieces.push_back(text.substr(begin, end - begin));
+  pieces.push_back(text.substr(begin));
+  return pieces;
+}
+
+/// The unknown key or choice in one test of a condition of a protocol or layer, with a hint; empty if there is none.
+std::string unknown_name_in(const std::string& test, const ParamTable& table, const std::vector<std::string>& stack) {
+  const std::vector<std::string> words = split_text(test, " ");
+  const std::string& key = words.front();
+  if (key.find('.') != std::string::npos) return {};  // it may belong to a component that the scenario does not use
+  const auto own = std::ranges::find(table.params(), key, &ParamTable::Param::name);
+  if (own == table.params().end()) {
+    const bool outer = contains(GroupSection::params().names(), key) ||
+                       contains(ScenarioSection::params().names(), key) || contains(stack, key) ||
+                       find_component(LayerKind::kName, key) || find_component(ProtocolKind::kName, key);
+    return outer ? "" : fmt::format("key `{}`: {}", key, suggestion(key, table.names()));
+  }
+  const std::vector<std::string> choices = split_text(own->type, " | ");
+  if (choices.size() < 2 || own->type.starts_with("list") || words.back() == "given") return {};
+  for (const std::string& choice : split_text(words.back(), "|"))
+    if (!contains(choices, choice)) return fmt::format("choice `{}`: {}", choice, suggestion(choice, choices));
+  return {};
 }
 
 class UnusedSettings {
@@ -64,12 +93,25 @@ class UnusedSettings {
     }
     // The resolved entry names a job's file, where the options hold its content.
     const auto visit = [&](std::string_view kind, const auto& chosen) {
+      check_conditions(*find_component(kind, chosen.name), group);
       if (const Value* options = entry_of(position).find(chosen.name))
         visit_section(prefix + chosen.name + ".", *find_component(kind, chosen.name)->params, *options, {&scope, 1},
                       chosen.written.get());
     };
     for (const LayerCatalog::Chosen& layer : group.layers) visit(LayerKind::kName, layer);
     visit(ProtocolKind::kName, group.protocol);
+  }
+
+  /// A condition with a misspelt name always fails or always holds, so its notes would be wrong.
+  void check_conditions(const ComponentInfo& component, const GroupSection& group) {
+    for (const ParamTable::Param& option : component.params->params()) {
+      if (option.applies || option.condition.empty()) continue;
+      for (const std::string& alternative : split_text(option.condition, " or "))
+        for (const std::string& test : split_text(alternative, " and "))
+          if (const std::string unknown = unknown_name_in(test, *component.params, group.stack); !unknown.empty())
+            diagnostics_.warn(
+                fmt::format("the condition of `{}.{}` names the unknown {}", component.name, option.name, unknown));
+    }
   }
 
   bool has_unread_workload(std::size_t group) const {

@@ -4,18 +4,35 @@
 // last answer can always be lost. Such errors are counted.
 
 #include "checkers/delivery_checker.hpp"
+#include "core/setting_scope.hpp"
 #include "observe/delivery/copy_book.hpp"
 
 namespace conclave {
 namespace {
+
+/// Layers that only retransmit or deduplicate deliver a message as soon as they confirm it.
+bool may_delay_delivery(const SettingScope& scope) {
+  if (scope.holds("faulty is true")) return true;
+  for (const Value* group : scope.groups()) {
+    const Value* stack = group->find("stack");
+    for (std::size_t i = 0; stack && i + 1 < stack->items.size(); i++) {
+      const StackRole role = traits_of(LayerKind::kName, stack->items[i].text).stack.role;
+      if (role != StackRole::reliability && role != StackRole::deduplication) return true;
+    }
+  }
+  return false;
+}
 
 class SenderBelief final : public DeliveryChecker {
  public:
   struct Options : DeliveryCheckerOptions {
     Duration within{};
     static const ParamTable& params() {
-      static const auto table = delivery_checker_params<Options>().add(
-          "within", &Options::within, "time by which an ordering layer may delay a delivery after its confirmation");
+      static const auto table =
+          delivery_checker_params<Options>()
+              .add("within", &Options::within,
+                   "time by which an ordering layer may delay a delivery after its confirmation")
+              .only_if("a stack has a layer that can hold messages back, or if `faulty` is `true`", may_delay_delivery);
       return table;
     }
   };

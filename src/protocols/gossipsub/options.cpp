@@ -97,8 +97,8 @@ const ParamTable& GossipSubOptions::params() {
                "go-libp2p-pubsub does not do this")
           .only_if("idontwant is true")
           .add("idontwant_threshold", &Self::idontwant_threshold,
-               "size from which a message counts as large, without its id and signature")
-          .only_if("idontwant is true")
+               "size from which a message counts as large, without its id and signature. Large messages get an "
+               "IDONTWANT, and without TCP their copies are sent one after another")
           .add(
               "iwant_timeout", &Self::iwant_timeout,
               "time after which other advertisers are asked. If not set, at least the estimated time to serve an IWANT",

@@ -41,6 +41,9 @@ NOTED = [
     (hierarchy(), ["agents.member.hierarchy_member.profiles=[{first: 50, abilities: [80, 80]}]"], "hierarchy_member.profiles"),
     (hierarchy(job={"graph": [{}]}), ["agents.owner.job_owner.job.work=1Gf"], "job_owner.job.work"),
     (gossip("gossipsub"), ["agents.peer.gossipsub={mcache_gossip: 0, d_lazy: 2}"], "gossipsub.d_lazy"),
+    (hierarchy(), ["agents.member.hierarchy_member.speed=5Gf"], "hierarchy_member.speed"),
+    (consensus("raft"), ["agents.replica.raft.f=0"], "raft.f"),
+    (delivery("exactly_once"), ["checks=[{sender_belief: {within: 1s}}]"], "checks.sender_belief.within"),
     (membership(), ["agents.member.swim={profile: paper, gossip_interval: 1s}"], "swim.gossip_interval"),
 ]
 
@@ -54,7 +57,20 @@ QUIET = [
     (auction(), ["agents.bidder.clock.offset=1ms", "platform.star.cores=2"]),
     (delivery("exactly_once causal", count=33, requests=1, crypto={}), ["agents.peer.causal.patience=1ms"]),
     (gossip("flood"), ["crypto.verify=1ms"]),
+    (gossip("gossipsub"), ["agents.peer.gossipsub={idontwant: false, idontwant_threshold: 1B}"]),
+    (consensus("raft"), ["agents.replica.raft.f=1"]),
+    (delivery("exactly_once fifo", crypto={}), ["checks=[{sender_belief: {within: 1s}}]"]),
 ]
+
+OWN_PROTOCOL = """\
+from typing import Literal
+import conclave
+
+@conclave.protocol("own")
+class Own(conclave.Agent):
+    mode: Literal["fast", "safe"] = conclave.option("fast", "a mode")
+    depth: int = conclave.option(1, "a depth", only_if="%s")
+"""
 
 
 class UnusedSettingsTest(CliTest):
@@ -88,6 +104,22 @@ class UnusedSettingsTest(CliTest):
         self.assertIn(f"note: {note}", self.expect(OK, self.conclave("run", file, "--strict", "--out", "run")).stdout)
         verdict = json.loads((self.folder / "run/verdict.json").read_text())
         self.assertEqual(([], [note]), (verdict["warnings"], verdict["notes"]))
+
+    def test_a_swarm_summarises_its_notes(self):
+        swarm = {"of": "replica", "draw": [{"behaviour": "crash", "at": "1ms..5ms", "lasts": "1ms..5ms"}]}
+        command = ("swarm", *self.arguments(consensus(options={"mac": "1ms"}, swarm=swarm), []), "--seeds", 2)
+        self.assertIn("note in 2 runs of", self.expect(OK, self.conclave(*command)).stdout)
+        result = json.loads(self.conclave(*command, "--json").stdout)
+        self.assertEqual([(2, True)], [(each["runs"], "pbft.mac" in each["note"]) for each in result["notes"]])
+
+    def test_a_misspelt_condition_is_a_warning(self):
+        content = scenario([group("peer", 1, "own")], python=["own.py"])
+        for condition, hints in (("mode is safe and handling is not 0s", []), ("modee is safe", ["`mode`?"]),
+                                 ("depth exceeds 1 or mode is not fast|saffe", ["`safe`?"])):
+            with self.subTest(condition):
+                self.write("own.py", OWN_PROTOCOL % condition)
+                warnings = [each for each in self.simulate(content)["warnings"] if "`own.depth`" in each]
+                self.assertEqual(hints, [each.split()[-1] for each in warnings])
 
     def test_a_recorded_scenario_gets_no_note_for_its_defaults(self):
         self.assertEqual([], self.simulate(consensus("raft"))["notes"])

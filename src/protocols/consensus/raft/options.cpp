@@ -18,7 +18,9 @@ Params<Raft::Options> raft_limit_params() {
   using Options = Raft::Options;
   constexpr Duration kLeast = std::chrono::nanoseconds(1);
   return Params<Options>()
-      .add("f", &Options::f, "number of crashed replicas to tolerate; by default the maximum, (n - 1) / 2")
+      .add("f", &Options::f,
+           "number of crashed replicas to tolerate; by default the maximum, (n - 1) / 2. It is checked against `count` "
+           "and bounds a search, but a quorum is always a majority")
       .add("election_timeout", &Options::election_timeout,
            "minimum time without a message from the leader before a replica starts an election. If not set, at "
            "least twice the estimated time of an election, and one heartbeat plus 3 times the time to send an "
@@ -117,6 +119,11 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
                       fmt::format("n >= 2f + 1: use count {} or more, or f {} or less",
                                   least_crash_replicas(*options.f), most_crashed(n)));
   }
+  if (options.f && *options.f < most_crashed(n))
+    diagnostics.note(
+        fmt::format("`agents.{}.{}.f` has no effect on a run: a quorum is always a majority, so {} replicas "
+                    "tolerate {}",
+                    deployment.group.name, deployment.group.protocol, n, most_crashed(n)));
   check_first_leader(options.first_leader, deployment, written, diagnostics);
   if (is_given(written, "heartbeat") && is_given(written, "election_timeout") &&
       options.heartbeat >= options.election_timeout)

@@ -37,7 +37,9 @@ void add_plan(Params<MemberOptions>& table) {
            "tasks that a subordinate is given at once, per worker in its branch, or per core with `all_cores`",
            {.least = 1, .most = 1000})
       .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed")
-      .add("speed", &O::speed, "speed that the root assumes for a worker that has not declared one",
+      .add("speed", &O::speed,
+           "speed that the root assumes for a worker that has not declared one; built-in members declare that of "
+           "`machine`",
            {.least = ComputeSpeed{1}})
       .add("machine", &O::machine, "the host that an agent declares; by default its host on the platform")
       .add("latency", &O::latency,
@@ -253,6 +255,11 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
     if (role.most > 0 && role.fewest > role.most)
       complain("roles", fmt::format("`{}` must have {} holders and may have {}", role.skill, role.fewest, role.most));
   }
+  if (options.speed.flops != MemberOptions().speed.flops)
+    diagnostics.note(
+        fmt::format("`agents.{}.{}.speed` has no effect: every member declares the speed of its host, or "
+                    "`machine.speed` if that is given",
+                    deployment.group.name, deployment.group.protocol));
   const std::size_t skills = roles_of(options).size() + 1;
   for (const ProfileSection& profile : options.profiles) {
     if (profile.first >= members)
