@@ -498,7 +498,11 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
                                                    .request = StartCompute{0, agent.host, wanted.flops}});
                    },
                    [&](const Transfer& wanted) { transfer(agent, done, wanted); },
-                   [&](const Emit& wanted) { stream_.emitted(agent.log, agent.id, done, wanted.event); },
+                   [&](const Emit& wanted) {
+                     stream_.emitted(agent.log, agent.id, done, wanted.event);
+                     if (tcp_) [[unlikely]]
+                       tcp_->observe(now_, agent, done, *wanted.event);
+                   },
                },
                effect);
   }

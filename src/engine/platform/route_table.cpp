@@ -61,8 +61,9 @@ class RouteReader {
     }
     return SerialisationRate(bits_per_second);
   }
+  /// The link between two regions has a negative latency if they are closer to each other than their own hosts are.
   Trunk trunk_of(const sg::Link& link, std::uint32_t host) const {
-    return {link.get_name(), bandwidth_of(link), host, false, false, to_duration(latency_of(link))};
+    return {link.get_name(), bandwidth_of(link), host, false, false, to_duration(std::max(latency_of(link), 0.0))};
   }
   SerialisationRate slowest(const std::vector<sg::Link*>& links) const {
     SerialisationRate rate = SerialisationRate::instant();

@@ -94,11 +94,15 @@ void TcpTransport::receive(Agent& to, Burst&& burst) {
       counters().core_wait_us += static_cast<std::uint64_t>(waited) * burst.messages.size();
     }
     Burst delivery{.from = burst.from, .to = burst.to, .receiver_outages = burst.receiver_outages, .lost = burst.lost};
+    delivery.connection = burst.connection;
     delivery.messages.swap(burst.messages);
     driver_.post(tcp_entry(TcpEvent::delivery, burst.tail, to.id, index(burst.from), burst.number),
                  std::move(delivery));
   }
   if (!stream) return;
+  std::vector<AgentId>& senders = network_.endpoint(to.id).senders;
+  if (const auto place = std::ranges::lower_bound(senders, burst.from); place == senders.end() || *place != burst.from)
+    senders.insert(place, burst.from);
   const Duration back = simulation_.routes.latency(to.host, simulation_.destinations[index(burst.from)].host);
   Fate fate = judge_acknowledgement(simulation_, burst, back);
   if (simulation_.changing_links.any() && !is_local(to, burst.from)) {
@@ -118,7 +122,18 @@ void TcpTransport::on_delivery(Agent& to, const Burst& burst) {
     delivering.erase(last);
   std::optional<DropReason> lost = burst.lost;
   if (!lost && (!to.running || to.outage != burst.receiver_outages)) lost = DropReason::host_off;
-  for (const TcpMessage& message : burst.messages) driver_.deliver(to, {message.id, message.body}, lost);
+  for (const TcpMessage& message : burst.messages) {
+    const bool stale = !lost && burst.connection != Burst::kDatagram && was_for_earlier_process(to, message);
+    driver_.deliver(to, {message.id, message.body}, stale ? DropReason::host_off : lost);
+  }
+}
+
+/// True if the receiver has restarted since the first bytes of the message could have reached it.
+bool TcpTransport::was_for_earlier_process(const Agent& to, const TcpMessage& message) {
+  const Time restarted = network_.endpoint(to.id).restarted;
+  if (message.id.departed >= restarted) return false;
+  const std::uint32_t from_host = simulation_.destinations[index(message.id.from)].host;
+  return message.id.departed + simulation_.routes.latency(from_host, to.host) < restarted;
 }
 
 }  // namespace conclave

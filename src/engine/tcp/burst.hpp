@@ -29,7 +29,8 @@ struct TcpMessage {
   CopyId id;
   RecordPtr body;
   std::uint64_t end = 0;     ///< in the stream
-  Time released{};           ///< when the window let its last byte go
+  Time released{};           ///< when the window let its last byte go, less the time in which it was stalled
+  Duration stalled_before{};  ///< the total of its connection's stalls when it was written
   std::uint32_t copies = 1;  ///< of the message, to all receivers
 };
 
@@ -45,6 +46,7 @@ enum class TcpEvent : std::uint8_t {
   at_receiver,
   delivery,
   acknowledgement,
+  reset,
   // These have no burst.
   timer,
   uplink_turn,

@@ -29,6 +29,12 @@ Duration TcpConnection::timeout() const {
   return smoothed_ + std::max(kRetransmissionMarginMin, 4 * variation_);
 }
 
+Duration TcpConnection::stalled(Time now) const {
+  if (!repair_) return {};
+  return repair_->stalled +
+         (repair_->backoff > 0 ? std::max(now - repair_->stall_began, Duration::zero()) : Duration());
+}
+
 Duration TcpConnection::window_wait(Time now) const {
   if (unsent_bytes() == 0) return {};
   const std::uint64_t segments = segments_for(unsent_bytes()), window = window_.segments();
@@ -53,6 +59,7 @@ void TcpConnection::write(Time now, TcpMessage message, std::uint64_t bytes) {
     last_busy_ = now;
   }
   message.end = written_ += bytes;
+  message.stalled_before = stalled(now);
   messages_.push(std::move(message));
 }
 
@@ -115,8 +122,13 @@ void TcpConnection::depart(Burst& burst, const SegmentLosses& losses, TcpMetrics
     left_ = burst.range.end;
     for (std::size_t i = first_ending_after(burst.range.first); i < messages_.size() && messages_[i].end <= left_;
          i++) {
-      messages_[i].released = burst.sent;
-      metrics.window_wait_us += whole_microseconds(burst.sent - messages_[i].id.departed);
+      // A message that waits behind a timeout waits for the repair, whatever the window was.
+      TcpMessage& message = messages_[i];
+      const Duration waited = burst.sent - message.id.departed;
+      const Duration behind_timeouts =
+          std::clamp(stalled(burst.sent) - message.stalled_before, Duration::zero(), waited);
+      message.released = burst.sent - behind_timeouts;
+      metrics.window_wait_us += whole_microseconds(waited - behind_timeouts);
     }
   }
   burst.arrived = burst.segments;
@@ -192,6 +204,7 @@ void TcpConnection::acknowledge_with_losses(Time now, const Burst& burst, std::u
     return;
   }
   armed_ = now;
+  state.stalled = stalled(now);
   state.backoff = 0;
   state.probed = false;
   if (burst.number > state.recover && state.resend.empty()) state.recovering = false;
@@ -256,7 +269,10 @@ bool TcpConnection::expire(Time now, TcpMetrics& metrics) {
     return true;
   }
   metrics.timeouts++;
-  if (state.backoff++ == 0) reduce();
+  if (state.backoff++ == 0) {
+    state.stall_began = now;
+    reduce();
+  }
   window_.collapse();
   state.recovering = false;
   state.recover = last_burst_;

@@ -95,6 +95,8 @@ class TcpConnection {
     std::uint64_t recover = 0;  ///< losses up to this burst belong to the last reduction
     Time reordering_ends = kNever;
     std::uint32_t backoff = 0;
+    Time stall_began{};  ///< the first timeout of this backoff
+    Duration stalled{};  ///< the total of all earlier backoffs
     bool recovering = false;
     bool probed = false;
     bool forced = false;  ///< one segment is to be sent whatever the window
@@ -105,6 +107,8 @@ class TcpConnection {
   std::size_t first_ending_after(std::uint64_t byte) const;
   std::uint64_t in_order() const;
   Duration timeout() const;
+  /// The total time until now between a timeout and the next progress.
+  Duration stalled(Time now) const;
   bool may_probe() const { return !repair_->probed && !repair_->recovering && repair_->backoff == 0; }
   std::uint32_t burst_limit() const;
   void note_holes(Burst& burst, const SegmentLosses& losses);

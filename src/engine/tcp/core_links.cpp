@@ -14,7 +14,9 @@ TcpCoreLinks::TcpCoreLinks(Simulation& simulation) : simulation_(simulation), lo
   }
   for (std::uint32_t pair = 0; pair < routes.trunks_between.size(); pair++) {
     const std::uint32_t from = pair / routes.zones, to = pair % routes.zones;
-    Duration behind = lead_ + routes.between_zones(from, to).latency + down[to];
+    const Duration core = routes.between_zones(from, to).latency;
+    Duration behind = lead_ + core + down[to];
+    if (core < Duration::zero()) behind = std::min(lead_ + down[to], routes.smallest_latency);  // see until_first_hop
     for (const CoreHop& hop : between_.emplace_back(read_hops(from, to))) behind -= hop.after;
     if (!between_.back().empty()) lookahead_ = std::min(lookahead_, behind);
   }
@@ -41,6 +43,12 @@ std::span<const CoreHop> TcpCoreLinks::hops(std::uint32_t from_zone, std::uint32
   const auto [known, fresh] = found_.try_emplace(RouteTable::pair(from_zone, to_zone));
   if (fresh) known->second = read_hops(from_zone, to_zone);
   return known->second;
+}
+
+Duration TcpCoreLinks::until_first_hop(std::uint32_t from_host, std::uint32_t to_host) const {
+  const RouteTable& routes = simulation_.routes;
+  const Duration shortcut = std::min(routes.between(from_host, to_host).latency, Duration::zero());
+  return std::max(routes.access[from_host].up_latency + shortcut - lead_, Duration::zero());
 }
 
 void TcpCoreLinks::handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& scheduler) {

@@ -22,8 +22,8 @@ class TcpCoreLinks {
 
   /// The shared links between two zones. The span stays valid. Thread-safe unless routes are looked up on demand.
   std::span<const CoreHop> hops(std::uint32_t from_zone, std::uint32_t to_zone);
-  /// How much earlier than the agents' clock the queues run.
-  Duration lead() const { return lead_; }
+  /// From a sender's link to the first queue, on the clock of the queues. A core with a negative latency shortens it.
+  Duration until_first_hop(std::uint32_t from_host, std::uint32_t to_host) const;
   /// The least time from an event of a queue to an event that it causes at an agent.
   Duration lookahead() const { return lookahead_; }
   const TrunkLoads& loads() const { return loads_; }
@@ -41,7 +41,7 @@ class TcpCoreLinks {
   };
 
   Simulation& simulation_;
-  Duration lead_ = Duration::max();
+  Duration lead_ = Duration::max();  ///< how much earlier than the agents' clock the queues run
   Duration lookahead_ = Duration::max();
   std::vector<std::vector<CoreHop>> between_;            ///< as RouteTable::trunks_between
   std::map<std::uint64_t, std::vector<CoreHop>> found_;  ///< as RouteTable::trunks_found

@@ -52,7 +52,7 @@ TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time
   const auto [outages, goes_down] = next_outage(simulation_, to, now + path.latency);
   if (goes_down <= now + path.latency) return nullptr;
   TcpSocket socket{TcpConnection(simulation_.scenario.network, path.round_trip()), ++endpoint.bursts, outages,
-                   goes_down == kNever ? kNever : goes_down + path.back};
+                   goes_down == kNever ? kNever : goes_down + path.back, now};
   return &endpoint.sockets.emplace(to, std::move(socket)).first->second;
 }
 
@@ -129,6 +129,13 @@ void TcpTransport::on_timer(Agent& from, AgentId to) {
   pump(from, to, socket, is_local(from, to));
 }
 
+/// The peer's process was restarted at `reset.sent`.
+void TcpTransport::on_reset(Agent& from, const Burst& reset) {
+  const auto found = find_live(from, reset.from, now_);
+  if (found != network_.endpoint(from.id).sockets.end() && found->second.opened < reset.sent)
+    close(from, found, DropReason::host_off, counters().reset);
+}
+
 /// For a burst that has begun to leave at `start`.
 void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   const AgentId to = burst.to;
@@ -186,7 +193,7 @@ void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path
   held_until = std::min(start + takes, kFarFuture);
   burst.ahead = path.latency;
   if (!path.hops.empty() && !burst.lost) {
-    const Duration to_core = routes.access[from.host].up_latency - network_.core().lead();
+    const Duration to_core = network_.core().until_first_hop(from.host, simulation_.destinations[index(burst.to)].host);
     burst.delay(to_core);
     burst.ahead -= to_core;
     burst.hop = path.hops.data();

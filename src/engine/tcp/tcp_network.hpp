@@ -33,6 +33,7 @@ struct TcpSocket {
   std::uint64_t id;
   std::uint32_t receiver_outages;
   Time reset_at;               ///< when the sender learns of the receiver's next outage
+  Time opened;
   Time held_until{};           ///< the next burst may not pass the sender's link earlier, so that none overtakes
   Time delivered_by{};         ///< all acknowledged messages
   Time timer_queued = kNever;  ///< the earliest event of its timer
@@ -50,6 +51,8 @@ struct TcpEndpoint {
   BurstQueue uplink;
   BurstQueue downlink;                 ///< unused if one link carries both directions
   std::map<AgentId, Time> delivering;  ///< by sender: its last delivery that is still to come
+  std::vector<AgentId> senders;        ///< sorted: those whose connections have reached the present process
+  Time restarted{};                    ///< when that process began
 };
 
 class TcpNetwork {

@@ -4,6 +4,8 @@
 #include <stdexcept>
 #include <utility>
 
+#include "core/fault_events.hpp"
+
 namespace conclave {
 
 namespace {
@@ -50,6 +52,7 @@ void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
     case TcpEvent::at_receiver: return enter_downlink(agent, std::move(burst));
     case TcpEvent::delivery: return on_delivery(agent, burst);
     case TcpEvent::acknowledgement: return on_acknowledgement(agent, burst);
+    case TcpEvent::reset: return on_reset(agent, burst);
     case TcpEvent::timer: return on_timer(agent, AgentId{entry.source});
     case TcpEvent::uplink_turn: return on_turn(agent, true);
     case TcpEvent::downlink_turn: return on_turn(agent, false);
@@ -72,6 +75,22 @@ void TcpTransport::stop(Time now, Agent& agent) {
     }
   }
   while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.begin(), DropReason::host_off, counters().reset);
+}
+
+void TcpTransport::observe(Time now, Agent& agent, Time done, const Record& emitted) {
+  const auto* fault = emitted.as<FaultInjected>();
+  if (!fault || !is_process_restart(effect_of(fault->what))) return;
+  now_ = now;
+  TcpEndpoint& endpoint = network_.endpoint(agent.id);
+  endpoint.restarted = done;
+  endpoint.written_at = std::max(endpoint.written_at, done);
+  while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.begin(), DropReason::host_off, counters().reset);
+  for (const AgentId sender : std::exchange(endpoint.senders, {})) {
+    Burst reset{.from = agent.id, .to = sender, .number = ++endpoint.bursts, .sent = done};
+    const Time arrives = done + network_.path(agent, sender).latency;
+    const QueueEntry entry = tcp_entry(TcpEvent::reset, arrives, sender, index(agent.id), reset.number);
+    driver_.post(entry, std::move(reset));
+  }
 }
 
 const TcpConnection* TcpTransport::connection_to(AgentId peer) const {

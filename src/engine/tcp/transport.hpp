@@ -45,6 +45,8 @@ class TcpTransport final : private ConnectionsView {
   void handle(const QueueEntry& entry, Burst&& burst);
   /// The agent's host goes down now.
   void stop(Time now, Agent& agent);
+  /// A step that ends at `done` has emitted this. If it reports a restart, the agent's connections are reset.
+  void observe(Time now, Agent& agent, Time done, const Record& emitted);
   /// Valid until the next call.
   const ConnectionsView* view(Time now, const Agent& agent) {
     now_ = now;
@@ -87,6 +89,7 @@ class TcpTransport final : private ConnectionsView {
   void pump(Agent& from, AgentId to, TcpSocket& socket, bool local);
   void arm(const Agent& from, AgentId to, TcpSocket& socket);
   void on_acknowledgement(Agent& from, const Burst& burst);
+  void on_reset(Agent& from, const Burst& reset);
   void on_timer(Agent& from, AgentId to);
   void depart(Agent& from, Burst&& burst, Time start);
   void depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path);
@@ -101,6 +104,7 @@ class TcpTransport final : private ConnectionsView {
   void cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& burst);
   void receive(Agent& to, Burst&& burst);
   void on_delivery(Agent& to, const Burst& burst);
+  bool was_for_earlier_process(const Agent& to, const TcpMessage& message);
 
   TcpMetrics& counters() { return metrics_.tcp ? *metrics_.tcp : metrics_.tcp.emplace(); }
   /// When the agent can next put bytes on its link.

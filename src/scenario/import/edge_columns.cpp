@@ -96,7 +96,10 @@ EdgeColumn chosen_column(const EdgeTable& table, const std::string& chosen, Quan
 
 EdgeCells::EdgeCells(const EdgeTable& table, EdgeColumn column, std::vector<std::string>& warnings)
     : column_(std::move(column)), numbers_(table.separator, SheetNumbers::IfAmbiguous::assume_decimals, warnings) {
-  for (const SheetRow& row : table.rows) numbers_.learn(row.cell(column_.index), row.line);
+  // A decimal comma counts in any column. A point in another column may belong to a label, such as an address.
+  for (const SheetRow& row : table.rows)
+    for (std::size_t i = 0; i < row.cells.size(); i++)
+      if (i == column_.index || row.cell(i).find(',') != std::string::npos) numbers_.learn(row.cell(i), row.line);
 }
 
 template <class Quantity>

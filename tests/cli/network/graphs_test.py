@@ -122,6 +122,7 @@ class Platforms(Graphs):
                             ("source,destination,min,avg,max\n0,1,1,20,99\n1,2,1,40,99\n2,3,1,60,99\n", ""),
                             ("from,to,latency\n,,s\n0,1,.01\n1,2,.02\n2,3,.03\n", ""),
                             ("from;to;RTT (s)\n0;1;0,02\n1;2;0,04\n2;3;60ms\n", ""),
+                            ("from;to;latency_us;load\n0;1;10.000;0,5\n1;2;20.000;1\n2;3;30.000;1\n", ""),
                             ("from,to,delay_us\n1,0,5000\n0,1,10000\n2,1,20000\n2,3,\n", ", latency: 30ms"),
                             ("%%MatrixMarket matrix coordinate real symmetric\n4 4 3\n2 1 .01\n3 2 .02\n4 3 .03\n",
                              ", columns: { latency: 3 (s) }")):

@@ -98,6 +98,22 @@ class Sharing(TcpTest):
             self.assertEqual([], result["warnings"])
             self.assertEqual("a~b_UP", result["metrics"]["links"][0]["link"])
 
+    def test_regions_can_be_closer_to_each_other_than_their_own_hosts(self):
+        for within in ["30ms", "2ms", "2ms"], ["2ms", "30ms", "2ms"], ["2ms", "90ms", "30ms"], ["2ms", "2ms", "90ms"]:
+            for hosts in 1, 2:
+                times = [[within[0], "200ms", "200ms"], ["200ms", within[1], "10ms"], ["200ms", "10ms", within[2]]]
+                if within[0] == "30ms":
+                    times[0][1] = times[1][0] = "10ms"
+                platform = {"regions": {"names": ["a", "b", "c"], "round_trips": times, "hosts": hosts, "bandwidth": "10Gbps"}}
+                agents = [sink("far", hosts), source(30_000, count=hosts, pattern="pair"), sink(count=hosts)]
+                with self.subTest(within=within, hosts=hosts):
+                    result = self.run_scenario(platform, agents, executor="exact")
+                    self.assert_latency(result["metrics"], "max", 10 + 5)  # 21 segments need two windows
+                    other = self.run_json("s.yaml", "--no-trace", "--set", "executor=automatic", "--threads", 2)
+                    self.assertEqual(result["fingerprint"], other["fingerprint"])
+                    flows = self.run_json("s.yaml", "--no-trace", "--set", "network={model: flow, transport: none}")
+                    self.assert_latency(flows["metrics"], "max", 5, 0.02)
+
     def test_a_fair_queue_lets_a_vote_overtake_a_block(self):
         self.write("vote.py", VOTE)
         for queue, expected_ms in ("fifo", wire_ms(1_000_000, 10) + 5), ("fair", 5):
@@ -221,6 +237,28 @@ class Faults(TcpTest):
             self.assertEqual(1, metrics["tcp"]["reset_connections"])
             self.assert_latency(metrics, "max", 1300)  # from the initial window again
 
+    def test_a_restart_of_either_process_resets_the_connection(self):
+        for agent in "source", "sink":
+            restart = {"behaviour": "crash_recover", "agents": agent, "at": "0.9s", "until": "1s"}
+            metrics = self.metrics(star(2, 200, 1000), [source(1_000_000, requests=2, every="2s"), sink()],
+                                   {"idle_restart": False}, faults=[restart])
+            self.assertEqual((1, 1), (metrics["messages_dropped_by_reason"]["host_off"], metrics["messages_delivered"]))
+            self.assertEqual(1, metrics["tcp"]["reset_connections"])
+            self.assert_latency(metrics, "max", 1300)  # from the initial window again
+
+    def test_a_restarted_process_gets_nothing_that_was_stalled_for_its_predecessor(self):
+        restart = {"behaviour": "crash_recover", "agents": "sink", "at": "1s", "until": "2s"}
+        metrics = self.metrics(star(2, 100, 1000), [source(100, requests=2, every="3s"), sink()],
+                               faults=[partition("0s", "4s"), restart])
+        self.assertEqual((1, 1), (metrics["messages_dropped"], metrics["messages_delivered"]))
+
+    def test_the_wait_behind_a_timeout_is_for_the_repair(self):
+        # The second message is written at 1 s. The first is repeated at 9.6 s, and its acknowledgement takes 100 ms.
+        result = self.run_scenario(star(2, 100, 1000), [source(100, requests=2), sink()], faults=[partition("0s", "5s")])
+        waited = result["metrics"]["tcp"]["waited_ns"]
+        self.assertEqual(0, waited["for_window"])
+        self.assertAlmostEqual((9600 + 8700) / 2, waited["for_repair"] / 1e6, delta=1)
+
     def test_loss_is_per_segment_and_throughput_follows_the_square_root_law(self):
         metrics = self.metrics(star(2, 40, 1000), [source(20_000_000), sink()], faults=[{"link": "loss", "probability": "1%"}])
         self.assertEqual(1, metrics["messages_delivered"])
@@ -261,6 +299,8 @@ def random_scenario(seed):
                 "faults": generator.sample(faults, generator.choice([0, 0, 1, 3]))}
     if "star" in platform and generator.random() < 0.25:
         scenario["outages"] = [{"host": "host-1", "at": "30ms", "until": generator.choice(["31ms", "300ms"])}]
+    if generator.random() < 0.3:
+        scenario["faults"].append({"behaviour": "crash_recover", "agents": "b[0..1]", "at": "35ms", "until": "60ms"})
     return scenario
 
 
