@@ -69,7 +69,11 @@ void TimeColumn::learn(const std::string& cell, std::size_t line) {
 WideCount TimeColumn::read(const std::string& cell, std::size_t line) {
   const std::optional<WrittenTimestamp> stamp = scan_timestamp(cell);
   WideCount time = stamp ? (stamp->time - stamp->zone.value_or(Duration{})).count() : read_number(cell, line);
-  if (stamp && stamp->date) time += days_of(*stamp->date, cell) * kDayNs;
+  if (stamp && stamp->date) {
+    const std::int64_t day = days_of(*stamp->date, cell);
+    if (stamp->date->year == 0) check_without_year(day, cell);
+    time += day * kDayNs;
+  }
   const Form form = !stamp           ? Form::number
                     : stamp->elapsed ? Form::elapsed
                     : !stamp->date   ? Form::time_of_day
@@ -108,6 +112,14 @@ std::int64_t TimeColumn::days_of(const WrittenDate& date, const std::string& cel
   const std::optional<std::int64_t> days = (date.order_unknown && day_first_ ? date.swapped() : date).days();
   if (!days) throw TableError(fmt::format("the date of `{}` does not exist", cell));
   return *days;
+}
+
+void TimeColumn::check_without_year(std::int64_t day, const std::string& cell) {
+  const bool after_february = day >= WrittenDate{.year = 0, .month = 3, .day = 1}.days();
+  if (!after_february_) after_february_ = after_february;
+  if (after_february != after_february_)
+    throw TableError(fmt::format("the time between `{}` and `{}` above depends on the year; add the year to each date",
+                                 cell, first_cell_));
 }
 
 bool TimeColumn::absolute(WideCount earliest) const {

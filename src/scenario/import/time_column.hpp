@@ -39,6 +39,8 @@ class TimeColumn {
 
   WideCount read_number(const std::string& cell, std::size_t line);
   std::int64_t days_of(const WrittenDate& date, const std::string& cell) const;
+  /// Throws if the distance of a date without a year from the others depends on the year.
+  void check_without_year(std::int64_t day, const std::string& cell);
 
   std::optional<std::uint64_t> unit_;
   SheetNumbers& numbers_;
@@ -47,6 +49,7 @@ class TimeColumn {
   std::optional<WideCount> previous_;
   std::optional<std::uint64_t> unix_unit_;
   std::optional<WrittenDate> unordered_date_;
+  std::optional<bool> after_february_;  ///< of the dates without a year
   bool several_dates_ = false, day_first_ = false, month_first_ = false;
 };
 

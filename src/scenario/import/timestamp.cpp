@@ -54,6 +54,11 @@ class TimestampScanner {
     return count;
   }
   bool at_time() const { return digits() > 0 && rest_.substr(digits()).starts_with(':'); }
+  /// True for `10:00:01`, and false for the year and time in `24:10:00:01`.
+  bool only_time_follows() const {
+    const std::string_view numbers = rest_.substr(0, rest_.find_first_not_of("0123456789:"));
+    return at_time() && digits() <= 2 && std::ranges::count(numbers, ':') <= 2;
+  }
 
   std::optional<unsigned> number(std::size_t digits_min, std::size_t digits_max) {
     const std::size_t count = std::min(digits(), digits_max);
@@ -107,7 +112,7 @@ class TimestampScanner {
     if (!first || !second) return std::nullopt;
     if (written_year) return second_name ? std::nullopt : std::optional(WrittenDate{*written_year, *first, *second});
     skip(kSeparators);
-    written_year = year();
+    written_year = only_time_follows() ? 0 : year();
     if (!written_year) return std::nullopt;
     const WrittenDate month_first{*written_year, *first, *second, !first_name && !second_name && !dotted};
     return second_name || (dotted && !first_name) ? month_first.swapped() : month_first;

@@ -10,7 +10,7 @@
 namespace conclave {
 
 struct WrittenDate {
-  int year = 0;
+  int year = 0;  ///< 0 if it is not written, as in syslog
   unsigned month = 0, day = 0;
   /// As in `03/04/2024`, where only other dates can show the order. `month` is then the first number.
   bool order_unknown = false;
@@ -29,8 +29,8 @@ struct WrittenTimestamp {
 };
 
 /// Reads `2024-03-04T10:00:00.25Z`, `2024/03/04 10:00`, `4.3.2024 10:00:00,25`, `3/4/2024 10:00:00 AM`,
-/// `04/Mar/2024:10:00:00 +0100`, `Mon, 4 Mar 2024 10:00:00 GMT`, `March 4, 2024`, `10:00:00.25` and their mixtures.
-/// Does not check that the date exists.
+/// `04/Mar/2024:10:00:00 +0100`, `Mon, 4 Mar 2024 10:00:00 GMT`, `March 4, 2024`, `Mar 4 10:00:00`, `10:00:00.25` and
+/// their mixtures. Does not check that the date exists.
 std::optional<WrittenTimestamp> scan_timestamp(std::string_view cell);
 
 }  // namespace conclave
