@@ -46,6 +46,7 @@ class GeneratorTest(unittest.TestCase):
         wanted = {"poisson", "random phase", "bursts", "on and off", "random sizes", "80% load", "fan-in",
                   "busy link", "busy processor", "busy disk", "busy receiver", "busy workers"}
         self.assertEqual(wanted - FEATURES, set())
+        self.assertTrue(any({"gossip_peer", "80% load"} <= case.features for case in CASES))
 
     def test_the_bottleneck_reaches_its_load(self) -> None:
         """On a LAN, because over longer distances requests share the votes of a batch."""

@@ -11,10 +11,10 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
-#include <set>
 #include <utility>
 #include <vector>
 
+#include "protocols/gossip/open_requests.hpp"
 #include "protocols/gossip/round_layer.hpp"
 #include "protocols/gossip/sizing.hpp"
 
@@ -23,6 +23,9 @@ namespace {
 
 enum class PollMode { pull, push_pull };
 
+/// A peer can request a message this often while its neighbours offer it.
+constexpr std::uint32_t kRequestsPerOffer = 3;
+
 template <PollMode kMode>
 class Polling final : public RoundLayer {
  public:
@@ -30,10 +33,11 @@ class Polling final : public RoundLayer {
     std::optional<Duration> until;
     static const ParamTable& params() {
       static const auto table =
-          round_params<Options>(kMode == PollMode::pull
-                                    ? "rounds in which a peer offers each message; if not given, ln n + 10, times "
-                                      "the largest degree over the smallest"
-                                    : "rounds in which a peer offers each message; if not given, 2 (ln n + 10)")
+          round_params<Options>(
+              kMode == PollMode::pull
+                  ? "rounds in which a peer offers each message; if not given, ln n + 10, times "
+                    "the largest degree over the smallest, and more under load"
+                  : "rounds in which a peer offers each message; if not given, 2 (ln n + 10), and more under load")
               .add("until", &Options::until,
                    "when idle peers stop polling; by default when the last message of `gossip_peer` has spread, and "
                    "never around other protocols");
@@ -41,14 +45,13 @@ class Polling final : public RoundLayer {
     }
   };
   Polling(const Options& options, const Deployment& deployment)
-      : RoundLayer(options, deployment), until_(options.until ? Time(*options.until) : kNever) {
-    set_rounds(options.rounds ? *options.rounds : default_rounds(GossipSizing(deployment)));
-  }
+      : Polling(options, deployment, options.rounds ? *options.rounds : default_rounds(GossipSizing(deployment))) {}
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_round(options, exchange(deployment), derivation);
     const GossipSizing sizing(deployment);
-    if (!options.rounds) options.rounds = default_rounds(sizing);
+    if (!options.rounds)
+      options.rounds = std::max(default_rounds(sizing), rounds_under_load(deployment, options.round));
     const std::optional<Time> last = last_planned_publication(deployment);
     if (options.until || !last) return;
     const Duration spreading = repeated(options.round, std::uint64_t{*options.rounds} + sizing.rounds_to_cover());
@@ -79,9 +82,34 @@ class Polling final : public RoundLayer {
                           [&](const GossipIWant& wanted) { serve(from, wanted.ids, out); }});
   }
 
+  void on_duplicate(const View& view, AgentId, const GossipId&, Outbox&) override {
+    requests_.on_duplicate(round_of(view));
+  }
+
  private:
+  Polling(const Options& options, const Deployment& deployment, std::uint32_t rounds)
+      : RoundLayer(options, deployment),
+        until_(options.until ? Time(*options.until) : kNever),
+        requests_(rounds / kRequestsPerOffer) {
+    set_rounds(rounds);
+  }
+
   static std::uint32_t default_rounds(const GossipSizing& sizing) {
     return kMode == PollMode::pull ? sizing.contacts_from(sizing.degree_max) : 2 * sizing.contacts();
+  }
+
+  /// Busy peers skip rounds and fall behind, so their neighbours must offer messages for longer. 0 at a light load.
+  static std::uint32_t rounds_under_load(const Deployment& deployment, Duration round) {
+    constexpr std::int64_t kLightPercent = 25, kPercentMax = 90;
+    constexpr std::uint64_t kPayloadPerRound = 160;  // offering an id costs at most 10% of this
+    const GossipSizing sizing(deployment);
+    const std::uint32_t idle = sizing.contacts_from(sizing.degree_max);
+    const Duration window = repeated(round, idle);
+    const GossipLoad load = gossip_load(deployment, window);
+    const std::int64_t percent = std::min(kPercentMax, load.busy / std::max(window / 100, Duration(1)));
+    if (percent <= kLightPercent) return 0;
+    const std::uint64_t wanted = std::uint64_t{idle} * 100 / static_cast<std::uint64_t>(100 - percent);
+    return static_cast<std::uint32_t>(std::min(wanted, load.mean_payload_bytes / kPayloadPerRound));
   }
 
   static Duration exchange(const Deployment& deployment) {
@@ -105,12 +133,11 @@ class Polling final : public RoundLayer {
     if (!offer.ids.empty()) out.send(to, share(std::move(offer)));
   }
 
-  /// Requests each message once per round, so a peer that advertises without serving costs one round.
   void request(const View& view, AgentId from, const std::vector<GossipId>& ids, Outbox& out) {
-    if (std::exchange(requested_in_, round_of(view)) != round_of(view)) requested_.clear();
+    requests_.advance(round_of(view));
     GossipIWant wanted;
     for (const GossipId& id : ids)
-      if (!seen(id) && requested_.insert(id).second) wanted.ids.push_back(id);
+      if (!seen(id) && requests_.open(id, backlog_rounds(view))) wanted.ids.push_back(id);
     if (!wanted.ids.empty()) out.send(from, share(std::move(wanted)));
   }
 
@@ -120,8 +147,7 @@ class Polling final : public RoundLayer {
   }
 
   const Time until_;
-  std::set<GossipId> requested_;
-  std::int64_t requested_in_ = 0;  ///< the round to which `requested_` belongs
+  OpenRequests requests_;
 };
 
 using Pull = Polling<PollMode::pull>;

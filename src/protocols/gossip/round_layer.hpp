@@ -71,6 +71,8 @@ class RoundLayer : public Dissemination {
   /// False in the round in which the message arrived.
   bool passes_on(const View& view, const Active& message) const { return message.arrived != round_of(view); }
   bool congested(const View& view) const { return view.backlog() > round_; }
+  /// The whole rounds for which a message would wait for the agent's link.
+  std::int64_t backlog_rounds(const View& view) const { return view.backlog() / round_; }
   /// Requires a peer.
   AgentId random_peer() { return peers()[random().below(peers().size())]; }
 

@@ -5,6 +5,9 @@
 //   blind      every contact counts
 //   counter    the peer stops after k contacts that count
 //   coin       the peer stops with probability 1/k at each contact that counts
+//
+// On busy links the feedback takes several rounds, and pushing on meanwhile would make them busier. While feedback is
+// late, a peer therefore holds a message whose unanswered contacts may already be enough.
 
 #include <algorithm>
 #include <iterator>
@@ -86,11 +89,13 @@ class Rumour final : public RoundLayer {
   }
 
   void on_round(const View& view, Outbox& out) override {
-    const AgentId peer = random_peer();
+    const AgentId peer = contact_ = random_peer();
+    contact_in_ = round_of(view);
+    const bool late = contact_in_ < late_until_;
     for (auto entry = active().begin(); entry != active().end();) {
       Active& message = entry->second;
       bool stops = false;
-      if (passes_on(view, message)) {
+      if (passes_on(view, message) && !(late && message.useless + message.unanswered >= k_)) {
         out.send(peer, message.copy);
         message.unanswered++;
         stops = !feedback_ && loses_interest(message);
@@ -99,9 +104,11 @@ class Rumour final : public RoundLayer {
     }
   }
 
-  void on_control(const View&, AgentId, const Record& control, Outbox&) override {
+  void on_control(const View& view, AgentId from, const Record& control, Outbox&) override {
     const auto* feedback = control.as<GossipFeedback>();
-    const auto entry = feedback && feedback_ ? active().find(feedback->id) : active().end();
+    if (!feedback || !feedback_) return;
+    if (from != contact_ || round_of(view) != contact_in_) late_until_ = round_of(view) + 2 * std::int64_t{k_};
+    const auto entry = active().find(feedback->id);
     if (entry == active().end() || entry->second.unanswered == 0) return;
     Active& message = entry->second;
     message.unanswered--;
@@ -133,6 +140,9 @@ class Rumour final : public RoundLayer {
   const RumourStop stop_;
   const bool feedback_;
   std::uint32_t k_ = 1;
+  AgentId contact_ = kNobody;    ///< the last one
+  std::int64_t contact_in_ = 0;  ///< its round
+  std::int64_t late_until_ = 0;  ///< the round from which feedback counts as timely again
 };
 
 const bool registered =

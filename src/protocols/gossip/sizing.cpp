@@ -76,6 +76,28 @@ MessageEstimate gossip_envelope_estimate(const Deployment& deployment) {
   return {.bytes = payload + kEnvelopeBytes, .signatures = 1};
 }
 
+GossipLoad gossip_load(const Deployment& deployment, Duration window) {
+  __extension__ using Wide = unsigned __int128;
+  std::uint64_t messages = 0;
+  Wide bytes = 0;
+  const auto add = [&](std::uint64_t count, std::uint64_t payload) {
+    messages += count;
+    bytes += Wide{count} * payload;
+  };
+  const GossipPeers peers(deployment);
+  for (const AgentRange group : peers.groups()) {
+    if (const auto plan = PublishingPlan::of(deployment.roster.group_of(group.first), deployment.estimate))
+      add(plan->due_by(plan->due(0) + window), plan->payload.bytes);
+    if (const OfferedLoad* load = offered_load(deployment.estimate, group))
+      add(load->most_within(window), load->mean_payload_bytes());
+  }
+  if (messages == 0) return {};
+  const auto mean = static_cast<std::uint64_t>(bytes / messages);
+  const MessageEstimate envelope{.bytes = mean + kEnvelopeBytes, .signatures = 1};
+  const PathEstimate hop = gossip_hop(deployment);
+  return {.busy = hop.fan_in(envelope, messages) - hop.fan_in(envelope, 1), .mean_payload_bytes = mean};
+}
+
 std::optional<Time> last_planned_publication(const Deployment& deployment) {
   const GossipPeers peers(deployment);
   Time last = kStartOfRun;

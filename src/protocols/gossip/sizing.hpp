@@ -35,6 +35,13 @@ PathEstimate gossip_hop(const Deployment& deployment);
 /// The largest envelope that the scenario's workloads and publishing plans lead to.
 MessageEstimate gossip_envelope_estimate(const Deployment& deployment);
 
+/// The most that workloads and publishing plans publish within a window.
+struct GossipLoad {
+  Duration busy{};  ///< the time that a member needs to receive each of these messages once, apart from the first
+  std::uint64_t mean_payload_bytes = 0;
+};
+GossipLoad gossip_load(const Deployment& deployment, Duration window);
+
 /// When the last message is due. Nothing if a member runs a protocol other than `gossip_peer`.
 std::optional<Time> last_planned_publication(const Deployment& deployment);
 

@@ -185,5 +185,33 @@ def hierarchy(draft: Draft) -> Case:
                   2 * heartbeats + load.requests * workers * 10_000)
 
 
+def gossip(draft: Draft) -> Case:
+    """All peers publish, and the copies keep their links or processors busy."""
+    n, degree = 16, 6
+    contacts = math.ceil(math.log(n)) + 10
+    # The payloads that a peer receives for one message. A rumour also has useful contacts, which do not count towards its end.
+    layer, copies = draft.random.choice([("flood", degree - 1), ("forward_once", degree - 1), ("gossipsub", degree - 1),
+                                         ("push", contacts), ("rumour", contacts + 3), ("pull", 1), ("push_pull", 1)])
+    bottleneck = draft.random.choice(["link", "processor"])
+    copy = max(0.01, draft.network.delay / 4, draft.network.transmission(20_000))
+    load = draw_load(draft, bottleneck, copies * copy, start=3 + 20 * draft.network.delay, requests=REQUESTS // 2)
+    payload, draft.handling = 200, 2e-6
+    if bottleneck == "link":
+        payload = int(copy / draft.network.transmission(1)) - HEADER_BYTES
+    else:
+        inputs = {"rumour": 2, "gossipsub": 2}.get(layer, 1)  # feedback, or advertisements and heartbeats
+        draft.handling = copy / inputs - VERIFY_SECONDS
+    draft.add_group("peer", n, [layer, "gossip_peer"], overlay={"random_regular": {"degree": degree}},
+                    workload=load.workload(n, payload))
+    # A message can meet a queue on each of about 3 hops. Rounds grow with the largest payload.
+    hop = 2 * draft.network.delay + copy * (8 if load.arrivals == "random sizes" else 1)
+    in_rounds = layer in ("push", "rumour", "pull", "push_pull")
+    latency_limit = 3 * load.longest_wait + (80 * max(0.1, 5 * hop) if in_rounds else 8 * hop)
+    control = (load.start + load.length + latency_limit) * n * 10 * (200 + 12 * load.requests)
+    return finish(draft, load, f"{layer}, {n} peers, busy {bottleneck}", "gossip_messages", latency_limit,
+                  [{"coverage": {"within": duration(latency_limit)}}],
+                  1.5 * load.requests * n * copies * (payload + HEADER_BYTES) + control)
+
+
 def generate(draft: Draft) -> Case:
-    return (consensus, fan_in, consensus, fan_in, consensus, auction, consensus, hierarchy)[draft.seed % 8](draft)
+    return (consensus, fan_in, consensus, fan_in, consensus, auction, consensus, hierarchy, gossip)[draft.seed % 9](draft)
