@@ -148,7 +148,8 @@ TEST_CASE("what is wrong is refused with the reason") {
   CHECK(errors("window", text_value("")) == "found ``, expected an integer\n");
   CHECK(errors("window", text_value("1.0")) == "found `1.0`, expected an integer\n");
   CHECK(errors("window", text_value("+1")) == "found `+1`, expected an integer\n");
-  CHECK(errors("window", Value::scalar("5", true)) == "found `5`, expected an integer\n");
+  CHECK(errors("window", Value::scalar("5", true)) ==
+        "found `5` in quotes, expected an integer; a quoted value is text; remove the quotes\n");
   CHECK(errors("window", list_of({"5"})) == "found a list, expected an integer\n");
   CHECK(errors("window", Value()) == "found nothing, expected an integer\n");
   CHECK(errors("window", text_value("4294967296")) == "`4294967296` is too large; expected at most 4294967295\n");
@@ -156,7 +157,8 @@ TEST_CASE("what is wrong is refused with the reason") {
   CHECK(errors("window", text_value("99999999999999999999")) ==
         "`99999999999999999999` is too large; expected at most 4294967295\n");
   CHECK(errors("verbose", text_value("yes")) == "found `yes`, expected `true` or `false`\n");
-  CHECK(errors("verbose", Value::scalar("true", true)) == "found `true`, expected `true` or `false`\n");
+  CHECK(errors("verbose", Value::scalar("true", true)) ==
+        "found `true` in quotes, expected `true` or `false`; a quoted value is text; remove the quotes\n");
   CHECK(errors("label", list_of({})) == "found a list, expected a text\n");
   CHECK(errors("timeout", text_value("500")).starts_with("`500` lacks its unit; expected a duration such as"));
   CHECK(errors("timeout", text_value("3s")) == "`3s` is out of range; expected 1ms to 2s\n");
