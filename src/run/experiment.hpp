@@ -38,9 +38,9 @@ struct ExperimentResult {
   std::vector<std::string> warnings;
   std::string fingerprint;
   std::string decisions_fingerprint;
-  nlohmann::json metrics;  ///< as in metrics.json
-  nlohmann::json outcome;  ///< as in outcome.json
-  nlohmann::json all;      ///< the object that `conclave run --json` prints
+  nlohmann::json metrics;          ///< as in metrics.json
+  nlohmann::json outcome;          ///< as in outcome.json
+  nlohmann::json all;              ///< the object that `conclave run --json` prints
   std::vector<std::string> notes;  ///< advice that does not fail `strict`
 
   /// Throws ExperimentError if the scenario has no such check.

@@ -10,5 +10,5 @@ agents:
   - { group: many, count: 4000001, stack: [pbft] }   #! 27: `4000001` is out of range
   - { group: hosts, count: 1, stack: [pbft], hosts: ["host-*", ""] }   #! 53: the name of a host is empty
   - { count: 1, stack: [pbft] }                  #! 5: missing key `group` (text)
-  - { group: work, count: 1, stack: [pbft], workload: { request: 3 } }   #! 57: unknown key `request` => did you mean `requests`? #! 55: missing key `requests`
+  - { group: work, count: 1, stack: [pbft], workload: { request: 3 } }   #! 57: unknown key `request` => did you mean `requests`? #! 55: the workload has no end
 stop_at: 1s

@@ -14,7 +14,7 @@ crypto:
   verify: 99999999h                              #! 11: `99999999h` is too large
 agents:
   - group: replica
-    count: "4"                                   #! 12: found `4`, expected an integer
+    count: "4"                                   #! 12: found `4` in quotes, expected an integer
     stack: [pbft]
     handling: .inf                               #! 15: `.inf` is not a quantity
     workload: { requests: 1, every: 1 day }      #! 37: `1 day` has the unknown unit `day`

@@ -18,8 +18,7 @@ class Operations final : public HistoryChecker {
       return table;
     }
   };
-  Operations(const Options& options, const RunFacts& facts)
-      : HistoryChecker(facts), available_(options.available) {}
+  Operations(const Options& options, const RunFacts& facts) : HistoryChecker(facts), available_(options.available) {}
 
  protected:
   struct Count {

@@ -130,7 +130,7 @@ class MembershipChecker : public Checker, protected MembershipModel {
   const Time heal_at_;
   const std::optional<Duration> within_;
   CutsView cuts_;
-  std::vector<Time> last_cut_;  ///< by agent: its latest message, sent or due, that a partition or link outage dropped
+  std::vector<Time> last_cut_;   ///< by agent: its latest message, sent or due, that a partition or link outage dropped
   std::vector<Time> cut_until_;  ///< by agent: when the last of the cuts that dropped these messages ends
   std::map<std::tuple<AgentId, std::uint32_t, bool>, Duration> bounds_;
   std::string extension_;

@@ -28,10 +28,10 @@ struct StreamRange {
 struct TcpMessage {
   CopyId id;
   RecordPtr body;
-  std::uint64_t end = 0;     ///< in the stream
-  Time released{};           ///< when the window let its last byte go, less the time in which it was stalled
+  std::uint64_t end = 0;      ///< in the stream
+  Time released{};            ///< when the window let its last byte go, less the time in which it was stalled
   Duration stalled_before{};  ///< the total of its connection's stalls when it was written
-  std::uint32_t copies = 1;  ///< of the message, to all receivers
+  std::uint32_t copies = 1;   ///< of the message, to all receivers
 };
 
 /// A shared link on a route.

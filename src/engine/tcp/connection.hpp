@@ -121,10 +121,10 @@ class TcpConnection {
 
   const NetworkSection& options_;
   CongestionWindow window_;
-  Fifo<TcpMessage> messages_;  ///< that no burst has completed
-  std::uint64_t written_ = 0;  ///< bytes
-  std::uint64_t sent_ = 0;     ///< of these, given to bursts
-  std::uint64_t left_ = 0;     ///< of these, past the sender's link
+  Fifo<TcpMessage> messages_;       ///< that no burst has completed
+  std::uint64_t written_ = 0;       ///< bytes
+  std::uint64_t sent_ = 0;          ///< of these, given to bursts
+  std::uint64_t left_ = 0;          ///< of these, past the sender's link
   std::uint64_t acknowledged_ = 0;  ///< the end of the furthest acknowledged burst
   std::uint64_t last_burst_ = 0;
   std::uint32_t in_flight_ = 0;  ///< segments

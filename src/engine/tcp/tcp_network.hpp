@@ -32,7 +32,7 @@ struct TcpSocket {
   TcpConnection connection;
   std::uint64_t id;
   std::uint32_t receiver_outages;
-  Time reset_at;               ///< when the sender learns of the receiver's next outage
+  Time reset_at;  ///< when the sender learns of the receiver's next outage
   Time opened;
   Time held_until{};           ///< the next burst may not pass the sender's link earlier, so that none overtakes
   Time delivered_by{};         ///< all acknowledged messages

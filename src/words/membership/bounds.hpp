@@ -1,5 +1,5 @@
 // The default deadlines of the membership checkers. SWIM's guarantees are probabilistic, so each deadline is one that a
-// correct run exceeds with negligible probability. docs/membership.md derives them.
+// correct run exceeds with negligible probability. docs/reference/membership-rules.md derives them.
 #pragma once
 
 #include <cstdint>

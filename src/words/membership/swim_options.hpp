@@ -86,7 +86,7 @@ Params<Options> swim_params() {
       .add("stagger", &Options::stagger, "begin each member's periods at a random phase")
       .add("suspicion_multiplier", &Options::suspicion_multiplier,
            "the shortest suspicion lasts this many periods times max(1, log10 n)", {.least = 1, .most = 1000})
-      .only_if("suspicion_timeout is not given and profile is not paper")
+      .only_if("suspicion_timeout is not given or suspicion_max_multiplier exceeds 1")
       .add("suspicion_timeout", &Options::suspicion_timeout, "the shortest suspicion, in place of that formula")
       .add("suspicion_max_multiplier", &Options::suspicion_max_multiplier,
            "an unconfirmed suspicion lasts this many times longer; 1 turns confirmations off",
@@ -96,7 +96,7 @@ Params<Options> swim_params() {
            {.least = 1, .most = 1000})
       .add("retransmit_multiplier", &Options::retransmit_multiplier,
            "a member sends each update this many times ceil(log10(n + 1))", {.least = 1, .most = 1000})
-      .only_if("transmissions is not given and profile is not paper")
+      .only_if("transmissions is not given")
       .add("transmissions", &Options::transmissions, "how often a member sends each update, in place of that formula")
       .add("gossip_fanout", &Options::gossip_fanout, "receivers of each gossip round; 0 turns gossip rounds off")
       .add("gossip_interval", &Options::gossip_interval, "time between gossip rounds", {.least = kShortest})

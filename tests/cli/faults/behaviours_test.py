@@ -41,7 +41,7 @@ NO_OCCASION = {
 # It betrays what other protocols have agreed on: scenarios/pipeline.
 ELSEWHERE = {"renege"}
 # These need a protocol that stores its state, which Bracha's broadcast does not.
-OF_DISKS = {"disk_stall", "power_failure", "process_kill"}
+OF_DISKS = {"disk_slow", "disk_stall", "power_failure", "process_kill"}
 
 # The other families: where each behaviour strikes. Around the family's other protocols it finds nothing to do.
 LAYERS = """\

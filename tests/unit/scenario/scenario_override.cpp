@@ -57,7 +57,7 @@ TEST_CASE("errors of an override name the override") {
       {"agents.replcia.count=7", "error: unknown group `replcia`\n      = did you mean `replica`?"},
       {"agents.replica.count=lots", "error: found `lots`, expected an integer"},
       {"agents.replica.count=", "error: found nothing, expected an integer"},
-      {"agents.replica.count=\"7\"", "error: found `7`, expected an integer"},
+      {"agents.replica.count=\"7\"", "error: found `7` in quotes, expected an integer"},
       {"stpo_at=1s", "error: unknown key `stpo_at`\n      = did you mean `stop_at`?"},
       {"netwrok.header=1B", "error: unknown key `netwrok`\n      = did you mean `network`?"},
       {"stop_at=1", "error: `1` lacks its unit"},

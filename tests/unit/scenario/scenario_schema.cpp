@@ -20,7 +20,9 @@ TEST_CASE("the schema is draft-07 and has every key of the file") {
   CHECK(schema["$schema"] == "http://json-schema.org/draft-07/schema#");
   CHECK(schema["additionalProperties"] == false);
   for (const std::string& key : ScenarioSection::params().names()) CHECK(schema["properties"].contains(key));
-  CHECK(schema["required"] == Json({"seed", "platform", "agents", "stop_at"}));
+  const Json& unless_included = schema["allOf"][0];
+  CHECK(unless_included["if"]["required"] == Json::array({"include"}));
+  CHECK(unless_included["else"]["required"] == Json({"seed", "platform", "agents", "stop_at"}));
   CHECK(schema["properties"]["platform"]["maxProperties"] == 1);
   CHECK(schema["properties"]["platform"]["properties"]["star"]["properties"]["hosts"]["maximum"] == kHostsMax);
   CHECK(schema["properties"]["executor"]["enum"] == Json({"automatic", "exact", "windowed"}));
@@ -30,14 +32,15 @@ TEST_CASE("every component that a scenario can name is in the schema with its op
   const Json schema = Json::parse(scenario_schema());
   const Json& group = schema["properties"]["agents"]["items"]["properties"];
   CHECK(group["test_layer"]["properties"]["window"]["maximum"] == 64);
-  CHECK(group["stack"]["items"]["enum"].dump().find("\"test_layer\"") != std::string::npos);
+  CHECK(group["stack"]["items"]["anyOf"][0]["enum"].dump().find("\"test_layer\"") != std::string::npos);
   const Json& faults = schema["properties"]["faults"]["items"]["oneOf"];
   const Json& checks = schema["properties"]["checks"]["items"]["anyOf"];
   std::set<std::string> behaviours, rules;
   for (const Json& fault : faults) {
     const Json& keys = fault["properties"];
-    if (keys.contains("behaviour")) behaviours.insert(keys["behaviour"]["const"].get<std::string>());
-    if (keys.contains("link")) rules.insert(keys["link"]["const"].get<std::string>());
+    // The entries for faults in Python name no constant.
+    if (keys.contains("behaviour")) behaviours.insert(keys["behaviour"].value("const", ""));
+    if (keys.contains("link")) rules.insert(keys["link"].value("const", ""));
   }
   for (const ComponentInfo& component : all_components()) {
     const std::string name(component.name);

@@ -114,10 +114,10 @@ TEST_CASE("a mean that never settles is given up at the most repetitions") {
   CHECK(play(sweep, 4, 1, 1000).size() == 17);
 }
 
-TEST_CASE("a mean of equal values settles at once") {
+TEST_CASE("equal values settle only when they rule out a rare event") {
   Sweep sweep = sweep_of(1, 2);
-  sweep.until = StopRule{.metric = "x", .rel_ci = Factor{1}, .max = 17};
-  CHECK(play(sweep, 4, 1, 0).size() == 2);
+  sweep.until = StopRule{.metric = "x", .rel_ci = Factor::of(0.05), .max = 100, .every = 1};
+  CHECK(play(sweep, 4, 1, 0).size() == 59);  // the first n with 0.95^n <= 0.05
 }
 
 TEST_CASE("the confidence interval is Student's") {
