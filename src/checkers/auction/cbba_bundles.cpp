@@ -19,6 +19,7 @@
 #include <map>
 #include <set>
 
+#include "checkers/tcp_stalls.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -29,9 +30,9 @@
 namespace conclave {
 namespace {
 
-class CbbaBundles final : public Checker {
+class CbbaBundles final : public Checker, public TcpStalls {
  public:
-  CbbaBundles(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts) {}
+  CbbaBundles(const NoOptions&, const RunFacts& facts) : TcpStalls(facts), roster_(facts.roster), faults_(facts) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::dropped}; }
 
@@ -121,6 +122,10 @@ class CbbaBundles final : public Checker {
       if (const auto cut = cut_off_.find(id); (cut != cut_off_.end() && cut->second < agreed) ||
                                               (roster_.truthful(id) && faults_.was_down(id, {kStartOfRun, agreed})))
         return true;
+    if (!stalling_cuts()) return false;
+    for (const auto& [id, member] : members)
+      for (const AgentId other : roster_.group_of(id).agents)
+        if (other != id && stalling_cuts()->cut(other, id, {kStartOfRun, agreed})) return true;
     return false;
   }
 

@@ -15,6 +15,7 @@
 
 #include "checkers/gossip/activity.hpp"
 #include "checkers/gossip/excuses.hpp"
+#include "checkers/tcp_stalls.hpp"
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
 #include "core/estimate.hpp"
@@ -25,11 +26,28 @@
 namespace conclave {
 namespace {
 
+/// The links whose connections a cut can have stalled early enough, and for long enough, to miss a deadline.
+class StalledLinks final : public LinkCuts {
+ public:
+  /// Borrows the stalls, which must have cuts.
+  StalledLinks(const TcpStalls& stalls, Time due) : stalls_(stalls), due_(due) {}
+
+  bool cut(AgentId from, AgentId to, TimeWindow during) const override {
+    const Time until = std::min(during.until, due_ - stalls_.stalling_cuts()->least_latency(from, to));
+    return during.from < until && stalls_.stalled_until(from, to, {during.from, until}) > due_;
+  }
+  std::uint32_t side(AgentId id) const override { return stalls_.stalling_cuts()->side(id); }
+
+ private:
+  const TcpStalls& stalls_;
+  Time due_;
+};
+
 constexpr std::size_t kMissedNamed = 3;
 /// A message whose bound ends after the run is judged only after at least this time without activity.
 constexpr Duration kShortestSilence = std::chrono::seconds(10);
 
-class CoverageChecker final : public Checker {
+class CoverageChecker final : public Checker, public TcpStalls {
  public:
   struct Options {
     Duration within = std::chrono::seconds(10);
@@ -51,7 +69,8 @@ class CoverageChecker final : public Checker {
   };
 
   CoverageChecker(const Options& options, const RunFacts& facts)
-      : options_(options),
+      : TcpStalls(facts),
+        options_(options),
         roster_(facts.roster),
         estimate_(facts.estimate),
         heal_at_(options.ignore_heal_at ? kStartOfRun : facts.heal_at),
@@ -147,9 +166,9 @@ class CoverageChecker final : public Checker {
     const CoverageLedger::Coverage coverage = ledger_.coverage(entry, period, due);
     // A copy that was dropped before `heal_at` does not excuse a peer from catching up.
     const auto* blocked = published < heal_at_ ? nullptr : &activity_.of(entry.first).blocked;
-    const Excuses excuses =
-        find_excuses(roster_, {entry.second, coverage, due, end.at, activity_.has_timers()},
-                     {ledger_.timeline(), &*cuts_, blocked, activity_.has_control(), period}, *cuts_);
+    Excuses excuses = find_excuses(roster_, {entry.second, coverage, due, end.at, activity_.has_timers()},
+                                   {ledger_.timeline(), &*cuts_, blocked, activity_.has_control(), period}, *cuts_);
+    if (stalling_cuts()) excuse_stalled(entry, period, due, excuses);
     const std::size_t live = coverage.reached.size() + excuses.missed.size();
 
     const bool holds = coverage.reached.size() >= required(live);
@@ -172,6 +191,18 @@ class CoverageChecker final : public Checker {
                           seconds(spreading.last))
             : "";
     report(entry, {start, due + Duration(1)}, coverage.reached.size(), excuses.missed, note);
+  }
+
+  /// Excuses the receivers that only stalled connections separate from the holders.
+  void excuse_stalled(const Entry& entry, TimeWindow period, Time due, Excuses& excuses) const {
+    const StalledLinks stalled(*this, due);
+    GossipFaults faults{ledger_.timeline(), nullptr, nullptr, false, period, false};
+    const std::vector<AgentId> anyway = separated_receivers(roster_, entry.second, excuses.missed, faults);
+    faults.cuts = &stalled;
+    const std::vector<AgentId> separated = separated_receivers(roster_, entry.second, excuses.missed, faults);
+    excuses.cut_off += static_cast<std::uint32_t>(std::erase_if(excuses.missed, [&](AgentId id) {
+      return std::ranges::binary_search(separated, id) && !std::ranges::binary_search(anyway, id);
+    }));
   }
 
   /// A Probability is rounded to 2^-32, which must not make 90% of 100 receivers 91.

@@ -18,6 +18,7 @@
 #include <set>
 #include <vector>
 
+#include "checkers/tcp_stalls.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -28,7 +29,7 @@
 namespace conclave {
 namespace {
 
-class Tree final : public Checker {
+class Tree final : public Checker, public TcpStalls {
  public:
   struct Options {
     Duration orphaned = std::chrono::seconds(2);
@@ -47,7 +48,8 @@ class Tree final : public Checker {
   };
 
   Tree(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster),
+      : TcpStalls(facts),
+        roster_(facts.roster),
         estimate_(facts.estimate),
         faults_(facts),
         heal_at_(facts.heal_at),
@@ -177,6 +179,7 @@ class Tree final : public Checker {
     if (!group.agents.contains(agent)) return {};
     Time since =
         std::max({outside.left.time, outside.cut_off, repairable_since_, ready_since_, faults_.up_since(agent, end)});
+    if (since < end && agent != root_) since = std::max(since, stalled_until(root_, agent, {since, end}));
     if (since == kNever) return {};
     if (outside_.contains(root_) || faults_.down(root_, end)) {
       // A root that knows no organisation builds one only for a job.

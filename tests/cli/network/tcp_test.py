@@ -363,6 +363,30 @@ class Protocols(TcpTest):
         self.assertIn("tcp", self.run_json("found.yaml", "--no-trace", code=CHECK_FAILED)["metrics"])
 
 
+class Excuses(TcpTest):
+    def test_coverage_excuses_a_partition_that_can_stall_a_message_beyond_its_bound(self):
+        agents = [{"group": "peer", "count": 6, "stack": ["flood", "gossip_peer"], "gossip_peer": {"messages": 1, "start": "2s"}}]
+        for begins, ends, within, code in (("1s", "30s", "10s", OK), ("2s", "7s", "6s", OK),
+                                           ("2s", "2.001s", "30ms", CHECK_FAILED), ("2.009s", "30s", "10ms", CHECK_FAILED)):
+            with self.subTest(begins=begins, ends=ends):
+                cut = partition(begins, ends, between=["peer[0..2]", "peer[3..5]"])
+                result = self.run_scenario(star(6, 40, 100), agents, faults=[cut], checks=[{"coverage": {"within": within}}],
+                                           code=code)
+                self.assertEqual(code == OK, "3 receipts excused" in result["checks"][0]["detail"])
+
+    def test_cbba_s_bound_on_rounds_does_not_apply_across_a_partition(self):
+        agents = [{"group": "robot", "count": 4, "stack": ["cbba"], "cbba": {"tasks": 4, "capacity": 3, "quorum": True}}]
+        cut = partition("0s", "4s", between=["robot[0..1]", "robot[2..3]"])
+        result = self.run_scenario(star(4, 1, 100), agents, faults=[cut], checks=["cbba_bundles"], stop_at="60s")
+        self.assertIn("cut off", result["checks"][0]["detail"])
+
+    def test_a_member_that_is_cut_off_need_not_be_in_the_tree(self):
+        agents = [{"group": "member", "count": 5, "stack": ["hierarchy_member"]},
+                  {"group": "owner", "count": 1, "stack": ["job_owner"], "workload": {"requests": 2, "every": "50s"}}]
+        self.run_scenario(star(6, 1, 100), agents, faults=[{"link": "partition", "agents": "member[2]"}], checks=["tree"],
+                          stop_at="100s")
+
+
 class Advice(TcpTest):
     PAIRS = [source(1_500_000, count=8, pattern="pair"), sink(count=8)]
 
