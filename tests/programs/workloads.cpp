@@ -95,16 +95,24 @@ Handler set_node(const std::string& element, const std::string& all) {
 }
 
 /// Keeps the sum in seq-kv. Wrong: it is stored with a write instead of a compare-and-set.
-void grow_only_counter(const Json& message, const Json& body) {
+void update_sum(const Json& message, const Json& body) {
   call("seq-kv", {{"type", "read"}, {"key", "sum"}}, [message, body](const Json& read) {
     const int sum = read.value("value", 0), next = sum + body.value("delta", 0);
     Json store{{"type", "cas"}, {"key", "sum"}, {"from", sum}, {"to", next}, {"create_if_not_exists", true}};
     if (wrong && next != sum) store = {{"type", "write"}, {"key", "sum"}, {"value", next}};
     call("seq-kv", store, [message, body, sum](const Json& stored) {
-      if (stored["type"] == "error") return grow_only_counter(message, body);
+      if (stored["type"] == "error") return update_sum(message, body);
       body["type"] == "read" ? reply(message, {{"value", sum}}) : reply(message);
     });
   });
+}
+
+/// A `cas` that changes nothing can succeed in an old state. Writing a new value first moves this node to the latest
+/// one.
+void grow_only_counter(const Json& message, const Json& body) {
+  if (body["type"] != "read") return update_sum(message, body);
+  call("seq-kv", {{"type", "write"}, {"key", self}, {"value", ++last_id}},
+       [message, body](const Json&) { update_sum(message, body); });
 }
 
 /// Each node gossips its own sum with a version. Wrong: the merge keeps the larger sum, as for a grow-only counter.
