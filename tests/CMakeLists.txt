@@ -111,7 +111,8 @@ add_subdirectory(envelope)
 add_subdirectory(recovery)
 add_subdirectory(traits)
 if(NOT CONCLAVE_SANITIZE)  # they would take an hour
-  add_test(NAME "scenarios: thousands" COMMAND conclave test scenarios/thousands --jobs 1 WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  add_test(NAME "scenarios: large" COMMAND conclave test scenarios/thousands scenarios/published --jobs 1
+           WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endif()
 add_test(NAME "closed forms of delivery"
          COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/analysis/closed_forms.py --program $<TARGET_FILE:conclave>

@@ -18,7 +18,7 @@ Expected = collections.namedtuple("Expected", "verdict fingerprint decisions_fin
 EXPECTED = {listing.parent / line.split()[0]: Expected(*line.split()[1:4])
             for listing in sorted(PROJECT.glob("scenarios/*/expected.txt"))
             for line in listing.read_text().splitlines() if line and not line.startswith("#")}
-# These seven cost more than all others together, so only the test `scenarios: thousands` runs them.
+# These seven cost more than all others together, so only the test `scenarios: large` runs them.
 SCENARIOS = [file for file in sorted((PROJECT / "scenarios").rglob("*.yaml")) if file.parent.name != "thousands"]
 
 if "CONCLAVE_BASELINE" in os.environ:

@@ -100,15 +100,14 @@ class AuctionOutcome final : public Outcome {
                        });
   }
 
-  OrderedJson value(const RunEnd& run_end) const override {
+  OrderedJson value(const RunEnd&) const override {
     if (auctions_.empty()) return {};
     const Totals totals = count();
-    const WorkCount tasks = ledger_.account().count(run_end.at);
     OrderedJson out{{"auctions_total", auctions_.size()},
-                    {"tasks", tasks.offered},
-                    {"done", tasks.completed},
-                    {"failed", tasks.failed},
-                    {"open", tasks.open()},
+                    {"tasks", totals.tasks},
+                    {"done", totals.done},
+                    {"failed", totals.failed},
+                    {"open", totals.tasks - totals.done - totals.failed},
                     {"awards", totals.awards},
                     {"phantoms", totals.phantoms},
                     {"executed_twice", totals.twice},
@@ -131,7 +130,11 @@ class AuctionOutcome final : public Outcome {
       list.push_back(value_of_auction(name, auction));
     }
     put_list(out, "auctions", std::move(list), auctions_.size());
-    out["definitions"] = {{"time_to_award_median_ns", "from a task's last call for bids to the first award after it"}};
+    out["definitions"] = {
+        {"tasks", "tasks that had a call for bids; work.auctioned_tasks also has those that were only offered"},
+        {"failed", "tasks that their auctioneer gave up; work.auctioned_tasks also has those that it lost in a crash"},
+        {"open", "tasks that their auctioneer never closed, even if it is down"},
+        {"time_to_award_median_ns", "from a task's last call for bids to the first award after it"}};
     return out;
   }
 
@@ -190,7 +193,7 @@ class AuctionOutcome final : public Outcome {
     Millionths cost = 0, quality = 0, performance = 0;
   };
   struct Totals {
-    std::uint64_t awards = 0, phantoms = 0, twice = 0;
+    std::uint64_t tasks = 0, done = 0, failed = 0, awards = 0, phantoms = 0, twice = 0;
     std::uint64_t missed = 0;              ///< not done, although somebody could have done it at a gain
     std::map<AgentId, Millionths> earned;  ///< by bidder, what it was paid less what its work cost it
     Millionths welfare = 0, optimum = 0;
@@ -427,6 +430,8 @@ class AuctionOutcome final : public Outcome {
       totals.missed += missed(name, auction).size();
       for (const auto& [number, end] : auction.tasks) {
         if (end.put_off) continue;
+        totals.tasks++;
+        if (end.closed) (end.closed->done ? totals.done : totals.failed)++;
         if (!end.awards.empty()) times.push_back(end.first_award - auction.opened_at);
         count_executions(name, number, end, totals);
       }

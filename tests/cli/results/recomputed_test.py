@@ -212,7 +212,9 @@ class Recomputed(CliTest):
     def compare_auctions(self, content):
         units = self.compare(content, "auctioned_tasks")["auctioned_tasks"]
         outcome, states = self.outcome["auction"], collections.Counter(unit.state for unit in units)
-        self.assertEqual((len(units), states["completed"], states["failed"], states["open"]),
+        called = {task["number"] for _, _, call in self.trace.records["auction_opened"] for task in call["tasks"]}
+        given_up = sum(not closed["done"] for _, _, closed in self.trace.records["task_closed"])
+        self.assertEqual((len(called), states["completed"], given_up, len(called) - states["completed"] - given_up),
                          tuple(outcome[key] for key in ("tasks", "done", "failed", "open")))
         costs = {(agent, bid["task"]): bid["cost"] for _, agent, bid in self.trace.records["bid_placed"]}
         earned = collections.Counter()
