@@ -39,7 +39,7 @@ template <class Chosen>
 void note_long_timers(const Chosen& loaded, const Chosen& derived, const Deployment& deployment,
                       const std::string& path, std::vector<std::string>& notes) {
   const std::string own = path + "." + loaded.name;
-  const std::vector<DerivedTimer> timers = derived_timers(&loaded.options, derived.options, own);
+  std::vector<DerivedTimer> timers = derived_timers(&loaded.options, derived.options, own);
   const auto derive = [&](const NetworkEstimate& estimate) -> std::vector<DerivedTimer> {
     const Deployment other{
         .roster = deployment.roster, .group = deployment.group, .self = deployment.self, .estimate = estimate};

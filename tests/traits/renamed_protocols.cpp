@@ -23,6 +23,7 @@ void declare_copy(ComponentInfo info) {
 }
 
 bool declare_copies() {
+  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): declaring a copy extends the list
   const std::vector<ComponentInfo> originals = all_components();
   for (const ComponentInfo& info : originals)
     if (info.kind == ProtocolKind::kName && info.family == "consensus" && !info.traits.client) declare_copy(info);
