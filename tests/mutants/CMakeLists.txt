@@ -66,6 +66,7 @@ endif()
 
 add_executable(conclave_unmutated $<TARGET_OBJECTS:conclave_adversaries> ${OBJECTS})
 target_link_libraries(conclave_unmutated PRIVATE ${LIBRARIES})
+conclave_finds_files(conclave_unmutated ${PROJECT_SOURCE_DIR})  # and so do the mutants beside it
 
 set(CHECKERS "")
 foreach(card ${CARDS})
