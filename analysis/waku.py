@@ -17,8 +17,10 @@ PUBLISHED = {"10 kB": (263, 508, 518, 627), "500 kB": (368, 2255, 1882, 6656)}
 # The mean latency at 500 kB of the first message, and of the other nine.
 FIRST_AND_LATER = (6629, 1769)
 # Shadow's TCP does not restart after idle, and nim-libp2p limits flood publishing by an assumed bandwidth.
-MODELS: dict[str, list[str]] = {"Conclave": [],
-          "Conclave, TCP": ["network={transport: tcp, idle_restart: false}", "agents.peer.gossipsub.flood_bandwidth=100Mbps"]}
+MODELS: dict[str, list[str]] = {
+    "Conclave": [],
+    "Conclave, TCP": ["network={transport: tcp, idle_restart: false}", "agents.peer.gossipsub.flood_bandwidth=100Mbps"],
+}
 ONLY_FIRST = ["agents.peer.gossip_peer.messages=1", "stop_at=17s"]
 
 

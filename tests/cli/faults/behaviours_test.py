@@ -35,6 +35,7 @@ NO_OCCASION = {
     ("forge_view_change", "tendermint"): "Tendermint has no message that asks for the next round",
     ("forge_view_change", "bracha"): NO_VIEWS,
     ("impatient", "bracha"): NO_VIEWS,
+    ("isolate", "bracha"): "its example selects the leader, and Bracha's broadcast has none",
     ("late_votes", "bracha"): NO_VIEWS,
     ("silent_views", "bracha"): NO_VIEWS,
 }
