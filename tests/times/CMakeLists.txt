@@ -1,6 +1,6 @@
 # seconds.txt holds the measured time of each longer test; `make test-times` rewrites it. Longer tests start first, and
 # those from SLOW_SECONDS get the label `slow`, which `make test` leaves out.
-set(SLOW_SECONDS 30)
+set(SLOW_SECONDS 60)
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS seconds.txt)
 file(STRINGS seconds.txt lines REGEX "^[0-9]")
