@@ -28,6 +28,7 @@
 #include "core/result_detail.hpp"
 #include "core/units.hpp"
 #include "outcomes/auction/auction_ledger.hpp"
+#include "outcomes/auction/auction_waste.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/ability.hpp"
 #include "words/auction/amounts.hpp"
@@ -48,7 +49,8 @@ using Name = std::pair<AgentId, std::uint64_t>;
 
 class AuctionOutcome final : public Outcome {
  public:
-  AuctionOutcome(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), seed_(facts.seed), ledger_(facts) {}
+  AuctionOutcome(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), seed_(facts.seed), ledger_(facts), waste_(ledger_.faults()) {}
 
   EventKinds interests() const override { return AuctionLedger::kInterests; }
   std::vector<const WorkAccount*> work_accounts() const override { return {&ledger_.account()}; }
@@ -57,6 +59,7 @@ class AuctionOutcome final : public Outcome {
   void observe(const Event& event) override {
     ledger_.observe(event);
     if (event.kind != EventKind::emitted) return;
+    waste_.observe(event);
     const auto record = [&]<class Kind>(const Kind&) { return std::static_pointer_cast<const Kind>(event.record); };
     dispatch<AuctionOpened, BidPlaced, BidTaken, CapabilityAssessed, BidScored, TaskAwarded>(
         *event.record, Overload{
@@ -100,7 +103,7 @@ class AuctionOutcome final : public Outcome {
                        });
   }
 
-  OrderedJson value(const RunEnd&) const override {
+  OrderedJson value(const RunEnd& run_end) const override {
     if (auctions_.empty()) return {};
     const Totals totals = count();
     OrderedJson out{{"auctions_total", auctions_.size()},
@@ -119,6 +122,7 @@ class AuctionOutcome final : public Outcome {
     out["missed"] = totals.missed;
     out["cut_off"] = cut_off_;
     out["bids_late"] = ledger_.late_bids();
+    out["waste"] = waste_.value(run_end.at);
     out["earned"] = earned(totals);
     OrderedJson& ends = out["contract_ends"] = OrderedJson::object();
     for (const auto& [end, count] : ends_) ends[std::string(name(end))] = count;
@@ -156,7 +160,7 @@ class AuctionOutcome final : public Outcome {
     if (ledger_.late_bids() > 0) text += fmt::format(" · {} late bids", ledger_.late_bids());
     if (cut_off_ > 0) text += fmt::format(" · {} cut off before prices were agreed", cut_off_);
     if (totals.phantoms > 0) text += fmt::format(" · {} executed but believed failed", totals.phantoms);
-    return text;
+    return text + waste_.summary(end.at);
   }
 
  private:
@@ -601,6 +605,7 @@ class AuctionOutcome final : public Outcome {
   const Roster& roster_;
   const std::uint64_t seed_;
   AuctionLedger ledger_;
+  AuctionWaste waste_;
   std::map<Name, Auction> auctions_;
   std::map<Name, End*> latest_;  ///< by auctioneer and task: its entry in its latest auction
   std::map<AgentId, std::shared_ptr<const BidderAbility>> bidders_;

@@ -26,6 +26,7 @@ class AuctionLedger {
   void observe(const Event& event);
 
   const WorkAccount& account() const { return account_; }
+  const FaultTimeline& faults() const { return faults_; }
   std::vector<std::string> causes(const RunEnd& end) const;
   /// Truthful bidders whose bid reached this auction only after its deadline.
   std::uint64_t late_bids(AgentId auctioneer, std::uint64_t auction) const;

@@ -1,0 +1,161 @@
+#include "outcomes/auction/auction_waste.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "core/units.hpp"
+#include "observe/work_account.hpp"
+#include "words/auction/ability.hpp"
+#include "words/auction/missed.hpp"
+#include "words/consensus/events.hpp"
+
+namespace conclave {
+
+void AuctionWaste::observe(const Event& event) {
+  dispatch<AuctionOpened, TaskAwarded, TaskHeld, TaskBegun, TaskLeft, TaskClosed, TaskPutOff, BidderAbility, Accused>(
+      *event.record,
+      Overload{
+          [&](const AuctionOpened& opened) {
+            for (const AuctionTask& task : opened.tasks)
+              tasks_.try_emplace({event.agent, task.number}, Task{.called = event.time, .operations = task.operations});
+          },
+          [&](const TaskAwarded& awarded) {
+            if (Task* task = find(event.agent, awarded.task)) fallback_awards_ += std::exchange(task->awarded, true);
+          },
+          [&](const TaskHeld& held) {
+            if (held.auctioneer != kNobody) machines_[event.agent].has_held = true;
+          },
+          [&](const TaskBegun& begun) { on_begun(event, begun); },
+          [&](const TaskLeft& left) { on_left(event, left); },
+          [&](const TaskClosed& closed) { on_closed(event, closed); },
+          [&](const TaskPutOff&) { repeated_calls_++; },
+          [&](const BidderAbility& ability) {
+            double& speed = machines_[event.agent].speed;
+            speed = std::max(speed, static_cast<double>(ability.performance));
+            fastest_ = std::max(fastest_, speed);
+          },
+          [&](const Accused& accusation) { accusations_ += machines_.contains(accusation.accused); },
+      });
+}
+
+AuctionWaste::Task* AuctionWaste::find(AgentId auctioneer, std::uint64_t task) {
+  const auto found = tasks_.find({auctioneer, task});
+  return found == tasks_.end() ? nullptr : &found->second;
+}
+
+void AuctionWaste::on_begun(const Event& event, const TaskBegun& begun) {
+  if (begun.auctioneer == kNobody) return;
+  Task* task = find(begun.auctioneer, begun.task);
+  if (!task) {  // the start of its contract has arrived after the task was closed
+    unpaid_.executions++;
+    return;
+  }
+  repeated_executions_ += !task->executions.empty();
+  task->executions.push_back({event.agent, event.time});
+  Machine& machine = machines_[event.agent];
+  machine.cores = std::max(machine.cores, ++machine.running);
+}
+
+void AuctionWaste::on_left(const Event& event, const TaskLeft& left) {
+  Task* task = find(left.auctioneer, left.task);
+  if (!task) return;
+  for (Execution& execution : task->executions) {
+    if (execution.bidder != event.agent || execution.ended != kNever) continue;
+    end_execution(execution, event.time);
+    if (!left.executed || event.time == execution.begun) continue;
+    double& speed = machines_[event.agent].speed;
+    speed = std::max(speed, static_cast<double>(task->operations) / seconds(event.time - execution.begun));
+    fastest_ = std::max(fastest_, speed);
+  }
+}
+
+void AuctionWaste::end_execution(Execution& execution, Time now) {
+  execution.ended = now;
+  machines_[execution.bidder].running--;
+}
+
+void AuctionWaste::on_closed(const Event& event, const TaskClosed& closed) {
+  auto entry = tasks_.extract({event.agent, closed.task});
+  if (!entry) return;
+  Task& task = entry.mapped();
+  const bool computed = closed.done && !task.executions.empty() && task.executions.back().bidder == closed.bidder &&
+                        task.executions.back().ended != kNever;
+  if (computed) task.executions.pop_back();
+  for (Execution& execution : task.executions) {
+    if (execution.ended == kNever) end_execution(execution, event.time);
+    unpaid_.add(execution, event.time);
+  }
+  if (!computed) return;
+  first_call_ = std::min(first_call_, task.called);
+  last_done_ = event.time;
+  operations_ += static_cast<double>(task.operations);
+  const auto later = critical_.lower_bound(task.called);
+  if (later != critical_.end() && later->second >= task.operations) return;
+  const auto own = critical_.insert_or_assign(task.called, task.operations).first;
+  while (own != critical_.begin() && std::prev(own)->second <= task.operations) critical_.erase(std::prev(own));
+}
+
+void AuctionWaste::Unpaid::add(const Execution& execution, Time now) {
+  executions++;
+  time += std::min(execution.ended, now) - execution.begun;
+}
+
+AuctionWaste::Unpaid AuctionWaste::unpaid(Time end) const {
+  Unpaid all = unpaid_;
+  for (const auto& [name, task] : tasks_) {
+    const bool lost = lost_by_owner({.owner = name.first, .offered = task.called}, *faults_, end).has_value();
+    for (const Execution& execution : task.executions)
+      if (lost || &execution != &task.executions.back()) all.add(execution, end);
+  }
+  return all;
+}
+
+/// No task ends before the fastest machine could compute it, and all machines together must compute all tasks.
+Duration AuctionWaste::lower_bound() const {
+  if (fastest_ == 0) return {};
+  const auto time_for = [](double operations, double speed) {
+    return Duration(static_cast<std::int64_t>(operations / speed * 1e9));
+  };
+  double capacity = 0;
+  for (const auto& [bidder, machine] : machines_) capacity += machine.speed * machine.cores;
+  Duration bound = time_for(operations_, capacity);
+  for (const auto& [called, operations] : critical_)
+    bound = std::max(bound, called - first_call_ + time_for(static_cast<double>(operations), fastest_));
+  return bound;
+}
+
+OrderedJson AuctionWaste::value(Time end) const {
+  const Unpaid lost = unpaid(end);
+  OrderedJson out{{"accusations", accusations_},
+                  {"repeated_calls", repeated_calls_},
+                  {"fallback_awards", fallback_awards_},
+                  {"repeated_executions", repeated_executions_},
+                  {"unpaid_executions", lost.executions},
+                  {"unpaid_ns", lost.time.count()},
+                  {"idle_bidders", std::count_if(machines_.begin(), machines_.end(),
+                                                 [](const auto& bidder) { return !bidder.second.has_held; })}};
+  if (first_call_ == kNever) return out;
+  out["makespan_ns"] = (last_done_ - first_call_).count();
+  out["makespan_lower_bound_ns"] = lower_bound().count();
+  return out;
+}
+
+std::string AuctionWaste::summary(Time end) const {
+  std::string text;
+  if (first_call_ != kNever)
+    text = fmt::format(" · makespan {}, lower bound {}", rounded(last_done_ - first_call_), rounded(lower_bound()));
+  const auto add = [&](std::uint64_t count, std::string_view what) {
+    if (count > 0) text += fmt::format(" · {} {}{}", count, what, count == 1 ? "" : "s");
+  };
+  add(accusations_, "accusation");
+  add(fallback_awards_, "fallback award");
+  add(repeated_executions_, "repeated execution");
+  const Unpaid lost = unpaid(end);
+  add(lost.executions, "unpaid execution");
+  if (lost.time > Duration::zero()) text += fmt::format(" ({})", rounded(lost.time));
+  return text;
+}
+
+}  // namespace conclave

@@ -1,0 +1,81 @@
+// The effort of auctions that completed no task, and the makespan against its lower bound. Keeps only open tasks.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/event.hpp"
+#include "observe/fault_timeline.hpp"
+#include "outcomes/values.hpp"
+#include "words/auction/events.hpp"
+
+namespace conclave {
+
+class AuctionWaste {
+ public:
+  /// Borrows the timeline, which its owner keeps up to date.
+  explicit AuctionWaste(const FaultTimeline& faults) : faults_(&faults) {}
+
+  /// Requires an emitted event.
+  void observe(const Event& event);
+
+  OrderedJson value(Time end) const;
+  /// Parts of a summary, each of which begins with a separator.
+  std::string summary(Time end) const;
+
+ private:
+  struct Execution {
+    AgentId bidder = kNobody;
+    Time begun;
+    Time ended = kNever;
+  };
+  struct Task {
+    Time called;
+    std::uint64_t operations = 0;
+    bool awarded = false;
+    std::vector<Execution> executions{};
+  };
+  /// At least what the bidder has declared, and at least what it has shown.
+  struct Machine {
+    double speed = 0;  ///< operations per second of one computation
+    std::uint32_t cores = 1;
+    std::uint32_t running = 0;
+    bool has_held = false;
+  };
+  struct Unpaid {
+    std::uint64_t executions = 0;
+    Duration time{};
+    void add(const Execution& execution, Time now);
+  };
+
+  Task* find(AgentId auctioneer, std::uint64_t task);
+  void on_begun(const Event& event, const TaskBegun& begun);
+  void on_left(const Event& event, const TaskLeft& left);
+  void on_closed(const Event& event, const TaskClosed& closed);
+  void end_execution(Execution& execution, Time now);
+  /// Includes the work for tasks that their auctioneer has lost.
+  Unpaid unpaid(Time end) const;
+  Duration lower_bound() const;
+
+  const FaultTimeline* faults_;
+  std::map<std::pair<AgentId, std::uint64_t>, Task> tasks_;  ///< by auctioneer and number
+  std::map<AgentId, Machine> machines_;
+  std::uint64_t accusations_ = 0;
+  std::uint64_t repeated_calls_ = 0;
+  std::uint64_t fallback_awards_ = 0;
+  std::uint64_t repeated_executions_ = 0;
+  Unpaid unpaid_;
+  double fastest_ = 0;  ///< of all machines
+
+  // Of the tasks that were computed and done.
+  Time first_call_ = kNever;
+  Time last_done_;
+  double operations_ = 0;
+  /// Calls and operations of the tasks that no later one exceeds in both; ascending calls, descending operations.
+  std::map<Time, std::uint64_t> critical_;
+};
+
+}  // namespace conclave
