@@ -86,13 +86,16 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
 /// Schedules the delivery and the acknowledgement of a burst that has passed the receiver's link.
 void TcpTransport::receive(Agent& to, Burst&& burst) {
   const bool stream = burst.connection != Burst::kDatagram;
+  if (stream) {
+    std::vector<TcpSender>& senders = network_.endpoint(to.id).senders;
+    auto sender = std::ranges::lower_bound(senders, burst.from, {}, &TcpSender::id);
+    if (sender == senders.end() || sender->id != burst.from) sender = senders.insert(sender, {burst.from});
+    sender->connected = true;
+    if (!burst.messages.empty()) burst.tail = sender->last_delivery = std::max(sender->last_delivery, burst.tail);
+    const auto waited = std::chrono::round<std::chrono::microseconds>(burst.core_wait).count();
+    counters().core_wait_us += static_cast<std::uint64_t>(waited) * burst.messages.size();
+  }
   if (!burst.messages.empty()) {
-    if (stream) {
-      Time& last = network_.endpoint(to.id).delivering[burst.from];
-      burst.tail = last = std::max(last, burst.tail);
-      const auto waited = std::chrono::round<std::chrono::microseconds>(burst.core_wait).count();
-      counters().core_wait_us += static_cast<std::uint64_t>(waited) * burst.messages.size();
-    }
     Burst delivery{.from = burst.from, .to = burst.to, .receiver_outages = burst.receiver_outages, .lost = burst.lost};
     delivery.connection = burst.connection;
     delivery.messages.swap(burst.messages);
@@ -100,9 +103,6 @@ void TcpTransport::receive(Agent& to, Burst&& burst) {
                  std::move(delivery));
   }
   if (!stream) return;
-  std::vector<AgentId>& senders = network_.endpoint(to.id).senders;
-  if (const auto place = std::ranges::lower_bound(senders, burst.from); place == senders.end() || *place != burst.from)
-    senders.insert(place, burst.from);
   const Duration back = simulation_.routes.latency(to.host, simulation_.destinations[index(burst.from)].host);
   Fate fate = judge_acknowledgement(simulation_, burst, back);
   if (simulation_.changing_links.any() && !is_local(to, burst.from)) {
@@ -117,9 +117,6 @@ void TcpTransport::receive(Agent& to, Burst&& burst) {
 }
 
 void TcpTransport::on_delivery(Agent& to, const Burst& burst) {
-  std::map<AgentId, Time>& delivering = network_.endpoint(to.id).delivering;
-  if (const auto last = delivering.find(burst.from); last != delivering.end() && last->second <= now_)
-    delivering.erase(last);
   std::optional<DropReason> lost = burst.lost;
   if (!lost && (!to.running || to.outage != burst.receiver_outages)) lost = DropReason::host_off;
   for (const TcpMessage& message : burst.messages) {

@@ -132,6 +132,13 @@ class BurstStore {
     pool_.give_back(entry.slot);
     return std::move(pool_[entry.slot]);
   }
+  /// A burst has usually left the cache during its latency. Requires an entry of Occurrence::transport.
+  [[gnu::always_inline]] void fetch_ahead(const QueueEntry& entry) const {  // GCC 12 drops a call that only prefetches
+    if (tcp_event_of(entry) >= TcpEvent::timer) return;
+    constexpr std::size_t kCacheLine = 64;
+    const auto* burst = reinterpret_cast<const char*>(&pool_[entry.slot]);
+    for (std::size_t line = 0; line < sizeof(Burst) + kCacheLine; line += kCacheLine) __builtin_prefetch(burst + line);
+  }
 
  private:
   Pool<Burst> pool_;

@@ -41,8 +41,11 @@ bool TcpTransport::broadcast_directly(const Outgoing& message) {
   const Time now = departure.id.departed;
   Duration forwarding = receiver_lag(from, from.id, departure.bytes);  // all downlinks are like its own
   if (!message.datagram) {
-    for (const auto& [peer, socket] : endpoint.sockets)
-      if (departure.to.as_range().contains(peer) && !is_settled(socket, now, {})) return false;
+    bool settled = true;
+    endpoint.sockets.each([&](AgentId peer, const TcpSocket& socket) {
+      settled = settled && (!departure.to.as_range().contains(peer) || is_settled(socket, now, {}));
+    });
+    if (!settled) return false;
     const Time first_left =
         std::max(now, from.uplink_free) + simulation_.routes.access[from.host].up.of(departure.bytes);
     endpoint.direct.each([&](const DirectSends::Sent& earlier) {
@@ -73,8 +76,8 @@ std::optional<Duration> TcpTransport::send_directly(const Outgoing& message, Age
     Time passed = begins + up.of(departure.bytes) + lag;
     if (!message.datagram) {
       const TcpEndpoint& endpoint = network_.endpoint(from.id);
-      const auto socket = endpoint.sockets.find(to);
-      if (socket != endpoint.sockets.end() && !is_settled(socket->second, now, path.latency)) return std::nullopt;
+      const TcpSocket* socket = endpoint.sockets.find(to);
+      if (socket && !is_settled(*socket, now, path.latency)) return std::nullopt;
       endpoint.direct.each_to(
           to, [&](const DirectSends::Sent& earlier) { passed = std::max(passed, forwarded(from, to, earlier)); });
     }

@@ -48,27 +48,28 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
 /// Null if the receiver's host will be down when the first bytes get there.
 TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time now) {
   TcpEndpoint& endpoint = network_.endpoint(from.id);
-  if (const auto known = find_live(from, to, now); known != endpoint.sockets.end()) return &known->second;
+  if (TcpSocket* known = find_live(from, to, now)) return known;
   const auto [outages, goes_down] = next_outage(simulation_, to, now + path.latency);
   if (goes_down <= now + path.latency) return nullptr;
   TcpSocket socket{TcpConnection(simulation_.scenario.network, path.round_trip()), ++endpoint.bursts, outages,
                    goes_down == kNever ? kNever : goes_down + path.back, now};
-  return &endpoint.sockets.emplace(to, std::move(socket)).first->second;
+  return &endpoint.sockets.add(to, std::move(socket));
 }
 
 /// Closes the socket first if its receiver has reset it.
-TcpTransport::Sockets::iterator TcpTransport::find_live(Agent& from, AgentId to, Time now) {
-  Sockets& sockets = network_.endpoint(from.id).sockets;
-  const auto socket = sockets.find(to);
-  if (socket == sockets.end() || now < socket->second.reset_at) return socket;
-  close(from, socket, DropReason::host_off, counters().reset);
-  return sockets.end();
+TcpSocket* TcpTransport::find_live(Agent& from, AgentId to, Time now) {
+  TcpSocket* socket = network_.endpoint(from.id).sockets.find(to);
+  if (!socket || now < socket->reset_at) return socket;
+  close(from, to, DropReason::host_off, counters().reset);
+  return nullptr;
 }
 
-void TcpTransport::close(Agent& from, Sockets::iterator socket, DropReason reason, std::uint64_t& counter) {
-  if (!socket->second.connection.idle()) counter++;
-  deliver_later(from, socket->first, socket->second.connection.abandon(), reason);
-  network_.endpoint(from.id).sockets.erase(socket);
+void TcpTransport::close(Agent& from, AgentId to, DropReason reason, std::uint64_t& counter) {
+  PeerTable<TcpSocket>& sockets = network_.endpoint(from.id).sockets;
+  TcpConnection& connection = sockets.find(to)->connection;
+  if (!connection.idle()) counter++;
+  deliver_later(from, to, connection.abandon(), reason);
+  sockets.erase(to);
 }
 
 /// For messages that use no link: those to the sender itself, and those that are dropped at the sender. The receiver
@@ -109,31 +110,30 @@ void TcpTransport::arm(const Agent& from, AgentId to, TcpSocket& socket) {
 }
 
 void TcpTransport::on_acknowledgement(Agent& from, const Burst& burst) {
-  Sockets& sockets = network_.endpoint(from.id).sockets;
-  const auto found = find_live(from, burst.to, now_);
-  if (found == sockets.end() || found->second.id != burst.connection) return;
-  TcpSocket& socket = found->second;
+  TcpSocket* found = find_live(from, burst.to, now_);
+  if (!found || found->id != burst.connection) return;
+  TcpSocket& socket = *found;
   socket.connection.acknowledge(now_, burst);
   socket.delivered_by = std::max(socket.delivered_by, burst.tail);
   pump(from, burst.to, socket, is_local(from, burst.to));
-  if (socket.connection.is_initial() && is_settled(socket, now_, {})) sockets.erase(found);
+  if (socket.connection.is_initial() && is_settled(socket, now_, {}))
+    network_.endpoint(from.id).sockets.erase(burst.to);
 }
 
 void TcpTransport::on_timer(Agent& from, AgentId to) {
-  const auto found = find_live(from, to, now_);
-  if (found == network_.endpoint(from.id).sockets.end() || found->second.timer_queued != now_) return;
-  TcpSocket& socket = found->second;
+  TcpSocket* found = find_live(from, to, now_);
+  if (!found || found->timer_queued != now_) return;
+  TcpSocket& socket = *found;
   socket.timer_queued = kNever;
   if (socket.connection.deadline() <= now_ && !socket.connection.expire(now_, counters()))
-    return close(from, found, socket.connection.last_loss(), counters().broken);
+    return close(from, to, socket.connection.last_loss(), counters().broken);
   pump(from, to, socket, is_local(from, to));
 }
 
 /// The peer's process was restarted at `reset.sent`.
 void TcpTransport::on_reset(Agent& from, const Burst& reset) {
-  const auto found = find_live(from, reset.from, now_);
-  if (found != network_.endpoint(from.id).sockets.end() && found->second.opened < reset.sent)
-    close(from, found, DropReason::host_off, counters().reset);
+  const TcpSocket* found = find_live(from, reset.from, now_);
+  if (found && found->opened < reset.sent) close(from, reset.from, DropReason::host_off, counters().reset);
 }
 
 /// For a burst that has begun to leave at `start`.
@@ -142,10 +142,9 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   const TcpPath path = network_.path(from, to);
   burst.departed = true;
   if (burst.connection == Burst::kDatagram) return depart_datagram(from, std::move(burst), start, path);
-  Sockets& sockets = network_.endpoint(from.id).sockets;
-  const auto found = sockets.find(to);
-  if (found == sockets.end() || found->second.id != burst.connection) return;  // closed while the burst waited
-  TcpSocket& socket = found->second;
+  TcpSocket* found = network_.endpoint(from.id).sockets.find(to);
+  if (!found || found->id != burst.connection) return;  // closed while the burst waited
+  TcpSocket& socket = *found;
   const BurstFate fate = judge_burst(simulation_, socket.connection, burst, start, path.latency);
   socket.connection.depart(burst, fate.losses, counters());
   if (fate.losses.mask != 0) arm(from, to, socket);

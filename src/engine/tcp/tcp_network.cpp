@@ -52,10 +52,10 @@ TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
 
 void TcpNetwork::conclude(TcpMetrics& metrics) const {
   for (const TcpEndpoint& endpoint : endpoints_) {
-    for (const auto& [peer, socket] : endpoint.sockets) {
+    endpoint.sockets.each([&](AgentId, const TcpSocket& socket) {
       metrics.queued += socket.connection.queued_messages();
       metrics.stalled += socket.connection.deadline() != kNever ? 1 : 0;
-    }
+    });
   }
 }
 

@@ -13,6 +13,7 @@
 #include "engine/tcp/connection.hpp"
 #include "engine/tcp/core_links.hpp"
 #include "engine/tcp/direct_sends.hpp"
+#include "engine/tcp/peer_table.hpp"
 
 namespace conclave {
 
@@ -39,20 +40,26 @@ struct TcpSocket {
   Time timer_queued = kNever;  ///< the earliest event of its timer
 };
 
+/// What a receiver keeps of a peer whose bursts have reached it.
+struct TcpSender {
+  AgentId id;
+  bool connected = false;  ///< to the receiver's present process
+  Time last_delivery{};    ///< which may still be to come
+};
+
 struct TcpEndpoint {
   explicit TcpEndpoint(QueueDiscipline discipline) : uplink(discipline), downlink(discipline) {}
 
   DirectSends direct;
-  std::map<AgentId, TcpSocket> sockets;  ///< by peer; those in their initial state are left out
-  std::uint64_t bursts = 0;              ///< numbers taken so far, for bursts and sockets
+  PeerTable<TcpSocket> sockets;  ///< by peer; those in their initial state are left out
+  std::uint64_t bursts = 0;      ///< numbers taken so far, for bursts and sockets
   /// The end of the last step that sent. Its messages are in the send buffers from its start, so nothing leaves
   /// earlier.
   Time written_at{};
   BurstQueue uplink;
-  BurstQueue downlink;                 ///< unused if one link carries both directions
-  std::map<AgentId, Time> delivering;  ///< by sender: its last delivery that is still to come
-  std::vector<AgentId> senders;        ///< sorted: those whose connections have reached the present process
-  Time restarted{};                    ///< when that process began
+  BurstQueue downlink;             ///< unused if one link carries both directions
+  std::vector<TcpSender> senders;  ///< sorted by id
+  Time restarted{};                ///< when the present process began
 };
 
 class TcpNetwork {

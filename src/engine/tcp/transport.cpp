@@ -74,7 +74,7 @@ void TcpTransport::stop(Time now, Agent& agent) {
       }
     }
   }
-  while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.begin(), DropReason::host_off, counters().reset);
+  while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.first(), DropReason::host_off, counters().reset);
 }
 
 void TcpTransport::observe(Time now, Agent& agent, Time done, const Record& emitted) {
@@ -84,8 +84,10 @@ void TcpTransport::observe(Time now, Agent& agent, Time done, const Record& emit
   TcpEndpoint& endpoint = network_.endpoint(agent.id);
   endpoint.restarted = done;
   endpoint.written_at = std::max(endpoint.written_at, done);
-  while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.begin(), DropReason::host_off, counters().reset);
-  for (const AgentId sender : std::exchange(endpoint.senders, {})) {
+  while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.first(), DropReason::host_off, counters().reset);
+  for (TcpSender& peer : endpoint.senders) {
+    if (!std::exchange(peer.connected, false)) continue;
+    const AgentId sender = peer.id;
     Burst reset{.from = agent.id, .to = sender, .number = ++endpoint.bursts, .sent = done};
     const Time arrives = done + network_.path(agent, sender).latency;
     const QueueEntry entry = tcp_entry(TcpEvent::reset, arrives, sender, index(agent.id), reset.number);
@@ -94,9 +96,8 @@ void TcpTransport::observe(Time now, Agent& agent, Time done, const Record& emit
 }
 
 const TcpConnection* TcpTransport::connection_to(AgentId peer) const {
-  const Sockets& sockets = network_.endpoint(viewer_).sockets;
-  const auto socket = sockets.find(peer);
-  return socket == sockets.end() || now_ >= socket->second.reset_at ? nullptr : &socket->second.connection;
+  const TcpSocket* socket = network_.endpoint(viewer_).sockets.find(peer);
+  return !socket || now_ >= socket->reset_at ? nullptr : &socket->connection;
 }
 
 std::uint64_t TcpTransport::unsent_bytes(AgentId peer) const {
@@ -113,7 +114,7 @@ Duration TcpTransport::window_wait(AgentId peer) const {
   const std::uint64_t bytes = unsent_bytes(peer);
   if (bytes == 0) return {};
   const Access& own = simulation_.routes.access[simulation_.destinations[index(viewer_)].host];
-  return std::max(network_.endpoint(viewer_).sockets.at(peer).connection.window_wait(now_), own.up.of(bytes));
+  return std::max(connection_to(peer)->window_wait(now_), own.up.of(bytes));
 }
 
 }  // namespace conclave

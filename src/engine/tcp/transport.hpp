@@ -55,7 +55,6 @@ class TcpTransport final : private ConnectionsView {
   }
 
  private:
-  using Sockets = std::map<AgentId, TcpSocket>;
   /// A step's message, while its copies are sent.
   struct Outgoing {
     Agent& from;
@@ -83,8 +82,8 @@ class TcpTransport final : private ConnectionsView {
   // sender.cpp
   void send_copy(const Outgoing& message, AgentId to, const TcpPath& path);
   TcpSocket* open(Agent& from, AgentId to, const TcpPath& path, Time now);
-  Sockets::iterator find_live(Agent& from, AgentId to, Time now);
-  void close(Agent& from, Sockets::iterator socket, DropReason reason, std::uint64_t& counter);
+  TcpSocket* find_live(Agent& from, AgentId to, Time now);
+  void close(Agent& from, AgentId to, DropReason reason, std::uint64_t& counter);
   void deliver_later(Agent& from, AgentId to, std::vector<TcpMessage> messages, std::optional<DropReason> lost);
   void pump(Agent& from, AgentId to, TcpSocket& socket, bool local);
   void arm(const Agent& from, AgentId to, TcpSocket& socket);

@@ -169,6 +169,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
   [[gnu::always_inline]] void fetch_ahead(std::size_t at) const {  // GCC 12 drops a call that only prefetches
     constexpr std::size_t kAhead = 8;
     constexpr std::ptrdiff_t kCacheLine = 64;
+    if (tcp_ && at + kAhead < order_.size() && entry_at(at + kAhead).what == Occurrence::transport)
+      bursts_.fetch_ahead(entry_at(at + kAhead));
     if (simulation_.destinations.size() <= kCachedAgents || at + 3 * kAhead >= order_.size()) return;
     const QueueEntry &later = entry_at(at + 2 * kAhead), &entry = entry_at(at + kAhead / 2);
     if (later.what == Occurrence::arrival) __builtin_prefetch(&messages_[later.slot]);

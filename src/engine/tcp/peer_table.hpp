@@ -1,0 +1,52 @@
+// An agent's state for each of its peers.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "core/ids.hpp"
+
+namespace conclave {
+
+/// The peers are sorted in one array, so a search touches few cache lines. References to items stay valid.
+template <class Item>
+class PeerTable {
+ public:
+  bool empty() const { return peers_.empty(); }
+  /// The peer with the lowest id. Requires one.
+  AgentId first() const { return peers_.front(); }
+
+  /// Null if the peer has no item.
+  Item* find(AgentId peer) const {
+    const std::ptrdiff_t at = position(peer);
+    return at < std::ssize(peers_) && peers_[at] == peer ? items_[at].get() : nullptr;
+  }
+  /// Requires that the peer has no item.
+  Item& add(AgentId peer, Item item) {
+    const std::ptrdiff_t at = position(peer);
+    peers_.insert(peers_.begin() + at, peer);
+    return **items_.insert(items_.begin() + at, std::make_unique<Item>(std::move(item)));
+  }
+  /// Requires that the peer has an item.
+  void erase(AgentId peer) {
+    const std::ptrdiff_t at = position(peer);
+    peers_.erase(peers_.begin() + at);
+    items_.erase(items_.begin() + at);
+  }
+  /// Calls visit(peer, item) in the order of the ids.
+  template <class Visit>
+  void each(const Visit& visit) const {
+    for (std::size_t i = 0; i < peers_.size(); i++) visit(peers_[i], *items_[i]);
+  }
+
+ private:
+  std::ptrdiff_t position(AgentId peer) const { return std::ranges::lower_bound(peers_, peer) - peers_.begin(); }
+
+  std::vector<AgentId> peers_;
+  std::vector<std::unique_ptr<Item>> items_;
+};
+
+}  // namespace conclave
