@@ -123,6 +123,18 @@ void check_bandwidth(const LinkFaultSection& section, const Value& entry, Draft&
   refuse("probability", section.probability != Probability::of(1));
 }
 
+/// TCP retransmits a lost message, and the rule selects it again.
+void note_endless_stall(const LinkFault& fault, std::string_view name, Draft& draft) {
+  const bool by_content = !fault.kinds.empty() || fault.when;
+  if (!draft.section.network.tcp() || !by_content || fault.until != kNever) return;
+  if (fault.probability != Probability::of(1) || (fault.when && fault.when->nth)) return;
+  if (std::ranges::any_of(fault.kinds, &RecordType::datagram)) return;
+  draft.diagnostics.note(
+      fmt::format("the `{}`{} also drops each retransmission by TCP, so all later messages of those connections wait "
+                  "until `network.user_timeout`: give it an `until`, or use `behaviour: omit`",
+                  name, fault.line > 0 ? fmt::format(" in line {}", fault.line) : ""));
+}
+
 }  // namespace
 
 std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
@@ -157,6 +169,7 @@ std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
   if (rule->bandwidth()) check_bandwidth(section, entry, draft);
   read_window(section, entry, rule->loses(), draft, fault);
   if (draft.diagnostics.count() > errors_before) return std::nullopt;
+  if (rule->interrupts()) note_endless_stall(fault, section.link, draft);
 
   Value resolved = LinkFaultSection::params().write(&section);
   for (const Value::Entry& option : fault.rule.options.entries) resolved.set(option.key, option.value);

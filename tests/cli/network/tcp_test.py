@@ -274,6 +274,16 @@ class Faults(TcpTest):
         lossy = self.metrics(star(2, 200, 1000), agents, python=["vote.py"], faults=[{"link": "loss", "until": "1ms"}])
         self.assertEqual((1, 1), (lossy["messages_dropped"], lossy["messages_delivered"]))
 
+    def test_a_partition_that_drops_one_message_for_ever_gets_a_note(self):
+        def notes(*settings):
+            schedule = PROJECT / "scenarios/schedules/hotstuff_lost_proposal.yaml"
+            options = [word for setting in settings for word in ("--set", setting)]
+            return " ".join(json.loads(self.conclave("run", schedule, "--no-trace", "--json", *options).stdout)["notes"])
+
+        self.assertIn("also drops each retransmission", notes("network.transport=tcp"))
+        self.assertNotIn("retransmission", notes())
+        self.assertNotIn("retransmission", notes("network.transport=tcp", "heal_at=1s"))
+
     def test_a_stall_is_named_as_the_cause_of_open_work(self):
         result = self.run_scenario(star(2, 100, 1000), [source(100), sink()], faults=[partition("0s", "5s")], stop_at="8s")
         self.assertRegex(" ".join(result["causes"]), r"1 message was still in the send buffer of a TCP connection.*timeout")
