@@ -1,5 +1,7 @@
 """run(), sweep() and explore(), for scripts, notebooks and tests."""
 
+import contextlib
+import hashlib
 import json
 import os
 import pathlib
@@ -7,7 +9,7 @@ import shlex
 import shutil
 import tempfile
 import weakref
-from typing import Any, Mapping
+from typing import Any, Iterator, Mapping
 
 from ._program import ScenarioError, call
 from ._results import Exploration, Run, Sweep
@@ -47,6 +49,9 @@ def sweep(design: Path | Settings, *, db: Path | None = None, jobs: int | None =
           confirm: int | None = None) -> Sweep:
     """Executes the missing runs of a sweep, which is a file or a dict with the same keys.
 
+    A scenario in that dict may be a dict too. It is saved as `scenario_HASH.yaml` in the current folder, because the database
+    refers to that file.
+
     db: the database; by default `results/NAME.sqlite`, where NAME is that of the sweep file or, for a dict, of the scenario.
     confirm: the number of runs, which is required for more than 10,000.
     """
@@ -58,19 +63,51 @@ def sweep(design: Path | Settings, *, db: Path | None = None, jobs: int | None =
     return Sweep(database, [json.loads(line) for line in rows.split("\n") if line])
 
 
-def explore(scenario: Path, *, schedules: int | None = None, seconds: int | None = None, set: Settings | None = None,
+def explore(scenario: Path | Settings, *, schedules: int | None = None, seconds: int | None = None, set: Settings | None = None,
             seed: int | None = None, requests: int | None = None, byzantine: int | None = None, reliable: bool = False,
             jobs: int | None = None, out: Path | None = None) -> Exploration:
     """Searches fault schedules for a violation of the scenario's checks. Without a limit it executes 10,000 schedules.
 
+    scenario: a file or a dict, as for run().
     out: the file for a counterexample; by default `results/NAME_found.yaml`.
     """
     if out is None:
-        out = pathlib.Path("results", f"{pathlib.Path(scenario).stem}_found.yaml")
+        name = _name_of(scenario) if isinstance(scenario, Mapping) else pathlib.Path(scenario).stem
+        out = pathlib.Path("results", f"{name}_found.yaml")
         out.parent.mkdir(exist_ok=True)
     options = _options(json=True, schedules=10_000 if schedules is None and seconds is None else schedules, seconds=seconds,
                        seed=seed, requests=requests, byzantine=byzantine, reliable=reliable, jobs=jobs, out=out)
-    return Exploration(json.loads(call(["explore", *options, *_overrides(set), "--", os.fspath(scenario)]).stdout))
+    with _as_file(scenario) as file:
+        return Exploration(json.loads(call(["explore", *options, *_overrides(set), "--", file]).stdout))
+
+
+def _name_of(scenario: Settings) -> str:
+    return f"scenario_{hashlib.sha256(_yaml(scenario).encode()).hexdigest()[:12]}"
+
+
+@contextlib.contextmanager
+def _as_file(scenario: Path | Settings) -> Iterator[str]:
+    """A dict is written to the current folder, because its paths are relative to the folder of its file."""
+    if not isinstance(scenario, Mapping):
+        yield os.fspath(scenario)
+        return
+    file = pathlib.Path(f".{_name_of(scenario)}.{os.urandom(4).hex()}.yaml")
+    try:
+        try:
+            file.write_text(_yaml(scenario), encoding="utf-8")
+        except OSError as error:
+            raise ScenarioError(f"cannot write the scenario to the current folder, {os.getcwd()}: {error.strerror}") from None
+        yield str(file)
+    finally:
+        if file.exists():
+            file.unlink()
+
+
+def _saved(scenario: Settings) -> str:
+    name = f"{_name_of(scenario)}.yaml"
+    with _as_file(scenario) as file:
+        os.replace(file, name)
+    return name
 
 
 def _options(**given: object) -> list[str]:
@@ -101,9 +138,9 @@ def _write_design(design: Settings, folder: pathlib.Path) -> pathlib.Path:
     """Paths in the dict are relative to the current folder, so they become absolute."""
     given: Any = design.get("scenario")
     is_list = isinstance(given, (list, tuple))
-    names = given if is_list else [given]
+    names = [_saved(each) if isinstance(each, Mapping) else each for each in (given if is_list else [given])]
     if not names or not all(isinstance(name, (str, os.PathLike)) for name in names):
-        raise ScenarioError("a sweep needs the key `scenario`, with the path of a file or a list of paths")
+        raise ScenarioError("a sweep needs the key `scenario`, with the path of a file, a dict, or a list of these")
     scenarios = [path.absolute() if path.exists() else path for path in map(pathlib.Path, names)]  # or else shipped ones
     scenario = scenarios[0]
     absolute: dict[str, object] = {"scenario": scenarios if is_list else scenario}

@@ -74,6 +74,29 @@ class Commands(PythonTest):
         self.assertIn("TimeoutError", found.detail)
         self.assertFalse(conclave.run(found.scenario).passed)
 
+    def test_a_scenario_can_be_a_dict_everywhere(self):
+        self.define("""
+            class Mine(Base):
+                async def main(self):
+                    self.broadcast(Noted(""))
+                    await asyncio.wait_for(self.receive(), 1)
+            """)
+        scenario = {"seed": 1, "python": ["mine.py"], "platform": {"star": {"hosts": 2}}, "stop_at": "2s",
+                    "agents": [{"group": "peer", "count": 2, "stack": ["mine"]}]}
+        found = conclave.explore(scenario, schedules=200, jobs=1).counterexample
+        self.assertIn("TimeoutError", conclave.run(found.scenario).check("no_exceptions").detail)
+        self.assertEqual(["mine.py", "mine.yaml", "results"], sorted(os.listdir()))
+        with self.assertRaisesRegex(conclave.ScenarioError, "did you mean `stop_at`"):
+            conclave.explore({**scenario, "stop_t": "1s"})
+        self.assertEqual(["mine.py", "mine.yaml", "results"], sorted(os.listdir()))
+
+        first = conclave.sweep({"scenario": scenario, "repetitions": 2}, jobs=1)
+        self.assertEqual(conclave.run(scenario).fingerprint, first.runs[0]["fingerprint"])
+        self.assertEqual(first, conclave.sweep({"scenario": scenario, "repetitions": 2}, jobs=1))
+        alone = {**scenario, "agents": [{"group": "peer", "count": 1, "stack": ["mine"]}]}
+        both = conclave.sweep({"scenario": [scenario, alone], "repetitions": 1}, db="both.sqlite", jobs=1)
+        self.assertEqual(["pass", "fail"], [run["verdict"] for run in both.runs])
+
     def test_components_can_be_imported_outside_the_simulator(self):
         self.addCleanup(sys.path.remove, str(EXAMPLES))
         sys.path.insert(0, str(EXAMPLES))
