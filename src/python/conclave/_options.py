@@ -52,7 +52,7 @@ def options_of(cls: type) -> list[Option]:
     """Includes inherited options. A subclass changes a default by assigning a plain value."""
     found: dict[str, tuple[_Declared, object]] = {}
     for base in reversed(cls.__mro__):
-        for name, member in vars(base).items():
+        for name, member in list(vars(base).items()):  # since Python 3.14, reading annotations adds to it
             if isinstance(member, _Declared):
                 found[name] = member, _annotation(base, name, member)
             elif name in found:
@@ -61,7 +61,12 @@ def options_of(cls: type) -> list[Option]:
 
 
 def _annotation(cls: type, name: str, declared: _Declared) -> object:
-    annotation = getattr(cls, "__annotations__", {}).get(name, type(declared.default))
+    if sys.version_info >= (3, 14):  # other annotations of the class may name what is not defined yet
+        import annotationlib
+        annotations = annotationlib.get_annotations(cls, format=annotationlib.Format.FORWARDREF)
+    else:
+        annotations = getattr(cls, "__annotations__", {})
+    annotation = annotations.get(name, type(declared.default))
     return eval(annotation, vars(sys.modules[cls.__module__])) if isinstance(annotation, str) else annotation
 
 
