@@ -25,7 +25,7 @@ ANALYSIS := python3-pandas python3-matplotlib
 LINKER := mold
 
 # What the tests of the Python package need on top.
-PYTHON_TESTS := python3-pip python3-venv python3-wheel git
+PYTHON_TESTS := python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio
 
 # The browser in which `make test` opens reports.
 BROWSER := chromium

@@ -73,7 +73,7 @@ class ExceptionCheck final : public Checker {
  public:
   ExceptionCheck(Library& library, const RunFacts& facts) : roster_(facts.roster) {
     failures = {};
-    library.begin_execution();
+    library.begin_execution(facts.seed);
     exception_checks++;
   }
   ExceptionCheck(const ExceptionCheck&) = delete;

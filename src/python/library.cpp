@@ -70,11 +70,10 @@ std::string start_runtime() {
   return hash_of_package(package);
 }
 
-/// Runs module-level code of the user. Its random numbers do not depend on the seed, so that it declares the same
-/// things in every run.
+/// Runs module-level code of the user, and returns whether it has drawn random numbers.
 template <class Work>
-void while_importing(const Work& work) {
-  Random random(Stream(0, "python import"));
+bool while_importing(std::uint64_t seed, const Work& work) {
+  Random random(Stream(seed, "python import"));
   Context context{.random = &random};
   const ContextScope scope(context);
   try {
@@ -84,6 +83,7 @@ void while_importing(const Work& work) {
   } catch (const WrongType& error) {
     throw UserError(error.what());
   }
+  return random.drawn() > 0;
 }
 
 /// Adds the place of a declaration to the errors that it causes.
@@ -178,9 +178,11 @@ Library& Library::load(const std::vector<fs::path>& files) {
     if (known.files_ == files && known.is_current()) return known.activate(), known;
   deactivate();
   Library& library = libraries->emplace_back(files);
-  while_importing([&] { library.import(); });
+  // The seed is not known yet: the rest of the scenario can be read only with what the files declare.
+  library.used_ = while_importing(0, [&] { library.import(); });
   library.activate();
-  std::string hashes = package_hash + runtime("versions")().as<std::string>();
+  std::string hashes = package_hash;
+  while_importing(0, [&] { hashes += library.described_["versions"]().as<std::string>(); });
   for (const InputFile& source : library.sources_) hashes += source.name + source.hash;
   library.hash_ = hash128(hashes).text();
   return library;
@@ -230,7 +232,7 @@ void Library::activate() {
   deactivate();
   active_library = this;
   try {
-    while_importing([&] {
+    while_importing(0, [&] {
       described_["activate"]();
       bind();
       declare();
@@ -249,10 +251,12 @@ void Library::deactivate() {
   CheckerCatalog::withdraw(kExceptionCheck);
 }
 
-void Library::begin_execution() {
+void Library::begin_execution(std::uint64_t seed) {
   activate();
-  while_importing([&] {
-    if (std::exchange(used_, true)) {
+  seed_ = seed;
+  while_importing(seed, [&] {
+    const bool reseeded = described_["seed_installed_generators"](seed).as<bool>();
+    if (std::exchange(used_, true) || reseeded) {
       described_["execute"]();
       bind();
     }

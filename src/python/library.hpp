@@ -64,8 +64,11 @@ class Library {
   static void deactivate();
 
   void activate();
-  /// Call it before each execution. Executes the modules again if an earlier execution may have changed their state.
-  void begin_execution();
+  /// Call it before each execution. Executes the modules again if an earlier execution may have changed their state,
+  /// or if they draw random numbers, which must follow the seed.
+  void begin_execution(std::uint64_t seed);
+  /// Of the current execution; 0 before the first.
+  std::uint64_t seed() const { return seed_; }
   /// Notes that code of the user has run outside an execution.
   void mark_used() { used_ = true; }
   /// The `conclave._library.Library`.
@@ -89,7 +92,8 @@ class Library {
   Object described_;
   std::deque<DeclaredKind> kinds_;
   std::deque<Component> components_;
-  bool used_ = false;
+  std::uint64_t seed_ = 0;
+  bool used_ = false;  ///< the modules must be executed again before the next execution
 };
 
 }  // namespace conclave::python

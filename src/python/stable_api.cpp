@@ -2,6 +2,7 @@
 
 #include <dlfcn.h>
 #include <fmt/core.h>
+#include <unistd.h>
 
 #include <cstdio>
 #include <cstdlib>
@@ -35,6 +36,22 @@ std::string output_of(const char* command) {
   return output;
 }
 
+/// `paths` has a candidate on each line.
+void* open_shared_library(std::istream& paths, const std::string& program, const std::string& version) {
+  std::string problem;
+  for (std::string path; std::getline(paths, path);) {
+    // Extension modules such as NumPy expect the interpreter's symbols to be global.
+    if (void* library = ::dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL)) return library;
+    if (problem.empty() && ::access(path.c_str(), F_OK) == 0) problem = ::dlerror();
+  }
+  if (!problem.empty()) throw UserError(fmt::format("cannot load the shared library of {}: {}", program, problem));
+  throw UserError(
+      fmt::format("{0} has no shared library libpython{1}.so.1.0\n"
+                  "install it (Debian: the package libpython{1}; conda-forge: libpython; pyenv or a build from source: "
+                  "--enable-shared), or set CONCLAVE_PYTHON to another interpreter",
+                  program, version));
+}
+
 void* symbol(void* library, const char* name) {
   if (void* address = ::dlsym(library, name)) return address;
   throw UserError(fmt::format("this version of Python is not supported: its library lacks `{}`", name));
@@ -65,16 +82,7 @@ void start_interpreter() {
         fmt::format("{} (version {}) is not supported: set CONCLAVE_PYTHON to CPython 3.10 or later, in a "
                     "build that is not free-threaded",
                     program, version));
-  void* library = nullptr;
-  // Extension modules such as NumPy expect the interpreter's symbols to be global.
-  for (std::string path; !library && std::getline(description, path);)
-    library = ::dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL);
-  if (!library)
-    throw UserError(
-        fmt::format("{0} has no shared library libpython{1}.so.1.0: install it (on Debian, the package "
-                    "libpython{1}), or set CONCLAVE_PYTHON to another interpreter",
-                    program, version));
-  resolve(library);
+  resolve(open_shared_library(description, program, version));
   // LeakSanitizer does not scan Python's arenas, so it would report everything that only Python refers to.
   if (void* disable = ::dlsym(RTLD_DEFAULT, "__lsan_disable")) reinterpret_cast<void (*)()>(disable)();
   ::setenv("PYTHONHASHSEED", "0", 1);

@@ -16,16 +16,12 @@ START_OF_RUN = 946_684_800  # 2000-01-01 00:00:00 UTC
 def install() -> None:
     _patch_time()
     setattr(os, "urandom", _random_bytes)
+    setattr(os, "getrandom", lambda size, flags=0: _random_bytes(size))
     after_import("random", _patch_random)
     after_import("numpy.random", _patch_numpy)
     after_import("uuid", _patch_uuid)
     after_import("datetime", _patch_datetime)
     after_import("asyncio", _patch_asyncio)
-
-
-def begin_execution() -> None:
-    if "numpy.random" in sys.modules:  # SciPy uses the global generator directly
-        sys.modules["numpy.random"].mtrand._rand.seed(0)
 
 
 def _wall_clock() -> float:
@@ -71,11 +67,20 @@ def _patch_random(module: Any) -> None:
 
 def _patch_numpy(module: Any) -> None:
     importlib.import_module("random")
-    importlib.import_module("._randomness", __package__).patch_numpy(module)
+    importlib.import_module("._numpy_randomness", __package__).patch_numpy(module)
 
 
 def _patch_uuid(module: Any) -> None:
     module.uuid1 = lambda *arguments, **options: module.UUID(bytes=_random_bytes(16), version=1)
+    if hasattr(module, "uuid7"):  # since Python 3.14
+        uuid7 = module.uuid7
+
+        def uuid7_without_counter() -> Any:
+            """The original continues the counter of its last call, which another agent may have made."""
+            module._last_timestamp_v7 = None
+            return uuid7()
+        module.uuid7 = uuid7_without_counter
+        module.uuid6 = lambda *arguments, **options: module.UUID(bytes=_random_bytes(16), version=6)
 
 
 def _patch_datetime(module: Any) -> None:
@@ -86,7 +91,7 @@ def _patch_datetime(module: Any) -> None:
     put(module.datetime, "now", lambda cls, tz=None: cls.fromtimestamp(_wall_clock(), tz))
     put(module.datetime, "utcnow", lambda cls: cls.fromtimestamp(_wall_clock()))
     put(module.date, "today", lambda cls: cls.fromtimestamp(_wall_clock()))
-    sys._clear_type_cache()
+    getattr(sys, "_clear_internal_caches" if sys.version_info >= (3, 13) else "_clear_type_cache")()
 
 
 def _patch_asyncio(module: Any) -> None:

@@ -1,11 +1,13 @@
 """Import hooks: the simulator reads the user's modules itself, and some standard modules are patched after their import."""
 
+import os
 import sys
 import types
 from importlib.machinery import ModuleSpec
 from typing import Any, Callable, Sequence
 
 from ._native import native
+from ._seeding import ImportScope
 
 _patches: dict[str, Callable[[Any], None]] = {}
 # Returns a spec for a module of the user, or None for an installed one.
@@ -35,11 +37,30 @@ class _InstalledLoader:
     def __getattr__(self, name: str) -> Any:
         return getattr(self.original, name)
 
+    def create_module(self, spec: ModuleSpec) -> Any:
+        try:
+            return self.original.create_module(spec)
+        except ImportError as error:
+            raise _with_preload_advice(error)
+
     def exec_module(self, module: Any) -> None:
         module.__loader__ = module.__spec__.loader = self.original
-        native.detached(lambda: self.original.exec_module(module))
-        if patch := _patches.pop(module.__name__, None):
-            patch(module)
+        native.detached(lambda: self._execute(module))
+
+    def _execute(self, module: Any) -> None:
+        with ImportScope(module.__name__):
+            self.original.exec_module(module)
+            if patch := _patches.pop(module.__name__, None):
+                patch(module)
+
+
+def _with_preload_advice(error: ImportError) -> ImportError:
+    """The binary has loaded the system's libraries, so an extension module does not get the newer ones of its environment."""
+    library = os.path.basename(str(error).partition(": version `")[0])
+    newer = os.path.join(sys.base_prefix, "lib", library)
+    if library.startswith("lib") and os.path.isfile(newer):
+        error.msg = f"{error}\nThis package needs the {library} of its own environment: run Conclave with LD_PRELOAD={newer}"
+    return error
 
 
 class Finder:

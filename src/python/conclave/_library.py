@@ -8,7 +8,7 @@ import types
 from importlib.machinery import ModuleSpec
 from typing import Any
 
-from . import _registry
+from . import _registry, _seeding, _versions
 from ._component import Entry, coroutine_methods
 from ._imports import finder
 from ._native import native
@@ -70,8 +70,9 @@ class Library:
         self._unload()
         # Installed modules are executed only once, so their declarations stay.
         _registry.declared[:] = self._shared if self._shared is not None else _shared_declarations()
-        for file in self._files:
-            importlib.import_module(self._module_name(file))
+        with _seeding.ImportScope():
+            for file in self._files:
+                importlib.import_module(self._module_name(file))
         kinds = [each for each in _registry.declared if isinstance(each, Kind)]
         components = [each for each in _registry.declared if isinstance(each, Component)]
         shared = [each for each in _registry.declared if each.python_class.__module__ not in self._specs]
@@ -82,6 +83,15 @@ class Library:
             raise RuntimeError("the files have declared other messages or components than when they were first executed")
         self._shared, self.kinds, self.components = shared, kinds, components
         self.entries = [_entry_of(component) for component in components]
+
+    def seed_installed_generators(self, seed: int) -> bool:
+        """True if there are any. The modules may have drawn from them, so they must be executed again."""
+        return _seeding.begin_execution(seed)
+
+    def versions(self) -> str:
+        """Of Python, and of the installed packages that the modules use."""
+        loaders: list[Any] = [spec.loader for spec in self._specs.values()]
+        return _versions.versions({name: loader.code for name, loader in zip(self._specs, loaders)})
 
     def _unload(self) -> dict[str, types.ModuleType]:
         return {name: sys.modules.pop(name) for name in self._specs if name in sys.modules}

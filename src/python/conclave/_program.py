@@ -6,11 +6,12 @@ import shutil
 import signal
 import subprocess
 import sys
-from typing import Sequence
+from typing import NoReturn, Sequence
 
 from ._native import IN_SIMULATOR
 
 _EXIT_CHECK_FAILED, _EXIT_USAGE = 1, 2
+_BUNDLED = pathlib.Path(__file__).resolve().parent / "_prefix/bin/conclave"  # only the wheel has it
 
 
 class ConclaveError(Exception):
@@ -27,12 +28,25 @@ def find_program() -> str:
         if found := shutil.which(named):
             return os.path.abspath(found)
         raise ConclaveError(f"the environment variable CONCLAVE is `{named}`, which is not an executable file")
+    if _BUNDLED.exists():
+        return str(_BUNDLED)
     folders = pathlib.Path(__file__).resolve().parents
     beside = [folders[3] / "build", folders[4] / "bin"] if len(folders) > 4 else []  # a checkout; PREFIX/lib/python3/*-packages
     if found := shutil.which("conclave", path=os.pathsep.join([*map(str, beside), os.environ.get("PATH", "")])):
         return os.path.abspath(found)
-    raise ConclaveError("the `conclave` binary was not found. This package does not contain it: install the Debian package, or run "
-                        "`make install` in a checkout of Conclave. If it is not on the PATH, set CONCLAVE to its path.")
+    raise ConclaveError("the `conclave` binary was not found. Install the wheel or the Debian package, which contain it, or "
+                        "run `make install` in a checkout of Conclave. If it is not on the PATH, set CONCLAVE to its path.")
+
+
+def main() -> NoReturn:
+    """The command `conclave` of the wheel. The binary replaces this process, and embeds the same interpreter."""
+    for ignored_by_python in (signal.SIGPIPE, signal.SIGXFSZ):
+        signal.signal(ignored_by_python, signal.SIG_DFL)
+    os.execve(_BUNDLED, ["conclave", *sys.argv[1:]], _environment())
+
+
+def _environment() -> dict[str, str]:
+    return {**os.environ, "CONCLAVE_PYTHON": os.environ.get("CONCLAVE_PYTHON") or sys.executable}
 
 
 def call(arguments: Sequence[str], standard_input: str = "") -> "subprocess.CompletedProcess[str]":
@@ -40,8 +54,7 @@ def call(arguments: Sequence[str], standard_input: str = "") -> "subprocess.Comp
     if IN_SIMULATOR:
         raise ConclaveError("a file under `python:` cannot start a simulation: put the call under `if __name__ == '__main__':`")
     command = [find_program(), *arguments]
-    environment = {"CONCLAVE_PYTHON": sys.executable, **os.environ}
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=environment,
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=_environment(),
                           encoding="utf-8", errors="replace") as process:
         try:
             output, errors = process.communicate(standard_input)

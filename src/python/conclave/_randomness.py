@@ -1,18 +1,26 @@
-"""Makes `random` and NumPy's global generator draw from the stream of the component that is running."""
+"""Makes `random` draw from the stream of the component that is running."""
 
 import random
-from typing import Any, Callable, NoReturn
+from typing import Any
 
 from ._native import native
+from ._seeding import ImportScope, Reseed, fixed_generator, seed_global_generator
+
+_original_seed = random.Random.seed
+_NO_STATE = "the state of an agent's random stream cannot be copied: use a random.Random(seed) of your own"
 
 
 class _Stream(random.Random):
     """It has no state of its own, so one instance serves all agents."""
 
     def random(self) -> float:
+        if ImportScope.current and (fixed := fixed_generator("random")):
+            return float(fixed.random())
         return float((native.draw() >> 11) * 2.0**-53)
 
     def getrandbits(self, k: int) -> int:
+        if ImportScope.current and (fixed := fixed_generator("random")):
+            return int(fixed.getrandbits(k))
         if k < 0:
             raise ValueError("number of bits must be non-negative")
         bits = 0
@@ -22,16 +30,27 @@ class _Stream(random.Random):
 
     def gauss(self, mu: float = 0.0, sigma: float = 1.0) -> float:
         """The original keeps every second value for its next caller."""
+        if fixed := fixed_generator("random"):
+            return float(fixed.gauss(mu, sigma))
         return self.normalvariate(mu, sigma)
 
-    def seed(self, *arguments: Any, **options: Any) -> None:
-        """Does nothing: the scenario's seed determines the stream."""
+    def seed(self, a: Any = None, version: int = 2) -> None:
+        def make() -> random.Random:
+            generator = random.Random(0)
+            generator.seed(a, version)
+            return generator
+        seed_global_generator("random", "seed", None if a is None else make)
 
-    def getstate(self) -> NoReturn:
-        raise RuntimeError("the state of an agent's random stream cannot be copied: use a random.Random(seed) of your own")
+    def getstate(self) -> Any:
+        if not ImportScope.current:
+            raise RuntimeError(_NO_STATE)
+        return (fixed_generator("random") or random.Random(native.draw())).getstate()
 
     def setstate(self, state: Any) -> None:
-        self.getstate()
+        if not ImportScope.current:
+            raise RuntimeError(_NO_STATE)
+        self.seed(0)
+        fixed_generator("random").setstate(state)
 
 
 stream: random.Random = _Stream()
@@ -41,23 +60,27 @@ def patch_random() -> None:
     for name in getattr(random, "__all__"):
         if hasattr(stream, name):
             setattr(random, name, getattr(stream, name))
-    seed = random.Random.seed
-
-    def seed_from_stream(self: random.Random, a: Any = None, version: int = 2) -> None:
-        seed(self, native.draw() if a is None else a, version)
-    setattr(random.Random, "seed", seed_from_stream)
+    setattr(random, "_inst", stream)  # NetworkX uses it directly
+    setattr(random.Random, "seed", _seed_from_stream)
 
 
-def patch_numpy(module: Any) -> None:
-    """`module` is numpy.random. Unseeded generators already read os.urandom()."""
-    shared = module.mtrand._rand
+def _seed_from_stream(self: random.Random, a: Any = None, version: int = 2) -> None:
+    _original_seed(self, native.draw() if a is None else a, version)
+    scope = ImportScope.current
+    if scope and scope.installed_module:
+        unseeded = next((each for each in scope.finders if isinstance(each, _Unseeded)), None)
+        if not unseeded:
+            scope.finders.append(unseeded := _Unseeded())
+        unseeded.generators.pop(id(self), None)
+        if a is None:
+            unseeded.generators[id(self)] = self
 
-    def reseeding(method: Callable[..., Any]) -> Callable[..., Any]:
-        def call(*arguments: Any, **options: Any) -> Any:
-            shared.seed(divmod(native.draw(), 2**32))
-            return method(*arguments, **options)
-        return call
 
-    for name in module.__all__:
-        if callable(getattr(shared, name, None)) and name not in ("seed", "get_state", "set_state"):
-            setattr(module, name, reseeding(getattr(shared, name)))
+class _Unseeded:
+    """The generators to which one installed module has given no seed."""
+
+    def __init__(self) -> None:
+        self.generators: dict[int, random.Random] = {}
+
+    def __call__(self) -> list[Reseed]:
+        return [_original_seed.__get__(each) for each in self.generators.values()]

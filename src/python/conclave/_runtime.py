@@ -34,7 +34,6 @@ def begin_execution() -> None:
     if not gc.get_freeze_count():
         gc.freeze()  # later collections skip all that has been imported
     unobserved_exceptions()
-    _determinism.begin_execution()
     _warnings.begin_execution()
     _guards.start_watchdog()
 
@@ -42,13 +41,6 @@ def begin_execution() -> None:
 def unobserved_exceptions() -> list[Any]:
     event_loop = sys.modules.get(f"{__package__}._event_loop")
     return list(event_loop.take_unobserved()) if event_loop else []
-
-
-def versions() -> str:
-    """Of Python, and of the installed packages that have been imported."""
-    found = [f"{name} {vars(module)['__version__']}" for name, module in list(sys.modules.items())
-             if "." not in name and name not in sys.stdlib_module_names and "__version__" in getattr(module, "__dict__", ())]
-    return "\n".join(["%d.%d.%d" % sys.version_info[:3], *sorted(found)])
 
 
 class Description(NamedTuple):

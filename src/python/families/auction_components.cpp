@@ -108,7 +108,7 @@ class HostedFunction : public Base {
  protected:
   template <class Work>
   bool call(const Work& work) const {
-    Random random(Stream(0, "python function"));
+    Random random(Stream(instance_.configuration().component.library.seed(), "python function"));
     Context context{.random = &random};
     return instance_.run(context, [&](const Object& self) { work(instance_.entry().described["call"], self); });
   }

@@ -1,0 +1,48 @@
+"""The versions of Python and of installed packages, which are part of the identity of a sweep and of a saved search."""
+
+import opcode
+import sys
+import types
+from typing import Any, Iterator, Mapping
+
+# With those that the interpreter has loaded by itself.
+_NOT_PACKAGES = {*sys.stdlib_module_names, *(name.partition(".")[0] for name in sys.modules)}
+
+
+def versions(user_modules: Mapping[str, types.CodeType]) -> str:
+    """Covers the modules that have been imported, and those that a function of the user will import."""
+    names = {*sys.modules, *(name for code in user_modules.values() for name in _imported_by(code))}
+    packages = {name.partition(".")[0] for name in names.difference(user_modules)} - _NOT_PACKAGES - {""}
+    packages = {name for name in packages if not name.startswith("_sysconfigdata")}
+    found = {f"{name} {attributes['__version__']}" for name in packages
+             if "__version__" in (attributes := getattr(sys.modules.get(name), "__dict__", {}))}
+    if packages:
+        found.update(_distributions_of(packages))
+    return "\n".join(["%d.%d.%d" % sys.version_info[:3], *sorted(found)])
+
+
+def _imported_by(code: types.CodeType) -> Iterator[str]:
+    instructions, high_bits = code.co_code, 0
+    import_name = opcode.opmap["IMPORT_NAME"]
+    if import_name in instructions[::2]:
+        for operation, argument in zip(instructions[::2], instructions[1::2]):
+            if operation == import_name:
+                yield code.co_names[high_bits | argument]
+            high_bits = (high_bits | argument) << 8 if operation == opcode.EXTENDED_ARG else 0
+    for constant in code.co_consts:
+        if isinstance(constant, types.CodeType):
+            yield from _imported_by(constant)
+
+
+def _distributions_of(packages: set[str]) -> Iterator[str]:
+    """Debian removes the list of files, so a distribution with the name of a package counts too."""
+    from importlib import metadata  # slow to import
+    providers = [each for each in metadata.distributions() if not packages.isdisjoint(_top_level_names(each))]
+    for distribution in (*providers, *(each for name in packages for each in metadata.distributions(name=name))):
+        described = distribution.metadata
+        yield f"{described['Name']}=={described['Version']}"
+
+
+def _top_level_names(distribution: Any) -> set[str]:
+    lines = (distribution.read_text("top_level.txt") or distribution.read_text("RECORD") or "").splitlines()
+    return {line.partition("/")[0].partition(".")[0] for line in lines}
