@@ -13,6 +13,7 @@ const bool registered = add_phrases({
     {"job_started", "begins the job"},
     {"job_submitted", "submits a job of {tasks} tasks"},
     {"leader_elected", "leads term {epoch.term}"},
+    {"makespan_bounded", "finds that the job needed at least {~lower}"},
     {"member_declined", "has no role for {@member}"},
     {"member_joined", "takes position {position} in term {epoch.term} (manager: {@manager})"},
     {"performance_predicted", "expects the job to take {~makespan}"},

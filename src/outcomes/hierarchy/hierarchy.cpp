@@ -16,6 +16,7 @@
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
 #include "core/units.hpp"
+#include "outcomes/hierarchy/hierarchy_waste.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
 #include "outcomes/hierarchy/task_executions.hpp"
 #include "outcomes/values.hpp"
@@ -111,13 +112,15 @@ bool is_at_work(const RoleAssigned& role) {
 class HierarchyOutcome final : public Outcome {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), progress_(facts), executions_(facts.roster, progress_.timeline()) {}
+      : roster_(facts.roster), progress_(facts), executions_(facts.roster, progress_.timeline()), waste_(facts) {}
 
   EventKinds interests() const override {
-    return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent};
+    return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent, EventKind::dropped};
   }
 
   void observe(const Event& event) override {
+    waste_.observe(event);
+    if (event.kind == EventKind::dropped) return;
     if (event.kind == EventKind::delivered) return count(event.type->name);
     if (event.kind == EventKind::sent) {
       // A delivery shows only the envelope of a delivery layer, so enclosed messages count when they are sent.
@@ -166,9 +169,7 @@ class HierarchyOutcome final : public Outcome {
     for (const RecordPtr& role : unassigned_) unassigned.push_back(value_of(role));
     add_efficiency(out);
     OrderedJson& idle = out["unassigned_agents"] = OrderedJson::array();
-    for (const auto& [agent, profile] : members_)
-      if ((!roles_.contains(agent) || placeless_.contains(agent)) && !off_.contains(agent))
-        idle.push_back(roster_.name(agent));
+    for (const AgentId agent : unplaced()) idle.push_back(roster_.name(agent));
     out["profiles"] = profiles(end.at);
     out["fallbacks_executed"] = fallbacks_;
     out["results_lost"] = progress_.results_lost();
@@ -177,13 +178,15 @@ class HierarchyOutcome final : public Outcome {
     out["places_shared_ns"] = places_.shared(end.at).count();
     out["stale_refused"] = stale_;
     add_care(out);
+    out["waste"] = waste_.value(designed_ ? unplaced().size() : 0);
     out["load_distribution"] = load(end.at);
     out["definitions"] = {
         {"latency_ns", "from the offer of a job to its report, also for a job that has failed"},
         {"turnaround_ns", "from the submission of a job to its report"},
         {"upper",
-         "Graham's bound for workers that all do any task at full speed and exchange data at no cost; "
-         "abilities, roles, data and messages can make the makespan longer"}};
+         "a bound on the makespan if hosts are as fast as declared; where it does not apply, `no_upper` gives the "
+         "reason"},
+        {"lower_bound_ns", "no organisation of all the members could have completed the job's tasks sooner"}};
     return out;
   }
 
@@ -207,7 +210,7 @@ class HierarchyOutcome final : public Outcome {
                           rounded(latency.max));
     if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr; s && !s->quicker.empty())
       text += fmt::format(" · a faster structure is {}", s->quicker);
-    return text;
+    return text + waste_.summary(designed_ ? unplaced().size() : 0);
   }
 
   std::vector<const WorkAccount*> work_accounts() const override {
@@ -391,6 +394,14 @@ class HierarchyOutcome final : public Outcome {
     placeless_.insert(event.agent);
   }
 
+  /// The live members without a role.
+  std::vector<AgentId> unplaced() const {
+    std::vector<AgentId> agents;
+    for (const auto& [agent, profile] : members_)
+      if ((!roles_.contains(agent) || placeless_.contains(agent)) && !off_.contains(agent)) agents.push_back(agent);
+    return agents;
+  }
+
   /// Whether the member is alive and in the tree, as far as it knows.
   bool in_office(AgentId member) const { return !off_.contains(member) && !placeless_.contains(member); }
 
@@ -471,9 +482,15 @@ class HierarchyOutcome final : public Outcome {
                     {"failed", job.failed},
                     {"accepted", value_of(job.accepted)},
                     {"predicted", value_of(job.predicted)}};
+    if (const std::string_view reason = waste_.why_unbounded(id); job.predicted && !reason.empty()) {
+      out["predicted"].erase("upper");
+      out["predicted"]["no_upper"] = reason;
+    }
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();
     if (const auto latency = progress_.latency(id)) out["latency_ns"] = latency->count();
     if (job.makespan) out["measured"] = measured(job);
+    if (const auto lower = waste_.lower_bound(id); lower && job.makespan)
+      out["measured"]["lower_bound_ns"] = lower->count();
     if (!job.workers.empty()) out["tasks"] = schedule(job);
     return out;
   }
@@ -585,6 +602,7 @@ class HierarchyOutcome final : public Outcome {
   const Roster& roster_;
   JobProgress progress_;
   TaskExecutions executions_;
+  HierarchyWaste waste_;
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;

@@ -119,6 +119,13 @@ JobSize size_of_job(const JobSection& section) {
   return size;
 }
 
+PredictionLimits prediction_limits(const MemberOptions& options, const Deployment& deployment, bool any_worker) {
+  const PathEstimate path = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+  const MessageEstimate result{.bytes = 2 * kOrderBytes, .signatures = 1};
+  const Duration each = std::max(path.broadcast(result, 2), path.fan_in(result, 2)) - path.message(result);
+  return {path.message(result), each, path.bandwidth, options.window, options.lead_needs, any_worker};
+}
+
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation) {
   const AgentRange group = deployment.group.agents;
   if (group.count < 2) return;

@@ -16,6 +16,8 @@ struct JobSize {
 };
 JobSize size_of_job(const JobSection& section);
 
+PredictionLimits prediction_limits(const MemberOptions& options, const Deployment& deployment, bool any_worker);
+
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation);
 
 }  // namespace conclave

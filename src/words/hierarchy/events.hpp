@@ -207,7 +207,7 @@ struct PerformancePredicted : RecordOf<PerformancePredicted> {
   std::uint64_t job = 0;
   Duration makespan{};
   Duration lower{};             ///< max(T1 / P, T∞): nobody is faster
-  Duration upper{};             ///< T1 / P + T∞ (1 - 1 / P): no greedy schedule without overheads is slower
+  Duration upper{};             ///< not exceeded if the job runs alone and without faults; 0 if there is no bound
   std::uint64_t messages = 0;   ///< of the job, without heartbeats, if nothing fails
   std::uint64_t load_mean = 0;  ///< busy share of a worker, in thousandths of the makespan
   std::uint64_t load_max = 0;

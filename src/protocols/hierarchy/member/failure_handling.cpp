@@ -80,6 +80,7 @@ void HierarchyMember::on_report_beat(const View& view, AgentId from, const Hiera
   if (beat.under == view.self) {
     pulse_.note(from, beat.lag);
     team_.note_held(from, beat.held);
+    if (options_.task_timeout > Duration()) team_.note_backlog(view, from, beat.held);
   }
   if (beat.under == view.self && rooted()) {
     // With a task timeout, copies go on until their job ends, so that a member that only claims to work is detected.

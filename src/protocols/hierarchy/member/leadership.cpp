@@ -31,13 +31,16 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
     office_.reopen(view, constitution_, ability);
     staffing_.note_placed(constitution_[0].holder);
     std::vector<OrgNode> nodes = with_root(constitution_, view.self, ability);
-    // Workers send their requests for inputs to the root of their term, so the new term has to reach every branch.
-    if (options_.data == DataPath::direct)
-      for (OrgNode& node : nodes) node.appointment = nullptr;
+    // The new term has to reach every branch: it makes workers send their results again, and names their root.
+    for (OrgNode& node : nodes) node.appointment = nullptr;
     office_.forget_all_but(nodes);  // the others may have crashed; those that live register again
     reorganise(view, std::move(nodes), "somebody else leads", view.self, out);
     // The books are opened before the others say what is done.
     office_.begin_jobs(view, known_, place_.nodes(), team_, out);
+    for (const auto& [name, done] : labour_.all_done()) {
+      team_.withdraw(name);
+      office_.settle(view, known_, *done, team_, out);
+    }
     close_jobs(view, out);
   }
   neighbours_changed(view, out);

@@ -83,7 +83,8 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
                   electors_of(options, deployment.group.agents), kElection),
       office_(planning_of(options),
               {options.latency, options.message_cost, bandwidth_of(options), options.speed,
-               options.data == DataPath::direct, options.all_cores},
+               options.data == DataPath::direct, options.all_cores,
+               prediction_limits(options, deployment, scheduler_->chooses())},
               options.retries, scheduler_.get()),
       root_(succession_.electors().front()),
       staffing_(options.calm) {}

@@ -71,6 +71,7 @@ class HierarchyMember final : public Protocol {
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
   void keep_one_window();
+  void take_own_tasks(const View& view, Outbox& out);
   std::set<AgentId> unchanged_since(const std::vector<std::vector<OrgNode>>& before) const;
   void send_charter(const View& view, const std::vector<OrgNode>& branch, Outbox& out);
   void on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out);

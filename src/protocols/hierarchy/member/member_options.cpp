@@ -151,7 +151,8 @@ PlanningRules planning_of(const MemberOptions& options) {
           .lead_needs = options.lead_needs,
           .lead_least = options.lead_least,
           .resources = options.resources,
-          .costs = {options.latency, options.message_cost, options.heartbeat}};
+          .costs = {options.latency, options.message_cost, options.heartbeat},
+          .all_cores = options.all_cores};
 }
 
 std::vector<std::uint32_t> needs_of(const MemberOptions& options) {

@@ -110,10 +110,20 @@ void HierarchyMember::keep_one_window() {
   for (const OrderPtr& order : orders) team_.enqueue(order);
 }
 
+/// A manager finishes what it had begun as a worker, and so do its subordinates, so nobody else gets that. The root
+/// also executes the tasks for which no other member is qualified.
+void HierarchyMember::take_own_tasks(const View& view, Outbox& out) {
+  team_.adopt_inherited(view);
+  const std::vector<TaskName> own = labour_.held();
+  for (const TaskName name : own) team_.withdraw(name);
+  const std::size_t window = std::size_t{options_.window} * labour_.cores();
+  if (!rooted() || office_.own_kinds() == 0 || own.size() >= window) return;
+  for (const OrderPtr& order : team_.take_kinds(office_.own_kinds(), window - own.size())) do_myself(view, order, out);
+}
+
 /// The reports that need not be told: all is as it was below them, and team leaders have the same peers.
 std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector<OrgNode>>& before) const {
-  // With direct data, workers address the root of their term, and a new root has to learn which results they hold.
-  if (place_.new_term() && options_.data == DataPath::direct) return {};
+  if (place_.new_term()) return {};  // a new root has to learn which results each worker holds
   const bool same_peers = !teams_ || leaders_of(before) == leaders_of(place_.branches());
   std::map<AgentId, const std::vector<OrgNode>*> old;
   for (const auto& branch : before) old[branch[0].holder] = &branch;

@@ -20,11 +20,16 @@ void HierarchyMember::press(const View& view, Outbox& out) {
   const std::vector<std::vector<OrgNode>> branches = place_.branches();  // an accusation may change them
   for (const std::vector<OrgNode>& branch : branches) {
     const AgentId report = branch[0].holder;
-    std::vector<std::int64_t> depth(branch.size(), 1);
+    std::vector<std::uint32_t> depth(branch.size(), 1);
     for (std::size_t i = 1; i < branch.size(); i++) depth[i] = depth[branch[i].parent] + 1;
-    const Duration most = options_.task_timeout * *std::max_element(depth.begin(), depth.end());
-    const std::vector<TaskName> late = team_.take_overdue(view, report, most);
-    if (!late.empty() && discipline_.strike(report)) accuse(view, report, std::string(kKeptTooLong), late.front(), out);
+    const std::uint32_t levels = *std::max_element(depth.begin(), depth.end());
+    const Duration most = repeated(options_.task_timeout, levels);
+    team_.take_overdue(view, report, most);
+    for (const TaskName name : team_.take_offences(view, report, most, levels, place_.epoch(), out)) {
+      if (!discipline_.strike(report)) continue;
+      accuse(view, report, std::string(kKeptTooLong), name, out);
+      break;
+    }
   }
 }
 

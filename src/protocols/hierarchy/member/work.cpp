@@ -48,6 +48,7 @@ void HierarchyMember::do_myself(const View& view, const OrderPtr& order, Outbox&
 
 void HierarchyMember::give_out(const View& view, Outbox& out) {
   if (rooted() && place_.new_term()) return;
+  if (!team_.empty()) take_own_tasks(view, out);
   for (const OrderPtr& own : team_.dispatch(view, place_.epoch(), out)) do_myself(view, own, out);
   if (exchange_.has_peers() && team_.hungry() && !team_.empty()) exchange_.seek(place_.epoch(), team_.skills(), out);
 }

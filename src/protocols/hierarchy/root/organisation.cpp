@@ -16,13 +16,20 @@ void mark(std::vector<OrgNode>& nodes, std::uint32_t at) {
   }
 }
 
+/// By ability to lead. Between two workers, that is weighed against the computing power which the promotion costs.
+bool better_to_promote(const OrgNode& one, const OrgNode& other) {
+  const bool workers = one.skills != 0 && other.skills != 0 && one.speed > 0 && other.speed > 0;
+  const auto power = [&](const OrgNode& node) { return workers ? static_cast<double>(node.speed) * node.cores : 1; };
+  return one.ability * power(other) > other.ability * power(one);
+}
+
 /// Fills an empty place from below, and the place that this empties. A place with nobody below it goes.
 void fill(std::vector<OrgNode>& nodes, std::uint32_t empty) {
   mark(nodes, empty);
   std::uint32_t best = kGone;
   for (std::uint32_t i = empty + 1; i < nodes.size(); i++) {
     const bool below = nodes[i].parent == empty && nodes[i].position != kGone;
-    if (below && (best == kGone || nodes[i].ability > nodes[best].ability)) best = i;
+    if (below && (best == kGone || better_to_promote(nodes[i], nodes[best]))) best = i;
   }
   if (best == kGone) {
     nodes[empty].position = kGone;

@@ -8,6 +8,8 @@
 #include <optional>
 #include <set>
 
+#include "protocols/hierarchy/root/role_balance.hpp"
+
 namespace conclave {
 
 std::string_view name(Fallback fallback) {
@@ -27,12 +29,21 @@ std::uint32_t excluded_by(const std::vector<RoleSection>& roles, std::size_t kin
   return kinds;
 }
 
+bool may_hold(const Profile& profile, const std::vector<RoleSection>& roles, std::size_t kind) {
+  const RoleSection& role = roles[kind];
+  for (std::size_t k = 0; k < role.demand.size(); k++)
+    if (profile.capacity[k] < role.demand[k]) return false;
+  return profile.abilities[kind + 1] >= role.least;
+}
+
 namespace {
 
 /// Cost of the worst choice for a role of criticality 1, in suitability lost.
 constexpr std::uint32_t kWhole = 1000;
 /// An empty role costs as much as so many of the worst choices.
 constexpr std::uint64_t kEmptyWeight = 10;
+/// One round is enough unless agents that may hold several roles take the new places.
+constexpr int kWideningsMax = 4;
 
 /// A role as the assignment sees it.
 struct Wanted {
@@ -46,6 +57,13 @@ struct Wanted {
   std::vector<std::uint32_t> demand;  ///< of each resource, then of the right to each two roles that exclude each other
   std::uint64_t fewest = 0;
   std::optional<std::uint32_t> site{};  ///< where its holders must be
+  std::uint64_t work = 0;               ///< of its tasks, in thousands of operations
+};
+
+struct Attempt {
+  std::vector<AgentId> agents;
+  AssignmentProblem problem;
+  Solution solution;
 };
 
 class Planner {
@@ -57,13 +75,15 @@ class Planner {
         profiles_(profiles),
         rules_(rules),
         incumbency_(incumbency),
-        specialists_(std::move(specialists)) {}
+        specialists_(std::move(specialists)),
+        power_(relative_power(profiles, rules.all_cores)) {
+    for (const auto& [agent, power] : power_) weakest_ = agent == root ? weakest_ : std::min(weakest_, power);
+  }
 
   JobPlan plan(const std::vector<JobTask>& tasks) {
     const Shape shape = choose_shape();
     plan_.structure = shape.kind;
-    for (const JobTask& task : tasks)
-      if (task.kind < 32) kinds_ |= 1u << task.kind;
+    for (const JobTask& task : tasks) task.kind < 32 ? void(kinds_ |= 1u << task.kind) : void(unskilled_ = true);
     StructureDesigned designed;
     designed.epoch = epoch_;
     designed.structure = name(shape.kind);
@@ -124,7 +144,7 @@ class Planner {
       if (!shape.site.empty()) wanted.back().site = shape.site[position];
       wanted.back().count++;
     }
-    const auto holders = assign("managers", wanted);
+    const auto holders = announce("managers", wanted, solve(wanted));
     std::uint32_t position = 1;
     for (std::size_t role = 0; role < wanted.size(); role++) {
       std::uint32_t last = position + static_cast<std::uint32_t>(wanted[role].count);
@@ -152,7 +172,7 @@ class Planner {
 
   AgentId best_leader(const Wanted& role) const {
     const auto merit = [&](AgentId agent) {
-      return std::pair(!specialist(agent), profiles_.at(agent).abilities[kLead]);
+      return std::tuple(!specialist(agent), profiles_.at(agent).abilities[kLead], ~power_.at(agent));
     };
     AgentId best = kNobody;
     for (const auto& [agent, profile] : profiles_)
@@ -166,8 +186,11 @@ class Planner {
 
   void place_workers(const Shape& shape, const std::vector<JobTask>& tasks) {
     const bool alone = profiles_.size() == 1;  // then the root does all itself
-    const std::vector<Wanted> wanted = alone ? std::vector<Wanted>() : work_roles(tasks);
-    const auto holders = assign("workers", wanted);
+    std::vector<Wanted> wanted = alone ? std::vector<Wanted>() : work_roles(tasks);
+    balance_by_power(wanted);
+    Attempt attempt = solve(wanted);
+    for (int round = 0; round < kWideningsMax && widen_for_the_idle(wanted, attempt); round++) attempt = solve(wanted);
+    const auto holders = announce("workers", wanted, attempt);
     std::map<AgentId, std::uint32_t> skills;
     for (std::size_t role = 0; role < wanted.size(); role++)
       for (const AgentId holder : holders[role]) skills[holder] |= wanted[role].mask;
@@ -187,6 +210,84 @@ class Planner {
         if (seat.first & role.mask) put(place, seat.second, role, seat.first, shape);
   }
 
+  Wanted work_role(std::size_t kind, std::uint64_t count) const {
+    const RoleSection& role = rules_.roles[kind];
+    Wanted wanted{
+        role.skill, static_cast<std::uint32_t>(kind) + 1, role.needs, role.least, role.criticality, count, 1u << kind,
+        role.demand};
+    wanted.demand.resize(rules_.resources);
+    return wanted;
+  }
+
+  std::uint64_t most_holders(const Wanted& role) const {
+    const std::uint32_t most = rules_.roles[role.skill - 1].most;
+    return most > 0 ? most : profiles_.size();
+  }
+
+  std::vector<AgentId> unplaced() const {
+    std::vector<AgentId> agents;
+    for (const auto& [agent, profile] : profiles_)
+      if (!placed_.contains(agent)) agents.push_back(agent);
+    return agents;
+  }
+
+  /// On unequal hosts, a role needs its share of the computing power instead of its share of the workers.
+  void balance_by_power(std::vector<Wanted>& wanted) {
+    const std::vector<AgentId> agents = unplaced();
+    const auto differs = [&](AgentId agent) { return power_.at(agent) != power_.at(agents.front()); };
+    if (wanted.size() < 2 || std::ranges::none_of(agents, differs)) return;
+    std::vector<RoleLoad> loads;
+    for (const Wanted& role : wanted) loads.push_back({role.work, most_holders(role)});
+    std::vector<RoleCandidate> candidates;
+    for (const AgentId agent : agents) {
+      const Profile& profile = profiles_.at(agent);
+      candidates.push_back({profile.roles_max, {}});
+      for (const Wanted& role : wanted) {
+        const std::uint64_t pace = std::min(profile.abilities[role.skill], role.needs) * kWhole / role.needs;
+        candidates.back().power.push_back(passes(role, agent) ? power_.at(agent) * pace + 1 : 0);
+      }
+    }
+    const std::vector<std::uint32_t> held = balance_roles(loads, candidates);
+    for (std::size_t role = 0; role < wanted.size(); role++) {
+      std::uint64_t holders = 0;
+      for (std::size_t i = 0; i < agents.size(); i++)
+        if (held[i] >> role & 1) balanced_[agents[i]] |= wanted[role].mask, holders++;
+      wanted[role].count = holders == 0 ? wanted[role].count : std::max(holders, wanted[role].fewest);
+    }
+  }
+
+  /// Adds a place for each agent that has got none and may hold a role: in the role with the most work per place, or
+  /// in one that the job does not need if some of its tasks are for anybody. False if there is no such agent.
+  bool widen_for_the_idle(std::vector<Wanted>& wanted, const Attempt& attempt) const {
+    std::vector<bool> busy(attempt.agents.size());
+    bool for_anybody = unskilled_, widened = false;
+    for (std::size_t role = 0; role < wanted.size(); role++) {
+      const std::vector<std::uint32_t>& holders = attempt.solution.assignment.holders[role];
+      for (const std::uint32_t i : holders) busy[i] = true;
+      for_anybody = for_anybody || (holders.empty() && rules_.fallback == Fallback::generalist);
+    }
+    const auto load = [](const Wanted& role) {
+      return static_cast<double>(role.work) / static_cast<double>(role.count + 1);
+    };
+    for (std::size_t i = 0; i < busy.size(); i++) {
+      if (busy[i]) continue;
+      const auto has_room = [&](const Wanted& role) {
+        return role.count < most_holders(role) && passes(role, attempt.agents[i]);
+      };
+      Wanted* best = nullptr;
+      for (Wanted& role : wanted)
+        if (has_room(role) && (!best || load(role) > load(*best))) best = &role;
+      for (std::size_t kind = 0; !best && for_anybody && kind < rules_.roles.size(); kind++) {
+        const auto same = [&](const Wanted& role) { return role.skill == kind + 1; };
+        if (std::ranges::none_of(wanted, same) && has_room(work_role(kind, 0)))
+          best = &wanted.emplace_back(work_role(kind, 0));
+      }
+      if (best) best->count++, widened = true;
+    }
+    keep_apart(wanted);
+    return widened;
+  }
+
   std::vector<Wanted> work_roles(const std::vector<JobTask>& tasks) const {
     std::vector<std::uint64_t> work(rules_.roles.size());
     std::uint64_t total = 0, slots = 0, workers = 0;
@@ -202,11 +303,10 @@ class Planner {
       auto count =
           std::max<std::uint64_t>({1, role.fewest, static_cast<std::uint64_t>(share * static_cast<double>(slots))});
       count = std::min({count, std::max<std::uint64_t>(1, workers), role.most > 0 ? std::uint64_t{role.most} : count});
-      if (work[kind] > 0)
-        wanted.push_back({role.skill, static_cast<std::uint32_t>(kind) + 1, role.needs, role.least, role.criticality,
-                          count, 1u << kind, role.demand,
-                          std::min<std::uint64_t>(count, std::max(role.fewest, specialists_ ? 1u : 0u))});
-      if (work[kind] > 0) wanted.back().demand.resize(rules_.resources);
+      if (work[kind] == 0) continue;
+      wanted.push_back(work_role(kind, count));
+      wanted.back().fewest = std::min<std::uint64_t>(count, std::max(role.fewest, specialists_ ? 1u : 0u));
+      wanted.back().work = work[kind];
     }
     share_rest(wanted, work, slots, workers);
     std::stable_sort(wanted.begin(), wanted.end(),
@@ -236,6 +336,7 @@ class Planner {
 
   /// Every agent has the right to each two roles that exclude each other once, and either role takes it all.
   void keep_apart(std::vector<Wanted>& wanted) const {
+    for (Wanted& role : wanted) role.demand.resize(rules_.resources);
     for (std::size_t one = 0; one < wanted.size(); one++)
       for (std::size_t other = one + 1; other < wanted.size(); other++) {
         if (!(excluded_by(rules_.roles, wanted[one].skill - 1) & wanted[other].mask)) continue;
@@ -262,14 +363,18 @@ class Planner {
 
   // The assignment itself.
 
-  /// By role. Says what it rests on, and which roles stay empty.
-  std::vector<std::vector<AgentId>> assign(std::string stage, const std::vector<Wanted>& wanted) {
-    std::vector<AgentId> agents;
-    for (const auto& [agent, profile] : profiles_)
-      if (!placed_.contains(agent)) agents.push_back(agent);
-    const AssignmentProblem problem = problem_of(wanted, agents);
+  Attempt solve(const std::vector<Wanted>& wanted) const {
+    std::vector<AgentId> agents = unplaced();
+    AssignmentProblem problem = problem_of(wanted, agents);
     const bool optimal = rules_.method == AssignmentMethod::optimal;
-    const Solution solution = optimal ? assign_optimally(problem) : Solution{assign_greedily(problem), {}};
+    Solution solution = optimal ? assign_optimally(problem) : Solution{assign_greedily(problem), {}};
+    return {std::move(agents), std::move(problem), std::move(solution)};
+  }
+
+  /// The holders by role. Says what the assignment rests on, and which roles stay empty.
+  std::vector<std::vector<AgentId>> announce(std::string stage, const std::vector<Wanted>& wanted,
+                                             const Attempt& attempt) {
+    const auto& [agents, problem, solution] = attempt;
     std::vector<std::vector<AgentId>> holders(wanted.size());
     for (std::size_t role = 0; role < wanted.size(); role++) {
       for (const std::uint32_t agent : solution.assignment.holders[role]) holders[role].push_back(agents[agent]);
@@ -293,8 +398,7 @@ class Planner {
         const auto lost = kWhole - suitable(static_cast<Eigen::Index>(role), static_cast<Eigen::Index>(i));
         problem.costs.push_back(passes(wanted[role], agents[i])
                                     ? static_cast<std::int64_t>(wanted[role].criticality) * lost +
-                                          switching_cost(wanted[role], agents[i]) +
-                                          (wanted[role].mask == 0 ? worth_at_work(agents[i]) : 0)
+                                          switching_cost(wanted[role], agents[i]) + power_cost(wanted[role], agents[i])
                                     : kForbidden);
       }
     }
@@ -331,6 +435,18 @@ class Planner {
     return most;
   }
 
+  /// A manager costs the work its power above that of the weakest agent. A worker outside the roles that balance the
+  /// power costs its power.
+  std::int64_t power_cost(const Wanted& role, AgentId agent) const {
+    const std::int64_t power = power_.at(agent);
+    if (role.mask != 0) {
+      const auto balanced = balanced_.find(agent);
+      return balanced == balanced_.end() || (balanced->second & role.mask) != 0 ? 0 : power;
+    }
+    const std::int64_t worth = worth_at_work(agent), able = unskilled_ ? 10 : worth;
+    return worth + static_cast<std::int64_t>(role.criticality) * (power - weakest_) * able / 10;
+  }
+
   bool passes(const Wanted& role, AgentId agent) const {
     const Profile& profile = profiles_.at(agent);
     if (role.mask == 0 && specialist(agent)) return false;
@@ -357,7 +473,10 @@ class Planner {
     left.criticality = static_cast<std::uint32_t>(role.criticality);
     left.reason = able == 0 ? "nobody has the least ability and the capacity for it"
                             : fmt::format("{} agents could, and have no room left beside more critical roles", able);
-    left.fallback = role.mask == 0 ? "best leader left" : held > 0 ? "shared by its holders" : name(rules_.fallback);
+    left.fallback = role.mask == 0        ? "best leader left"
+                    : held > 0            ? "shared by its holders"
+                    : passes(role, root_) ? kRootFallback
+                                          : name(rules_.fallback);
     say(std::move(left));
   }
 
@@ -424,7 +543,11 @@ class Planner {
   const Incumbency& incumbency_;
   /// In a second attempt, which gives every role one holder first: the agents that must not manage.
   const std::optional<std::set<AgentId>> specialists_;
+  const std::map<AgentId, std::uint32_t> power_;  ///< see relative_power()
+  std::uint32_t weakest_ = kWhole;                ///< of the agents besides the root
+  std::map<AgentId, std::uint32_t> balanced_;     ///< the kinds that balance_by_power() gave it, as bits
   JobPlan plan_;
+  bool unskilled_ = false;                          ///< some tasks take no skill
   std::uint32_t kinds_ = 0;                         ///< of tasks, as bits
   std::map<std::uint32_t, std::uint32_t> sites_{};  ///< those that have managers of their own, counted from 1
   std::set<AgentId> placed_;
@@ -446,11 +569,9 @@ std::set<AgentId> specialists_for(std::uint32_t kinds, AgentId root, const Profi
   std::set<AgentId> specialists;
   for (std::size_t kind = 0; kind < rules.roles.size(); kind++) {
     if (!(kinds >> kind & 1)) continue;
-    const RoleSection& role = rules.roles[kind];
     AgentId best = kNobody;
     for (const auto& [agent, profile] : profiles) {
-      bool fits = agent != root && !specialists.contains(agent) && profile.abilities[kind + 1] >= role.least;
-      for (std::size_t k = 0; fits && k < role.demand.size(); k++) fits = profile.capacity[k] >= role.demand[k];
+      const bool fits = agent != root && !specialists.contains(agent) && may_hold(profile, rules.roles, kind);
       if (fits && (best == kNobody || profile.abilities[kind + 1] > profiles.at(best).abilities[kind + 1]))
         best = agent;
     }

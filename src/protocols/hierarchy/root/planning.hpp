@@ -3,7 +3,8 @@
 // Managers first, by level, then those who work, by skill: what is more critical chooses first, and nobody both manages
 // and works. Before an agent is considered for a role it must pass: at least the ability without which the role is not
 // given, and room for what the role demands. What it lacks of the ability that the role needs is made up by time. Where
-// machines are far apart, each site is led by its own people.
+// machines are far apart, each site is led by its own people. Slow hosts manage, and each role gets its share of the
+// computing power. Every agent that may hold a role with work gets a place.
 #pragma once
 
 #include <map>
@@ -45,7 +46,14 @@ struct PlanningRules {
   std::size_t resources = 0;
   std::uint32_t switching = 100;  ///< what it costs that an agent takes another role than it has
   ManagerCosts costs;
+  bool all_cores = false;
 };
+
+/// The `fallback` of a role that the root is able to take, and no worker holds.
+inline constexpr std::string_view kRootFallback = "root";
+
+/// Whether an agent has the minimum ability and the capacity for the role of that kind of task.
+bool may_hold(const Profile& profile, const std::vector<RoleSection>& roles, std::size_t kind);
 
 /// Kinds of tasks, as bits, whose roles nobody may hold together with that of `kind`: whichever of the two says so.
 std::uint32_t excluded_by(const std::vector<RoleSection>& roles, std::size_t kind);

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "protocols/hierarchy/heft.hpp"
+#include "protocols/hierarchy/root/bounds.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {
@@ -53,18 +54,22 @@ class Forecast {
         successors_(tasks.size()),
         missing_(tasks.size()),
         holders_(tasks.size()),
-        made_on_(tasks.size()) {
+        made_on_(tasks.size()),
+        known_at_(tasks.size()) {
     std::vector<std::uint32_t> depth(nodes.size()), branch(nodes.size());
     for (std::uint32_t i = 0; i < nodes.size(); i++) {
       const OrgNode& node = nodes[i];
       if (i > 0) depth[i] = depth[node.parent] + 1, branch[i] = depth[i] == 1 ? i : branch[node.parent];
       if (node.skills == 0) continue;
       const std::uint64_t speed = node.speed > 0 ? node.speed : facts.speed.flops;
-      workforce_.add(node.holder, {branch[i], node.skills, speed, node.paces}, Time(), node.cores);
+      const bool specialist = i == 0 && nodes.size() > 1;
+      if (specialist) root_ = node.holder;
+      (specialist ? working_root_ : workforce_)
+          .add(node.holder, {branch[i], node.skills, speed, node.paces}, Time(), node.cores);
       if (facts.direct_data) hosts_[node.holder] = node.machine != 0 ? node.machine : (std::uint64_t{1} << 32) + i;
-      depths_[branch[i]] = std::max(depths_[branch[i]], depth[i]);
+      if (!specialist) depths_[branch[i]] = std::max(depths_[branch[i]], depth[i]);
       busy_[node.holder] = Duration::zero();
-      speed_ += speed * node.cores, fastest_ = std::max(fastest_, speed), slowest_ = std::min(slowest_, speed);
+      speed_ += speed * node.cores, fastest_ = std::max(fastest_, speed);
     }
     for (const auto& [each, levels] : depths_) branches_.push_back(each), even_ &= levels == depths_.begin()->second;
   }
@@ -75,7 +80,7 @@ class Forecast {
       missing_[i] = tasks_[i].after.size();
       if (missing_[i] == 0) moments_.insert({Duration::zero(), true, -rank_[i], i});
     }
-    while (!busy_.empty() && (!moments_.empty() || link_in_.next() < kLongestDuration)) {
+    while (!depths_.empty() && (!moments_.empty() || link_in_.next() < kLongestDuration)) {
       const Duration coming = link_in_.next();
       if (moments_.empty() || coming < std::get<0>(*moments_.begin())) {
         note_result(link_in_.pop(), coming);
@@ -93,12 +98,14 @@ class Forecast {
 
   void note_result(std::uint32_t task, Duration at) {
     makespan_ = std::max(makespan_, at);
+    known_at_[task] = at;
     for (const std::uint32_t later : successors_[task])
       if (--missing_[later] == 0) moments_.insert({at, true, -rank_[later], later});
   }
 
   /// Gives a task to somebody. A root that has nobody does all itself.
   void begin(std::uint32_t task, Duration at) {
+    if (working_root_.can(root_, {tasks_[task].flops, tasks_[task].kind, true})) return begin_at_root(task, at);
     const bool alone = depths_.begin()->second == 0;
     if (!alone)
       root_free_ = at = std::max(root_free_, at) + facts_.message * 2;  // it sends one message, and takes in one
@@ -116,6 +123,29 @@ class Forecast {
     alone ? note_result(task, done) : void(moments_.insert({done + trip(depth, bytes_up(task)), false, {}, task}));
   }
 
+  /// A task for which only the root is qualified.
+  void begin_at_root(std::uint32_t task, Duration at) {
+    const Time arrival = Time() + at + (facts_.direct_data ? transfer(bytes_to(task, 0)) : Duration());
+    const Workforce::Choice chosen = working_root_.of(root_, {tasks_[task].flops, tasks_[task].kind, true}, arrival);
+    working_root_.book(root_, chosen.done);
+    holders_[task].insert(0);
+    busy_[root_] += chosen.takes;
+    moments_.insert({chosen.done - Time() + Duration(1), false, {}, task});
+  }
+
+  /// With a static schedule and direct data, each input leaves when the root hears of it. They share the worker's link.
+  Time pushed_inputs_arrive(std::uint32_t task, std::uint32_t branch, std::uint64_t host) const {
+    std::vector<std::pair<Duration, std::uint64_t>> inputs;
+    for (std::size_t i = 0; i < tasks_[task].after.size(); i++)
+      if (const std::uint32_t before = tasks_[task].after[i];
+          !holders_[before].contains(branch) && made_on_[before] != host && bytes_taken(tasks_, task, i) > kBulkBytes)
+        inputs.emplace_back(known_at_[before], bytes_taken(tasks_, task, i));
+    std::sort(inputs.begin(), inputs.end());
+    Duration last{};
+    for (const auto& [known, bytes] : inputs) last = std::max(last, known + trip(2, 0)) + transfer(bytes);
+    return Time() + last;
+  }
+
   /// Somebody who works at such tasks, or anybody if there is none.
   Workforce::Choice choose(std::uint32_t task, Duration at) const {
     const auto arrival_of = [&](std::uint32_t depth, std::uint64_t bytes) {
@@ -128,7 +158,11 @@ class Forecast {
     if (const AgentId planned = plan_.empty() ? kNobody : plan_[task]; planned != kNobody) {
       const std::uint32_t branch = workforce_.kind(planned).branch;
       const std::uint64_t bytes = bytes_to(task, branch, facts_.direct_data ? hosts_.at(planned) : 0);
-      return workforce_.of(planned, {job.flops, job.kind, false}, arrival_of(depths_.at(branch), bytes));
+      const Time there =
+          travels_directly(bytes, facts_.direct_data)
+              ? std::max(arrival_of(depths_.at(branch), 0), pushed_inputs_arrive(task, branch, hosts_.at(planned)))
+              : arrival_of(depths_.at(branch), bytes);
+      return workforce_.of(planned, {job.flops, job.kind, false}, there);
     }
     std::vector<std::uint32_t> near = branches_;  // where it may be sooner than anywhere
     Time there = kFarFuture;
@@ -156,6 +190,7 @@ class Forecast {
 
   /// Of a result, on its way to the root.
   std::uint64_t bytes_up(std::uint32_t task) const {
+    if (root_ != kNobody && holders_[task].contains(0)) return 0;
     return travels_directly(tasks_[task].bytes, facts_.direct_data) && !successors_[task].empty() ? 0
                                                                                                   : tasks_[task].bytes;
   }
@@ -171,11 +206,10 @@ class Forecast {
     PerformancePredicted predicted;
     predicted.makespan = makespan_;
     predicted.messages = messages_ + 1;  // and the report to the owner
-    if (busy_.empty()) return predicted;
+    if (depths_.empty()) return predicted;
     const Duration work = work_time(job.work_flops, speed_);
     const Duration span = work_time(job.span_flops, fastest_);
     predicted.lower = std::max(work, span);
-    predicted.upper = work + work_time(job.span_flops, slowest_) - work_time(job.span_flops, speed_);
     const std::int64_t whole = std::max<std::int64_t>(1, makespan_.count() / 1000);
     std::int64_t total = 0, most = 0;
     for (const auto& [worker, each] : busy_) total += each.count() / whole, most = std::max(most, each.count() / whole);
@@ -192,16 +226,18 @@ class Forecast {
   std::vector<std::size_t> missing_;              ///< by task: results that it waits for
   std::vector<std::set<std::uint32_t>> holders_;  ///< by task: branches that have its result
   std::vector<std::uint64_t> made_on_;            ///< by task: its host, with direct data
+  std::vector<Duration> known_at_;                ///< by task: when the root has its result
   std::map<AgentId, std::uint64_t> hosts_;        ///< by worker, likewise; none is 0
   std::set<Moment> moments_;
   Workforce workforce_;
+  Workforce working_root_;  ///< a root that has workers, and is the only one qualified for some tasks
+  AgentId root_ = kNobody;  ///< that root
   std::map<std::uint32_t, std::uint32_t> depths_;  ///< by branch: levels between the root and its workers
   std::vector<std::uint32_t> branches_;
   bool even_ = true;                  ///< all are as deep
   std::map<AgentId, Duration> busy_;  ///< by worker
   std::uint64_t speed_ = 0;           ///< of all workers together
   std::uint64_t fastest_ = 0;
-  std::uint64_t slowest_ = UINT64_MAX;
   Duration root_free_{};
   Duration link_out_free_{};
   SharedLink link_in_;
@@ -215,6 +251,7 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
                              const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
                              const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies) {
   PerformancePredicted predicted = Forecast(tasks, nodes, facts, plan, urgencies).run();
+  predicted.upper = most_makespan(tasks, nodes, facts, !plan.empty());
   predicted.epoch = epoch;
   predicted.job = job;
   return predicted;

@@ -12,6 +12,16 @@
 
 namespace conclave {
 
+/// The worst case of the deployment, for the upper bound on a makespan.
+struct PredictionLimits {
+  Duration hop{};          ///< of an order or a result between any two members, without its data
+  Duration message{};      ///< for which one of them occupies a manager
+  Bandwidth bandwidth{0};  ///< of the slowest link between members; 0 if unknown
+  std::uint32_t window = 1;
+  std::uint32_t lead_needs = 0;
+  bool any_worker = false;  ///< the scheduler need not choose the worker that finishes first
+};
+
 struct PredictionFacts {
   Duration latency{};
   Duration message{};
@@ -19,6 +29,7 @@ struct PredictionFacts {
   ComputeSpeed speed{1'000'000'000};
   bool direct_data = false;  ///< large results stay with their workers, unless no task needs them
   bool all_cores = false;
+  PredictionLimits limits{};
 };
 
 /// A node without a speed has that of `facts`. `plan` says by task who does it, if that is fixed.

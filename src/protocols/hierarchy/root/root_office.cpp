@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "core/clock.hpp"
+#include "protocols/hierarchy/root/bounds.hpp"
+#include "words/hierarchy/bound_events.hpp"
 
 namespace conclave {
 
@@ -22,6 +24,7 @@ constexpr std::uint32_t kAnything = 1u << 31;
 }  // namespace
 
 void RootOffice::note_profile(AgentId agent, Profile profile) {
+  declared_[agent] = profile;
   for (std::uint32_t kind = 0; kind + 1 < profile.abilities.size(); kind++)
     if (const auto seen = observed_.find({agent, kind}); seen != observed_.end())
       profile.abilities[kind + 1] = std::min(profile.abilities[kind + 1], seen->second);
@@ -51,6 +54,7 @@ void RootOffice::note_closed(const ReportPtr& report) {
   holders_.erase(holders_.lower_bound(first), holders_.lower_bound(end));
   repeated_.erase(repeated_.lower_bound(first), repeated_.lower_bound(end));
   parked_.erase(parked_.lower_bound(first), parked_.lower_bound(end));
+  pushed_.erase(pushed_.lower_bound({first, AgentId{}}), pushed_.lower_bound({end, AgentId{}}));
 }
 
 bool RootOffice::tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbox& out) const {
@@ -77,6 +81,14 @@ std::uint32_t RootOffice::needed_kinds() const {
   return kinds;
 }
 
+std::uint32_t RootOffice::kinds_left_to_root(const std::vector<OrgNode>& nodes, std::uint32_t needed) const {
+  for (const OrgNode& node : nodes) needed &= ~node.skills;
+  std::uint32_t kinds = 0;
+  for (std::size_t kind = 0; kind < rules_.roles.size(); kind++)
+    if ((needed >> kind & 1) && may_hold(profiles_.at(nodes[0].holder), rules_.roles, kind)) kinds |= 1u << kind;
+  return kinds;
+}
+
 std::vector<JobTask> RootOffice::all_tasks() const {
   if (jobs_.empty()) return latest_job_->tasks;
   std::vector<JobTask> all;
@@ -90,7 +102,14 @@ PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, co
                                         const std::vector<Duration>& urgencies) const {
   PredictionFacts facts = facts_;
   facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
-  return predict(epoch, job.job, job.tasks, nodes, facts, plan, urgencies);
+  std::uint32_t needed = 0;
+  for (const JobTask& task : job.tasks) needed |= task.kind < rules_.roles.size() ? 1u << task.kind : 0;
+  const std::uint32_t own = kinds_left_to_root(nodes, needed);
+  if (own == 0) return predict(epoch, job.job, job.tasks, nodes, facts, plan, urgencies);
+  std::vector<OrgNode> with_working_root = nodes;
+  with_working_root[0].skills |= own;
+  rate(with_working_root);
+  return predict(epoch, job.job, job.tasks, with_working_root, facts, plan, urgencies);
 }
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
@@ -186,6 +205,7 @@ void RootOffice::cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said
   for (const OrgNode& node : nodes) covered |= node.skills;
   needed_ = needed_kinds();
   const std::uint32_t uncovered = needed_ & ~covered;
+  own_kinds_ = kinds_left_to_root(nodes, needed_);
   for (std::size_t kind = 0; !said && kind < rules_.roles.size(); kind++) {
     if (!((uncovered & ~uncovered_) >> kind & 1)) continue;
     out.emit(RoleUnassigned{.epoch = epoch,
@@ -193,7 +213,7 @@ void RootOffice::cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said
                             .count = 1,
                             .criticality = rules_.roles[kind].criticality,
                             .reason = "nobody in the organisation holds it",
-                            .fallback = std::string(name(rules_.fallback))});
+                            .fallback = std::string(own_kinds_ >> kind & 1 ? kRootFallback : name(rules_.fallback))});
   }
   uncovered_ = uncovered;
 }
@@ -300,6 +320,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
     }
     profile.capacity.assign(rules_.resources, 0);
     profile.machine.speed = node.speed;
+    declared_.try_emplace(node.holder, profile);
     profiles_[node.holder] = std::move(profile);
   }
 }
@@ -307,7 +328,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 void RootOffice::forget_progress() {
   ledgers_.clear(), schedules_.clear();
   failures_.clear();
-  holders_.clear(), repeated_.clear(), parked_.clear();
+  holders_.clear(), repeated_.clear(), parked_.clear(), pushed_.clear();
   finished_.clear();
 }
 
@@ -426,7 +447,9 @@ void RootOffice::observe(const HierarchyResult& result, const JobTask& task, Out
   const RoleSection& role = rules_.roles[task.kind];
   std::uint32_t& ability = known->second.abilities[task.kind + 1];
   Effort& effort = efforts_[{result.worker, task.kind}];
-  const double most = static_cast<double>(task.flops) * (1 + task.uncertainty / 1000.0);  // the estimate may be off
+  // The estimate may be off. A result shows by how much.
+  const double most = std::max(static_cast<double>(task.flops) * (1 + task.uncertainty / 1000.0),
+                               static_cast<double>(task.actual_flops));
   effort.expected += most * role.needs / static_cast<double>(std::clamp(ability, 1u, role.needs));
   effort.taken += static_cast<double>(result.flops);
   const bool plain = effort.taken > effort.expected * kOffPlainly;
@@ -451,6 +474,9 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
                        .completed = ledger.completed(),
                        .failed = report.failed.size(),
                        .makespan = true_time(view) - ledger.began()});
+  const auto completed = [&](std::uint32_t task) { return !std::ranges::binary_search(report.failed, task); };
+  out.emit(MakespanBounded{.job = job,
+                           .lower = least_makespan(ledger.job().tasks, completed, declared_, rules_.roles, facts_)});
   finished_.push_back(share(std::move(report)));
   out.send(ledger.owner(), finished_.back());
 }

@@ -106,6 +106,8 @@ class RootOffice {
   void note_effort(const HierarchyResult& effort, Outbox& out);
   /// Agents that have been seen since the last call to lack the least ability for what they work at.
   std::vector<AgentId> take_unfit() { return std::exchange(unfit_, {}); }
+  /// The kinds of tasks that the root executes itself, because no worker holds their role and it is able; as bits.
+  std::uint32_t own_kinds() const { return own_kinds_; }
   /// Tasks of each worker since the organisation last changed.
   const std::map<AgentId, std::uint32_t>& done() const { return done_; }
   /// What owners have been told since the last call.
@@ -121,6 +123,7 @@ class RootOffice {
   PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                               const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {}) const;
   std::uint32_t needed_kinds() const;
+  std::uint32_t kinds_left_to_root(const std::vector<OrgNode>& nodes, std::uint32_t needed) const;
   std::uint64_t result_bytes(const TaskLedger& ledger, std::uint32_t task) const;
 
   // root_office_scheduling.cpp
@@ -137,6 +140,7 @@ class RootOffice {
   AgentId holder_of(TaskName result) const;
   bool same_host(AgentId one, AgentId other) const;
   void note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team, Outbox& out);
+  void push_result(const TaskLedger& ledger, const HierarchyResult& result, Outbox& out);
   void resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team, Outbox& out);
 
   void say_role(Epoch epoch, const OrgNode& node, Outbox& out) const;
@@ -159,6 +163,7 @@ class RootOffice {
   StructureKind structure_;      ///< as designed last
   std::set<std::uint32_t> far_;  ///< likewise: sites that have managers of their own
   Profiles profiles_;
+  Profiles declared_;  ///< of all that have ever registered, as they claimed
   Incumbency incumbency_;
   std::map<std::uint64_t, Offer> jobs_;          ///< not over
   std::map<std::uint64_t, ReportPtr> closed_;    ///< the last kJobsMax
@@ -183,9 +188,12 @@ class RootOffice {
   std::map<TaskName, AgentId> holders_;  ///< of results, with direct data
   std::set<TaskName> repeated_;          ///< settled, and executed again because the result is lost
   std::set<TaskName> parked_;            ///< recalled because an input is lost
+  /// Results that were sent to a worker which has not asked for them yet.
+  std::set<std::pair<TaskName, AgentId>> pushed_;
   std::uint32_t span_ = 0;
-  bool uncovered(std::uint32_t kind) const { return kind < 32 && (uncovered_ >> kind & 1); }
+  bool uncovered(std::uint32_t kind) const { return kind < 32 && ((uncovered_ & ~own_kinds_) >> kind & 1); }
   std::uint32_t uncovered_ = 0;  ///< kinds of tasks that nobody is for, as bits
+  std::uint32_t own_kinds_ = 0;  ///< of those, the ones that the root executes
   std::uint32_t needed_ = 0;     ///< kinds of tasks that the jobs have, as bits
 };
 

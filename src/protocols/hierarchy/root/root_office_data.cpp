@@ -41,7 +41,8 @@ void RootOffice::locate(const View& view, Epoch epoch, AgentId worker, const Hie
     const AgentId holder = holder_of(fetch.name);
     fetch.bytes = same_host(holder, worker) ? 0 : bytes_taken(tasks, wanted.name.task, input);
     lost = lost || holder == kNobody;
-    if (holder != kNobody) fetches.emplace_back(holder, std::move(fetch));
+    // A result that is on its way is sent again only if the worker asks a second time.
+    if (holder != kNobody && pushed_.erase({fetch.name, worker}) == 0) fetches.emplace_back(holder, std::move(fetch));
   }
   if (lost) {
     team.recall(view, wanted.name, out, epoch);
@@ -71,6 +72,27 @@ void RootOffice::resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team
   }
 }
 
+/// With a static schedule the workers of the successors are known, so the result need not wait for their other inputs.
+void RootOffice::push_result(const TaskLedger& ledger, const HierarchyResult& result, Outbox& out) {
+  const auto planned = schedules_.find(result.name.job);
+  if (planned == schedules_.end() || ledger.settled(result.name.task)) return;
+  const std::vector<JobTask>& tasks = ledger.job().tasks;
+  std::vector<std::uint32_t> successors = ledger.successors_of(result.name.task);
+  std::ranges::stable_sort(successors, std::greater(), [&](std::uint32_t task) { return ledger.urgency_of(task); });
+  for (const std::uint32_t later : successors) {
+    const AgentId worker = later < planned->second.size() ? planned->second[later] : kNobody;
+    const auto input = std::ranges::find(tasks[later].after, result.name.task) - tasks[later].after.begin();
+    if (worker == kNobody || worker == result.worker || ledger.settled(later)) continue;
+    const std::uint64_t bytes = bytes_taken(tasks, later, static_cast<std::size_t>(input));
+    if (bytes <= kBulkBytes || !pushed_.emplace(result.name, worker).second) continue;
+    HierarchyFetch fetch;
+    fetch.name = result.name;
+    fetch.to = worker;
+    fetch.bytes = same_host(result.worker, worker) ? 0 : bytes;
+    out.send(result.worker, share(std::move(fetch)));
+  }
+}
+
 void RootOffice::note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team,
                              Outbox& out) {
   if (result.name.task >= ledger.job().tasks.size()) return;
@@ -79,6 +101,7 @@ void RootOffice::note_holder(Epoch epoch, const TaskLedger& ledger, const Hierar
     return;
   }
   holders_[result.name] = result.worker;
+  push_result(ledger, result, out);
   repeated_.erase(result.name);
   parked_.erase(result.name);
   resume_parked(epoch, ledger, team, out);

@@ -57,6 +57,7 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
   }
   if (!plan.workers.empty()) schedules_[job.job] = std::move(plan.workers);
   add_queueing(predicted, ledger, nodes);
+  if (ledgers_.size() > 1) predicted.upper = {};  // the bound is for a job that has the workers to itself
   return predicted;
 }
 
@@ -78,7 +79,6 @@ void RootOffice::add_queueing(PerformancePredicted& predicted, const TaskLedger&
     return static_cast<std::uint64_t>(static_cast<double>(load) * seconds(alone) / seconds(queued));
   };
   predicted.makespan = queued;
-  predicted.upper += queued - alone;
   predicted.load_mean = diluted(predicted.load_mean);
   predicted.load_max = diluted(predicted.load_max);
 }

@@ -24,6 +24,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
     workforce_.add(node.holder, {index(branch[i]), node.skills, std::max<std::uint64_t>(1, node.speed), node.paces},
                    view.now, node.cores);
   }
+  note_branches(nodes, branch);
   for (auto& [agent, old] : before) {
     const auto still = reports_.find(agent);
     if (still == reports_.end()) {
@@ -34,10 +35,14 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       continue;
     }
     still->second.missed = std::move(old.missed);
+    still->second.overdue = std::move(old.overdue);
+    for (auto& [name, late] : still->second.overdue) {
+      late.at = view.now, late.before = {};
+      still->second.had += late.takes;
+    }
     if (kept.contains(agent)) {
       still->second.joined = old.joined;
       still->second.members_joined = old.members_joined;
-      still->second.settled = old.settled;
       still->second.inherited = std::move(old.inherited);
     }
     for (auto& [name, given] : old.given) {
@@ -54,6 +59,22 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       still->second.had += given.takes;
       still->second.given.emplace(name, std::move(given));
     }
+  }
+}
+
+void Team::note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch) {
+  std::map<AgentId, std::pair<double, double>> speeds;  // by report: the lowest and the highest
+  slowest_link_ = UINT64_MAX;
+  for (std::size_t i = 1; i < nodes.size(); i++) {
+    const OrgNode& node = nodes[i];
+    if (node.link > 0) slowest_link_ = std::min(slowest_link_, node.link);
+    if (node.skills == 0 || node.parent == 0) continue;
+    const auto speed = static_cast<double>(std::max<std::uint64_t>(1, node.speed));
+    auto& [lowest, highest] = speeds.try_emplace(branch[i], speed, speed).first->second;
+    lowest = std::min(lowest, speed), highest = std::max(highest, speed);
+    for (std::size_t kind = 0; kind < node.paces.size() && kind < kKinds; kind++)
+      if (node.skills >> kind & 1) lowest = std::min(lowest, speed * std::max(1u, node.paces[kind]) / 1000);
+    reports_.at(branch[i]).speed_ratio = highest / lowest;
   }
 }
 
@@ -94,14 +115,27 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
       ++waiting;
       continue;
     }
-    const HierarchyDelegate& order = *waiting->second;
-    const auto there = [&](std::uint32_t) { return view.now; };
-    give(view, agent, waiting->second, workforce_.soonest(work_of(order), {index(agent)}, kFarFuture, there));
-    report.given.at(order.name).waits = false;
+    adopt(view, agent, waiting->second);
     waiting = queue_.erase(waiting);
   }
   note_held(agent, held);
+  std::erase_if(brought_, [&](const auto& each) { return each.second == agent; });
+  for (const TaskName name : report.inherited) brought_[name] = agent;
   return lost_some;
+}
+
+/// The report has the task already, so no order leaves.
+void Team::adopt(const View& view, AgentId agent, const OrderPtr& order) {
+  const auto there = [&](std::uint32_t) { return view.now; };
+  give(view, agent, order, workforce_.soonest(work_of(*order), {index(agent)}, kFarFuture, there));
+  reports_.at(agent).given.at(order->name).waits = false;
+}
+
+void Team::adopt_inherited(const View& view) {
+  for (const auto& [agent, order] : std::exchange(adoptable_, {}))
+    if (joined(agent) && !reports_.at(agent).given.contains(order->name) &&
+        queue_.erase(Rank{~order->urgency, order->name}) > 0)
+      adopt(view, agent, order);
 }
 
 void Team::note_held(AgentId agent, const std::vector<TaskName>& held) {
@@ -129,7 +163,11 @@ std::uint32_t Team::members() const {
 }
 
 void Team::enqueue(const OrderPtr& order) {
-  if (held_.insert(order->name).second) wait(order);
+  if (!held_.insert(order->name).second) return;
+  wait(order);
+  const auto holder = brought_.extract(order->name);
+  if (holder && joined(holder.mapped()) && std::ranges::count(reports_.at(holder.mapped()).inherited, order->name) > 0)
+    adoptable_.emplace_back(holder.mapped(), order);
 }
 
 void Team::count_given(Report& report, const HierarchyDelegate& order, bool more) {
@@ -185,6 +223,21 @@ std::vector<OrderPtr> Team::take_hopeless() {
   return orders;
 }
 
+std::vector<OrderPtr> Team::take_kinds(std::uint32_t kinds, std::size_t most) {
+  std::vector<OrderPtr> orders;
+  for (auto waiting = queue_.begin(); waiting != queue_.end() && orders.size() < most;) {
+    const std::uint32_t kind = waiting->second->task.kind;
+    if (kind >= kKinds || !(kinds >> kind & 1)) {
+      ++waiting;
+      continue;
+    }
+    orders.push_back(waiting->second);
+    held_.erase(waiting->second->name);
+    waiting = queue_.erase(waiting);
+  }
+  return orders;
+}
+
 void Team::withdraw(TaskName name) {
   const auto waits = [&](const auto& each) { return each.second->name == name; };
   if (!held_.contains(name)) return;
@@ -232,6 +285,7 @@ std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::func
 void Team::forget(const View& view, std::uint64_t job) {
   held_.erase(held_.lower_bound({job, 0}), held_.lower_bound({job + 1, 0}));
   doubled_.erase(doubled_.lower_bound({job, 0}), doubled_.lower_bound({job + 1, 0}));
+  unsized_.erase(unsized_.lower_bound({job, 0}), unsized_.lower_bound({job + 1, 0}));
   results_.erase(results_.lower_bound({job, 0}), results_.lower_bound({job + 1, 0}));
   std::erase_if(queue_, [&](const auto& each) { return each.second->name.job == job; });
   for (auto& [agent, report] : reports_)

@@ -13,7 +13,8 @@
 //   team.cpp             who is in the team, and the queue of waiting tasks
 //   team_dispatch.cpp    who gets which task
 //   team_transfers.cpp   when orders and their data leave
-//   team_results.cpp     results, recalls and overdue tasks
+//   team_results.cpp     results and recalls
+//   team_deadlines.cpp   overdue tasks, and which of them are offences
 #pragma once
 
 #include <functional>
@@ -65,6 +66,8 @@ class Team {
   std::uint32_t members() const;
 
   void enqueue(const OrderPtr& order);
+  /// Tasks that were enqueued after a report had joined with them count as given to that report.
+  void adopt_inherited(const View& view);
   /// Gives out what can be given out. Returns what the manager has to do itself.
   std::vector<OrderPtr> dispatch(const View& view, Epoch epoch, Outbox& out);
   /// Gives to those with little to do what others are late with, if nothing waits.
@@ -94,6 +97,13 @@ class Team {
   /// What it has worked at for too long: for more than `most`, and for much more than the work should take. It waits
   /// for others now, and is not given to it again.
   std::vector<TaskName> take_overdue(const View& view, AgentId report, Duration most);
+  /// Recalls the overdue tasks that no estimate can excuse any more. `levels` is the depth of the report's branch.
+  std::vector<TaskName> take_offences(const View& view, AgentId report, Duration most, std::uint32_t levels,
+                                      Epoch epoch, Outbox& out);
+  /// For deadlines: a heartbeat of the report lists these tasks, ascending.
+  void note_backlog(const View& view, AgentId report, const std::vector<TaskName>& held);
+  /// At most `most` of the most urgent waiting tasks of these kinds, given as bits; they are gone from here.
+  std::vector<OrderPtr> take_kinds(std::uint32_t kinds, std::size_t most);
   /// Idle workers, and nothing that waits for them.
   bool hungry() const { return queue_.empty() && given_ < workers_; }
   /// What waits for a role that nobody below holds any more; it is gone from here.
@@ -152,7 +162,21 @@ class Team {
     Duration over{};                             ///< of that, what it has no more
     bool joined = false;
     std::uint32_t members_joined = 0;
-    Time settled{};  ///< when it last said that a task has ended
+    std::map<TaskName, Given> overdue;  ///< that it still has, although they wait for others or are done
+    std::vector<TaskName> other_work;   ///< that it has, and that is neither given nor overdue; ascending
+    Time other_work_seen{};             ///< when it last got more of that
+    double speed_ratio = 1;             ///< of its fastest worker to its slowest
+
+    bool accepts(TaskName name) const {
+      return joined && !missed.contains(name) && overdue.size() < std::max(1u, workers);
+    }
+  };
+  /// By how much completed tasks have exceeded their estimates.
+  struct Overrun {
+    double most = 1;
+    double actual = 0;
+    double estimated = 0;
+    double mean() const { return actual > estimated ? actual / estimated : 1; }
   };
   /// What a worker is expected to be busy with.
   struct Load {
@@ -204,6 +228,12 @@ class Team {
   void learn(AgentId worker, const HierarchyDelegate& order, Duration taken);
   void call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out);
   bool forgive(TaskName name);
+  void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
+  void note_size(const JobTask& task);
+  void adopt(const View& view, AgentId agent, const OrderPtr& order);
+  static Duration work_around(const Report& report, const Given& given);
+  Duration data_around(const Report& report, const Given& given) const;
+  Time sizes_known_until(const View& view) const;
   static void count_given(Report& report, const HierarchyDelegate& order, bool more);
 
   Rules rules_;
@@ -223,6 +253,12 @@ class Team {
   std::map<AgentId, Time> finished_;           ///< by worker: when it was last heard to have done a task
   std::map<AgentId, std::uint32_t> queued_;
   std::map<TaskName, Whereabouts> results_;
+  std::set<TaskName> unsized_;                           ///< overdue, and completed by nobody
+  std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet
+  std::vector<std::pair<AgentId, OrderPtr>> adoptable_;  ///< of those, the ones that have been enqueued since
+  Overrun overrun_;
+  Duration longest_{};                       ///< that a task was expected to take, or has taken
+  std::uint64_t slowest_link_ = UINT64_MAX;  ///< in the team, in bits a second
   std::size_t given_ = 0;
   std::size_t workers_ = 0;
   std::uint64_t to_move_ = 0;  ///< bytes that travel for all that has ever been given out

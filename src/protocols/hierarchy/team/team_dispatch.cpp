@@ -50,7 +50,7 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
   const auto arrival = [&](std::uint32_t branch) {
     const AgentId agent = conclave::agent(branch);
     const Report& report = reports_.at(agent);
-    if (agent == but || !report.joined || report.missed.contains(order.name)) return kFarFuture;
+    if (agent == but || !report.accepts(order.name)) return kFarFuture;
     if (now && !has_room(report, order)) return kFarFuture;
     return std::binary_search(near.begin(), near.end(), branch) ? arrival_time(view, missing_bytes(order, agent))
                                                                 : there;
@@ -96,7 +96,7 @@ Workforce::Choice Team::ask_scheduler(const View& view, const HierarchyDelegate&
   for (const AgentId worker : workforce_.able_workers(work)) {
     const AgentId branch = agent(workforce_.kind(worker).branch);
     const Report& report = reports_.at(branch);
-    if (!report.joined || report.missed.contains(order.name) || !has_room(report, order)) continue;
+    if (!report.accepts(order.name) || !has_room(report, order)) continue;
     const Workforce::Choice choice = workforce_.of(worker, work, arrival_time(view, missing_bytes(order, branch)));
     choices.push_back(choice);
     candidates.push_back({worker, loads_[worker].tasks, choice.done - choice.takes, choice.done});
@@ -199,6 +199,7 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
                                           .due = choice.done});
   count_given(report, *order, true);
   report.had += choice.takes;
+  longest_ = std::max(longest_, choice.takes);
   given_++, to_move_ += volume(*order);
   leaving_.add(agent, order, missing_bytes(*order, agent, true));
   if (choice.worker == kNobody) return;

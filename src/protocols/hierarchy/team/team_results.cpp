@@ -1,4 +1,4 @@
-// How an assignment ends: with a result, a recall, a failure or a timeout.
+// How an assignment ends: with a result, a recall or a failure.
 
 #include <algorithm>
 
@@ -10,9 +10,6 @@ namespace {
 
 /// A worker's speed is corrected if its work takes this many halves of the expected time, or the inverse.
 constexpr std::int64_t kHalvesOff = 3;
-
-/// No task is overdue within this multiple of its expected time, because machines are shared and estimates are inexact.
-constexpr std::int64_t kTimesExpected = 3;
 
 /// One or two heartbeats may list a finished task because they crossed its result.
 constexpr std::uint32_t kBeatsUntilRecall = 3;
@@ -30,7 +27,9 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return true;
   Report& report = known->second;
-  report.settled = view.now;
+  if (const auto late = report.overdue.extract(result.name); late && result.completed)
+    note_size(late.mapped().order->task);
+  if (result.completed) unsized_.erase(result.name), longest_ = std::max(longest_, result.elapsed);
   std::erase(report.inherited, result.name);
   if (result.completed) results_[result.name].there.insert(agent);
   leaving_.invalidate(agent, result.name);
@@ -44,7 +43,10 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
     return true;
   }
   const bool over = given->second.over;
-  if (result.completed) learn(result.worker, *given->second.order, result.elapsed);
+  if (result.completed) {
+    note_size(given->second.order->task);
+    learn(result.worker, *given->second.order, result.elapsed);
+  }
   const auto last = finished_.find(result.worker);
   if (last != finished_.end() && given->second.at < last->second && workforce_.cores(result.worker) == 1 &&
       missing_bytes(*given->second.order, kNobody) <= kBulkBytes)
@@ -65,8 +67,11 @@ void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox&
     const auto same = theirs.given.find(name);
     if (same == theirs.given.end()) continue;
     const Given& late = same->second;
+    note_size(late.order->task);
     const bool works = theirs.members == 1 && !late.waits && late.transfer == 0 && !late.finished;
-    if (works && late.due < view.now) learn(other, *late.order, late.takes + (view.now - late.due));
+    // It has not finished, so its time so far can only show that it is slow.
+    const bool underestimated = late.order->task.actual_flops > late.order->task.flops;
+    if (works && late.due < view.now && !underestimated) learn(other, *late.order, late.takes + (view.now - late.due));
     same->second.over = true;
     if (!rules_.recalls) continue;
     take(view, theirs, same);
@@ -100,7 +105,7 @@ void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& o
   HierarchyRecall recall;
   recall.epoch = epoch;
   for (const TaskName name : report.inherited) {
-    if (report.given.contains(name) || !obsolete(name)) continue;
+    if (report.given.contains(name) || report.overdue.contains(name) || !obsolete(name)) continue;
     const auto listed = before.find(name);
     const std::uint32_t beats = listed == before.end() ? 1 : listed->second + 1;
     beats < kBeatsUntilRecall ? void(report.obsolete[name] = beats) : recall.names.push_back(name);
@@ -131,12 +136,13 @@ void Team::unload(const View& view, const Given& given) {
   workforce_.set_free(given.worker, load.due);
 }
 
-/// Corrects what is believed of the speed of a worker who has taken so long, or who is still at it.
+/// Corrects what is believed of the speed of a worker who has taken so long, or who is still at it. The task has a
+/// result by now, which shows its actual work: a wrong estimate says nothing about the worker.
 void Team::learn(AgentId worker, const HierarchyDelegate& order, Duration taken) {
   if (order.kind != OrderKind::by_role || !workforce_.has(worker)) return;
   const Workforce::Kind& kind = workforce_.kind(worker);
   Load& load = loads_[worker];
-  load.expected += work_time(order.task.flops, kind.speed_at(order.task.kind));
+  load.expected += work_time(order.task.actual_flops, kind.speed_at(order.task.kind));
   load.taken += taken;
   const bool slower = load.taken * 2 > load.expected * kHalvesOff, faster = load.expected * 2 > load.taken * kHalvesOff;
   if ((!slower && !faster) || load.taken.count() == 0) return;
@@ -144,36 +150,6 @@ void Team::learn(AgentId worker, const HierarchyDelegate& order, Duration taken)
   workforce_.set_speed(worker, static_cast<std::uint64_t>(static_cast<double>(kind.speed) * share) + 1);
   load.expected = load.taken = {};
   misjudged_.insert(worker);
-}
-
-/// A worker begins with a task when it is done with the one before. Of a manager it is not known with what those below
-/// it are busy: a task may have to wait there for all that was there when it came, or has come since.
-std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Duration most) {
-  std::vector<TaskName> names;
-  const auto known = reports_.find(agent);
-  if (known == reports_.end() || !known->second.joined) return names;
-  Report& report = known->second;
-  std::vector<std::pair<Time, TaskName>> there;
-  for (const auto& [name, given] : report.given)
-    if (!given.waits && given.transfer == 0) there.emplace_back(given.at, name);
-  std::sort(there.begin(), there.end());
-  const auto workers = std::max<std::int64_t>(1, report.workers);
-  Time due = report.settled;
-  for (const auto& [at, name] : there) {
-    const auto given = report.given.find(name);
-    const Given late = given->second;
-    const bool works = report.members == 1;
-    const Duration work = works ? late.takes : (report.had - late.before) / workers;
-    due = (works ? std::max(due, at) : at) + std::max(most, work * kTimesExpected);
-    // Data of all share the links; those of a team may take another way than this one's.
-    const Duration on_the_way = transfer_time(to_move_ - late.moved_before, rules_.bandwidth) * (works ? 1 : 3);
-    if (due + on_the_way >= view.now) continue;
-    names.push_back(name);
-    report.missed.insert(name);
-    take(view, report, given);
-    wait_again(late);
-  }
-  return names;
 }
 
 }  // namespace conclave

@@ -110,7 +110,7 @@ void Team::restart(const View& view) {
   leaving_.invalidate_all();
   for (auto& [name, result] : results_) result.coming.clear();
   for (auto& [agent, report] : reports_) {
-    report.settled = view.now;
+    report.other_work_seen = view.now;
     for (auto& [name, given] : report.given) given.transfer = 0, given.at = view.now;  // time for all begins anew
   }
 }

@@ -1,0 +1,135 @@
+#include "outcomes/hierarchy/hierarchy_waste.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <vector>
+
+#include "core/fault_events.hpp"
+#include "core/units.hpp"
+#include "words/hierarchy/bound_events.hpp"
+#include "words/hierarchy/events.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::string_view kAfterFault = "a fault was injected before the job ended";
+constexpr std::string_view kSharedWorkers = "another job shared the workers";
+
+bool shows_fault(const Event& event) {
+  if (event.kind == EventKind::delivered) return event.held_back > Duration() || event.copy > 0;
+  if (event.kind == EventKind::emitted) return event.record->as<FaultInjected>() != nullptr;
+  return event.kind == EventKind::dropped || event.kind == EventKind::stopped;
+}
+
+}  // namespace
+
+void HierarchyWaste::observe(const Event& event) {
+  if (!faults_ && shows_fault(event)) faults_ = true, void_bounds(kAfterFault);
+  if (event.kind != EventKind::emitted) return;
+  const auto on_started = [&](const TaskStarted& task) {
+    Progress& progress = tasks_[{task.job, task.task}];
+    repeated_ += progress != Progress::none;
+    progress = std::max(progress, Progress::started);
+  };
+  const auto on_finished = [&](const TaskFinished& task) {
+    if (std::exchange(tasks_[{task.job, task.task}], Progress::finished) == Progress::finished)
+      repeated_time_ += task.elapsed;
+  };
+  const auto on_job_finished = [&](const JobFinished& finished) {
+    if (open_.erase(finished.job) == 0) return;
+    bounded_.erase(finished.job);
+    Job& job = jobs_.at(finished.job);
+    job.makespan = event.time - job.began;
+  };
+  const auto on_bounded = [&](const MakespanBounded& bound) {
+    const auto job = jobs_.find(bound.job);
+    if (job != jobs_.end() && !job->second.lower && !has_layer(event.agent, "auctioned"))
+      job->second.lower = bound.lower;
+  };
+  dispatch<TaskStarted, TaskFinished, PerformancePredicted, JobFinished, MakespanBounded, MemberAccused,
+           FallbackExecuted, Reorganised>(
+      *event.record,
+      Overload{
+          on_started,
+          on_finished,
+          on_job_finished,
+          on_bounded,
+          [&](const PerformancePredicted& said) { on_predicted(event, said.job, said.upper > Duration()); },
+          [&](const MemberAccused& said) { accusations_++, false_accusations_ += roster_.truthful(said.accused); },
+          [&](const FallbackExecuted&) { fallbacks_++; },
+          [&](const Reorganised&) { void_bounds("the organisation changed during the job"); },
+      });
+}
+
+void HierarchyWaste::on_predicted(const Event& event, std::uint64_t id, bool bounded) {
+  const auto [job, first] = jobs_.try_emplace(id, Job{event.time});
+  if (!first) return;
+  const bool alone = open_.empty();
+  void_bounds(kSharedWorkers);
+  open_.insert(id), bounded_.insert(id);
+  if (has_layer(event.agent, "auctioned")) void_bounds("contractors do the work");
+  if (has_layer(event.agent, "committed")) void_bounds("messages wait for consensus");
+  if (!alone) void_bounds(kSharedWorkers);
+  if (!bounded) void_bounds("the demands of the tasks are not bounded in advance");
+  if (faults_) void_bounds(kAfterFault);
+}
+
+void HierarchyWaste::void_bounds(std::string_view reason) {
+  for (const std::uint64_t id : std::exchange(bounded_, {})) jobs_.at(id).unbounded = reason;
+}
+
+bool HierarchyWaste::has_layer(AgentId member, std::string_view layer) const {
+  return estimate_.options(roster_.group_of(member).name, layer) != nullptr;
+}
+
+std::string_view HierarchyWaste::why_unbounded(std::uint64_t job) const {
+  const auto known = jobs_.find(job);
+  return known == jobs_.end() ? std::string_view() : known->second.unbounded;
+}
+
+std::optional<Duration> HierarchyWaste::lower_bound(std::uint64_t job) const {
+  const auto known = jobs_.find(job);
+  return known == jobs_.end() ? std::nullopt : known->second.lower;
+}
+
+std::optional<HierarchyWaste::Comparison> HierarchyWaste::least_efficient() const {
+  std::optional<Comparison> worst;
+  for (const auto& [id, job] : jobs_) {
+    if (!job.makespan || !job.lower || *job.lower == Duration()) continue;
+    const Comparison own{id, *job.makespan, *job.lower};
+    if (!worst || own.ratio() > worst->ratio()) worst = own;
+  }
+  return worst;
+}
+
+OrderedJson HierarchyWaste::value(std::uint64_t unplaced) const {
+  OrderedJson out{{"accusations", accusations_},      {"false_accusations", false_accusations_},
+                  {"repeated_executions", repeated_}, {"repeated_ns", repeated_time_.count()},
+                  {"unplaced_members", unplaced},     {"fallbacks", fallbacks_}};
+  if (const std::optional<Comparison> worst = least_efficient()) {
+    out["job"] = worst->job;
+    out["makespan_ns"] = worst->makespan.count();
+    out["makespan_lower_bound_ns"] = worst->lower.count();
+  }
+  return out;
+}
+
+std::string HierarchyWaste::summary(std::uint64_t unplaced) const {
+  std::string text;
+  if (const std::optional<Comparison> worst = least_efficient())
+    text = fmt::format(" · {}makespan {:.2f} times its lower bound of {}", jobs_.size() > 1 ? "worst " : "",
+                       worst->ratio(), rounded(worst->lower));
+  std::vector<std::string> losses;
+  const auto add = [&](std::uint64_t count, std::string_view noun, std::string_view more = {}) {
+    if (count > 0) losses.push_back(fmt::format("{} {}{}{}", count, noun, count == 1 ? "" : "s", more));
+  };
+  add(accusations_, "accusation", false_accusations_ > 0 ? fmt::format(" ({} false)", false_accusations_) : "");
+  add(repeated_, "repeated execution");
+  add(unplaced, "member", " without a place");
+  add(fallbacks_, "fallback execution");
+  return losses.empty() ? text : fmt::format("{} · waste: {}", text, fmt::join(losses, ", "));
+}
+
+}  // namespace conclave

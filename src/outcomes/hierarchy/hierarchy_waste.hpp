@@ -1,0 +1,71 @@
+// What a hierarchy has lost beyond the work of its jobs, and the bounds that their makespans are compared with.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "core/estimate.hpp"
+#include "core/outcome.hpp"
+#include "outcomes/values.hpp"
+
+namespace conclave {
+
+class HierarchyWaste {
+ public:
+  /// Borrows what `facts` refers to.
+  explicit HierarchyWaste(const RunFacts& facts) : roster_(facts.roster), estimate_(facts.estimate) {}
+
+  /// Takes the events that are emitted, delivered or dropped, and those of hosts.
+  void observe(const Event& event);
+
+  /// Why the upper bound that the root has predicted does not apply to this job; empty if it does.
+  std::string_view why_unbounded(std::uint64_t job) const;
+  std::optional<Duration> lower_bound(std::uint64_t job) const;
+
+  /// `unplaced` counts the live members without a role at the end.
+  OrderedJson value(std::uint64_t unplaced) const;
+  /// Clauses for the summary, each after a separator.
+  std::string summary(std::uint64_t unplaced) const;
+
+ private:
+  struct Job {
+    Time began;
+    std::optional<Duration> makespan{};
+    std::optional<Duration> lower{};
+    std::string_view unbounded{};  ///< the first reason that came up
+  };
+  struct Comparison {
+    std::uint64_t job = 0;
+    Duration makespan{};
+    Duration lower{};
+    double ratio() const { return seconds(makespan) / seconds(lower); }
+  };
+  enum class Progress : std::uint8_t { none, started, finished };
+
+  void on_predicted(const Event& event, std::uint64_t id, bool bounded);
+  /// The bound holds for no job that is open now.
+  void void_bounds(std::string_view reason);
+  bool has_layer(AgentId member, std::string_view layer) const;
+  /// The finished job whose makespan is the largest multiple of its lower bound.
+  std::optional<Comparison> least_efficient() const;
+
+  const Roster& roster_;
+  const NetworkEstimate& estimate_;
+  std::map<std::uint64_t, Job> jobs_;
+  std::set<std::uint64_t> open_;
+  std::set<std::uint64_t> bounded_;  ///< open, and no reason against the upper bound has come up
+  bool faults_ = false;
+  std::map<std::pair<std::uint64_t, std::uint32_t>, Progress> tasks_;  ///< by job and task
+  std::uint64_t accusations_ = 0;
+  std::uint64_t false_accusations_ = 0;
+  std::uint64_t repeated_ = 0;
+  Duration repeated_time_{};
+  std::uint64_t fallbacks_ = 0;
+};
+
+}  // namespace conclave

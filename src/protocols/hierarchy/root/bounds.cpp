@@ -1,0 +1,201 @@
+#include "protocols/hierarchy/root/bounds.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <map>
+#include <set>
+
+#include "protocols/hierarchy/member/labour.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr double kUnlimited = std::numeric_limits<double>::infinity();
+
+Duration whole_nanoseconds(double time) {
+  return Duration(static_cast<std::int64_t>(std::min(time * 1e9, 1e18)));
+}
+
+/// The largest sum of `weights` along a chain of tasks.
+double heaviest_chain(const std::vector<JobTask>& tasks, std::vector<double> weights) {
+  double heaviest = 0;
+  for (std::size_t task = 0; task < tasks.size(); task++) {
+    double before = 0;
+    for (const std::uint32_t earlier : tasks[task].after) before = std::max(before, weights[earlier]);
+    weights[task] += before;
+    heaviest = std::max(heaviest, weights[task]);
+  }
+  return heaviest;
+}
+
+/// Operations per second at one kind of task.
+struct ComputePower {
+  double total = 0;
+  double fastest_core = 0;
+};
+
+ComputePower power_of_all(const Profiles& profiles, const std::vector<RoleSection>& roles, std::uint32_t kind,
+                          const PredictionFacts& facts) {
+  struct Host {
+    double core = 0;
+    std::uint32_t used = 0;
+  };
+  std::map<std::pair<std::uint32_t, AgentId>, Host> hosts;
+  for (const auto& [agent, profile] : profiles) {
+    const Machine& machine = profile.machine;
+    const double pace = kind < roles.size() ? static_cast<double>(profile.abilities[kind + 1]) / roles[kind].needs : 1;
+    const auto speed = static_cast<double>(machine.speed > 0 ? machine.speed : facts.speed.flops);
+    Host& host = hosts[{machine.number, machine.number == 0 ? agent : kNobody}];
+    host.core = std::max(host.core, speed * std::clamp(pace, 1.0 / kSlowdownMax, 1.0));
+    host.used = facts.all_cores ? machine.cores : std::min(machine.cores, host.used + 1);
+  }
+  ComputePower power;
+  for (const auto& [number, host] : hosts) {
+    power.total += host.core * host.used;
+    power.fastest_core = std::max(power.fastest_core, host.core);
+  }
+  return power;
+}
+
+/// Graham's argument, for workers that differ. Follow the chain of tasks that ends last. Each of its tasks is
+/// computed, travels, waits in the window of a worker, or waits at a manager. In the last case the fastest qualified
+/// workers of some pool are busy, and that cannot last longer than their work. A pool is the workers of one manager if
+/// managers choose by finish time, and a single worker otherwise.
+class UpperBound {
+ public:
+  UpperBound(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
+             bool planned)
+      : tasks_(tasks), nodes_(nodes), limits_(facts.limits), facts_(facts), pooled_(!planned && !limits_.any_worker) {
+    std::vector<std::uint32_t> depth(nodes.size());
+    for (std::size_t i = 1; i < nodes.size(); i++) levels_ = std::max(levels_, depth[i] = depth[nodes[i].parent] + 1);
+    for (const OrgNode& node : nodes) {
+      held_ |= node.skills;
+      leading_ = std::max(leading_, lead_delay(nodes[node.parent].ability, limits_.lead_needs, facts.message));
+    }
+    for (const JobTask& task : tasks) work_[task.kind] += most_flops(task);
+    for (const auto& [kind, work] : work_)
+      for (const OrgNode& node : nodes)
+        if (may_do(node, kind)) slowest_[kind] = std::max(slowest_[kind], 1 / speed_at(node, kind));
+  }
+
+  double seconds_most() const {
+    double longest = 0;
+    std::vector<double> times;
+    for (const JobTask& task : tasks_) {
+      times.push_back(most_flops(task) * slowest_.at(task.kind));
+      longest = std::max(longest, times.back());
+    }
+    // With direct data, a task also waits for a request to the root, the root's to the holder, and the input.
+    const double trips = seconds(limits_.hop) * (2 * levels_ + (facts_.direct_data ? 3 : 0));
+    const double window = nodes_.size() == 1 ? 0 : longest * (limits_.window - 1);
+    for (double& time : times) time += window + trips;
+    return waiting() + heaviest_chain(tasks_, std::move(times)) + traffic();
+  }
+
+ private:
+  static double most_flops(const JobTask& task) {
+    return static_cast<double>(task.flops) * (1 + task.uncertainty / 1000.0);
+  }
+
+  bool has_role(std::uint32_t kind) const { return kind < 32 && (held_ >> kind & 1); }
+  bool may_do(const OrgNode& node, std::uint32_t kind) const {
+    const bool works = node.skills != 0 && (nodes_.size() == 1 || &node != &nodes_[0]);
+    return has_role(kind) ? (node.skills >> kind & 1) != 0 : works;
+  }
+  double speed_at(const OrgNode& node, std::uint32_t kind) const {
+    const double pace = kind < node.paces.size() ? node.paces[kind] / 1000.0 : 1;
+    return static_cast<double>(node.speed > 0 ? node.speed : facts_.speed.flops) * pace;
+  }
+
+  /// The speed of the weakest pool for a kind of task, while its workers are busy with any of `rivals`.
+  double weakest_pool(std::uint32_t kind, const std::set<std::uint32_t>& rivals) const {
+    std::map<std::size_t, ComputePower> pools;
+    for (std::size_t i = 0; i < nodes_.size(); i++) {
+      const OrgNode& node = nodes_[i];
+      if (!may_do(node, kind)) continue;
+      double worst = kUnlimited;
+      for (const std::uint32_t rival : rivals)
+        if (may_do(node, rival)) worst = std::min(worst, speed_at(node, rival));
+      ComputePower& pool = pools[pooled_ && i > 0 ? node.parent : nodes_.size() + i];
+      const double speed = speed_at(node, kind);
+      if (speed > pool.fastest_core) pool = {0, speed};
+      if (speed == pool.fastest_core) pool.total += worst * node.cores;
+    }
+    double weakest = kUnlimited;
+    for (const auto& [manager, pool] : pools) weakest = std::min(weakest, pool.total);
+    return weakest;
+  }
+
+  /// For how long the pools can be busy: kind by kind, or with all the work at the weakest pool of any kind.
+  double waiting() const {
+    double by_kind = 0, all = 0, weakest = kUnlimited;
+    for (const auto& [kind, work] : work_) {
+      std::set<std::uint32_t> rivals;
+      double rival_work = 0;
+      for (const auto& [other, more] : work_) {
+        const auto both = [&, a = kind, b = other](const OrgNode& node) { return may_do(node, a) && may_do(node, b); };
+        if (std::ranges::any_of(nodes_, both)) rivals.insert(other), rival_work += more;
+      }
+      const double speed = weakest_pool(kind, rivals);
+      by_kind += rival_work / speed, all += work, weakest = std::min(weakest, speed);
+    }
+    return std::min(by_kind, all / weakest);
+  }
+
+  /// All orders, results and data, one after the other on each level. Heartbeats and acknowledgements share the links.
+  double traffic() const {
+    constexpr double kHeadroom = 2;
+    double bytes = 0;
+    for (std::size_t task = 0; task < tasks_.size(); task++) {
+      bytes += static_cast<double>(tasks_[task].bytes);
+      for (std::size_t i = 0; i < tasks_[task].after.size(); i++)
+        bytes += static_cast<double>(bytes_taken(tasks_, task, i));
+    }
+    const Bandwidth slowest = limits_.bandwidth.bits_per_second > 0 ? limits_.bandwidth : facts_.bandwidth;
+    const double messages = 2 * static_cast<double>(tasks_.size()) * seconds(limits_.message + leading_);
+    return kHeadroom * levels_ * (messages + 8 * bytes / static_cast<double>(slowest.bits_per_second));
+  }
+
+  const std::vector<JobTask>& tasks_;
+  const std::vector<OrgNode>& nodes_;
+  const PredictionLimits& limits_;
+  const PredictionFacts& facts_;
+  const bool pooled_;
+  std::uint32_t levels_ = 0;
+  Duration leading_{};                       ///< that the weakest leader adds to each message
+  std::uint32_t held_ = 0;                   ///< kinds of tasks whose role has a holder, as bits
+  std::map<std::uint32_t, double> work_;     ///< by kind
+  std::map<std::uint32_t, double> slowest_;  ///< by kind: seconds per operation at the slowest qualified worker
+};
+
+}  // namespace
+
+Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
+                        const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts) {
+  std::map<std::uint32_t, ComputePower> powers{{kNoSkill, power_of_all(profiles, roles, kNoSkill, facts)}};
+  std::map<std::uint32_t, double> work;  // by kind; all of it under kNoSkill
+  std::vector<double> times(tasks.size());
+  for (std::uint32_t task = 0; task < tasks.size(); task++) {
+    if (!counted(task)) continue;
+    const std::uint32_t kind = tasks[task].kind;
+    const auto flops = static_cast<double>(tasks[task].actual_flops);
+    if (!powers.contains(kind)) powers[kind] = power_of_all(profiles, roles, kind, facts);
+    work[kNoSkill] += flops;
+    if (kind != kNoSkill) work[kind] += flops;
+    times[task] = flops / powers[kind].fastest_core;
+  }
+  double least = heaviest_chain(tasks, std::move(times));
+  for (const auto& [kind, flops] : work) least = std::max(least, flops / powers[kind].total);
+  return whole_nanoseconds(least);
+}
+
+Duration most_makespan(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
+                       const PredictionFacts& facts, bool planned) {
+  const auto works = [](const OrgNode& node) { return node.skills != 0; };
+  if (nodes.size() == 1 ? !works(nodes[0]) : std::none_of(nodes.begin() + 1, nodes.end(), works)) return {};
+  return whole_nanoseconds(UpperBound(tasks, nodes, facts, planned).seconds_most()) + Duration(1);
+}
+
+}  // namespace conclave

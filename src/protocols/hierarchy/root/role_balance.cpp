@@ -1,0 +1,59 @@
+#include "protocols/hierarchy/root/role_balance.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <optional>
+
+namespace conclave {
+
+std::map<AgentId, std::uint32_t> relative_power(const Profiles& profiles, bool all_cores) {
+  std::map<std::uint32_t, std::uint32_t> sharing;
+  for (const auto& [agent, profile] : profiles) sharing[profile.machine.number]++;
+  const auto power_of = [&](const Machine& machine) {
+    const double cores = static_cast<double>(machine.cores) / (machine.number == 0 ? 1 : sharing.at(machine.number));
+    return static_cast<double>(machine.speed) * (all_cores ? cores : std::min(cores, 1.0));
+  };
+  double strongest = 0;
+  bool known = true;
+  for (const auto& [agent, profile] : profiles) {
+    strongest = std::max(strongest, power_of(profile.machine));
+    known = known && power_of(profile.machine) > 0;
+  }
+  std::map<AgentId, std::uint32_t> power;
+  for (const auto& [agent, profile] : profiles)
+    power[agent] =
+        known ? std::max(1u, static_cast<std::uint32_t>(power_of(profile.machine) / strongest * 1000)) : 1000;
+  return power;
+}
+
+std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
+                                         const std::vector<RoleCandidate>& candidates) {
+  std::vector<std::pair<std::int64_t, std::uint64_t>> turn;  // choices; power, strongest first
+  for (const RoleCandidate& each : candidates)
+    turn.emplace_back(std::ranges::count_if(each.power, [](std::uint64_t power) { return power > 0; }),
+                      each.power.empty() ? 0 : ~std::ranges::max(each.power));
+  std::vector<std::size_t> order(candidates.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::stable_sort(order, {}, [&](std::size_t i) { return turn[i]; });
+
+  std::vector<std::uint64_t> power(roles.size()), holders(roles.size());
+  std::vector<std::uint32_t> held(candidates.size());
+  for (const std::size_t i : order)
+    for (std::uint64_t slot = 0; slot < std::min<std::uint64_t>(candidates[i].slots, roles.size()); slot++) {
+      std::optional<std::size_t> best;
+      std::pair<bool, double> most{};  // the role is empty; its work per power, times the candidate's power at it
+      for (std::size_t role = 0; role < roles.size(); role++) {
+        const auto own = static_cast<double>(candidates[i].power[role]);
+        if (own == 0 || (held[i] >> role & 1) || holders[role] >= roles[role].most) continue;
+        const double share = own / static_cast<double>(std::max<std::uint64_t>(1, power[role]));
+        const std::pair need(holders[role] == 0, static_cast<double>(roles[role].work) * share);
+        if (!best || need > most) best = role, most = need;
+      }
+      if (!best) break;
+      held[i] |= 1u << *best;
+      power[*best] += candidates[i].power[*best], holders[*best]++;
+    }
+  return held;
+}
+
+}  // namespace conclave

@@ -1,0 +1,30 @@
+// How much computing power each member has, and a division of unequal members among roles by their power.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "protocols/hierarchy/profile.hpp"
+
+namespace conclave {
+
+/// By agent: the operations per second that its host gives it, in thousandths of the strongest agent's and at least 1.
+/// Agents that share a host share its cores. All get 1000 if some speed is unknown.
+std::map<AgentId, std::uint32_t> relative_power(const Profiles& profiles, bool all_cores);
+
+struct RoleLoad {
+  std::uint64_t work = 0;
+  std::uint64_t most = 0;  ///< holders
+};
+struct RoleCandidate {
+  std::uint64_t slots = 1;
+  std::vector<std::uint64_t> power;  ///< by role; 0 if it may not hold the role
+};
+
+/// By candidate: its roles, as bits of their indices. Candidates with the fewest choices go first, then the strongest.
+/// Each takes the role with the most work for its power, as in the longest-processing-time rule (Graham 1969).
+std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
+                                         const std::vector<RoleCandidate>& candidates);
+
+}  // namespace conclave

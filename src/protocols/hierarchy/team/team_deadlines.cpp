@@ -1,0 +1,124 @@
+// Deadlines, in two steps, because a member that is late may only have had a wrong estimate.
+//
+//   overdue   A subordinate has kept a task for several times the estimate of all its work. The task waits for another
+//             subordinate. This one keeps its copy, and gets nothing new while such copies occupy all its workers.
+//   offence   It has still not delivered after several times the work that it can really have had. An estimate without
+//             a bound says nothing about that, so it counts only after somebody's result has shown the task's size.
+//
+// Neither step assumes an order in which a subordinate executes its tasks.
+
+#include <algorithm>
+
+#include "protocols/hierarchy/team/team.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Work may take this multiple of its expected time, because machines are shared and estimates are inexact.
+constexpr double kTimesExpected = 3;
+
+Duration stretched(Duration time, double factor) {
+  return Duration(static_cast<std::int64_t>(std::min(static_cast<double>(time.count()) * factor, 1e18)));
+}
+
+/// Whether the task is at most twice as large as its estimate.
+bool has_bounded_work(const JobTask& task) {
+  return task.uncertainty <= 1000;
+}
+
+}  // namespace
+
+void Team::note_size(const JobTask& task) {
+  const auto actual = static_cast<double>(task.actual_flops), estimate = static_cast<double>(task.flops);
+  if (estimate == 0) return;
+  overrun_.most = std::max(overrun_.most, actual / estimate);
+  overrun_.actual += actual, overrun_.estimated += estimate;
+}
+
+/// The share of one worker in all the work that the subordinate has had since it got this task.
+Duration Team::work_around(const Report& report, const Given& given) {
+  const bool by_role = given.order->kind == OrderKind::by_role && given.order->task.kind != kNoSkill;
+  const std::uint32_t able = by_role ? count_at(report.by_kind, given.order->task.kind) : report.workers;
+  return std::max(given.takes, (report.had - given.before) / std::max<std::int64_t>(1, able));
+}
+
+/// The data of all tasks share the links. Those of a team may cross several of them.
+Duration Team::data_around(const Report& report, const Given& given) const {
+  const Bandwidth slowest{std::min(rules_.bandwidth.bits_per_second, slowest_link_)};
+  return stretched(transfer_time(to_move_ - given.moved_before, slowest), report.members == 1 ? 1 : 3);
+}
+
+std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Duration most) {
+  std::vector<TaskName> names;
+  const auto known = reports_.find(agent);
+  if (known == reports_.end() || !known->second.joined) return names;
+  Report& report = known->second;
+  const double factor = kTimesExpected * overrun_.mean();
+  for (auto given = report.given.begin(); given != report.given.end();) {
+    const Given late = given->second;
+    const Duration allowed = std::max(most, stretched(work_around(report, late), factor)) + data_around(report, late);
+    if (late.waits || late.transfer > 0 || view.now - late.at <= allowed) {
+      ++given;
+      continue;
+    }
+    names.push_back(given->first);
+    report.missed.insert(given->first);
+    report.overdue.emplace(given->first, late);
+    if (!late.over) unsized_.insert(given->first);
+    given = take(view, report, given);
+    wait_again(late);
+  }
+  return names;
+}
+
+/// When the first task arrived whose size is still unknown. From then on, it may explain any delay.
+Time Team::sizes_known_until(const View& view) const {
+  Time until = view.now;
+  for (const auto& [agent, report] : reports_) {
+    for (const auto& [name, given] : report.given)
+      if (!given.over && !has_bounded_work(given.order->task)) until = std::min(until, given.at);
+    for (const auto& [name, given] : report.overdue)
+      if (unsized_.contains(name) && !has_bounded_work(given.order->task)) until = std::min(until, given.at);
+  }
+  return until;
+}
+
+std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Duration most, std::uint32_t levels,
+                                          Epoch epoch, Outbox& out) {
+  const auto known = reports_.find(agent);
+  if (known == reports_.end() || !known->second.joined || known->second.overdue.empty()) return {};
+  Report& report = known->second;
+  const Time until = sizes_known_until(view);
+  // A manager may have given the task to its slowest worker, behind the longest other one. If that worker keeps it too
+  // long, the manager needs as much time again, on each level.
+  const Duration longest = stretched(longest_, report.speed_ratio);
+  const double factor = kTimesExpected * overrun_.most * levels;
+  HierarchyRecall recall;
+  recall.epoch = epoch;
+  for (const auto& [name, late] : report.overdue) {
+    const Duration allowed =
+        std::max(most, stretched(std::max(work_around(report, late), longest), factor)) + data_around(report, late);
+    if (until - std::max(late.at, report.other_work_seen) > allowed) recall.names.push_back(name);
+  }
+  std::vector<TaskName> names = recall.names;
+  for (const TaskName name : names) {
+    report.overdue.erase(name);
+    report.other_work.insert(std::ranges::upper_bound(report.other_work, name), name);  // until the recall arrives
+  }
+  if (!names.empty()) out.send(agent, share(std::move(recall)));
+  return names;
+}
+
+void Team::note_backlog(const View& view, AgentId agent, const std::vector<TaskName>& held) {
+  const auto known = reports_.find(agent);
+  if (known == reports_.end()) return;
+  Report& report = known->second;
+  std::erase_if(report.overdue, [&](const auto& each) { return !std::ranges::binary_search(held, each.first); });
+  std::vector<TaskName> other = held;
+  std::erase_if(other, [&](TaskName name) { return report.given.contains(name) || report.overdue.contains(name); });
+  if (!std::ranges::includes(report.other_work, other)) report.other_work_seen = view.now;
+  report.other_work = std::move(other);
+}
+
+}  // namespace conclave
