@@ -25,7 +25,10 @@ ANALYSIS := python3-pandas python3-matplotlib
 LINKER := mold
 
 # What the tests of the Python package need on top.
-PYTHON_TESTS := python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio
+PYTHON_TESTS := python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio libpython3.11-testsuite
+
+# What only `make wheel` needs on top.
+WHEEL_TOOLS := python3-pip python3-wheel python3-setuptools patchelf dpkg-dev
 
 # The browser in which `make test` opens reports.
 BROWSER := chromium
@@ -39,7 +42,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package outside outside-tools container test test-slow test-all test-times test-packages races bench peer scaling swarm explore chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters outside outside-tools container test test-slow test-all test-times test-packages races bench peer scaling swarm explore chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 define install
@@ -82,7 +85,21 @@ package: build ## the Debian packages conclave and conclave-dev, in build/
 	@cd $(BUILD) && cpack >package.log || { cat package.log; exit 1; }
 	@ls $(BUILD)/*.deb
 
-outside: package ## install the packages on an empty Debian and use them there (root only)
+# `source` builds SimGrid without ns-3, once. `system` bundles the installed one.
+SIMGRID ?= source
+wheel: TARGET := --target conclave_installable
+wheel: build ## a Python wheel with the program and its libraries, in build/ (SIMGRID=system: do not build SimGrid)
+	$(if $(filter source system,$(SIMGRID)),,$(error SIMGRID is `$(SIMGRID)`: expected `source` or `system`))
+	$(call install,$(WHEEL_TOOLS))
+	$(if $(filter source,$(SIMGRID)),@tools/wheel/simgrid.sh $(BUILD)/simgrid $(JOBS))
+	@/usr/bin/python3 -B tools/wheel/build_wheel.py $(BUILD) $(if $(filter source,$(SIMGRID)),--simgrid $(BUILD)/simgrid)
+
+PYTHONS ?= 3.10 3.14
+interpreters: TARGET := --target conclave
+interpreters: build ## the Python tutorial, SciPy and NetworkX on other interpreters (PYTHONS="3.10 3.14"); needs micromamba
+	@tests/installed/interpreters_test.sh $(BUILD)/conclave $(BUILD)/interpreters $(PYTHONS)
+
+outside: package wheel ## install the packages and the wheel on an empty Debian and use them there (root only)
 	$(call install,debootstrap)
 	@tests/installed/package_test.sh $(BUILD) $(DEBIAN)
 
@@ -185,6 +202,7 @@ lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new s
 	@/usr/bin/python3 tests/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp' 'tests/*.cpp' 'tests/*.hpp')
 	@$(NEW) '*.py' | xargs -r flake8 --max-line-length 132
 	@$(NEW) 'analysis/*.py' | xargs -r mypy --strict --ignore-missing-imports
+	@mypy --strict tools/wheel
 	@mypy --strict --ignore-missing-imports src/python/conclave $$($(NEW) 'scenarios/*.py')
 	@for file in $$($(NEW) 'docs/templates/*.py'); do mypy --strict --ignore-missing-imports $$file || exit 1; done
 

@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
-# The packages on a Debian 12 that has nothing else: package_test.sh FOLDER_OF_PACKAGES [FOLDER_FOR_DEBIAN]. Needs root.
+# The packages and the wheel on a Debian 12 that has nothing else. Needs root.
+#     package_test.sh FOLDER_OF_PACKAGES [FOLDER_FOR_DEBIAN]
 set -euo pipefail
 . "$(dirname "$0")/debian.sh"
 packages=$(realpath "$1")
 if [ $# -gt 1 ]; then root=$2; else root=$(mktemp -d); trap 'rm -rf "$root"' EXIT; fi
 debian bookworm "$root"
+"$(dirname "$0")/wheel_test.sh" "$packages"/conclave-*.whl "$root"
 rm -rf "$root/packages" && mkdir "$root/packages" && cp "$packages"/*.deb "$root/packages"
 
 echo "== the program alone"

@@ -28,7 +28,7 @@ class Ci(CliTest):
 
     def test_each_step_can_fail_and_can_be_skipped_by_name(self):
         steps = {"page": "page", "lint": "lint", "packages": "outside", "sanitizers": "fetched", "tests": "test",
-                 "slow": "test-slow", "tables": "tables"}
+                 "slow": "test-slow", "tables": "tables", "interpreters": "interpreters"}
         for step, target in steps.items():
             self.assertRegex(self.expect(1, self.ci(BROKEN=target)).stdout, f"{step} +FAILED")
             self.assertRegex(self.expect(0, self.ci(BROKEN=target, CI_SKIP=step)).stdout, f"{step} +skipped by CI_SKIP")

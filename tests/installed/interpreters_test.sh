@@ -1,0 +1,37 @@
+#!/usr/bin/env bash
+# interpreters_test.sh PROGRAM FOLDER VERSION...: the Python tutorial, the shipped Python scenarios and the tests with SciPy and
+# NetworkX, on these versions of Python. It installs them from conda-forge into FOLDER, and keeps them there.
+set -euo pipefail
+command -v micromamba >/dev/null || { echo "this test installs interpreters with micromamba, which is not on the PATH"; exit 1; }
+project=$(realpath "$(dirname "$0")/../..")
+export CONCLAVE=$(realpath "$1") PYTHONPATH=$project/tests/cli PYTHONDONTWRITEBYTECODE=1
+mkdir -p "$2"
+folder=$(realpath "$2")
+shift 2
+
+# SciPy may need a newer libstdc++ than the system's. If so, this prints the library that Conclave's error names.
+advised_preload() {
+  local said
+  echo "import scipy.stats" >"$folder/imports_scipy.py"
+  said=$("$CONCLAVE" list --python "$folder/imports_scipy.py" 2>&1) && return
+  sed -n 's/.*run Conclave with LD_PRELOAD=//p' <<<"$said" | tail -n 1 | grep . || { echo "$said" >&2; return 1; }
+}
+
+for version in "$@"; do
+  echo "== Python $version"
+  prefix=$folder/$version
+  [ -e "$prefix/complete" ] || micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge \
+    "python=$version" numpy scipy networkx pandas
+  # Some builds have the shared library in a package of its own.
+  [ -e "$prefix/lib/libpython$version.so.1.0" ] ||
+    micromamba install --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "libpython=$version"
+  touch "$prefix/complete"
+  export CONCLAVE_PYTHON=$prefix/bin/python3
+  preload=$(advised_preload)
+  (
+    export LD_PRELOAD=$preload
+    "$CONCLAVE_PYTHON" "$project/tests/docs/pages.py" "$CONCLAVE" "$project/docs/python.md"
+    "$CONCLAVE" test "$project/scenarios/python" | tail -n 1
+    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_randomness_test.py"
+  )
+done
