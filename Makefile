@@ -91,8 +91,8 @@ wheel: TARGET := --target conclave_installable
 wheel: build ## a Python wheel with the program and its libraries, in build/ (SIMGRID=system: do not build SimGrid)
 	$(if $(filter source system,$(SIMGRID)),,$(error SIMGRID is `$(SIMGRID)`: expected `source` or `system`))
 	$(call install,$(WHEEL_TOOLS))
-	$(if $(filter source,$(SIMGRID)),@tools/wheel/simgrid.sh $(BUILD)/simgrid $(JOBS))
-	@/usr/bin/python3 -B tools/wheel/build_wheel.py $(BUILD) $(if $(filter source,$(SIMGRID)),--simgrid $(BUILD)/simgrid)
+	$(if $(filter source,$(SIMGRID)),@src/wheel/simgrid.sh $(BUILD)/simgrid $(JOBS))
+	@/usr/bin/python3 -B src/wheel/build_wheel.py $(BUILD) $(if $(filter source,$(SIMGRID)),--simgrid $(BUILD)/simgrid)
 
 PYTHONS ?= 3.10 3.14
 interpreters: TARGET := --target conclave
@@ -202,7 +202,7 @@ lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new s
 	@/usr/bin/python3 tests/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp' 'tests/*.cpp' 'tests/*.hpp')
 	@$(NEW) '*.py' | xargs -r flake8 --max-line-length 132
 	@$(NEW) 'analysis/*.py' | xargs -r mypy --strict --ignore-missing-imports
-	@mypy --strict tools/wheel
+	@mypy --strict src/wheel
 	@mypy --strict --ignore-missing-imports src/python/conclave $$($(NEW) 'scenarios/*.py')
 	@for file in $$($(NEW) 'docs/templates/*.py'); do mypy --strict --ignore-missing-imports $$file || exit 1; done
 

@@ -11,7 +11,7 @@ from shared_libraries import copy_licence, libraries_to_bundle, output_of, packa
 
 PROJECT = pathlib.Path(__file__).resolve().parents[2]
 PREFIX = "conclave/_prefix"  # conclave/_program.py finds the binary there
-SIMGRID_CHANGES = "built by tools/wheel/simgrid.sh of Conclave, without ns-3"
+SIMGRID_CHANGES = "built by src/wheel/simgrid.sh of Conclave, without ns-3"
 
 
 def unpack_python_package(scratch: pathlib.Path) -> pathlib.Path:
