@@ -20,8 +20,8 @@ ExactExecutor::ExactExecutor(Simulation& simulation, Poll poll)
 
 void ExactExecutor::run_until(Time horizon) {
   if (!begun_) begin();
-  horizon = std::min(horizon, simulation_.stop_at);
-  while (requests_.empty() && !interrupted_ && !queue_.empty() && queue_.top().time <= horizon) {
+  while (requests_.empty() && !interrupted_ && !queue_.empty() &&
+         queue_.top().time <= std::min(horizon, simulation_.last_instant())) {
     const QueueEntry entry = queue_.top();
     now_ = entry.time;
     if (entry.what == Occurrence::arrival) {
@@ -182,6 +182,7 @@ void ExactExecutor::launch_flows(Agent& from, const Departure& departure) {
 // Errands to SimGrid.
 
 void ExactExecutor::begin_errand(Time at, Errand&& errand) {
+  activities_++;
   const AgentId asked = errand.agent;
   const std::uint64_t number = errand.id.number;
   const std::uint32_t slot = errands_.take();
@@ -203,6 +204,7 @@ void ExactExecutor::on_activity(const QueueEntry& entry) {
 void ExactExecutor::finished(Ticket ticket, Time at, bool completed) {
   Errand errand = std::move(errands_[ticket]);
   errands_.give_back(ticket);
+  if (at <= simulation_.last_instant()) activities_--;
   const Time when = std::max(at, now_);
   if (completed) note_use(errand);
   if (completed && !errand.fate.lost) errand.fate.lost = interruption(errand, when);

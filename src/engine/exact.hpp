@@ -29,6 +29,7 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   void finished(Ticket ticket, Time at, bool completed) override;
   Time now() const override { return Mechanics::now(); }
   bool interrupted() const override { return interrupted_; }
+  bool has_activities() const override { return activities_ > 0; }
   Time last_event() const override { return Mechanics::last_event(); }
   const TrunkLoads& trunk_loads() override {
     loads_.add(crossings());
@@ -83,6 +84,7 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   bool begun_ = false;
   bool interrupted_ = false;
   std::uint64_t handled_ = 0;
+  std::uint64_t activities_ = 0;
   Pool<Flight> flights_;
   Pool<Errand> errands_;
 };

@@ -26,6 +26,8 @@ class Executor {
   virtual void conclude() {}
   virtual Time now() const = 0;
   virtual bool interrupted() const = 0;
+  /// True if a computation or a flow of an agent has not ended within the run.
+  virtual bool has_activities() const { return false; }
   /// Time of the last event that did anything.
   virtual Time last_event() const = 0;
   /// Of all messages so far.

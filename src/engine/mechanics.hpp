@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "core/raw_bytes.hpp"
+#include "core/run_end.hpp"
 #include "engine/departure.hpp"
 #include "engine/event_queue.hpp"
 #include "engine/handover.hpp"
@@ -502,6 +503,8 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
                      stream_.emitted(agent.log, agent.id, done, wanted.event);
                      if (tcp_) [[unlikely]]
                        tcp_->observe(now_, agent, done, *wanted.event);
+                     if (wanted.event->as<RunEndRequested>()) [[unlikely]]
+                       simulation_.early_end.request(agent.id, done, simulation_.routes.smallest_latency);
                    },
                },
                effect);

@@ -10,9 +10,11 @@
 #include <simgrid/version.h>
 // clang-format on
 
+#include "core/units.hpp"
 #include "engine/build.hpp"
 #include "engine/derived_options.hpp"
 #include "engine/exact.hpp"
+#include "engine/idle_run.hpp"
 #include "engine/late_starts.hpp"
 #include "engine/memory.hpp"
 #include "engine/network/scheduled_cuts.hpp"
@@ -71,6 +73,13 @@ std::string describe(const NetworkSection& network) {
   }
   if (network.flow_above) return fmt::format("message, flow {} above {}", fluid, conclave::text(*network.flow_above));
   return fmt::format("message, transfers by flow {}", fluid);
+}
+
+RunEnd end_of_run(const Simulation& simulation, const Executor& executor) {
+  if (executor.interrupted()) return {.at = executor.now(), .interrupted = true};
+  // Steps that have begun before an early end are completed.
+  const Time completed = std::min(executor.last_event(), simulation.stop_at);
+  return {.at = std::max(simulation.last_instant(), completed), .interrupted = false};
 }
 
 }  // namespace
@@ -169,8 +178,13 @@ RunResult Run::start(const RunOptions& options) {
   if (aside) aside->finish();
 
   RunResult result;
-  result.end = {.at = executor.interrupted() ? executor.now() : simulation.stop_at,
-                .interrupted = executor.interrupted()};
+  result.end = end_of_run(simulation, executor);
+  if (const EarlyEnd& early = simulation.early_end; early.by != kNobody) {
+    result.notes.push_back(fmt::format("{} ended the run at {}", simulation.scenario.roster.name(early.by),
+                                       rounded(early.requested - kStartOfRun)));
+  } else if (!executor.interrupted() && !executor.has_activities()) {
+    report_idle_run(simulation, options.observers);
+  }
   result.last_event = executor.last_event();
   std::vector<const EventLog*> logs;
   for (const Agent& agent : simulation.agents) {
@@ -207,7 +221,7 @@ RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {
     executor.run_until(kNever);
   } while (!executor.requests().empty());
   simulation->stream.settle(kNever);
-  return {.at = executor.interrupted() ? executor.now() : simulation->stop_at, .interrupted = executor.interrupted()};
+  return end_of_run(*simulation, executor);
 }
 
 Duration Run::latency(AgentId from, AgentId to) const {

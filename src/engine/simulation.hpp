@@ -1,6 +1,7 @@
 // Everything that a run is made of, before it moves. Executors move it; SimGrid does what they ask of the World.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -11,6 +12,7 @@
 
 #include "core/crypto.hpp"
 #include "engine/agent.hpp"
+#include "engine/early_end.hpp"
 #include "engine/leader_choice.hpp"
 #include "engine/network/changing_links.hpp"
 #include "engine/network/departure_log.hpp"
@@ -102,6 +104,10 @@ struct Simulation {
   EventStream stream;
   Metrics metrics;
   Time stop_at;
+  EarlyEnd early_end;
+
+  /// No later input is handled. It can become earlier during a step.
+  Time last_instant() const { return std::min(stop_at, early_end.at); }
 
   /// True if all messages between two hosts take one way, which nothing disturbs.
   bool calm() const {

@@ -2,6 +2,7 @@
 // each is looked for when its time has come. Nobody walks through it, so no order of it reaches a result.
 #pragma once
 
+#include <algorithm>
 #include <bit>
 #include <cstddef>
 #include <cstdint>
@@ -56,6 +57,10 @@ class TimerTable {
   void clear() {
     slots_.clear();
     used_ = 0;
+  }
+
+  bool any_pending() const {
+    return std::ranges::any_of(slots_, [](const PendingTimer& slot) { return slot.deadline != kNever; });
   }
 
   /// Soon this timer will be looked for.

@@ -15,6 +15,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/run_end.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
@@ -53,6 +54,7 @@ class Deadlock final : public Checker {
 
   void observe(const Event& event) override {
     if (timeline_.observe(event)) return on_fault(event);
+    if (event.record->as<RunEndRequested>()) ended_by_agent_ = true;
     if (!roster_.truthful(event.agent)) return;
     if (!suspended_.empty()) resume(event);
     if (const auto* issued = event.record->as<RequestIssued>()) {
@@ -70,7 +72,7 @@ class Deadlock final : public Checker {
   }
 
   Verdict conclude(const RunEnd& end) override {
-    if (!open_.empty() && !end.interrupted && end.at < stop_at_)
+    if (!open_.empty() && !end.interrupted && !ended_by_agent_ && end.at < stop_at_)
       return {false, fmt::format("nothing was left to do at {:.6f} s: {}", seconds(end.at), open_text()), asked_,
               oldest()};
     if (!open_.empty()) note(end.at);
@@ -166,6 +168,7 @@ class Deadlock final : public Checker {
   const Roster& roster_;
   const Time heal_at_;
   const Time stop_at_;
+  bool ended_by_agent_ = false;
   const Duration quiet_;
   FaultTimeline timeline_;
   std::vector<bool> layered_;  ///< by agent: its stack has a layer

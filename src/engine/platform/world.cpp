@@ -157,8 +157,8 @@ class World {
 
 class MessageModel final : public simgrid::kernel::resource::Model {
  public:
-  MessageModel(Executor& executor, World& world, Time stop_at)
-      : Model("conclave"), executor_(executor), world_(world), stop_at_(stop_at) {}
+  MessageModel(Executor& executor, World& world, const Simulation& simulation)
+      : Model("conclave"), executor_(executor), world_(world), simulation_(simulation) {}
 
   bool next_occurring_event_is_idempotent() override { return false; }
 
@@ -175,7 +175,8 @@ class MessageModel final : public simgrid::kernel::resource::Model {
     for (;;) {
       const Time next = std::min(horizon, world_.links().next_look());
       executor_.run_until(next);
-      if (executor_.interrupted() || (executor_.requests().empty() && next >= stop_at_)) throw RunIsOver();
+      if (executor_.interrupted() || (executor_.requests().empty() && next >= simulation_.last_instant()))
+        throw RunIsOver();
       if (!executor_.requests().empty()) return step_to(executor_.now());
       if (next == horizon) return delta;
       if (world_.links().look(next)) return step_to(next);
@@ -187,7 +188,7 @@ class MessageModel final : public simgrid::kernel::resource::Model {
  private:
   Executor& executor_;
   World& world_;
-  const Time stop_at_;
+  const Simulation& simulation_;
   bool retired_ = false;
 };
 
@@ -210,7 +211,7 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
   static World* current = nullptr;
   World world(hosts, simulation, executor);
   current = &world;
-  const auto model = std::make_shared<MessageModel>(executor, world, simulation.stop_at);
+  const auto model = std::make_shared<MessageModel>(executor, world, simulation);
   engine.add_model(model);
   on_completion<sg::Activity>([](const sg::Activity& activity) {
     if (current) current->on_completion(activity);

@@ -39,7 +39,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
         layered_(std::any_of(state.simulation.scenario.groups.begin(), state.simulation.scenario.groups.end(),
                              [](const GroupSection& group) { return !group.layers.empty(); })),
         counts_ahead_(!state.simulation.link_faults.any() && !state.simulation.outages.any() &&
-                      !stream.wants(EventKind::delivered)),
+                      !stream.wants(EventKind::delivered) && state.simulation.scenario.python.empty()),
         agents_(agents),
         agenda_(agents),
         left_(agents.count),
@@ -407,7 +407,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
     return landed_ < found_.size() ? std::min(until, found_.time(landed_)) : until;
   }
   /// The same for votes that are only counted. They have no effects, so only the event of a lost message could come
-  /// between them. If no message can be lost and no observer waits for deliveries, they need not wait for their window.
+  /// between them. If no message can be lost and no observer waits for deliveries, they need not wait for their window,
+  /// unless an agent in Python may end the run.
   Time counting_horizon() const {
     return counts_ahead_ ? simulation_.stop_at + Duration(1) : horizon();
   }

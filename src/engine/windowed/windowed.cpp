@@ -15,6 +15,11 @@ bool same_kinds(const Record* a, const Record* b) {
   return a && b ? a->type == b->type && same_kinds(a->enclosed(), b->enclosed()) : a == b;
 }
 
+Duration lookahead_of(const Simulation& simulation) {
+  const Duration most = simulation.scenario.python.empty() ? kLookaheadMax : EarlyEnd::kDelayMax;
+  return std::min(simulation.routes.smallest_latency, most);
+}
+
 }  // namespace
 
 std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulation) {
@@ -34,7 +39,7 @@ std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulatio
 }
 
 WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned threads)
-    : state_{.simulation = simulation, .lookahead = std::min(simulation.routes.smallest_latency, kLookaheadMax)},
+    : state_{.simulation = simulation, .lookahead = lookahead_of(simulation)},
       extremes_(simulation),
       poll_(std::move(poll)) {
   constexpr std::size_t kWorkersPerThread = 16;
@@ -74,11 +79,10 @@ const TrunkLoads& WindowedExecutor::trunk_loads() {
 }
 
 void WindowedExecutor::run_until(Time horizon) {
-  horizon = std::min(horizon, state_.simulation.stop_at);
   HugePageAdvisor heap;
   while (!interrupted_) {
     const std::optional<std::int64_t> window = next_window();
-    if (!window || Time(state_.lookahead * *window) > horizon) break;
+    if (!window || Time(state_.lookahead * *window) > std::min(horizon, state_.simulation.last_instant())) break;
     run_window(*window);
     heap.cover_growth();
     interrupted_ = interrupted_ || (poll_ && poll_(now_));
@@ -104,7 +108,7 @@ std::optional<std::int64_t> WindowedExecutor::next_window() const {
 void WindowedExecutor::run_window(std::int64_t window) {
   last_window_ = window;
   const Time begins(state_.lookahead * window);
-  const Time ends = std::min(begins + state_.lookahead, state_.simulation.stop_at + Duration(1));
+  const Time ends = std::min(begins + state_.lookahead, state_.simulation.last_instant() + Duration(1));
   now_ = begins;
   run_workers(window, begins, ends);
   merge();

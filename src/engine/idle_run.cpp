@@ -1,0 +1,40 @@
+#include "engine/idle_run.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+#include "core/run_end.hpp"
+#include "engine/simulation.hpp"
+
+namespace conclave {
+
+namespace {
+
+bool has_pending_input(const Simulation& simulation, const Agent& agent) {
+  const Time end = simulation.last_instant();
+  if (agent.busy_until > end || agent.timers.any_pending()) return true;
+  const OfferSchedule offers = simulation.workloads->schedule(agent.group, agent.id);
+  if (offers.before(end + Duration(1)) < offers.requests) return true;
+  return std::ranges::any_of(simulation.outages.of_host(agent.host),
+                             [end](const Outage& outage) { return outage.until > end && outage.until != kNever; });
+}
+
+/// It does not look at the executors' queues, which differ in what they keep of the time after the end.
+bool is_idle(const Simulation& simulation) {
+  const Metrics& metrics = simulation.metrics;
+  const std::uint64_t ended =
+      std::accumulate(metrics.messages_dropped.begin(), metrics.messages_dropped.end(), metrics.messages_delivered);
+  return ended == metrics.messages_sent + metrics.messages_duplicated &&
+         std::ranges::none_of(simulation.agents,
+                              [&](const Agent& each) { return has_pending_input(simulation, each); });
+}
+
+}  // namespace
+
+void report_idle_run(const Simulation& simulation, std::span<Observer* const> observers) {
+  if (simulation.scenario.python.empty() || !is_idle(simulation)) return;
+  for (Observer* observer : observers)
+    if (auto* reader = dynamic_cast<IdleRunReader*>(observer)) reader->note_idle_run();
+}
+
+}  // namespace conclave
