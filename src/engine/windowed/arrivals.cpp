@@ -54,6 +54,11 @@ void Arrivals::search(const Agent& to) {
   }
   late_.collect(to.id, keys_);
   if (sparse_.next() == to.id) sparse_.collect(keys_);
+  if (const Duration length = ends_ - begins_; length < state_.lookahead) [[unlikely]] {
+    // Copies were filed for this window before an agent ended the run.
+    std::erase_if(keys_,
+                  [length](std::uint64_t key) { return static_cast<std::int64_t>(key >> 32) >= length.count(); });
+  }
   find_next();
   if (keys_.size() > 1) order();
 }
