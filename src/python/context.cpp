@@ -1,6 +1,7 @@
 #include "python/context.hpp"
 
 #include "core/user_error.hpp"
+#include "python/records.hpp"
 
 namespace conclave::python {
 
@@ -10,11 +11,20 @@ Context& current_step() {
   throw UserError("this is only possible in a step of an agent, a layer or a behaviour");
 }
 
-RecordPtr known_record(Py object) {
-  if (const Context* context = ContextScope::current()) {
-    if (object == context->input.object.get()) return context->input.record;
-    if (object == context->last_signed.object.get()) return context->last_signed.record;
+RecordPtr unchanged_record(Py object) {
+  const Context* context = ContextScope::current();
+  if (!context) return nullptr;
+  for (const KnownRecord* known : {&context->input, &context->last_signed}) {
+    if (object != known->object.get()) continue;
+    const bool changed =
+        has_mutable_object(*known->record) && as<RecordPtr>(object)->encode().bytes != known->record->encode().bytes;
+    return changed ? nullptr : known->record;
   }
+  return nullptr;
+}
+
+RecordPtr known_record(Py object) {
+  if (RecordPtr known = unchanged_record(object)) return known;
   if (object == api.none) wrong_type(object, "a message");
   return as<RecordPtr>(object);
 }

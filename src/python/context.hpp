@@ -80,6 +80,9 @@ class ContextScope {
 /// The current context. Throws UserError unless it is that of a step of a protocol or a layer.
 Context& current_step();
 
+/// The record of the step's input or of its last signed message, if the object is that and is unchanged; else null.
+RecordPtr unchanged_record(Py object);
+
 /// A message that is not None, converted unless the current context knows its record.
 RecordPtr known_record(Py object);
 

@@ -62,6 +62,7 @@ DeclaredKind::DeclaredKind(const Object& declaration)
   name = own_name;
   tag = record_tag(own_name);
   decision = declaration["decision"].as<bool>();
+  converted = declaration["converted"].as<bool>();
   datagram = declaration["datagram"].as<bool>();
   write = &codec::write<DeclaredRecord>;
   show = &codec::show<DeclaredRecord>;

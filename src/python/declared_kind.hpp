@@ -33,6 +33,7 @@ struct DeclaredKind : RecordType {
   std::optional<std::size_t> signature_field;
   std::optional<std::size_t> body_field;  ///< of an envelope
   bool signed_on_send = false;
+  bool converted = false;  ///< it has fields that `conclave/_conversions.py` converts
   MessageRole role = MessageRole::none;
   std::string phase;
   Number view, slot;

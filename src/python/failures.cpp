@@ -7,11 +7,13 @@
 
 #include "core/component.hpp"
 #include "core/reporting.hpp"
+#include "core/run_end.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "process/interrupt.hpp"
 #include "python/library.hpp"
 #include "python/native.hpp"
+#include "python/progress_guard.hpp"
 #include "scenario/python_files.hpp"
 
 namespace conclave::python {
@@ -72,13 +74,22 @@ std::string record_failure(const Context& context, const Object& exception) {
 class ExceptionCheck final : public Checker {
  public:
   ExceptionCheck(Library& library, const RunFacts& facts) : roster_(facts.roster) {
+    ProgressGuard::reset();
     failures = {};
     library.begin_execution(facts.seed);
     exception_checks++;
   }
   ExceptionCheck(const ExceptionCheck&) = delete;
   ExceptionCheck& operator=(const ExceptionCheck&) = delete;
-  ~ExceptionCheck() override { exception_checks--; }
+  /// By now the checkers and the outcomes have concluded.
+  ~ExceptionCheck() override {
+    exception_checks--;
+    try {
+      runtime("save_open_files")();
+    } catch (const Raised&) {
+      api.PyErr_Clear();
+    }
+  }
 
   void observe(const Event& event) override {
     if (event.record->as<ExceptionRaised>() && failures.first && event.agent == failures.first->agent && !event_)
@@ -110,21 +121,43 @@ class ExceptionCheck final : public Checker {
 };
 
 /// Probable mistakes in Python code that raise no exception. `conclave/_warnings.py` collects them.
-class PythonWarnings final : public WarningSource {
+class PythonWarnings final : public WarningSource, public IdleRunReader {
  public:
   EventKinds interests() const override { return {}; }
   void observe(const Event&) override {}
-  std::vector<std::string> warnings(const RunFacts&) const override {
+  void note_idle_run() override { idle_ = true; }
+  std::vector<std::string> warnings(const RunFacts& facts) const override { return texts("run_warnings", 0, facts); }
+  std::vector<std::string> notes(const RunFacts& facts) const override { return texts("run_notes", 1, facts); }
+
+ private:
+  /// The result of a function, and one part of the report on waiting tasks.
+  std::vector<std::string> texts(const char* function, std::size_t part, const RunFacts& facts) const {
     if (exception_checks == 0) return {};
-    return runtime("run_warnings")().as<std::vector<std::string>>();
+    auto found = runtime(function)().as<std::vector<std::string>>();
+    if (!idle_ || failures.first) return found;  // an exception explains why others wait
+    if (waiting_.empty()) waiting_ = waiting_tasks(facts);
+    found.insert(found.end(), waiting_.at(part).begin(), waiting_.at(part).end());
+    return found;
   }
+
+  std::vector<std::vector<std::string>> waiting_tasks(const RunFacts& facts) const {
+    const FaultTimeline faults(facts);
+    std::vector<std::optional<std::string>> names(facts.roster.size());
+    for (std::size_t i = 0; i < names.size(); i++)
+      if (faults.live(agent(i), facts.stop_at)) names[i] = facts.roster.name(agent(i));
+    return runtime("waiting_tasks")(names).as<std::vector<std::vector<std::string>>>();
+  }
+
+  bool idle_ = false;
+  mutable std::vector<std::vector<std::string>> waiting_;
 };
 
-const bool registered = add_warning_source<PythonWarnings>("python", "any") &&
-                        add_phrases({{"exception_raised", "raises {exception} in {function}"}}) &&
-                        add_native<0>("entries", [](Arguments) { return ContextScope::entries(); }) &&
-                        add_native<0>("interrupt_asked", [](Arguments) { return interrupt_asked.load(); }) &&
-                        add_native<0>("abort", [](Arguments) { aborted = true; });
+const bool registered =
+    add_warning_source<PythonWarnings>("python", "any") &&
+    add_phrases({{"exception_raised", "raises {exception} in {function}"}, {"run_end_requested", "ends the run"}}) &&
+    add_native<0>("entries", [](Arguments) { return ContextScope::entries(); }) &&
+    add_native<0>("interrupt_asked", [](Arguments) { return interrupt_asked.load(); }) &&
+    add_native<0>("abort", [](Arguments) { aborted = true; });
 
 }  // namespace
 

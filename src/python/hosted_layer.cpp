@@ -4,6 +4,7 @@
 #include "core/behaviour.hpp"
 #include "core/user_error.hpp"
 #include "python/instance.hpp"
+#include "python/progress_guard.hpp"
 
 namespace conclave::python {
 
@@ -46,7 +47,10 @@ class HostedLayer final : public Behaviour {
   }
 
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
-    call_hook(view, out, instance_.entry().timer, key.name, key.id);
+    Interception(*this, view, out, nullptr, nullptr).run([&](const Object& self) {
+      progress_.note_step(view);
+      instance_.entry().timer(self, key.name, key.id);
+    });
   }
 
  private:
@@ -98,12 +102,12 @@ class HostedLayer final : public Behaviour {
     bool altered_ = false;
   };
 
-  template <class... Values>
-  void call_hook(const View& view, Outbox& out, const Object& hook, const Values&... values) {
-    if (hook) Interception(*this, view, out, nullptr, nullptr).run([&](const Object& self) { hook(self, values...); });
+  void call_hook(const View& view, Outbox& out, const Object& hook) {
+    if (hook) Interception(*this, view, out, nullptr, nullptr).run([&](const Object& self) { hook(self); });
   }
 
   Instance instance_;
+  ProgressGuard progress_;
   const bool faulty_;
 };
 

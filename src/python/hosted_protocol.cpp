@@ -2,6 +2,7 @@
 
 #include "core/catalog.hpp"
 #include "python/instance.hpp"
+#include "python/progress_guard.hpp"
 
 namespace conclave::python {
 
@@ -21,6 +22,7 @@ class HostedProtocol final : public Protocol {
                     .out = &out,
                     .family_state = &family_state_};
     instance_.run(context, [&](const Object& self) {
+      progress_.note_step(view);
       const Entry& entry = instance_.entry();
       const auto call = [&](const Object& hook, const auto&... arguments) {
         if (hook) hook(self, arguments...);
@@ -42,6 +44,7 @@ class HostedProtocol final : public Protocol {
 
  private:
   Instance instance_;
+  ProgressGuard progress_;
   std::shared_ptr<void> family_state_;
 };
 

@@ -2,6 +2,16 @@
 
 namespace conclave::python {
 
+ContextVariables::Scope::Scope(ContextVariables& variables) : variables_(variables) {
+  if (!variables.context_) variables.context_ = Object::own(api.PyContext_CopyCurrent());
+  if (variables.scopes_ == 0 && api.PyContext_Enter(variables.context_.get()) != 0) throw Raised();
+  variables.scopes_++;
+}
+
+ContextVariables::Scope::~Scope() {
+  if (--variables_.scopes_ == 0) api.PyContext_Exit(variables_.context_.get());
+}
+
 Instance::~Instance() {
   if (!object_ || !entry_->close) return;
   // Suspended coroutines end now, and not in a garbage collection during another agent's step.

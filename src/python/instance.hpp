@@ -17,6 +17,26 @@ struct Configuration {
 };
 using ConfigurationPtr = std::shared_ptr<const Configuration>;
 
+/// The values of `contextvars` for one instance. They begin as a copy of those that the modules have set.
+class ContextVariables {
+ public:
+  /// Makes them the current ones. Scopes nest, because a layer can be called during its own call.
+  class Scope {
+   public:
+    explicit Scope(ContextVariables& variables);
+    ~Scope();
+    Scope(const Scope&) = delete;
+    Scope& operator=(const Scope&) = delete;
+
+   private:
+    ContextVariables& variables_;
+  };
+
+ private:
+  Object context_;
+  std::uint32_t scopes_ = 0;
+};
+
 /// The object is created at its first call. By then the execution has begun, so its class is that of the fresh modules.
 class Instance {
  public:
@@ -40,6 +60,7 @@ class Instance {
     context.component = &configuration_->component;
     const ContextScope scope(context);
     try {
+      const ContextVariables::Scope own_variables(variables_);
       if (!object_) create();
       work(object_);
       return true;
@@ -56,6 +77,7 @@ class Instance {
   AgentId id_;
   AgentRange peers_;
   std::shared_ptr<const Entry> entry_;
+  ContextVariables variables_;
   Object object_;
   std::unique_ptr<std::string> failure_;
 };

@@ -2,12 +2,15 @@
 
 #include <fmt/core.h>
 
+#include <bit>
+
 #include "core/clock.hpp"
 #include "core/diagnostics.hpp"
 #include "core/disk.hpp"
 #include "core/overlay.hpp"
 #include "core/user_error.hpp"
 #include "python/context.hpp"
+#include "python/library.hpp"
 #include "python/native.hpp"
 #include "python/records.hpp"
 
@@ -63,9 +66,43 @@ std::vector<AgentId> neighbours_of(AgentId id) {
   return {neighbours.begin(), neighbours.end()};
 }
 
+std::uint64_t current_seed() {
+  const Context* context = ContextScope::current();
+  if (!context || !context->component) throw UserError("the seed is only known during a run");
+  return context->component->library.seed();
+}
+
 std::uint64_t draw_word() {
   Context* context = ContextScope::current();
   return context ? context->random->next() : 0;
+}
+
+/// The running component's stream; null while a module is imported.
+Random* component_random() {
+  const Context* context = ContextScope::current();
+  return context && context->component ? context->random : nullptr;
+}
+
+Object general_stream() {
+  return Object::own(api.PyImport_ImportModule("conclave._randomness"))["general_stream"];
+}
+
+Object random_float() {
+  Random* random = component_random();
+  return random ? to_python(static_cast<double>(random->next() >> 11) * 0x1p-53) : general_stream()["random"]();
+}
+
+/// Rejection sampling of the leading bits, which gives the same numbers as Python's own method.
+Object random_below(Py bound) {
+  Random* random = component_random();
+  const std::int64_t limit = random && bound->type == api.PyLong_Type ? api.PyLong_AsLongLong(bound) : 0;
+  if (limit <= 0) {
+    api.PyErr_Clear();
+    return general_stream()["_randbelow"](Object::borrow(bound));
+  }
+  for (const int unused_bits = std::countl_zero(static_cast<std::uint64_t>(limit));;)
+    if (const auto drawn = static_cast<std::int64_t>(random->next() >> unused_bits); drawn < limit)
+      return to_python(drawn);
 }
 
 /// Calls a function with a random stream of its own, so that it takes nothing from the current agent's.
@@ -124,7 +161,10 @@ const bool registered =
     add_native<0>("true_ns", [](Arguments) { return nanoseconds(read_clock(&true_time)); }) &&
     add_native<0>("recovered", [](Arguments) { return recovered_records(); }) &&
     add_native<1>("neighbours", [](Arguments given) { return neighbours_of(existing_agent(given[0])); }) &&
+    add_native<0>("run_seed", [](Arguments) { return current_seed(); }) &&
     add_native<0>("draw", [](Arguments) { return draw_word(); }) &&
+    add_native<0>("random_float", [](Arguments) { return random_float(); }) &&
+    add_native<1>("random_below", [](Arguments given) { return random_below(given[0]); }) &&
     add_native<1>("detached", [](Arguments given) { return call_detached(given[0]); }) &&
     add_native<0>("in_run", [](Arguments) { return ContextScope::current() && ContextScope::current()->component; }) &&
     add_native<1>("group", [](Arguments given) { return group_named(as<std::string>(given[0])); }) &&

@@ -100,12 +100,19 @@ bool is_canonical(Py object, Form form) {
   }
 }
 
+/// Counts the instances of converted kinds, so that a message can tell whether it contains one.
+std::uint64_t mutable_instances = 0;
+
 Object instance_of(const DeclaredRecord& record) {
   using New = Py (*)(Py type, Py arguments, Py keywords);
   static const auto new_tuple = reinterpret_cast<New>(api.PyType_GetSlot(api.PyTuple_Type, kNewSlot));
   Object values = Object::own(api.PyTuple_New(static_cast<PySize>(record.values.size())));
   for (std::size_t i = 0; i < record.values.size(); i++)
     api.PyTuple_SetItem(values.get(), static_cast<PySize>(i), declared_to_python(record.values[i]).release());
+  if (record.kind().converted) {
+    values = record.kind().python_class["_from_wire"](values);
+    mutable_instances++;
+  }
   const Object arguments = Object::own(api.PyTuple_New(1));
   api.PyTuple_SetItem(arguments.get(), 0, values.release());
   return Object::own(new_tuple(record.kind().python_class.get(), arguments.get(), nullptr));
@@ -124,9 +131,10 @@ std::shared_ptr<DeclaredRecord> declared_from_python(Py object) {
   if (known == kinds_by_class().end()) return nullptr;
   const DeclaredKind& kind = *known->second;
   auto record = std::make_shared<DeclaredRecord>(static_cast<const DeclaredRecord&>(*kind.blank));
-  bool canonical = !kind.signature_field;  // a signature may still be filled in
+  bool canonical = !kind.signature_field && !kind.converted;  // a signature may still be filled in
+  const Object converted = kind.converted ? Object::borrow(object)["_to_wire"]() : Object();
   for (std::size_t i = 0; i < record->values.size(); i++) {
-    Py value = api.PyTuple_GetItem(object, static_cast<PySize>(i));
+    Py value = api.PyTuple_GetItem(converted ? converted.get() : object, static_cast<PySize>(i));
     if (!value) throw Raised();
     try {
       read_declared(value, record->values[i], 0);
@@ -137,6 +145,10 @@ std::shared_ptr<DeclaredRecord> declared_from_python(Py object) {
   }
   if (canonical) record->object = Object::borrow(object);
   return record;
+}
+
+bool has_mutable_object(const Record& record) {
+  return DeclaredKind::of(*record.type) && !static_cast<const DeclaredRecord&>(record).object;
 }
 
 const Signature* signature_field(const Record& record) {
@@ -164,8 +176,11 @@ Object to_python(const RecordPtr& record) {
     return Object::borrow(wrap)(record->type->name, handle_of(record));
   }
   const auto& declared = static_cast<const DeclaredRecord&>(*record);
-  if (!declared.object) declared.object = instance_of(declared);
-  return declared.object;
+  if (declared.object) return declared.object;
+  const std::uint64_t mutable_before = mutable_instances;
+  Object made = instance_of(declared);
+  if (mutable_instances == mutable_before) declared.object = made;
+  return made;
 }
 
 void from_python(Py object, RecordPtr& value) {

@@ -15,6 +15,8 @@ void bind_class(DeclaredKind& kind, Object python_class);
 
 /// A new record that is not shared yet, or nullptr if the object is not of a declared kind.
 std::shared_ptr<DeclaredRecord> declared_from_python(Py object);
+/// True if each conversion gives a new object that its receiver may change. Requires that there has been one.
+bool has_mutable_object(const Record& record);
 /// The record's own signature, or nullptr if it has none.
 const Signature* signature_field(const Record& record);
 

@@ -1,5 +1,6 @@
 // The part of CPython's stable ABI (version 3.10 and later) that Conclave uses. It is declared here and resolved with
 // dlsym(), so building needs no Python headers, and libpython is loaded only when a scenario names a Python file.
+// The functions for contexts are public and unchanged since version 3.7, but are not listed in the stable ABI.
 #pragma once
 
 #include <cstddef>
@@ -69,6 +70,9 @@ inline constexpr int kNewSlot = 65;
   F(PyDict_New, Py())                                                  \
   F(PyDict_SetItem, int(Py, Py, Py))                                   \
   F(PyDictProxy_New, Py(Py))                                           \
+  F(PyContext_CopyCurrent, Py())                                       \
+  F(PyContext_Enter, int(Py))                                          \
+  F(PyContext_Exit, int(Py))                                           \
   F(PyCapsule_New, Py(void*, const char*, void (*)(Py)))               \
   F(PyCapsule_GetPointer, void*(Py, const char*))
 

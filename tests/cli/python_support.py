@@ -37,6 +37,10 @@ stop_at: 10s
 """
 
 
+def in_main(body):
+    return "class Mine(Base):\n    async def main(self):\n" + textwrap.indent(textwrap.dedent(body), " " * 8)
+
+
 class PythonTest(CliTest):
     def define(self, code, more="", scenario=SCENARIO):
         """Writes mine.py, in which the class Mine is the protocol `mine`, and mine.yaml."""

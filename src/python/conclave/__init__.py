@@ -8,6 +8,7 @@ import importlib
 from typing import TYPE_CHECKING, Any
 
 from ._agent import Agent, InvalidSignature, protocol
+from ._conversions import plain
 from ._disk import Disk
 from ._layer import Behaviour, Layer, behaviour, layer
 from ._observers import Checker, Outcome, checker, outcome
@@ -15,7 +16,7 @@ from ._options import option
 from ._records import Record, built_in, digest, event, kind_of, message, replace, signer
 from ._registry import on
 from ._traits import Traits
-from ._types import AgentId, Digest, Duration, Payload, Signature, Unsigned
+from ._types import AgentId, Digest, Duration, Json, Payload, Signature, Unsigned
 from ._work import WorkUnitEnded, WorkUnitStarted
 
 if TYPE_CHECKING:
@@ -27,7 +28,7 @@ __all__ = [
     "Agent", "AgentId", "Behaviour", "Check", "Checker", "ConclaveError", "Counterexample", "Digest", "Disk", "Duration",
     "Exploration", "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep",
     "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
-    "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted",
+    "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted", "Json", "plain",
 ]
 
 # Imported at their first use, so that a simulation does not pay for them.

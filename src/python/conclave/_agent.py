@@ -1,13 +1,16 @@
 """Protocols: agents with callbacks, coroutines or both."""
 
+import collections
 import functools
 import types
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, Mapping, TypeVar
 
 from . import _registry, _warnings
-from ._component import AWAITED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async, overrides, place_of
+from ._component import (AWAITED, NUMBERED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async,
+                         overrides, place_of)
 from ._disk import Disk
 from ._native import native
+from ._packets import PACKETS
 from ._records import message
 from ._registry import ClassT
 from ._traits import Traits
@@ -19,6 +22,7 @@ if TYPE_CHECKING:
     from ._event_loop import AgentLoop
 
 T = TypeVar("T")
+OPEN_QUESTIONS_MAX = 1 << 20  # of one agent; beyond it, the oldest can no longer be answered
 _HANDLERS = ("main", "on_start", "on_message", "on_invalid", "on_request", "on_restart", "on_timer", "on_work")
 
 
@@ -58,18 +62,22 @@ def protocol(name: str, *, family: str = "any", uses_host: bool = False,
 
 class Agent(Participant):
     """One agent. Any handler may be `async`; an agent with an `async` method has an event loop on simulated time."""
-    _loop: "AgentLoop | None" = None
-    _own_disk: Disk | None = None
-    _recovered_records: tuple[Any, ...] = ()
+    _conclave_loop: "AgentLoop | None" = None
+    _conclave_own_disk: Disk | None = None
+    _conclave_recovered_records: tuple[Any, ...] = ()
+
+    @functools.cached_property
+    def _conclave_questions(self) -> "_OpenQuestions":
+        return _OpenQuestions()
 
     @functools.cached_property
     def disk(self) -> Disk:
         """The agent's disk. Writing requires `persists=True`."""
-        self._own_disk = Disk(self)
-        return self._own_disk
+        self._conclave_own_disk = Disk(self)
+        return self._conclave_own_disk
 
     async def main(self) -> None:
-        """If overridden, it runs as a task after on_start()."""
+        """If overridden, it runs as a task when on_start() has returned."""
 
     def on_message(self, sender: int, message: Any) -> Any:
         """Called for a message that has no handler with @on. What a handler returns is the answer to ask()."""
@@ -88,22 +96,22 @@ class Agent(Participant):
 
     def compute(self, key: Hashable, flops: float) -> None:
         """Starts a computation on the agent's host."""
-        native.compute(*self._number_of(key, "work"), round(flops))
+        native.compute(*self._conclave_number_of(key, "work"), round(flops))
 
     def transfer(self, key: Hashable, receiver: int, size_bytes: int, message: object) -> None:
         """Sends bulk data as a flow. The receiver gets the message with the last byte."""
-        native.transfer(*self._number_of(key, "work"), receiver, size_bytes, message)
+        native.transfer(*self._conclave_number_of(key, "work"), receiver, size_bytes, message)
 
     async def work(self, flops: float) -> bool:
         """Computes on the agent's host. Returns False if the host has failed meanwhile."""
-        return await self._own_loop().compute(round(flops))
+        return await self._conclave_own_loop().compute(round(flops))
 
     async def ask(self, receiver: int, message: object, timeout: float | None = None) -> Any:
         """Sends a message once, and returns the message that the receiver's handler returns.
 
         Raises asyncio.TimeoutError after `timeout` seconds, and InvalidSignature.
         """
-        loop = self._own_loop()
+        loop = self._conclave_own_loop()
         number = loop.new_number()
         native.send(receiver, _envelope(Ask, number, message))
         answer = await loop.answer_to(receiver, number, timeout)
@@ -113,22 +121,45 @@ class Agent(Participant):
 
     async def receive(self) -> tuple[int, Any]:
         """The sender and the next message that no handler takes."""
-        return await self._own_loop().inbox.get()
+        loop = self._conclave_loop or self._conclave_own_loop()
+        inbox = loop.inbox
+        while not inbox.messages:
+            reader = loop.create_private_future()
+            inbox.readers.append(reader)
+            try:
+                await reader
+            except BaseException:
+                inbox.withdraw(reader)
+                raise
+        return inbox.messages.popleft()
+
+    def reply(self, asker: int, question: object, answer: object) -> None:
+        """Answers an ask(), at any time after receive() or a handler has got its message.
+
+        `question` is that object. If it has not come from ask(), or is answered already, the answer is an ordinary message.
+        """
+        ask = self._conclave_questions.take(asker, question)
+        if ask is None:
+            native.send(asker, answer)
+        else:
+            _send_answer(self, asker, ask, answer)
 
     def spawn(self, coroutine: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
         """Starts a background task. Unlike with asyncio.create_task(), its exception stops the agent at once."""
-        return self._own_loop().create_critical_task(coroutine)
+        return self._conclave_own_loop().create_critical_task(coroutine)
 
-    def _timer_fired(self, name: int, number: int) -> Any:
+    def _conclave_timer_fired(self, name: int, number: int) -> Any:
+        if name == NUMBERED:
+            return self.on_timer(number)
         if name == SYNCED:
             return _sync_ended(self, number)
-        key = self._key_of(name, number)
+        key = self._conclave_key_of(name, number)
         return self.on_timer(*key) if key else None
 
-    def _own_loop(self) -> "AgentLoop":
-        if self._loop is None:
+    def _conclave_own_loop(self) -> "AgentLoop":
+        if self._conclave_loop is None:
             raise RuntimeError(f"{type(self).__name__} has no event loop, because it has no `async def` method")
-        return self._loop
+        return self._conclave_loop
 
     @classmethod
     def _entry(cls) -> Entry:
@@ -138,6 +169,29 @@ class Agent(Participant):
         if not any(overrides(cls, name) for name in _HANDLERS) and not _registry.handlers_of(cls):
             entry.start = _warn_of_no_handler
         return entry
+
+
+class _OpenQuestions:
+    """The calls of ask() that have arrived and are not answered. Several can share one message object."""
+
+    def __init__(self) -> None:
+        self._asks: collections.OrderedDict[tuple[int, int], list[Ask]] = collections.OrderedDict()
+
+    def add(self, asker: int, ask: Ask) -> None:
+        self._asks.setdefault((asker, id(ask.body)), []).append(ask)
+        if len(self._asks) > OPEN_QUESTIONS_MAX:
+            self._asks.popitem(last=False)
+
+    def take(self, asker: int, question: object, ask: Ask | None = None) -> Ask | None:
+        """Removes this call, or else the oldest one with the question."""
+        key = asker, id(question)
+        asks = self._asks.get(key, [])
+        position = next((at for at, each in enumerate(asks) if ask is None or each is ask), None)
+        if position is None:
+            return None
+        if len(asks) == 1:
+            del self._asks[key]
+        return asks.pop(position)
 
 
 def _warn_of_no_handler(agent: Agent) -> None:
@@ -163,19 +217,19 @@ def _verifying(handler: Hook | None) -> Hook:
 
 
 def _sync_ended(agent: Agent, number: int) -> Any:
-    return None if agent._own_disk is None else agent._own_disk._finish(number)
+    return None if agent._conclave_own_disk is None else agent._conclave_own_disk._finish(number)
 
 
 def _restarted(agent: Agent) -> Any:
-    if agent._own_disk is not None:
-        agent._own_disk._resume_after_crash()
+    if agent._conclave_own_disk is not None:
+        agent._conclave_own_disk._resume_after_crash()
     return agent.on_restart()
 
 
 def _work_ended(agent: Agent, name: int, number: int, completed: bool) -> Any:
     if name == SYNCED:
         return _sync_ended(agent, number)
-    key = agent._key_of(name, number)
+    key = agent._conclave_key_of(name, number)
     return agent.on_work(key[0], completed) if key else None
 
 
@@ -183,7 +237,7 @@ class _AgentEntry(Entry):
     def __init__(self, cls: type[Agent], default_handler: Hook | None = None) -> None:
         super().__init__(cls)
         self.start, self.restart, self.request = hook(cls, "on_start"), _restarted, hook(cls, "on_request")
-        self.timer, self.work = cls._timer_fired, _work_ended
+        self.timer, self.work = cls._conclave_timer_fired, _work_ended
         self.message = self._default = hook(cls, "on_message") or default_handler
         self._own = _registry.handlers_of(cls)
         for kind in _registry.declared:
@@ -194,31 +248,44 @@ class _AgentEntry(Entry):
     def _configured(self, options: Mapping[str, object], agent: int | None, peers: range) -> Component:
         instance = super()._configured(options, agent, peers)
         if records := native.recovered():  # the simulator has them only during the first step
-            setattr(instance, "_recovered_records", tuple(records))
+            setattr(instance, "_conclave_recovered_records", tuple(records))
         return instance
 
     def _asked(self, agent: Agent, sender: int, ask: Ask) -> Any:
         handler = self._own.get(ask.body._kind, self._default) if ask.body else None
+        agent._conclave_questions.add(sender, ask)
+        if (sender, agent.id, ask.number) in _warnings.waiting_asks:
+            _warnings.unanswered_asks.add((sender, agent.id, ask.number))
         result = handler(agent, sender, ask.body) if handler else None
         if isinstance(result, types.CoroutineType):
             return _answer_later(agent, sender, ask, result)
         return _answer(agent, sender, ask, result)
 
     def _answered(self, agent: Agent, sender: int, answer: Answer) -> None:
-        if agent._loop and answer.body:
-            agent._loop.take_answer(sender, answer.number, answer.body)
+        if agent._conclave_loop and answer.body:
+            agent._conclave_loop.take_answer(sender, answer.number, answer.body)
+
+
+def _send_answer(agent: Agent, asker: int, ask: Ask, answer: object) -> None:
+    native.send(asker, _envelope(Answer, ask.number, answer))
+    key = asker, agent.id, ask.number
+    _warnings.unanswered_asks.discard(key)
+    if key in _warnings.waiting_asks:
+        _warnings.waiting_asks[key] = None
 
 
 def _answer(agent: Agent, asker: int, ask: Ask, result: object) -> None:
+    """Takes what the handler has returned."""
     if isinstance(result, Record):
-        native.send(asker, _envelope(Answer, ask.number, result))
+        agent._conclave_questions.take(asker, ask.body, ask)
+        _send_answer(agent, asker, ask, result)
     elif result is not None:
         raise TypeError(f"{_responder(agent, asker, ask.body)} returned {type(result).__name__} as the answer to ask(): expected "
                         "an instance of a class with @conclave.message")
-    elif ask.body and (asker, agent.id, ask.number) in _warnings.waiting_asks:
+    elif ask.body and (asker, agent.id, ask.number) in _warnings.unanswered_asks:
         _warnings.waiting_asks[asker, agent.id, ask.number] = (
             f"{_responder(agent, asker, ask.body)} returned no answer to `{ask.body._kind}`, so ask() never returned: return a "
-            "message from the handler, or give ask() a timeout")
+            "message from the handler, call self.reply(), or give ask() a timeout")
 
 
 async def _answer_later(agent: Agent, asker: int, ask: Ask, result: Coroutine[Any, Any, object]) -> None:
@@ -238,38 +305,70 @@ class _AsyncEntry(_AgentEntry):
     """Runs each call inside the agent's event loop, and then the loop until it is idle."""
 
     def __init__(self, cls: type[Agent]) -> None:
-        super().__init__(cls, lambda agent, sender, received: agent._loop.put_in_inbox(sender, received))
+        super().__init__(cls, lambda agent, sender, received: agent._conclave_loop.inbox.put(sender, received))
         from ._event_loop import AgentLoop
         self._new_loop = AgentLoop
         self._has_main = overrides(cls, "main")
         self.start, self.restart, self.request = _in_loop(self._start), _in_loop(self._restart), _in_loop(cls.on_request)
-        self.timer, self.work, self.message = _in_loop(self._timer), _in_loop(self._work), _in_loop(self._default or cls.on_message)
+        self.timer, self.work = _timer_in_loop, _in_loop(self._work)
+        self.message = _in_loop(cls.on_message) if overrides(cls, "on_message") else _to_inbox
+        self.handlers |= {kind._kind: _to_network for kind in PACKETS}
         self.handlers = {kind: _in_loop(handler) for kind, handler in self.handlers.items()}
-        self.close = lambda agent: agent._loop.shut_down()
+        self.close = lambda agent: agent._conclave_loop.shut_down()
 
     def create(self, options: Any, agent: int | None, peers: range) -> Agent:
         instance: Any = self._configured(options, agent, peers)
-        instance._loop = self._new_loop(instance.id)
-        instance._loop.step(self.cls.__init__, instance)
+        instance._conclave_loop = self._new_loop(instance.id)
+        try:
+            instance._conclave_loop.step(self.cls.__init__, instance)
+        except BaseException:
+            instance._conclave_loop.shut_down()
+            raise
         created: Agent = instance
         return created
 
     def _start(self, agent: Agent) -> Any:
         result = agent.on_start()
+        if not self._has_main:
+            return result
         if isinstance(result, types.CoroutineType):
-            agent._own_loop().start_handler(result)
-        return agent.main() if self._has_main else None
+            return _main_after(agent._conclave_own_loop().start_handler(result), agent)
+        return agent.main()
 
     def _restart(self, agent: Agent) -> Any:
-        agent._own_loop().resume_after_crash()
+        agent._conclave_own_loop().resume_after_crash()
         return _restarted(agent)
 
-    def _timer(self, agent: Agent, name: int, number: int) -> Any:
-        return agent._own_loop().fire_timer(number) if name == AWAITED else agent._timer_fired(name, number)
-
     def _work(self, agent: Agent, name: int, number: int, completed: bool) -> Any:
-        return agent._own_loop().end_work(number, completed) if name == AWAITED else _work_ended(agent, name, number, completed)
+        if name == AWAITED:
+            return agent._conclave_own_loop().end_work(number, completed)
+        return _work_ended(agent, name, number, completed)
+
+
+async def _main_after(start: "asyncio.Task[Any]", agent: Agent) -> None:
+    if not start.done():
+        _warnings.delayed_mains[agent.id] = place_of(type(agent).on_start)
+        await start
+        _warnings.delayed_mains.pop(agent.id, None)
+    await agent.main()
+
+
+def _timer_in_loop(agent: Any, name: int, number: int) -> None:
+    loop = agent._conclave_loop
+    if name == AWAITED:
+        loop.step(loop.fire_timer, number)
+    else:
+        loop.step(agent._conclave_timer_fired, name, number)
+
+
+def _to_inbox(agent: Any, sender: int, received: object) -> None:
+    loop = agent._conclave_loop
+    loop.step(loop.inbox.put, sender, received)
+
+
+def _to_network(agent: Any, sender: int, packet: object) -> None:
+    agent._conclave_loop.call_soon(agent._conclave_loop.network.receive, sender, packet)
 
 
 def _in_loop(function: Hook) -> Hook:
-    return lambda agent, *arguments: agent._loop.step(function, agent, *arguments)
+    return lambda agent, *arguments: agent._conclave_loop.step(function, agent, *arguments)

@@ -4,6 +4,7 @@ import functools
 import importlib
 from typing import TYPE_CHECKING, Any, Callable, Hashable, Iterable, Mapping, TypeVar
 
+from ._addresses import address_of, agent_at
 from ._native import native
 
 if TYPE_CHECKING:
@@ -63,6 +64,13 @@ def hook(cls: type, name: str) -> Hook | None:
     return getattr(cls, name) if overrides(cls, name) else None
 
 
+def entry_of(cls: type) -> Entry:
+    """Calls this package's `_entry()`, even if the user's class has a member of that name."""
+    base = next(each for each in cls.__mro__ if each.__module__.startswith(f"{__package__}.") and "_entry" in vars(each))
+    entry: Entry = vars(base)["_entry"].__func__(cls)
+    return entry
+
+
 def require_method(cls: type, name: str) -> Hook:
     found = hook(cls, name)
     if found is None:
@@ -88,7 +96,10 @@ def coroutine_methods(cls: type) -> list[str]:
 
 
 class Component:
-    """Options are attributes by the time `__init__` is called, which takes no arguments."""
+    """Options are attributes by the time `__init__` is called, which takes no arguments.
+
+    Private members of its instances begin with `_conclave_`, so that a subclass can use any other name.
+    """
 
     @classmethod
     def _entry(cls) -> Entry:
@@ -124,12 +135,26 @@ class Component:
         """An agent's name, such as `replica[3]`."""
         return str(native.name(agent))
 
+    def address_of(self, agent: int) -> str:
+        """An agent's IPv4 address, for asyncio's streams and datagram endpoints."""
+        native.name(agent)  # raises an error if there is no such agent
+        return address_of(agent)
+
+    def agent_at(self, host: str) -> int | None:
+        """The agent that has this address or name, or None."""
+        return agent_at(host)
+
+    @functools.cached_property
+    def seed(self) -> int:
+        """The seed of the run. It is the same for all agents."""
+        return int(native.run_seed())
+
 
 class Participant(Component):
     """What protocols, layers and behaviours can do during a step."""
     id: int
     peers: range  # the agent's group, itself included
-    _keys: "_Keys | None" = None
+    _conclave_keys: "_Keys | None" = None
 
     if TYPE_CHECKING:
         def send(self, receiver: int, message: object, /) -> None:
@@ -172,28 +197,35 @@ class Participant(Component):
 
     def set_timer(self, key: Hashable, seconds: float) -> None:
         """Starts a timer, which replaces a pending one with the same key."""
-        native.set_timer(*self._number_of(key, "timer"), seconds)
+        if type(key) is int and 0 <= key < 2**64:  # the common case, without a further call
+            native.set_timer(NUMBERED, key, seconds)
+        else:
+            native.set_timer(*self._conclave_number_of(key, "timer"), seconds)
 
     def cancel_timer(self, key: Hashable) -> None:
-        name, number = self._number_of(key, "timer")
+        name, number = self._conclave_number_of(key, "timer")
         native.cancel_timer(name, number)
-        self._key_of(name, number)
+        self._conclave_key_of(name, number)
 
-    def _number_of(self, key: Hashable, use: str) -> tuple[int, int]:
+    def end_run(self) -> None:
+        """Ends the run before `stop_at`. Agents continue for the platform's smallest latency, and for 10 ms at most."""
+        native.end_run()
+
+    def _conclave_number_of(self, key: Hashable, use: str) -> tuple[int, int]:
         if type(key) is int and 0 <= key < 2**64:
             return NUMBERED, key
-        if self._keys is None:
-            self._keys = _Keys()
-        return NAMED, self._keys.number_of((use, key))
+        if self._conclave_keys is None:
+            self._conclave_keys = _Keys()
+        return NAMED, self._conclave_keys.number_of((use, key))
 
-    def _key_of(self, name: int, number: int) -> tuple[Hashable, ...]:
+    def _conclave_key_of(self, name: int, number: int) -> tuple[Hashable, ...]:
         """The key, which is forgotten now; nothing if an earlier incarnation of the agent has used the number."""
         if name == NUMBERED:
             return (number,)
-        return self._keys.take(number)[1:] if self._keys else ()
+        return self._conclave_keys.take(number)[1:] if self._conclave_keys else ()
 
-    def _timer_fired(self, name: int, number: int) -> Any:
-        key = self._key_of(name, number)
+    def _conclave_timer_fired(self, name: int, number: int) -> Any:
+        key = self._conclave_key_of(name, number)
         return self.on_timer(*key) if key else None
 
 

@@ -30,7 +30,7 @@ class Disk:
     @property
     def recovered(self) -> tuple[Any, ...]:
         """The records that earlier incarnations left, oldest first. After a process kill the last ones may not be durable yet."""
-        return self._agent._recovered_records
+        return self._agent._conclave_recovered_records
 
     @property
     def restarts(self) -> int:
@@ -63,7 +63,7 @@ class Disk:
 
     async def sync(self) -> None:
         """Returns when every earlier write is durable. The agent's other handlers and tasks run meanwhile."""
-        future = self._agent._own_loop().create_future()
+        future = self._agent._conclave_own_loop().create_future()
         self._start(lambda: None if future.done() else future.set_result(None))
         await future
 

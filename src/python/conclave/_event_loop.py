@@ -3,19 +3,28 @@
 import asyncio
 import collections
 import contextlib
+import contextvars
+import functools
 import gc
+import heapq
+import sys
 import types
-from typing import TYPE_CHECKING, Any, Callable, Coroutine, NamedTuple, NoReturn, TypeVar
+import weakref
+from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, Coroutine, NamedTuple, NoReturn, TypeVar
 
 from ._component import AWAITED, next_number
+from ._inbox import Inbox
 from ._native import native
-from ._warnings import waiting_asks
+from ._warnings import is_collecting, unanswered_asks, waiting_asks
 
 T = TypeVar("T")
 CALLBACKS_PER_STEP_MAX = 1 << 22
-INBOX_MAX = 1 << 20
+_REAL_IO = ("sockets, pipes, TLS and subprocesses are outside the simulation: use a stream or a datagram endpoint with the host "
+            "and port of an agent, self.send() or self.ask()")
+_set_running_loop = asyncio._set_running_loop
 
 if TYPE_CHECKING:
+    from ._network import Network
     _BaseLoop = Any  # this loop implements only a part of the abstract interface
 else:
     _BaseLoop = asyncio.AbstractEventLoop
@@ -31,6 +40,8 @@ class Unobserved(NamedTuple):
 _failed_tasks: dict[Any, Unobserved] = {}
 _lost: list[Unobserved] = []
 _any_task_failed = False
+# Until the end of their agents.
+open_loops: dict["AgentLoop", None] = {}
 
 
 def take_unobserved() -> list[Unobserved]:
@@ -70,41 +81,59 @@ class _Future(asyncio.Future[Any]):
         return self.number
 
 
+class _Handle(asyncio.Handle):
+    """The loop fills in the members, which is much faster than the constructor."""
+    __init__ = object.__init__  # type: ignore[assignment]
+    _source_traceback = _repr = None
+
+
 class _Timer(asyncio.TimerHandle):
-    __slots__ = ("number",)
-    number: int
+    __init__ = object.__init__  # type: ignore[assignment]
+    _source_traceback = _repr = None
+    _scheduled = False
 
 
 class AgentLoop(_BaseLoop):  # type: ignore[misc]
+    slow_callback_duration = 0.1
+    # Each future calls it. A built-in function is much faster than a method.
+    get_debug: Callable[[], bool] = staticmethod(bool)
+
     def __init__(self, agent: int) -> None:
         self.agent = agent
         self.objects = 0
+        self.tasks: dict[Any, None] = {}  # strong references: the garbage collector must not decide when a task ends
+        self.inbox = Inbox()
         self._number = 0
-        self._closed = False
+        self._closed = self._in_step = False
         self._error: BaseException | None = None
-        self._ready: collections.deque[asyncio.Handle] = collections.deque()
-        self._timers: dict[int, _Timer] = {}
-        self._tasks: dict[_Task, None] = {}  # strong references: the garbage collector must not decide when a task ends
+        self._ready: collections.deque[Any] = collections.deque()
+        self._timers: dict[int, Any] = {}
+        self._deadlines: list[tuple[int, int]] = []  # a heap of the timers' due times and numbers, with some cancelled ones
+        self._latest_deadline = 0.0
         self._asked: dict[tuple[int, int], _Future] = {}
         self._computations: dict[int, _Future] = {}
-        self._inbox: asyncio.Queue[tuple[int, Any]] | None = None
+        self._task_factory: Any = None
+        self._exception_handler: Any = None
+        open_loops[self] = None
 
     # Inputs from the simulator.
 
     def step(self, function: Callable[..., Any], *arguments: Any) -> None:
-        asyncio._set_running_loop(self)
+        _set_running_loop(self)
+        self._in_step = True
         try:
             result = function(*arguments)
-            if isinstance(result, types.CoroutineType):
+            if result is not None and isinstance(result, types.CoroutineType):
                 self.start_handler(result)
             ready, remaining = self._ready, CALLBACKS_PER_STEP_MAX
             while ready and remaining and not self._error:
                 remaining -= 1
                 handle = ready.popleft()
-                if not handle.cancelled():
+                if not handle._cancelled:
                     handle._run()
         finally:
-            asyncio._set_running_loop(None)
+            self._in_step = False
+            _set_running_loop(None)
         if self._error:
             raise self._error
         if not remaining:
@@ -112,8 +141,16 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
                                "not advance the clock")
 
     def fire_timer(self, number: int) -> None:
-        if timer := self._timers.pop(number, None):
-            self._ready.append(timer)
+        """As in asyncio, all timers that are due become ready before any of them runs."""
+        timers, deadlines = self._timers, self._deadlines
+        if number not in timers:
+            return
+        now_ns = max(native.now_ns(), timers[number].due_ns)
+        while deadlines and deadlines[0][0] <= now_ns:
+            if timer := timers.pop(heapq.heappop(deadlines)[1], None):
+                self._ready.append(timer)
+                if timer._when > self._latest_deadline:
+                    self._latest_deadline = timer._when
 
     def end_work(self, number: int, completed: bool) -> None:
         _resolve(self._computations.pop(number, None), completed)
@@ -121,13 +158,9 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def take_answer(self, sender: int, number: int, answer: object) -> None:
         _resolve(self._asked.get((sender, number)), answer)
 
-    def put_in_inbox(self, sender: int, message: object) -> None:
-        if self.inbox.qsize() >= INBOX_MAX:
-            raise RuntimeError(f"{INBOX_MAX} messages are waiting for receive(): read them, or define on_message()")
-        self.inbox.put_nowait((sender, message))
-
     def resume_after_crash(self) -> None:
         """The crash has dropped the simulator's timers and computations."""
+        self._deadlines.clear()
         for timer in self._timers.values():
             self._arm(timer)
         for number in list(self._computations):
@@ -136,18 +169,27 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def shut_down(self) -> None:
         """Runs `finally` blocks now, when they can have no effects."""
         self._closed = True
-        for task in list(self._tasks):
+        open_loops.pop(self, None)
+        for task in list(self.tasks):
             setattr(task, "_log_destroy_pending", False)
             with contextlib.suppress(Exception):
                 getattr(task.get_coro(), "close")()
 
     # For Agent.
 
-    @property
-    def inbox(self) -> "asyncio.Queue[tuple[int, Any]]":
-        if self._inbox is None:
-            self._inbox = asyncio.Queue()
-        return self._inbox
+    @functools.cached_property
+    def network(self) -> "Network":
+        from ._network import Network
+        return Network(self)
+
+    def can_act(self) -> bool:
+        """False in destructors that must have no effects: after the agent's end, and in a garbage collection."""
+        if self._closed or is_collecting():
+            return False
+        if not self._in_step:
+            raise RuntimeError(f"a future, lock, queue or transport of {native.name(self.agent)} is used by another agent or "
+                               "component, which cannot wake it: create it in the agent's __init__(), and communicate by messages")
+        return True
 
     def new_number(self) -> int:
         self._number = next_number(self._number)
@@ -156,6 +198,11 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def new_hash(self) -> int:
         self.objects += 1
         return hash((self.agent, self.objects))
+
+    def create_private_future(self) -> "asyncio.Future[Any]":
+        """One that never gets into a set. Tasks wait faster for the exact class."""
+        self.objects += 1
+        return asyncio.Future(loop=self)
 
     async def answer_to(self, receiver: int, number: int, timeout: float | None) -> Any:
         future = self._asked[receiver, number] = self.create_future()
@@ -168,6 +215,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
             key = self.agent, receiver, number
             if not (self._closed and waiting_asks.get(key)):
                 waiting_asks.pop(key, None)
+            unanswered_asks.discard(key)
             del self._asked[receiver, number]
             if timer:
                 timer.cancel()
@@ -184,8 +232,8 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def create_critical_task(self, coroutine: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
         return self._start_task(_Task(coroutine, loop=self), self._critical_task_done)
 
-    def start_handler(self, coroutine: Coroutine[Any, Any, object]) -> None:
-        self._start_task(_Task(coroutine, loop=self), self._handler_done)
+    def start_handler(self, coroutine: Coroutine[Any, Any, object]) -> _Task:
+        return self._start_task(_Task(coroutine, loop=self), self._handler_done)
 
     def _handler_done(self, task: _Task) -> None:
         """A CancelledError is an error, unless this task itself was cancelled."""
@@ -197,18 +245,18 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
                 self._error = self._error or error
 
     def _start_task(self, task: _Task, done: Callable[[Any], None]) -> _Task:
-        self._tasks[task] = None
+        self.tasks[task] = None
         task.add_done_callback(done)
         return task
 
     def _critical_task_done(self, task: _Task) -> None:
-        del self._tasks[task]
+        del self.tasks[task]
         if not task.cancelled():
             self._error = self._error or task.exception()
 
     def _task_done(self, task: Any) -> None:
         global _any_task_failed
-        del self._tasks[task]
+        del self.tasks[task]
         if task._log_traceback:
             _any_task_failed = True
             _failed_tasks[task] = Unobserved(self.agent, native.true_ns(), task._exception)
@@ -217,10 +265,11 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     # The interface of an event loop.
 
     def time(self) -> float:
-        return float(native.now())
+        """Timers are rounded to nanoseconds. Nevertheless their callbacks never see a time before their deadline."""
+        return max(float(native.now()), self._latest_deadline)
 
-    def get_debug(self) -> bool:
-        return False
+    def set_debug(self, enabled: bool) -> None:
+        self.get_debug = functools.partial(bool, enabled)
 
     def is_running(self) -> bool:
         return not self._closed
@@ -234,31 +283,73 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         return future
 
     def create_task(self, coroutine: Any, **options: Any) -> _Task:
-        return self._start_task(_Task(coroutine, loop=self, **options), self._task_done)
+        if self._task_factory is None:
+            return self._start_task(_Task(coroutine, loop=self, **options), self._task_done)
+        name = options.pop("name", None)  # before Python 3.14, a factory does not take it
+        task = self._task_factory(self, coroutine, **{key: value for key, value in options.items() if value is not None})
+        if name is not None:
+            task.set_name(name)
+        return self._start_task(task, self._task_done)
 
-    def call_soon(self, callback: Callable[..., Any], *arguments: Any, context: Any = None) -> asyncio.Handle:
-        handle = asyncio.Handle(callback, arguments, self, context)
-        self._ready.append(handle)
+    def get_task_factory(self) -> Any:
+        return self._task_factory
+
+    def set_task_factory(self, factory: Any) -> None:
+        self._task_factory = _callable_or_none(factory)
+
+    def call_soon(self, callback: Callable[..., Any], *arguments: Any, context: Any = None) -> Any:
+        handle: Any = _Handle()
+        handle._callback, handle._args, handle._loop = callback, arguments, self
+        handle._cancelled, handle._context = False, contextvars.copy_context() if context is None else context
+        if self._in_step or self.can_act():
+            self._ready.append(handle)
         return handle
 
-    def call_later(self, delay: float, callback: Callable[..., Any], *arguments: Any, context: Any = None) -> _Timer:
-        return self.call_at(native.now() + delay, callback, *arguments, context=context)
+    call_soon_threadsafe = call_soon
 
-    def call_at(self, when: float, callback: Callable[..., Any], *arguments: Any, context: Any = None) -> _Timer:
-        timer = _Timer(when, callback, arguments, self, context)
-        timer.number = self.new_number()
-        self._timers[timer.number] = timer
-        self._arm(timer)
+    def call_later(self, delay: float, callback: Callable[..., Any], *arguments: Any, context: Any = None) -> Any:
+        return self._start_timer(native.now() + delay, callback, arguments, context)
+
+    def call_at(self, when: float, callback: Callable[..., Any], *arguments: Any, context: Any = None) -> Any:
+        return self._start_timer(when, callback, arguments, context)
+
+    def _start_timer(self, when: float, callback: Callable[..., Any], arguments: tuple[Any, ...], context: Any) -> Any:
+        timer: Any = _Timer()
+        timer._callback, timer._args, timer._loop = callback, arguments, self
+        timer._cancelled, timer._context = False, contextvars.copy_context() if context is None else context
+        timer._when, timer.number = when, self.new_number()
+        if self._in_step or self.can_act():
+            self._timers[timer.number] = timer
+            self._arm(timer)
         return timer
 
-    def _arm(self, timer: _Timer) -> None:
-        native.set_timer(AWAITED, timer.number, min(max(0.0, timer.when() - native.now()), 1e9))
+    def _arm(self, timer: Any) -> None:
+        timer.due_ns = native.set_loop_timer(AWAITED, timer.number, timer._when)
+        heapq.heappush(self._deadlines, (timer.due_ns, timer.number))
 
-    def _timer_handle_cancelled(self, timer: _Timer) -> None:
-        if self._timers.pop(timer.number, None) and not self._closed:
+    def _timer_handle_cancelled(self, timer: Any) -> None:
+        if timer.number in self._timers and self.can_act():
+            del self._timers[timer.number]
             native.cancel_timer(AWAITED, timer.number)
+            if len(self._deadlines) > 2 * len(self._timers) + 16:
+                self._deadlines = sorted((each.due_ns, number) for number, each in self._timers.items())
+
+    def get_exception_handler(self) -> Any:
+        return self._exception_handler
+
+    def set_exception_handler(self, handler: Any) -> None:
+        self._exception_handler = _callable_or_none(handler)
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
+        """A future reports its exception when it is destroyed, at no definite time. So the user's handler does not get that."""
+        if self._exception_handler is None or "future" in context or not self._in_step or is_collecting():
+            return self.default_exception_handler(context)
+        try:
+            self._exception_handler(self, context)
+        except Exception as error:
+            self._error = self._error or error
+
+    def default_exception_handler(self, context: dict[str, Any]) -> None:
         error = context.get("exception")
         if error is None or self._closed:
             return
@@ -267,15 +358,102 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         else:
             self._error = self._error or error
 
-    def run_in_executor(self, *arguments: Any) -> NoReturn:
-        raise RuntimeError("threads are not deterministic: call the function directly, and model its duration with "
-                           "`await asyncio.sleep()` or self.spend()")
+    def run_in_executor(self, executor: object, function: Callable[..., Any], *arguments: Any) -> _Future:
+        """Calls the function in the loop's next iteration."""
+        future = self.create_future()
+        self.call_soon(_call_inline, future, function, arguments)
+        return future
+
+    def set_default_executor(self, executor: object) -> None:
+        pass
+
+    async def shutdown_default_executor(self, timeout: float | None = None) -> None:
+        pass
+
+    @functools.cached_property
+    def generators(self) -> "weakref.WeakKeyDictionary[AsyncGenerator[Any, Any], None]":
+        """The asynchronous ones that have begun."""
+        return weakref.WeakKeyDictionary()
+
+    async def shutdown_asyncgens(self) -> None:
+        await asyncio.gather(*[generator.aclose() for generator in self.generators])
+
+    def add_signal_handler(self, number: int, callback: Callable[..., Any], *arguments: Any) -> None:
+        """An agent never gets a signal."""
+
+    def remove_signal_handler(self, number: int) -> bool:
+        return False
+
+    async def create_connection(self, protocol_factory: Callable[[], Any], host: Any = None, port: Any = None, *,
+                                local_addr: Any = None, **options: Any) -> tuple[Any, Any]:
+        _check_socket_options(options)
+        return await self.network.create_connection(protocol_factory, host, port, local_addr)
+
+    async def create_server(self, protocol_factory: Callable[[], Any], host: Any = None, port: Any = None, *,
+                            start_serving: bool = True, **options: Any) -> Any:
+        _check_socket_options(options)
+        return await self.network.create_server(protocol_factory, host, port, start_serving)
+
+    async def create_datagram_endpoint(self, protocol_factory: Callable[[], Any], local_addr: Any = None, remote_addr: Any = None,
+                                       **options: Any) -> tuple[Any, Any]:
+        _check_socket_options(options)
+        return await self.network.create_datagram_endpoint(protocol_factory, local_addr, remote_addr)
+
+    async def getaddrinfo(self, host: Any, port: Any, *, type: int = 0, **options: Any) -> list[tuple[Any, ...]]:
+        return self.network.address_info(host, port, type)
+
+    async def getnameinfo(self, sockaddr: tuple[Any, ...], flags: int = 0) -> tuple[str, str]:
+        agent, port = self.network.destination(*sockaddr[:2])
+        return native.name(agent), str(port)
+
+    def _refuse_control(self, *arguments: Any) -> NoReturn:
+        raise RuntimeError("the simulator runs this event loop: use `await`, or end the run with self.end_run()")
+
+    run_forever = run_until_complete = stop = close = _refuse_control
 
     def _refuse_real_io(self, *arguments: Any, **options: Any) -> NoReturn:
-        raise RuntimeError("sockets and subprocesses are outside the simulation: use self.send() or self.ask()")
+        raise RuntimeError(_REAL_IO)
 
-    create_connection = create_server = create_datagram_endpoint = create_unix_connection = create_unix_server = _refuse_real_io
-    getaddrinfo = add_reader = add_writer = subprocess_exec = subprocess_shell = _refuse_real_io
+    create_unix_connection = create_unix_server = connect_accepted_socket = start_tls = sendfile = _refuse_real_io
+    add_reader = add_writer = remove_reader = remove_writer = connect_read_pipe = connect_write_pipe = _refuse_real_io
+    sock_accept = sock_connect = sock_recv = sock_recv_into = sock_recvfrom = sock_recvfrom_into = _refuse_real_io
+    sock_sendall = sock_sendfile = sock_sendto = subprocess_exec = subprocess_shell = _refuse_real_io
+
+
+def _check_socket_options(options: dict[str, Any]) -> None:
+    """The others, such as `reuse_port`, tune a real socket."""
+    if options.get("ssl") or options.get("sock") is not None:
+        raise RuntimeError(_REAL_IO)
+
+
+def _callable_or_none(given: Any) -> Any:
+    if given is not None and not callable(given):
+        raise TypeError(f"expected a function or None, found {type(given).__name__}")
+    return given
+
+
+def _call_inline(future: _Future, function: Callable[..., Any], arguments: tuple[Any, ...]) -> None:
+    if future.cancelled():
+        return
+    try:
+        _resolve(future, function(*arguments))
+    except StopIteration as error:  # a future cannot hold it
+        future.set_exception(RuntimeError(f"the function of an executor raised {error!r}"))
+    except Exception as error:
+        future.set_exception(error)
+
+
+def _generator_began(generator: AsyncGenerator[Any, Any]) -> None:
+    if isinstance(loop := asyncio._get_running_loop(), AgentLoop):
+        loop.generators[generator] = None
+
+
+def _generator_abandoned(generator: AsyncGenerator[Any, Any]) -> None:
+    if isinstance(loop := asyncio._get_running_loop(), AgentLoop) and loop.can_act():
+        loop.call_soon(loop.create_task, generator.aclose())
+
+
+sys.set_asyncgen_hooks(_generator_began, _generator_abandoned)
 
 
 def _resolve(future: _Future | None, result: object) -> None:

@@ -7,6 +7,7 @@ import time
 from types import FrameType
 from typing import Any, Callable, NoReturn
 
+from . import _open_files
 from ._imports import after_import, is_importing
 from ._native import native
 
@@ -16,7 +17,7 @@ TICKS_UNTIL_EXIT = 8
 TICKS_UNTIL_WARNING = 40
 
 _THREADS = "threads are not deterministic: use asyncio tasks"
-_SOCKETS = "sockets are outside the simulation: use self.send() or self.ask()"
+_SOCKETS = "sockets are outside the simulation: use asyncio's streams or datagram endpoints, self.send() or self.ask()"
 _PROCESSES = "other processes are outside the simulation: run a program as an agent instead (docs/programs.md)"
 _BLOCKING = "blocks the simulator while no simulated time passes"
 _REFUSED_EVENTS = {
@@ -24,6 +25,7 @@ _REFUSED_EVENTS = {
     "subprocess.Popen": _PROCESSES, "os.system": _PROCESSES, "os.fork": _PROCESSES, "os.posix_spawn": _PROCESSES,
     "builtins.input": f"input() {_BLOCKING}: use an option",
 }
+_DEBUGGER_MODULES = ("bdb", "pdb")
 
 
 def install() -> None:
@@ -31,6 +33,7 @@ def install() -> None:
     _refuse(time, "sleep", f"time.sleep() {_BLOCKING}: use `await asyncio.sleep()`, self.set_timer() or self.spend()")
     after_import("select", lambda module: _refuse(module, "select", f"select() {_BLOCKING}"))
     after_import("threading", _guard_threading)
+    after_import("concurrent.futures.thread", _patch_thread_pool)
     setattr(sys.modules["_thread"], "start_new_thread", _refuse_thread)
     signal.signal(signal.SIGVTALRM, _Watchdog().tick)
     signal.siginterrupt(signal.SIGVTALRM, False)
@@ -48,8 +51,22 @@ def _in_simulation() -> bool:
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
-    if event in _REFUSED_EVENTS and _in_simulation():
+    if event == "open":
+        _open_files.note_open(*arguments)
+    elif event in _REFUSED_EVENTS and _in_simulation() and not (event == "builtins.input" and _in_debugger()):
         raise RuntimeError(_REFUSED_EVENTS[event])
+
+
+def _in_debugger() -> bool:
+    frame: FrameType | None = sys._getframe()
+    while frame and frame.f_globals.get("__name__") not in _DEBUGGER_MODULES:
+        frame = frame.f_back
+    return frame is not None
+
+
+def _patch_thread_pool(module: Any) -> None:
+    from ._executors import submit_inline
+    module.ThreadPoolExecutor.submit = submit_inline
 
 
 def _refuse_thread(*arguments: object) -> NoReturn:

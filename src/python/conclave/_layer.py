@@ -47,7 +47,7 @@ class Layer(Participant):
     @classmethod
     def _entry(cls) -> Entry:
         entry = Entry(cls)
-        entry.start, entry.restart, entry.timer = hook(cls, "on_start"), hook(cls, "on_restart"), cls._timer_fired
+        entry.start, entry.restart, entry.timer = hook(cls, "on_start"), hook(cls, "on_restart"), cls._conclave_timer_fired
         entry.send, entry.message, entry.handlers = hook(cls, "on_send"), hook(cls, "on_message"), _registry.handlers_of(cls)
         return entry
 
@@ -59,29 +59,29 @@ class Behaviour(Layer):
     """
 
     @functools.cached_property
-    def _outgoing(self) -> Envelopes:
+    def _conclave_outgoing(self) -> Envelopes:
         return Envelopes(outgoing=True)
 
     @functools.cached_property
-    def _incoming(self) -> Envelopes:
+    def _conclave_incoming(self) -> Envelopes:
         return Envelopes(outgoing=False)
 
     def forward(self, message: object) -> None:
-        native.forward(self._outgoing.replacing_current(message))
+        native.forward(self._conclave_outgoing.replacing_current(message))
 
     def deliver(self, sender: int, message: object) -> None:
-        native.deliver(sender, self._incoming.for_peer(sender, message))
+        native.deliver(sender, self._conclave_incoming.for_peer(sender, message))
 
     def send(self, receiver: int, message: object, /) -> None:
-        native.send(receiver, self._outgoing.for_peer(receiver, message))
+        native.send(receiver, self._conclave_outgoing.for_peer(receiver, message))
 
     def multicast(self, receivers: Iterable[int], message: object, /) -> None:
         listed = list(receivers)
-        if not self._outgoing.send(listed, message):
+        if not self._conclave_outgoing.send(listed, message):
             native.multicast(listed, message)
 
     def broadcast(self, message: object, /) -> None:
-        if not self._outgoing.send([peer for peer in self.peers if peer != self.id], message):
+        if not self._conclave_outgoing.send([peer for peer in self.peers if peer != self.id], message):
             native.broadcast(message)
 
     @classmethod
@@ -90,12 +90,12 @@ class Behaviour(Layer):
         on_send, on_message, handlers = entry.send, entry.message, entry.handlers
 
         def send(self: Behaviour, receivers: tuple[int, ...], message: Any) -> None:
-            self._outgoing.intercept(cls.on_send, self, receivers, message, _is_enveloped(message))
+            self._conclave_outgoing.intercept(cls.on_send, self, receivers, message, _is_enveloped(message))
 
         def receive(self: Behaviour, sender: int, message: Any) -> None:
             enveloped = _is_enveloped(message)
             handler: Hook = handlers.get((message.body if enveloped else message)._kind, cls.on_message)
-            self._incoming.intercept(handler, self, sender, message, enveloped)
+            self._conclave_incoming.intercept(handler, self, sender, message, enveloped)
         entry.send, entry.message = on_send and send, on_message and receive
         entry.handlers = dict.fromkeys([*handlers, "python_ask", "python_answer"] if handlers else [], receive)
         return entry

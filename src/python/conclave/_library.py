@@ -9,7 +9,7 @@ from importlib.machinery import ModuleSpec
 from typing import Any
 
 from . import _registry, _seeding, _versions
-from ._component import Entry, coroutine_methods
+from ._component import Entry, coroutine_methods, entry_of
 from ._imports import finder
 from ._native import native
 from ._registry import Component, Kind
@@ -136,7 +136,7 @@ def _entry_of(component: Component) -> Entry:
     try:
         if component.kind != "protocol" and (methods := coroutine_methods(cls)):
             raise TypeError(f"{methods[0]}() is `async`, but only a protocol has an event loop")
-        entry: Entry = cls._entry()
+        entry: Entry = entry_of(cls)
     except TypeError as error:
         raise TypeError(f"{component.place}: {error}") from None
     return entry

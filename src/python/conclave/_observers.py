@@ -44,19 +44,19 @@ class _Verdict(NamedTuple):
 
 class Checker(Observer):
     """A check that handles no event and requires nothing is vacuous, and fails."""
-    _required = 0
-    _violation: tuple[str, list[EventPlace]] | None = None
+    _conclave_required = 0
+    _conclave_violation: tuple[str, list[EventPlace]] | None = None
 
     def conclude(self) -> None:
         """Called at the end of a complete run, for liveness properties."""
 
     def require(self, condition: object, problem: str, *earlier: EventPlace) -> None:
         """Fails the check unless the condition holds. `earlier` are saved values of `self.event` that reports should show."""
-        self._required += 1
-        if not condition and self._violation is None:
+        self._conclave_required += 1
+        if not condition and self._conclave_violation is None:
             current = native.event()
             prefix = f"{self.name_of(current[1])} at {self.now:g} s: " if current else ""
-            self._violation = prefix + problem, [current, *earlier] if current else list(earlier)
+            self._conclave_violation = prefix + problem, [current, *earlier] if current else list(earlier)
 
     @property
     def event(self) -> EventPlace:
@@ -64,17 +64,17 @@ class Checker(Observer):
         place: EventPlace = native.event()
         return place
 
-    def _verdict(self, handled: int, interrupted: bool) -> _Verdict:
+    def _conclave_verdict(self, handled: int, interrupted: bool) -> _Verdict:
         if not interrupted:
             self.conclude()
-        judged = max(handled, self._required)
-        if self._violation:
-            return _Verdict(False, self._violation[0], judged, self._violation[1])
+        judged = max(handled, self._conclave_required)
+        if self._conclave_violation:
+            return _Verdict(False, self._conclave_violation[0], judged, self._conclave_violation[1])
         return _Verdict(True, f"holds in {judged} case{'' if judged == 1 else 's'}", judged, [])
 
     @classmethod
     def _entry(cls) -> Entry:
-        return _ObserverEntry(cls, cls._verdict)
+        return _ObserverEntry(cls, cls._conclave_verdict)
 
 
 class Outcome(Observer):
@@ -82,7 +82,7 @@ class Outcome(Observer):
         """Values that JSON can hold. Sweeps and `expect` find them as `outcome.NAME.KEY`."""
         raise NotImplementedError
 
-    def _texts(self) -> tuple[str, str]:
+    def _conclave_texts(self) -> tuple[str, str]:
         import json
         results = dict(self.results())
         shown = [f"{key} {value:g}" for key, value in results.items() if isinstance(value, (int, float))]
@@ -91,7 +91,7 @@ class Outcome(Observer):
     @classmethod
     def _entry(cls) -> Entry:
         require_method(cls, "results")
-        return _ObserverEntry(cls, cls._texts)
+        return _ObserverEntry(cls, cls._conclave_texts)
 
 
 def _plain_value(value: Any) -> Any:

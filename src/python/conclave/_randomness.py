@@ -53,7 +53,14 @@ class _Stream(random.Random):
         fixed_generator("random").setstate(state)
 
 
-stream: random.Random = _Stream()
+class _FastStream(_Stream):
+    """The same numbers without a call of Python. Outside a run, the simulator passes the calls on to `general_stream`."""
+    random = staticmethod(native.random_float)
+    _randbelow = staticmethod(native.random_below)
+
+
+general_stream = _Stream()
+stream: random.Random = _FastStream()
 
 
 def patch_random() -> None:

@@ -4,9 +4,11 @@ import collections
 import functools
 import re
 import types
+import typing
 from typing import TYPE_CHECKING, Any, Callable, TypeVar, overload
 
 from . import _registry
+from ._conversions import Conversion, conversion_of
 from ._native import IN_SIMULATOR, native
 from ._registry import Kind, Number
 from ._types import Digest
@@ -36,6 +38,29 @@ class Declared(Record):
 
     def __bool__(self) -> bool:
         return True
+
+    # The simulator calls these for a kind with enums, dataclasses or Json.
+
+    def _to_wire(self: Any) -> tuple[Any, ...]:
+        values = []
+        for name, conversion, value in zip(self._fields, _conversions_of(type(self)), self):
+            try:
+                values.append(conversion.to_wire(value))
+            except TypeError as error:
+                raise TypeError(f"field `{name}` of `{self._kind}`: {error}") from None
+        return tuple(values)
+
+    @classmethod
+    def _from_wire(cls, values: tuple[Any, ...]) -> tuple[Any, ...]:
+        return tuple(conversion.from_wire(value) for conversion, value in zip(_conversions_of(cls), values))
+
+
+def _conversions_of(kind: Any) -> list[Conversion]:
+    if "_conversions" not in vars(kind):
+        hints = typing.get_type_hints(kind._written, include_extras=True)
+        kind._conversions = [conversion_of(hints.get(name)) for name in kind._fields]
+    conversions: list[Conversion] = kind._conversions
+    return conversions
 
 
 class BuiltIn(Record):
@@ -148,13 +173,14 @@ def _declare(written: type, name: str | None, signed: bool, role: str, phase: st
         raise TypeError("a field cannot be called `name`, because traces use that key for the kind")
     if signed and "signature" not in fields:
         fields.append("signature")
-    members = {"signature": None} if "signature" in fields else {}
+    members: dict[str, Any] = {"signature": None} if "signature" in fields else {}
     members |= {key: value for key, value in vars(written).items() if key not in ("__dict__", "__weakref__")}
     defaults = tuple(members.pop(field) for field in fields if field in members)
     if any(field not in vars(written) and field != "signature" for field in fields[len(fields) - len(defaults):]):
         raise TypeError(f"in {written.__name__}, a field without a default follows one with a default or the signature")
     base = _tuple_class(written.__name__, tuple(fields), defaults)
-    made = type(written.__name__, (Declared, base), {**members, "__slots__": (), "_kind": name, "_signed": signed})
+    members |= {"__slots__": (), "_kind": name, "_signed": signed, "_written": written}
+    made = type(written.__name__, (Declared, base), members)
     numbers = [_number(given, fields, what) if role else Number() for given, what in ((view, "view"), (slot, "slot"))]
     _registry.note(Kind(_registry.check_name(name, "kind"), made, _registry.caller_place(), written, tuple(fields), signed, role,
                         phase, numbers[0], numbers[1], decision, phrase, datagram))

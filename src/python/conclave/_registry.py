@@ -8,7 +8,7 @@ from typing import Any, Callable, NamedTuple, TypeVar
 from ._native import IN_SIMULATOR
 from ._options import Option, options_of
 from ._traits import Traits
-from ._types import FieldType, Form, Record, field_type
+from ._types import FieldType, Form, Record, field_type, needs_conversion
 
 FAMILIES = ("any", "auction", "consensus", "delivery", "gossip", "hierarchy", "maelstrom", "membership")
 ClassT = TypeVar("ClassT", bound=type)
@@ -42,6 +42,10 @@ class Kind(NamedTuple):
         """Resolved only now, so that annotations can name classes that are defined later."""
         hints = typing.get_type_hints(self.written, include_extras=True)
         return [self._field_type(at, hints.get(name)) for at, name in enumerate(self.field_names)]
+
+    @property
+    def converted(self) -> bool:
+        return any(map(needs_conversion, typing.get_type_hints(self.written, include_extras=True).values()))
 
     def _field_type(self, position: int, annotation: object) -> FieldType:
         name = self.field_names[position]

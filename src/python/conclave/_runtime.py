@@ -9,13 +9,14 @@ import sys
 import types
 from typing import Any, Iterable, Mapping, NamedTuple
 
-from . import _determinism, _guards, _imports, _warnings
+from . import _conversions, _determinism, _guards, _imports, _warnings
 from ._library import Library
+from ._open_files import save as save_open_files
 from ._records import wrap_built_in
 from ._types import Record
-from ._warnings import run_warnings
+from ._warnings import run_notes, run_warnings
 
-__all__ = ["Library", "Record", "run_warnings", "wrap_built_in"]
+__all__ = ["Library", "Record", "run_notes", "run_warnings", "save_open_files", "wrap_built_in"]
 _PACKAGE_FOLDER = os.path.dirname(__file__)
 
 
@@ -25,6 +26,7 @@ def start() -> None:
     getattr(sys.stderr, "reconfigure")(write_through=True, line_buffering=True)
     sys.meta_path.insert(0, _imports.finder)
     _determinism.install()
+    _conversions.allow_copies()
     _guards.install()
     _warnings.install()
     _guards.start_watchdog()
@@ -43,6 +45,15 @@ def unobserved_exceptions() -> list[Any]:
     return list(event_loop.take_unobserved()) if event_loop else []
 
 
+def waiting_tasks(names: tuple[str | None, ...]) -> tuple[list[str], list[str]]:
+    """Warnings and notes. Takes the name of each agent, or None for one that is down or Byzantine."""
+    event_loop = sys.modules.get(f"{__package__}._event_loop")
+    if not event_loop:
+        return [], []
+    from ._waiting import report
+    return report(event_loop.open_loops, {agent: name for agent, name in enumerate(names) if name})
+
+
 class Description(NamedTuple):
     type: str
     function: str
@@ -57,6 +68,8 @@ def describe(error: BaseException) -> Description:
     lines = "".join(described.format()).rstrip().splitlines()
     headline = f"{type(error).__name__}: {error}".removesuffix(": ").splitlines()[0]
     text = "\n".join([headline, *lines] if len(lines) > 1 else [headline])
+    if isinstance(error, TypeError) and "mappingproxy" in headline:
+        text += "\nthe dicts of a message are read-only: copy one with conclave.plain(), or declare the field as conclave.Json"
     return Description(type(error).__name__, described.stack[-1].name if described.stack else "", text)
 
 

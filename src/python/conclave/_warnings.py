@@ -9,6 +9,9 @@ from ._native import native
 _noted: set[str] = set()
 # Calls of ask() without a timeout that are waiting, by asker, receiver and number. The text is set if no answer will come.
 waiting_asks: dict[tuple[int, int, int], str | None] = {}
+# Those of them whose question has arrived and has not been answered.
+unanswered_asks: set[tuple[int, int, int]] = set()
+delayed_mains: dict[int, str] = {}  # by agent, the on_start() that has not returned
 _collecting = False
 
 
@@ -31,13 +34,25 @@ def _collection_changed(phase: str, statistics: object) -> None:
     _collecting = phase == "start"
 
 
+def is_collecting() -> bool:
+    """True during a garbage collection, whose time depends on earlier runs in this process."""
+    return _collecting
+
+
 def begin_execution() -> None:
     _noted.clear()
     waiting_asks.clear()
+    unanswered_asks.clear()
+    delayed_mains.clear()
 
 
 def note(text: str) -> None:
     _noted.add(text)
+
+
+def run_notes() -> list[str]:
+    return [f"{place} has not returned, so main() has not begun: start a task that never ends with self.spawn()"
+            for place in sorted(set(delayed_mains.values()))]
 
 
 def run_warnings() -> list[str]:

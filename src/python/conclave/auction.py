@@ -187,7 +187,7 @@ class Mechanism(Component):
         """The winning bids, each with its payment. A task and a bidder can win once each."""
         raise NotImplementedError
 
-    def _awards(self, tasks: Sequence[Task], bids: Sequence[Bid]) -> list[tuple[int, float]]:
+    def _conclave_awards(self, tasks: Sequence[Task], bids: Sequence[Bid]) -> list[tuple[int, float]]:
         awards = list(self.settle(tasks, bids))
         for award in awards:
             if not (isinstance(award, tuple) and len(award) == 2 and award[0] in bids):
@@ -198,7 +198,7 @@ class Mechanism(Component):
 
     @classmethod
     def _entry(cls) -> Entry:
-        return _FunctionEntry(cls, "settle", cls._awards)
+        return _FunctionEntry(cls, "settle", cls._conclave_awards)
 
 
 class ScoringRule(Component):
@@ -211,7 +211,7 @@ class ScoringRule(Component):
         """
         raise NotImplementedError
 
-    def _parts(self, criteria: Sequence[Column], measures: Sequence[Sequence[float]]) -> list[list[Any]]:
+    def _conclave_parts(self, criteria: Sequence[Column], measures: Sequence[Sequence[float]]) -> list[list[Any]]:
         scores: list[Any] = list(self.score(criteria, measures))
         rows = [list(each) if hasattr(each, "__len__") else [each] + [0] * (len(criteria) - 1) for each in scores]
         if len(rows) != len(measures) or any(len(row) != len(criteria) for row in rows):
@@ -220,7 +220,7 @@ class ScoringRule(Component):
 
     @classmethod
     def _entry(cls) -> Entry:
-        return _FunctionEntry(cls, "score", cls._parts)
+        return _FunctionEntry(cls, "score", cls._conclave_parts)
 
 
 class Criterion(Component):

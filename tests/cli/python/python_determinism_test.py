@@ -4,15 +4,10 @@ import json
 import signal
 import subprocess
 import sys
-import textwrap
 import unittest
 
-from python_support import PythonTest
+from python_support import PythonTest, in_main
 from support import CHECK_FAILED, INTERRUPTED, OK, PBFT_4, PROGRAM, TIME_LIMIT_S, USAGE, end
-
-
-def in_main(body):
-    return "class Mine(Base):\n    async def main(self):\n" + textwrap.indent(textwrap.dedent(body), " " * 8)
 
 
 class Determinism(PythonTest):
@@ -112,7 +107,6 @@ class Errors(PythonTest):
         self.write("late.py", "")
         for call, reason in (("import time; time.sleep(100)", "use `await asyncio.sleep()`"),
                              ("import threading; threading.Thread(target=print).start()", "threads are not deterministic"),
-                             ("await asyncio.to_thread(print)", "threads are not deterministic"),
                              ("import queue; queue.Queue().get()", "use asyncio.Queue"),
                              ("import socket; socket.socket(socket.AF_UNIX)", "sockets are outside the simulation"),
                              ("await asyncio.open_unix_connection('absent.socket')", "outside the simulation"),

@@ -1,0 +1,222 @@
+"""One end of a reliable, ordered stream of bytes over the simulator's messages.
+
+The receiver acknowledges each segment. A sender that has waited in vain sends a probe, and retransmits the segments that the
+answer shows to be missing. The probe queues behind the data, so a slow link causes no retransmissions.
+"""
+
+import asyncio
+import collections
+import errno
+import os
+from typing import TYPE_CHECKING, Any, Protocol
+
+from ._packets import StreamAck, StreamData, StreamOpen, StreamProbe, StreamReset
+
+if TYPE_CHECKING:
+    from ._network import Network
+
+SEGMENT_BYTES_MAX = 1 << 16
+WINDOW_BYTES = 1 << 22  # sent, but not yet read by the receiver's protocol
+# The timeout doubles up to its maximum. With these values a silent peer is given up after 924.6 s.
+TIMEOUT_SECONDS, TIMEOUT_SECONDS_MAX, UNANSWERED_MAX = 0.2, 120.0, 15
+
+
+def os_error(number: int) -> OSError:
+    return OSError(number, os.strerror(number))
+
+
+class ConnectionUser(Protocol):
+    def on_established(self) -> None: ...
+
+    def on_readable(self) -> None: ...
+
+    def on_sent(self) -> None: ...
+
+    def on_broken(self, error: OSError) -> None: ...
+
+
+class Connection:
+    def __init__(self, network: "Network", peer: int, stream: int, user: ConnectionUser) -> None:
+        self._network, self._user = network, user
+        self.peer, self.stream = peer, stream
+        self.received = 0
+        self.ended = False  # the network has forgotten it
+        self._opening: StreamOpen | None = None
+        self._closed = False  # by its user, who reads nothing more
+        # Sending.
+        self._unsent = bytearray()
+        self._end_unsent = self._flush_scheduled = False
+        self._sent, self._limit = 0, WINDOW_BYTES
+        self._unacknowledged: collections.deque[StreamData] = collections.deque()
+        self._timer: asyncio.TimerHandle | None = None
+        self._timeout, self._unanswered = TIMEOUT_SECONDS, 0
+        self._probes = self._probes_before_retransmission = 0
+        # Receiving.
+        self._early: dict[int, bytes] = {}
+        self._unread: collections.deque[bytes] = collections.deque()
+        self._consumed = self._consumed_acknowledged = 0
+
+    # For its user.
+
+    def open(self, source_port: int, port: int) -> None:
+        self._opening = StreamOpen(self.stream ^ 1, source_port, port)
+        self._send(self._opening)
+        self._update_timer()
+
+    def write(self, data: bytes) -> None:
+        """The writes of one iteration of the loop share their segments."""
+        self._unsent += data
+        self._schedule_flush()
+
+    def write_end(self) -> None:
+        self._end_unsent = True
+        self._schedule_flush()
+
+    @property
+    def backlog_bytes(self) -> int:
+        """Those that the window has no room for."""
+        return max(0, self._sent + len(self._unsent) - self._limit)
+
+    def read(self) -> bytes | None:
+        """The next segment. It is empty at the end of the stream, and None if none has arrived."""
+        if not self._unread:
+            return None
+        self._consumed += len(self._unread[0])
+        return self._unread.popleft()
+
+    def announce_window(self) -> None:
+        if self._consumed > self._consumed_acknowledged:
+            self._acknowledge()
+
+    def close(self) -> None:
+        """Requires write_end(). The connection lasts until the peer has acknowledged everything."""
+        self._closed = True
+        self._discard_unread()
+        self._end_if_done()
+
+    def abort(self) -> None:
+        if not self.ended:
+            self._send(StreamReset(self.stream ^ 1))
+            self._end(orderly=False)
+
+    # For the network.
+
+    def receive(self, packet: Any) -> None:
+        if isinstance(packet, StreamReset):
+            return self._break(errno.ECONNREFUSED if self._opening else errno.ECONNRESET)
+        self._unanswered = 0
+        if self._opening:
+            self._opening = None
+            self._note_progress()
+            self._user.on_established()
+        if isinstance(packet, StreamAck):
+            self._take_acknowledgement(packet)
+        else:
+            if isinstance(packet, StreamData):
+                self._take_data(packet)
+            self._acknowledge(packet if isinstance(packet, StreamProbe) else None)
+
+    def _take_data(self, segment: StreamData) -> None:
+        if segment.offset >= self.received:
+            self._early[segment.offset] = segment.data
+        while (data := self._early.pop(self.received, None)) is not None:
+            self.received += len(data) or 1
+            self._unread.append(data)
+        if self._closed:
+            self._discard_unread()
+        else:
+            self._user.on_readable()
+
+    def _discard_unread(self) -> None:
+        while self.read() is not None:
+            pass
+
+    def _acknowledge(self, probe: Any = None) -> None:
+        self._consumed_acknowledged = self._consumed
+        if not self.ended:
+            self._send(StreamAck(self.stream ^ 1, self.received, self._consumed, probe, tuple(self._early) if probe else ()))
+
+    def _take_acknowledgement(self, ack: StreamAck) -> None:
+        while self._unacknowledged and self._unacknowledged[0].offset < ack.received:
+            self._unacknowledged.popleft()
+            self._note_progress()
+        self._limit = max(self._limit, ack.consumed + WINDOW_BYTES)
+        if isinstance(ack.probe, StreamProbe) and ack.probe.number > self._probes_before_retransmission:
+            self._retransmit(ack.probe.sent, set(ack.early))
+        self._flush()
+
+    def _retransmit(self, before: int, arrived: set[int]) -> None:
+        for segment in self._unacknowledged:
+            if segment.offset < before and segment.offset not in arrived:
+                self._send(segment)
+                self._probes_before_retransmission = self._probes
+                self._note_progress()
+
+    def _schedule_flush(self) -> None:
+        if not self._flush_scheduled:
+            self._flush_scheduled = True
+            self._network.loop.call_soon(self._flush)
+
+    def _flush(self) -> None:
+        self._flush_scheduled = False
+        if self.ended:
+            return
+        while self._unsent and self._sent < self._limit:
+            size = min(SEGMENT_BYTES_MAX, self._limit - self._sent)
+            self._send_segment(bytes(self._unsent[:size]))
+            del self._unsent[:size]
+        if self._end_unsent and not self._unsent:
+            self._end_unsent = False
+            self._send_segment(b"")
+        self._update_timer()
+        self._end_if_done()
+        self._user.on_sent()
+
+    def _send_segment(self, data: bytes) -> None:
+        segment = StreamData(self.stream ^ 1, self._sent, data)
+        self._sent += len(data) or 1
+        self._unacknowledged.append(segment)
+        self._send(segment)
+
+    def _send(self, packet: object) -> None:
+        self._network.send(self.peer, packet)
+
+    def _note_progress(self) -> None:
+        self._timeout = TIMEOUT_SECONDS
+        self._cancel_timer()
+
+    def _cancel_timer(self) -> None:
+        if self._timer:
+            self._timer.cancel()
+            self._timer = None
+
+    def _update_timer(self) -> None:
+        """Unsent bytes need it too, because the acknowledgement that opens the window can be lost."""
+        if not (self._opening or self._unacknowledged or self._unsent):
+            self._cancel_timer()
+        elif not self._timer:
+            self._timer = self._network.loop.call_later(self._timeout, self._time_out)
+
+    def _time_out(self) -> None:
+        self._timer = None
+        if self._unanswered == UNANSWERED_MAX:
+            return self._break(errno.ETIMEDOUT)
+        self._unanswered += 1
+        self._probes += 1
+        self._timeout = min(2 * self._timeout, TIMEOUT_SECONDS_MAX)
+        self._send(self._opening or StreamProbe(self.stream ^ 1, self._probes, self._sent))
+        self._update_timer()
+
+    def _end_if_done(self) -> None:
+        if self._closed and not (self.ended or self._unsent or self._end_unsent or self._unacknowledged):
+            self._end(orderly=True)
+
+    def _break(self, number: int) -> None:
+        self._end(orderly=False)
+        self._user.on_broken(os_error(number))
+
+    def _end(self, orderly: bool) -> None:
+        self.ended = True
+        self._cancel_timer()
+        self._unsent.clear()
+        self._network.forget(self, orderly)

@@ -1,0 +1,100 @@
+"""Describes the tasks that still wait at the end of a run in which nothing is scheduled any more."""
+
+import asyncio
+import collections
+import os
+import types
+from typing import Any, Iterable, Iterator, NamedTuple
+
+from . import _warnings
+from ._event_loop import AgentLoop
+
+STACKS_MAX = 10
+_LIBRARIES = tuple(os.path.dirname(file) + os.sep for file in (__file__, asyncio.__file__))
+_WAITS_FOR_INPUT = ("Agent.receive", "Server.serve_forever")
+_WAITS_FOR_HOLDER = ("Lock.acquire", "Semaphore.acquire")
+
+
+class Report(NamedTuple):
+    warnings: list[str]  # about deadlocks
+    notes: list[str]  # about waits that can be intended, such as that of a worker for its queue
+
+
+def report(loops: Iterable[AgentLoop], names: dict[int, str]) -> Report:
+    """`names` has the agents that are up and not Byzantine."""
+    deadlocked = _agents_in_cycles()
+    found: dict[bool, dict[str, list[str]]] = {True: {}, False: {}}  # the agent of each task, by stack
+    for loop in sorted((each for each in loops if each.agent in names), key=lambda each: each.agent):
+        for task in loop.tasks:
+            frames = list(_frames(task.get_coro()))
+            operation = _operation(frames)
+            if not frames or operation in _WAITS_FOR_INPUT or _waits_for_tasks(task):
+                continue
+            certain = operation in _WAITS_FOR_HOLDER or (operation == "Agent.ask" and loop.agent in deadlocked)
+            places = [_place(frame) for frame in reversed(frames) if not _in_library(frame)]
+            stack = f"in {operation}()" if operation else "for a future"
+            stack += f" at {', called from '.join(places)}" if places else ""
+            found[certain].setdefault(stack, []).append(names[loop.agent])
+    return Report(_lines("deadlock: nothing is scheduled", found[True]), _lines("nothing is scheduled", found[False]))
+
+
+def _lines(heading: str, stacks: dict[str, list[str]]) -> list[str]:
+    lines = []
+    for stack, agents in list(stacks.items())[:STACKS_MAX]:
+        tasks = f"a task of {agents[0]} waits" if len(agents) == 1 else f"{len(agents)} tasks wait, the first of {agents[0]},"
+        lines.append(f"{heading}, but {tasks} {stack}")
+    if len(stacks) > STACKS_MAX:
+        lines.append(f"{heading}, but tasks wait at {len(stacks) - STACKS_MAX} more places")
+    return lines
+
+
+def _frames(awaited: Any) -> Iterator[types.FrameType]:
+    """Outermost first."""
+    while frame := getattr(awaited, "cr_frame", None) or getattr(awaited, "gi_frame", None):
+        yield frame
+        awaited = getattr(awaited, "cr_await", None) or getattr(awaited, "gi_yieldfrom", None)
+
+
+def _in_library(frame: types.FrameType) -> bool:
+    return frame.f_code.co_filename.startswith(_LIBRARIES)
+
+
+def _place(frame: types.FrameType) -> str:
+    return f"{frame.f_code.co_filename}:{frame.f_lineno} in {frame.f_code.co_name}"
+
+
+def _operation(frames: list[types.FrameType]) -> str:
+    """The function of asyncio or of this package that the user's code awaits, such as `Lock.acquire`."""
+    called = None
+    for frame in reversed(frames):
+        if not _in_library(frame):
+            break
+        if not frame.f_code.co_name.startswith("_"):
+            called = frame
+    if called is None:
+        return ""
+    name = called.f_code.co_name
+    owners = type(called.f_locals.get("self")).__mro__
+    return next((f"{owner.__name__}.{name}" for owner in reversed(owners) if getattr(vars(owner).get(name), "__code__", None)
+                 is called.f_code), name)
+
+
+def _waits_for_tasks(task: Any) -> bool:
+    """Those are reported themselves."""
+    return isinstance(task._fut_waiter, asyncio.Task) or hasattr(task._fut_waiter, "_children")
+
+
+def _agents_in_cycles() -> set[int]:
+    """Those whose unanswered questions have arrived, and lead to agents that wait for each other."""
+    asked: dict[int, set[int]] = collections.defaultdict(set)
+    askers: dict[int, set[int]] = collections.defaultdict(set)
+    for asker, receiver, _ in _warnings.unanswered_asks:
+        asked[asker].add(receiver)
+        askers[receiver].add(asker)
+    free = [agent for agent in askers if agent not in asked]
+    for agent in free:
+        for asker in askers.get(agent, ()):
+            asked[asker].remove(agent)
+            if not asked[asker]:
+                free.append(asker)
+    return set(asked).difference(free)
