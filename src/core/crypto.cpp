@@ -3,17 +3,82 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <array>
+#include <atomic>
+#include <bit>
 #include <cstring>
-#include <map>
 #include <mutex>
+#include <optional>
 #include <stdexcept>
 
 #include "core/digest.hpp"
 #include "core/hash.hpp"
 #include "core/quorum.hpp"
 #include "core/random.hpp"
+#include "core/signature_count.hpp"
 
 namespace conclave {
+
+namespace {
+
+constinit std::atomic<std::uint64_t> signatures_made = 0;
+
+/// Whether recent Ed25519 signatures are valid, by a digest of the signer, the signature and the signed bytes. Those
+/// that were made here are entered at once. A signature is met again in the certificates of every replica, and in every
+/// copy of a corrupted broadcast.
+class KnownSignatures {
+ public:
+  explicit KnownSignatures(std::size_t agents)
+      : bucket_count_(std::bit_ceil(std::clamp(kBucketsPerAgent * agents, kBucketsLeast, kBucketsMost))) {}
+
+  static Digest key_of(const Signature& signature, std::string_view bytes) {
+    static thread_local std::string content;
+    content.assign(bytes);
+    content.append(reinterpret_cast<const char*>(&signature.signer), sizeof signature.signer);
+    content.append(reinterpret_cast<const char*>(signature.bytes.data()), signature.bytes.size());
+    return Digest::of(content);
+  }
+
+  std::optional<bool> find(const Digest& key) {
+    const std::lock_guard lock(mutex_);
+    for (const Entry& entry : bucket_of(key))
+      if (entry.key == key) return entry.valid;
+    return std::nullopt;
+  }
+
+  /// Replaces the oldest entry of its bucket.
+  void add(const Digest& key, bool valid) {
+    const std::lock_guard lock(mutex_);
+    Bucket& bucket = bucket_of(key);
+    std::shift_right(bucket.begin(), bucket.end(), 1);
+    bucket.front() = {key, valid};
+  }
+
+ private:
+  static constexpr std::size_t kBucketsPerAgent = 128, kBucketsLeast = 1024, kBucketsMost = 1 << 16;
+  struct Entry {
+    Digest key;
+    bool valid = false;
+  };
+  using Bucket = std::array<Entry, 4>;
+
+  Bucket& bucket_of(const Digest& key) {
+    buckets_.resize(bucket_count_);
+    std::size_t position = 0;
+    std::memcpy(&position, key.bytes.data(), sizeof position);
+    return buckets_[position & (bucket_count_ - 1)];
+  }
+
+  const std::size_t bucket_count_;
+  std::mutex mutex_;
+  std::vector<Bucket> buckets_;  ///< empty until the first use
+};
+
+}  // namespace
+
+std::uint64_t ed25519_signatures_made() {
+  return signatures_made.load(std::memory_order_relaxed);
+}
 
 struct KeyRing::Keys {
   struct Pair {
@@ -22,7 +87,7 @@ struct KeyRing::Keys {
     std::once_flag made;
   };
 
-  Keys(std::uint64_t seed, std::size_t agents) : secrets(seed, "keys"), count(agents) {}
+  Keys(std::uint64_t seed, std::size_t agents) : secrets(seed, "keys"), count(agents), known(agents) {}
 
   Pair& of(AgentId id) {
     std::call_once(allocated, [this] { pairs = std::make_unique<Pair[]>(count); });
@@ -47,24 +112,22 @@ struct KeyRing::Keys {
     return signature;
   }
 
-  /// Verifies an Ed25519 signature. The same one is met again in the certificates of every replica, and in every copy
-  /// of a corrupted broadcast, so recent results are kept under a digest of the signature and its bytes.
+  Signature sign(AgentId signer, std::string_view bytes) {
+    Signature signature{.signer = signer};
+    crypto_sign_detached(signature.bytes.data(), nullptr, reinterpret_cast<const unsigned char*>(bytes.data()),
+                         bytes.size(), of(signer).secret.data());
+    signatures_made.fetch_add(1, std::memory_order_relaxed);
+    known.add(KnownSignatures::key_of(signature, bytes), true);
+    return signature;
+  }
+
   bool verify(const Signature& signature, std::string_view bytes) {
-    constexpr std::size_t kResultsMax = std::size_t{1} << 18;
-    std::string content(bytes);
-    content.append(reinterpret_cast<const char*>(&signature.signer), sizeof signature.signer);
-    content.append(reinterpret_cast<const char*>(signature.bytes.data()), signature.bytes.size());
-    const Digest key = Digest::of(content);
-    {
-      const std::lock_guard lock(results_mutex);
-      if (const auto known = results.find(key); known != results.end()) return known->second;
-    }
+    const Digest key = KnownSignatures::key_of(signature, bytes);
+    if (const std::optional<bool> valid = known.find(key)) return *valid;
     const bool valid =
         crypto_sign_verify_detached(signature.bytes.data(), reinterpret_cast<const unsigned char*>(bytes.data()),
                                     bytes.size(), of(signature.signer).open.data()) == 0;
-    const std::lock_guard lock(results_mutex);
-    if (results.size() == kResultsMax) results.clear();
-    results.emplace(key, valid);
+    known.add(key, valid);
     return valid;
   }
 
@@ -73,8 +136,7 @@ struct KeyRing::Keys {
   const std::size_t count;
   std::once_flag allocated;
   std::unique_ptr<Pair[]> pairs;
-  std::mutex results_mutex;
-  std::map<Digest, bool> results;
+  KnownSignatures known;
 };
 
 KeyRing::KeyRing(SignatureScheme scheme, std::uint64_t seed, std::size_t agents)
@@ -85,11 +147,7 @@ KeyRing::KeyRing(SignatureScheme scheme, std::uint64_t seed, std::size_t agents)
 KeyRing::~KeyRing() = default;
 
 Signature KeyRing::sign(AgentId signer, std::string_view bytes) const {
-  if (scheme_ == SignatureScheme::modelled) return keys_->token(signer, bytes);
-  Signature signature{.signer = signer};
-  crypto_sign_detached(signature.bytes.data(), nullptr, reinterpret_cast<const unsigned char*>(bytes.data()),
-                       bytes.size(), keys_->of(signer).secret.data());
-  return signature;
+  return scheme_ == SignatureScheme::modelled ? keys_->token(signer, bytes) : keys_->sign(signer, bytes);
 }
 
 bool KeyRing::valid(const Signature& signature, std::string_view bytes) const {

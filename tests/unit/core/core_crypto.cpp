@@ -3,8 +3,11 @@
 #include <doctest/doctest.h>
 #include <sodium.h>
 
+#include <atomic>
 #include <cstring>
 #include <string>
+#include <thread>
+#include <vector>
 
 #include "core/crypto.hpp"
 #include "core/random.hpp"
@@ -62,7 +65,7 @@ TEST_CASE("what is signed verifies, as its signer's and as nobody else's") {
     CHECK(bob.verify(*vote, agent(0)));
     CHECK(!bob.verify(*vote, agent(1)));
     CHECK(alice.verify(*vote, agent(0)));
-    CHECK(bob.verify(TestVote(*vote), agent(0)));  // a copy, by arithmetic
+    CHECK(bob.verify(TestVote(*vote), agent(0)));  // a copy
   });
 }
 
@@ -116,6 +119,30 @@ TEST_CASE("every flipped bit of a message or a signature is noticed") {
     }
     CHECK(accepted == 0);
   });
+}
+
+TEST_CASE("signatures that the ring remembers vouch for no other signer, bytes or ring, on any thread") {
+  const KeyRing ring(SignatureScheme::ed25519, 7, 4), other(SignatureScheme::ed25519, 8, 4);
+  std::atomic<int> wrong = 0;
+  const auto work = [&](std::uint32_t id) {
+    for (int i = 0; i < 100; i++) {
+      const std::string message = std::to_string(i);
+      const Signature own = Signer(ring, agent(id)).sign(message);
+      Signature renamed = own, corrupted = own;
+      renamed.signer = agent((id + 1) % 4);
+      corrupted.bytes.back() ^= 1;
+      const Signature foreign = Signer(other, agent(id)).sign(message);
+      for (int again = 0; again < 2; again++)
+        wrong += !ring.valid(own, message) || ring.valid(own, message + "0") || ring.valid(renamed, message) ||
+                 ring.valid(corrupted, message) || ring.valid(foreign, message);
+    }
+  };
+  std::vector<std::thread> threads;
+  for (std::uint32_t id = 0; id < 4; id++) threads.emplace_back(work, id);
+  for (std::thread& thread : threads) thread.join();
+  CHECK(wrong == 0);
+  const KeyRing same_keys(SignatureScheme::ed25519, 7, 4);  // it remembers nothing, so it computes
+  CHECK(same_keys.valid(Signer(ring, agent(0)).sign("x"), "x"));
 }
 
 TEST_CASE("a signature covers all the other fields and the kind") {
