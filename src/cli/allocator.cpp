@@ -2,6 +2,7 @@
 // programs that use Conclave as a library keep their own allocator.
 
 #include <array>
+#include <atomic>
 #include <cstdlib>
 #include <new>
 #include <utility>
@@ -17,7 +18,9 @@ namespace {
 /// a few sizes. All of it comes from malloc, and what is too much goes back there. Messages between two agents take a
 /// twelfth less time so than with mimalloc or jemalloc, and a fifth less than with malloc alone.
 struct Freed {
-  static constexpr std::size_t kStep = 16, kLargest = 512, kKeptMost = 1024;
+  static constexpr std::size_t kStep = 16, kLargest = 520, kKeptMost = 4096;
+  /// The pieces of glibc have 8 bytes more than a multiple of the step.
+  static constexpr std::size_t kSpare = 8;
   struct Piece {
     Piece* next;
   };
@@ -25,11 +28,13 @@ struct Freed {
     Piece* first;
     std::size_t count;
   };
-  static constexpr std::size_t rank(std::size_t size) { return (size + kStep - 1) / kStep; }
+  static constexpr std::size_t rank(std::size_t size) { return (size + kStep - 1 - kSpare) / kStep; }
   std::array<Pieces, kLargest / kStep + 1> by_rank;
   bool some;  ///< was ever kept
 };
 constinit thread_local Freed freed{};
+/// True once the operator new below has been called: the program has none of its own.
+constinit std::atomic<bool> sizes_are_rounded = false;
 
 /// When a thread ends, malloc gets back what it has kept, and what it frees from then on.
 struct GiveBack {
@@ -49,6 +54,17 @@ struct GiveBack {
   operator delete(piece);
 }
 
+/// Requires that the piece has room for any size of this rank.
+[[gnu::always_inline]] inline void keep(void* piece, std::size_t rank) {
+  if (rank >= freed.by_rank.size()) return std::free(piece);
+  Freed::Pieces& pieces = freed.by_rank[rank];
+  if (pieces.count == Freed::kKeptMost) return std::free(piece);
+  if (!freed.some) [[unlikely]]
+    return keep_first(piece);
+  pieces.first = new (piece) Freed::Piece{pieces.first};
+  pieces.count++;
+}
+
 }  // namespace
 
 // Weak: a program that has its own keeps it.
@@ -58,10 +74,12 @@ struct GiveBack {
     Freed::Pieces& pieces = freed.by_rank[Freed::rank(size)];
     if (Freed::Piece* const piece = pieces.first) [[likely]] {
       pieces.first = piece->next;
+      __builtin_prefetch(pieces.first, 1);  // it may have been freed long ago
       pieces.count--;
       return piece;
     }
-    size = Freed::rank(size) * Freed::kStep;
+    size = Freed::rank(size) * Freed::kStep + Freed::kSpare;
+    if (!sizes_are_rounded.load(std::memory_order_relaxed)) sizes_are_rounded.store(true, std::memory_order_relaxed);
   }
   if (void* const piece = std::malloc(size)) [[likely]]
     return piece;
@@ -71,19 +89,15 @@ struct GiveBack {
 /// What was allocated elsewhere comes here, too: malloc knows the size, at least what was asked for.
 [[gnu::weak]] void operator delete(void* piece) noexcept {
   if (!piece) return;
-  const std::size_t rank = malloc_usable_size(piece) / Freed::kStep;
-  if (rank == 0 || rank >= freed.by_rank.size()) return std::free(piece);
-  Freed::Pieces& pieces = freed.by_rank[rank];
-  if (pieces.count == Freed::kKeptMost) return std::free(piece);
-  if (!freed.some) [[unlikely]]
-    return keep_first(piece);
-  pieces.first = new (piece) Freed::Piece{pieces.first};
-  pieces.count++;
+  const std::size_t size = malloc_usable_size(piece);
+  size < Freed::kSpare ? std::free(piece) : keep(piece, (size - Freed::kSpare) / Freed::kStep);
 }
 
-/// Many programs replace only the one above: theirs must get what their `new` has given.
-[[gnu::weak]] void operator delete(void* piece, std::size_t) noexcept {
-  operator delete(piece);
+/// Many programs replace only `new` and the `delete` above: theirs must get what their `new` has given.
+[[gnu::weak]] void operator delete(void* piece, std::size_t size) noexcept {
+  if (!piece || !sizes_are_rounded.load(std::memory_order_relaxed)) [[unlikely]]
+    return operator delete(piece);
+  keep(piece, Freed::rank(size));
 }
 
 #endif
