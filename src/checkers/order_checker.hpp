@@ -3,11 +3,15 @@
 // no_duplication.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <tuple>
+#include <utility>
+#include <vector>
 
 #include "checkers/delivery_checker.hpp"
 #include "checkers/delivery_scope.hpp"
+#include "core/hash.hpp"
 #include "observe/delivery/copy_book.hpp"
 
 namespace conclave {
@@ -21,7 +25,7 @@ class OrderChecker : public DeliveryChecker {
     } else if (const auto* received = event.record->as<MessageReceived>(); received && judges(event.agent)) {
       on_received(event, received->message);
     } else if (incarnations_.observe(event)) {
-      std::erase_if(last_, [&](const auto& entry) { return std::get<0>(entry.first) == event.agent; });
+      last_[index(event.agent)] = {};
     }
   }
   Verdict conclude(const RunEnd&) final {
@@ -36,25 +40,61 @@ class OrderChecker : public DeliveryChecker {
       : DeliveryChecker(options, facts),
         what_(what),
         scope_(facts, orders),
-        incarnations_(facts.roster, options.faulty) {}
+        incarnations_(facts.roster, options.faulty),
+        last_(facts.roster.size()) {}
   virtual std::uint32_t lane_of(const MessageSubmitted& message) const = 0;
 
  private:
   struct Copy {
     std::uint32_t lane = 0;
-    bool received = false;  ///< or exempt from this order
+    std::uint32_t received = 0;  ///< or exempt from this order
   };
   struct Last {
     std::uint64_t number = 0;
     EventPlace in;
   };
+  /// The last messages of one receiver: a hash table with open addressing.
+  class LastMessages {
+   public:
+    Last& of(const MessageName& message, std::uint32_t lane) {
+      if (4 * (used_ + 1) > 3 * slots_.size()) grow();
+      Slot& slot = slot_of({message.author, lane, message.life});
+      used_ += slot.key.author == kNobody;
+      slot.key = {message.author, lane, message.life};
+      return slot.last;
+    }
+
+   private:
+    struct Key {
+      AgentId author = kNobody;
+      std::uint32_t lane = 0;
+      std::uint64_t life = 0;
+      bool operator==(const Key&) const = default;
+    };
+    struct Slot {
+      Key key;
+      Last last;
+    };
+
+    Slot& slot_of(const Key& key) {
+      for (std::uint64_t at = chain({}, index(key.author), key.lane, key.life, 0).low;; at++)
+        if (Slot& slot = slots_[at & (slots_.size() - 1)]; slot.key == key || slot.key.author == kNobody) return slot;
+    }
+    void grow() {
+      for (const Slot& slot : std::exchange(slots_, std::vector<Slot>(std::max<std::size_t>(2 * slots_.size(), 2))))
+        if (slot.key.author != kNobody) slot_of(slot.key) = slot;
+    }
+
+    std::vector<Slot> slots_;  ///< a power of two, or none
+    std::size_t used_ = 0;
+  };
 
   void on_received(const Event& event, const MessageName& message) {
     Copy* copy = book_.find(message, event.agent);
     if (!copy || copy->received) return;
-    copy->received = true;
+    const std::uint32_t lane = std::exchange(*copy, {.received = 1}).lane;
     received_++;
-    Last& last = last_[{event.agent, message.author, copy->lane, message.life}];
+    Last& last = last_[index(event.agent)].of(message, lane);
     if (message.number > last.number) return void(last = {message.number, event});
     Subject both = about(event, message);
     both.events.insert(both.events.begin(), last.in);
@@ -67,8 +107,7 @@ class OrderChecker : public DeliveryChecker {
   const ConversationScope scope_;
   Incarnations incarnations_;
   CopyBook<Copy> book_;
-  /// Number of the last message, by receiver, author, lane and life.
-  std::map<std::tuple<AgentId, AgentId, std::uint32_t, std::uint64_t>, Last> last_;
+  std::vector<LastMessages> last_;  ///< by receiver
   std::uint64_t received_ = 0;
 };
 

@@ -19,18 +19,19 @@
 #include "cli/run_summary.hpp"
 #include "cli/style.hpp"
 #include "core/hash.hpp"
-#include "core/json.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "engine/cores.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
+#include "run/cost_notes.hpp"
 #include "run/determinism_check.hpp"
 #include "run/flow_estimate.hpp"
 #include "run/given_scenario.hpp"
 #include "run/judged_run.hpp"
 #include "run/memory_estimate.hpp"
 #include "run/output_guard.hpp"
+#include "run/streamed_run.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -109,7 +110,8 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   Recording recording{results_folder(command, scenario), command.trace()};
   if (second) recording.amend = [&](Report& report) { check_determinism(report, *second); };
   if (command.tables) recording.keep_tables();
-  Report report = record_run(scenario, run, recording, std::move(options));
+  std::ifstream outcome;
+  Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
   logs.publish(report.folder);
   progress.clear();
   report.command = repeat_command(command, scenario);
@@ -117,8 +119,13 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   if (command.json) {
     for (const std::string& warning : report.result.warnings)
       fmt::print(stderr, "{}: warning: {}\n", command.file, warning);
+    Output out = Output::to_standard_output();
+    print_streamed_report(report, outcome, out);
+    out.close();
+  } else {
+    if (auto note = trace_size_note(report)) report.notes.push_back(std::move(*note));  // no part of the results
+    print_or_throw(report_text(report, colour_allowed(stdout)));
   }
-  print_or_throw(command.json ? json_line(report_value(report)) + "\n" : report_text(report, colour_allowed(stdout)));
   if (report.result.end.interrupted) return kExitInterrupted;
   if (second) print_determinism(report, *second, command.json);
   return report.passed() ? kExitOk : kExitCheckFailed;

@@ -8,7 +8,7 @@ namespace conclave {
 
 void ServedRequests::add(AgentId id, std::uint64_t number) {
   std::vector<bool>& numbers = numbers_[id];
-  if (numbers.size() < number) numbers.resize(number);
+  while (numbers.size() < number) numbers.push_back(false);
   numbers[number - 1] = true;
 }
 
@@ -37,7 +37,7 @@ void OfferLog::on_requested(const Event& event) {
   const auto downtimes = faults_.downtimes(event.agent);
   const auto last_crash = std::find_if(downtimes.rbegin(), downtimes.rend(),
                                        [](const Downtime& one) { return one.cause == Downtime::Cause::crash; });
-  workload.taken_up.resize(event.message);
+  while (workload.taken_up.size() < event.message) workload.taken_up.push_back(false);
   workload.taken_up.back() = last_crash == downtimes.rend() || !last_crash->window.contains(event.time);
   workload.last_event = event.number;
   if (is_scheduled(workload.schedule)) return;
@@ -64,7 +64,7 @@ void OfferLog::each_unserved(AgentId id, const ServedRequests& served, std::uint
                              const WorkAccount::Visit& visit) const {
   if (size == 0) return;
   std::uint64_t number = 1;
-  for (; has(id, number); number++)
+  for (const std::uint64_t seen = has(id, 1) ? workloads_.at(id).taken_up.size() : 0; number <= seen; number++)
     if (!served.contains(id, number))
       visit({.owner = id,
              .number = number,

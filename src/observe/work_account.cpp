@@ -1,9 +1,72 @@
 #include "observe/work_account.hpp"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <vector>
 
+#include "core/packed_table.hpp"
+
 namespace conclave {
+
+namespace {
+
+/// The values of these ranks in ascending order. It counts one digit of their distances from `least` in each pass.
+template <std::size_t kRanks>
+std::array<Duration, kRanks> values_of_ranks(const PackedTable<Duration>& values, Duration least, Duration most,
+                                             std::array<std::uint64_t, kRanks> ranks) {
+  constexpr int kDigitBits = 12;
+  constexpr std::size_t kDigits = std::size_t{1} << kDigitBits;
+  std::array<std::uint64_t, kRanks> prefixes{};
+  const auto bits = static_cast<int>(std::bit_width(static_cast<std::uint64_t>((most - least).count())));
+  for (int shift = (bits + kDigitBits - 1) / kDigitBits * kDigitBits; shift > 0;) {
+    shift -= kDigitBits;
+    std::vector<std::uint64_t> counts(kRanks * kDigits);
+    values.each([&](std::uint64_t, Duration value) {
+      const std::uint64_t leading = static_cast<std::uint64_t>((value - least).count()) >> shift;
+      for (std::size_t i = 0; i < kRanks; i++)
+        if (leading / kDigits == prefixes[i]) counts[i * kDigits + leading % kDigits]++;
+    });
+    for (std::size_t i = 0; i < kRanks; i++) {
+      std::size_t digit = 0;
+      while (ranks[i] >= counts[i * kDigits + digit]) ranks[i] -= counts[i * kDigits + digit++];
+      prefixes[i] = prefixes[i] * kDigits + digit;
+    }
+  }
+  std::array<Duration, kRanks> found{};
+  for (std::size_t i = 0; i < kRanks; i++) found[i] = least + Duration(static_cast<std::int64_t>(prefixes[i]));
+  return found;
+}
+
+/// The figures of DurationSummary's constructor. Many values stay packed.
+DurationSummary summary_of_packed(const PackedTable<Duration>& values) {
+  constexpr std::uint64_t kUnpackedMost = 1 << 16;
+  const std::uint64_t count = values.size();
+  if (count <= kUnpackedMost) {
+    std::vector<Duration> all;
+    values.each([&](std::uint64_t, Duration value) { all.push_back(value); });
+    return DurationSummary(std::move(all));
+  }
+  DurationSummary summary(std::vector{*values.get(0)});
+  __extension__ __int128 sum = 0;
+  values.each([&](std::uint64_t, Duration value) {
+    sum += value.count();
+    summary.min = std::min(summary.min, value);
+    summary.max = std::max(summary.max, value);
+  });
+  summary.count = count;
+  summary.mean = Duration(static_cast<std::int64_t>(sum / static_cast<std::int64_t>(count)));
+  const auto [lower, upper, p90, p95, p99] = values_of_ranks<5>(
+      values, summary.min, summary.max,
+      {nearest_rank(count, 50), count / 2, nearest_rank(count, 90), nearest_rank(count, 95), nearest_rank(count, 99)});
+  summary.p50 = lower + (upper - lower) / 2;
+  summary.p90 = p90;
+  summary.p95 = p95;
+  summary.p99 = p99;
+  return summary;
+}
+
+}  // namespace
 
 std::optional<Time> lost_by_owner(const WorkUnit& unit, const FaultTimeline& faults, Time end) {
   if (unit.owner == kNobody) return std::nullopt;
@@ -36,14 +99,14 @@ WorkCount WorkAccount::count(Time end) const {
 }
 
 DurationSummary WorkAccount::summary(WorkSpan span, Time end, Time after) const {
-  std::vector<Duration> values;
+  PackedTable<Duration> found;
   source_(end, [&](const WorkUnit& unit) {
     if (unit.state != WorkState::completed || unit.offered < after) return;
     const Time started = unit.started == kNever ? unit.offered : unit.started;
-    values.push_back((span == WorkSpan::wait ? started : unit.ended) -
-                     (span == WorkSpan::service ? started : unit.offered));
+    found.push_back((span == WorkSpan::wait ? started : unit.ended) -
+                    (span == WorkSpan::service ? started : unit.offered));
   });
-  return DurationSummary(std::move(values));
+  return summary_of_packed(found);
 }
 
 TimeWindow WorkAccount::period(Time end, Time after) const {

@@ -14,10 +14,14 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/reporting.hpp"
+#include "core/signature_count.hpp"
+#include "core/streamed_outcome.hpp"
 #include "observe/fault_recorder.hpp"
+#include "run/cost_notes.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
 #include "run/long_timers.hpp"
+#include "run/streamed_run.hpp"
 #include "run/user_work.hpp"
 #include "run/work_ledger.hpp"
 #include "run/work_summary.hpp"
@@ -88,10 +92,41 @@ WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work
   return ledger;
 }
 
-}  // namespace
+/// Gives the sink the object of outcome.json.
+void write_outcomes(const NamedOutcomes& outcomes, const RunEnd& end, JsonSink& sink) {
+  sink.begin_object();
+  for (const auto& [name, outcome] : outcomes) {
+    if (const auto* streamed = dynamic_cast<const StreamedOutcome*>(outcome.get())) {
+      if (streamed->empty()) continue;
+      sink.key(name);
+      streamed->write(end, sink);
+    } else if (nlohmann::ordered_json value = outcome->value(end); !value.is_null()) {
+      sink.member(name, std::move(value));
+    }
+  }
+  sink.end();
+}
 
-Report judge_run(const Scenario& scenario, Run& run, RunOptions options, ResultDetail detail, Output* work_table) {
-  detail.auxiliary_work = scenario.over_time || work_table;
+/// The values go to the file if there is one, and otherwise to the report.
+void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
+  const RunEnd& end = report.result.end;
+  if (file) {
+    stream_json([&](JsonSink& sink) { write_outcomes(outcomes, end, sink); },
+                [&](std::string_view piece) { file->write(piece); });
+    file->write("\n");
+  }
+  for (const auto& [name, outcome] : outcomes)
+    report.outcomes.push_back({name, file ? nlohmann::ordered_json() : outcome->value(end), outcome->summary(end)});
+}
+
+/// Files that are written while the outcomes still exist. Either may be null.
+struct OutcomeFiles {
+  Output* work_table;
+  Output* outcome;
+};
+
+Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail detail, OutcomeFiles files) {
+  detail.auxiliary_work = scenario.over_time || files.work_table;
   Roster roster = scenario.roster;
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty()) options.observers.push_back(&strikes);
@@ -117,6 +152,7 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options, ResultD
   if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
     options.observers.push_back(&disks.emplace());
 
+  const std::uint64_t signed_before = ed25519_signatures_made();
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
   report.detail = detail;
@@ -129,30 +165,31 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options, ResultD
     for (std::string& warning : source->warnings(facts)) report.warnings.push_back(std::move(warning));
     for (std::string& note : source->notes(facts)) report.notes.push_back(std::move(note));
   }
+  if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   report.checks = checkers.conclude(end);
   for (const CheckResult& check : report.checks)
     if (check.vacuity == Vacuity::family_absent)
       report.warnings.push_back(fmt::format("`{}` judged nothing: no agent runs a protocol of the {} family",
                                             check.name, find_component(CheckerKind::kName, check.name)->family));
   add_checker_warnings(checkers, report);
+  add_outcomes(outcomes, files.outcome, report);
   std::vector<const Outcome*> observed;
-  for (const auto& [name, outcome] : outcomes) {
-    report.outcomes.push_back({name, outcome->value(end), outcome->summary(end)});
-    observed.push_back(outcome.get());
-  }
+  for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
   const WorkLedger ledger = collect_work(outcomes, user_work, report);
   if (disks)
     report.disk =
         disks->conclude(facts, report.result.last_event, end.at, ledger.open_periods(), report.result.metrics.hosts);
   if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
-  if (work_table) write_work_table(ledger, roster, *work_table);
+  if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   summarise_work(ledger, observed, faults, report);
   add_long_timers(run, report);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }
 
-Report record_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options) {
+/// Streams the outcome unless `streamed` is null.
+Report record_into(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
+                   std::ifstream* streamed) {
   RunFolder folder(recording.folder);
   std::optional<Output> trace_file;
   std::optional<TraceWriter> trace;
@@ -167,15 +204,35 @@ Report record_run(const Scenario& scenario, Run& run, const Recording& recording
   }
   std::optional<Output> work_table;
   if (trace || recording.work_table) work_table.emplace(folder.path() / kWorkTableFile);
-  Report report = judge_run(scenario, run, std::move(options), recording.detail, work_table ? &*work_table : nullptr);
+  std::optional<Output> outcome;
+  if (streamed) outcome.emplace(folder.path() / kOutcomeFile);
+  Report report = judge_into(scenario, run, std::move(options), recording.detail,
+                             {work_table ? &*work_table : nullptr, outcome ? &*outcome : nullptr});
+  if (outcome) outcome->close();
+  if (streamed) streamed->open(folder.path() / kOutcomeFile, std::ios::binary);
   if (work_table) work_table->close();
   if (recording.amend) recording.amend(report);
   if (trace_file) trace_file->close();
   if (trace_file) write_file(folder.path() / kLadderFile, ladder.ladder().json());
-  write_results(report, run.resolved(), folder);
+  (streamed ? write_results_but_outcome : write_results)(report, run.resolved(), folder);
   folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
   report.folder = folder.target().string();
   return report;
+}
+
+}  // namespace
+
+Report judge_run(const Scenario& scenario, Run& run, RunOptions options, ResultDetail detail, Output* work_table) {
+  return judge_into(scenario, run, std::move(options), std::move(detail), {work_table, nullptr});
+}
+
+Report record_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options) {
+  return record_into(scenario, run, recording, std::move(options), nullptr);
+}
+
+Report record_streamed_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
+                           std::ifstream& outcome) {
+  return record_into(scenario, run, recording, std::move(options), &outcome);
 }
 
 nlohmann::ordered_json run_file(const std::filesystem::path& file, const Overrides& overrides,

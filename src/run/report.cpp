@@ -7,6 +7,7 @@
 
 #include "core/json.hpp"
 #include "core/units.hpp"
+#include "run/streamed_run.hpp"
 #include "run/work_summary.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/output.hpp"
@@ -120,12 +121,33 @@ void write_file(const std::filesystem::path& path, std::string_view text) {
   out.close();
 }
 
+void print_streamed_report(const Report& report, std::istream& outcome, Output& out) {
+  Json before = report_value(report);
+  before.erase("outcome");
+  before.erase("over_time");
+  std::string text = json_line(before);
+  text.back() = ',';
+  out.write(text + "\"outcome\":");
+  text.resize(Output::kReserveMax);
+  while (outcome.read(text.data(), static_cast<std::streamsize>(text.size())).gcount() > 0) {
+    const std::string_view piece(text.data(), static_cast<std::size_t>(outcome.gcount()));
+    out.write(piece.substr(0, piece.find('\n')));
+  }
+  if (!outcome.eof()) throw OutputError(std::filesystem::path(report.folder) / kOutcomeFile, "cannot read the file");
+  if (!report.over_time.is_null()) out.write(",\"over_time\":" + json_line(report.over_time));
+  out.write("}\n");
+}
+
 void write_results(Report& report, const Value& resolved, const RunFolder& folder) {
+  write_file(folder.path() / kOutcomeFile, json_line(outcome_value(report)));
+  write_results_but_outcome(report, resolved, folder);
+}
+
+void write_results_but_outcome(Report& report, const Value& resolved, const RunFolder& folder) {
   const std::string scenario = write_yaml(resolved);
   write_file(folder.path() / "scenario.yaml", scenario);
   report.scenario_hash = scenario_hash(scenario + "\n");
   write_file(folder.path() / "metrics.json", json_line(metrics_value(report)));
-  write_file(folder.path() / "outcome.json", json_line(outcome_value(report)));
   if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
   write_file(folder.path() / kVerdictFile, json_line(verdict_value(report)));
 }

@@ -7,7 +7,8 @@
 //   first_price                                         lowest price    its price
 //   second_price                                        lowest price    the next price, <= the reserve
 //
-// A buyer who need not buy awards nothing if no bid is worth what it costs, and only then.
+// A buyer who need not buy awards nothing if no bid is worth what it costs, and only then. Nothing is awarded
+// after the end of an auction.
 //
 // Auctions of several tasks are judged by auction_optimum, those in rounds by auction_epsilon.
 
@@ -17,7 +18,7 @@
 #include <map>
 #include <set>
 
-#include "checkers/auction_book.hpp"
+#include "checkers/auction/open_auctions.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -35,18 +36,22 @@ class AuctionAwards final : public Checker {
   AuctionAwards(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
   void observe(const Event& event) override {
-    if (roster_.truthful(event.agent)) book_.observe(event);
+    if (!roster_.truthful(event.agent)) return;
+    if (const auto* award = event.record->as<TaskAwarded>();
+        award && open_.is_forgotten({event.agent, award->auction})) {
+      judging_ = {event.agent, award->auction};
+      fail(fmt::format("at {:.6f} s {} awarded task {} to {}, after the end of its auction", seconds(event.time),
+                       roster_.name(event.agent), award->task, roster_.name(award->bidder)),
+           {{event.agent, award->bidder}, {{"auction", award->auction}, {"task", award->task}}, {event}});
+    }
+    if (const auto ended = open_.observe(event)) {
+      judge(*ended, *open_.find(*ended));
+      open_.forget(*ended);
+    }
   }
 
   Verdict conclude(const RunEnd&) override {
-    for (const auto& [name, auction] : book_.auctions) {
-      for (const auto& [task, bids] : auction.scored)
-        for (const auto& bid : bids) judge_score(auction, *bid);
-      if (auction.opened->tasks.size() > 1 || !kJudged.contains(plain_name(auction.opened->terms.mechanism))) continue;
-      for (const auto& [task, awards] : auction.awarded) judge_awards(name, auction, task, awards);
-      const std::uint64_t task = auction.opened->tasks.front().number;
-      if (auction.declined(task)) judge_declined(name, auction, auction.scored.at(task));
-    }
+    for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return {false, "no award of a single task to judge", 0};
     std::string detail = fmt::format("{} awards of {} bids", judged_ - declined_, scores_);
@@ -56,6 +61,16 @@ class AuctionAwards final : public Checker {
 
  private:
   using Bid = std::shared_ptr<const BidScored>;
+
+  void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
+    judging_ = name;
+    for (const auto& [task, bids] : auction.scored)
+      for (const auto& bid : bids) judge_score(auction, *bid);
+    if (auction.opened->tasks.size() > 1 || !kJudged.contains(plain_name(auction.opened->terms.mechanism))) return;
+    for (const auto& [task, awards] : auction.awarded) judge_awards(name, auction, task, awards);
+    const std::uint64_t task = auction.opened->tasks.front().number;
+    if (auction.declined(task)) judge_declined(name, auction, auction.scored.at(task));
+  }
 
   void judge_score(const AuctionBook::Auction& auction, const BidScored& bid) {
     scores_++;
@@ -133,10 +148,17 @@ class AuctionAwards final : public Checker {
     return best.price;
   }
 
-  void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
+  /// Keeps the violation of the first auction by name, whichever ends first.
+  void fail(std::string what, Subject about) {
+    if (violation_ && violated_ <= judging_) return;
+    violated_ = judging_;
+    violation_ = {};
+    violation_.note(std::move(what), std::move(about));
+  }
 
   const Roster& roster_;
-  AuctionBook book_;
+  OpenAuctions open_;
+  AuctionName judging_, violated_;
   std::uint64_t judged_ = 0;
   std::uint64_t declined_ = 0;  ///< of these, tasks that the buyer did without
   std::uint64_t scores_ = 0;

@@ -15,6 +15,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/packed_table.hpp"
+#include "observe/packed_place.hpp"
 #include "observe/stall_timeline.hpp"
 
 namespace conclave {
@@ -28,30 +30,31 @@ class AuctionHolders final : public Checker {
 
   void observe(const Event& event) override {
     if (FaultTimeline::loses_state(event))
-      for (const auto& [task, open] : open_) release(task, event);
+      for (auto next = open_.begin(); next != open_.end();) release(TaskName((next++)->first), event);
     if (stalls_.observe(event)) return;
     if (!roster_.truthful(event.agent)) return void(byzantine_held_ += event.record->as<TaskHeld>() != nullptr);
-    dispatch<TaskHeld, TaskLeft, TaskClosed>(
-        *event.record, Overload{
-                           [&](const TaskHeld& held) {
-                             on_held(event, {held.auctioneer, held.task});
-                           },
-                           [&](const TaskLeft& left) {
-                             const TaskName task{left.auctioneer, left.task};
-                             release(task, event);
-                             if (left.executed) executed_.insert({task, event.agent});
-                           },
-                           [&](const TaskClosed& closed) {
-                             if (closed.done) claimed_.push_back({{event.agent, closed.task}, closed.bidder, event});
-                           },
-                       });
+    dispatch<TaskHeld, TaskLeft, TaskClosed>(*event.record, Overload{
+                                                                [&](const TaskHeld& held) {
+                                                                  on_held(event, {held.auctioneer, held.task});
+                                                                },
+                                                                [&](const TaskLeft& left) {
+                                                                  const TaskName task{left.auctioneer, left.task};
+                                                                  release(task, event);
+                                                                  if (left.executed) note_execution(task, event.agent);
+                                                                },
+                                                                [&](const TaskClosed& closed) {
+                                                                  const TaskName task{event.agent, closed.task};
+                                                                  if (closed.done && !has_executed(task, closed.bidder))
+                                                                    claimed_.push_back({task, closed.bidder, event});
+                                                                },
+                                                            });
   }
 
   Verdict conclude(const RunEnd& end) override {
     stalls_.finish(end.at);
     for (const Overlap& overlap : overlaps_) judge(overlap, end.at);
     for (const auto& [task, bidder, said] : claimed_)
-      if (roster_.truthful(bidder) && !executed_.contains({task, bidder}))
+      if (roster_.truthful(bidder) && !has_executed(task, bidder))
         fail(fmt::format("{} is reported done by {}, who has not executed it", text(task), roster_.name(bidder)),
              {{bidder, task.first}, {{"task", task.second}}, {said}});
     if (violation_) return violation_.verdict(held_);
@@ -64,7 +67,7 @@ class AuctionHolders final : public Checker {
 
  private:
   struct Holding {
-    EventPlace held;
+    PackedPlace held;
     Duration slowdown;  ///< of the step that began it
     Time left = kNever;
   };
@@ -81,35 +84,46 @@ class AuctionHolders final : public Checker {
     std::vector<std::size_t>& open = open_[task];
     for (const std::size_t earlier : open) overlaps_.push_back({task, earlier, holdings_.size()});
     open.push_back(holdings_.size());
-    holdings_.push_back({event, stalls_.slowdown(event)});
+    holdings_.push_back({PackedPlace(event), stalls_.slowdown(event)});
   }
 
   void release(const TaskName& task, const Event& event) {
     const auto open = open_.find(task);
     if (open == open_.end()) return;
     std::erase_if(open->second, [&](std::size_t number) {
-      Holding& holding = holdings_[number];
-      if (holding.held.agent == event.agent) holding.left = event.time;
-      return holding.held.agent == event.agent;
+      Holding& holding = *holdings_.find(number);
+      const bool own = holding.held.place().agent == event.agent;
+      if (own) holding.left = event.time;
+      return own;
     });
+    if (open->second.empty()) open_.erase(open);
+  }
+
+  void note_execution(const TaskName& task, AgentId bidder) {
+    if (*first_executor_[task.first].insert(task.second, index(bidder)).first != index(bidder))
+      other_executors_.insert({task, bidder});
+  }
+  bool has_executed(const TaskName& task, AgentId bidder) {
+    return first_executor_[task.first].get(task.second) == index(bidder) || other_executors_.contains({task, bidder});
   }
 
   /// Fails if there is an instant at which both holdings count.
   void judge(const Overlap& overlap, Time end) {
-    const Holding &earlier = holdings_[overlap.earlier], &later = holdings_[overlap.later];
+    const Holding earlier = *holdings_.get(overlap.earlier), later = *holdings_.get(overlap.later);
+    const EventPlace first = earlier.held.place(), second = later.held.place();
     const Time last = std::min({earlier.left, later.left, end});
-    Time at = later.held.time;
+    Time at = second.time;
     for (Time before = kNever; at != before && at <= last;) {
       before = at;
-      at = stalls_.next_on_time(later.held.agent, stalls_.next_on_time(earlier.held.agent, at));
+      at = stalls_.next_on_time(second.agent, stalls_.next_on_time(first.agent, at));
     }
     const auto only_late = [&](const Holding& holding) {
-      return stalls_.time_unstalled(holding.held.agent, {at, std::min(holding.left, end)}) < holding.slowdown;
+      return stalls_.time_unstalled(holding.held.place().agent, {at, std::min(holding.left, end)}) < holding.slowdown;
     };
     if (at > last || only_late(earlier) || only_late(later)) return;
-    fail(fmt::format("at {:.6f} s {} holds {}, which {} still holds", seconds(at), roster_.name(later.held.agent),
-                     text(overlap.task), roster_.name(earlier.held.agent)),
-         {{later.held.agent, earlier.held.agent}, {{"task", overlap.task.second}}, {earlier.held, later.held}});
+    fail(fmt::format("at {:.6f} s {} holds {}, which {} still holds", seconds(at), roster_.name(second.agent),
+                     text(overlap.task), roster_.name(first.agent)),
+         {{second.agent, first.agent}, {{"task", overlap.task.second}}, {first, second}});
   }
 
   std::string text(const TaskName& task) const {
@@ -126,11 +140,12 @@ class AuctionHolders final : public Checker {
 
   const Roster& roster_;
   StallTimeline stalls_;
-  std::vector<Holding> holdings_;
+  PackedTable<Holding> holdings_;
   std::map<TaskName, std::vector<std::size_t>> open_;  ///< the holdings that have not ended
   std::vector<Overlap> overlaps_;
-  std::set<std::pair<TaskName, AgentId>> executed_;
-  std::vector<Claim> claimed_;
+  std::map<AgentId, PackedTable<std::uint64_t>> first_executor_;  ///< by auctioneer and task
+  std::set<std::pair<TaskName, AgentId>> other_executors_;
+  std::vector<Claim> claimed_;  ///< before any such execution
   std::uint64_t held_ = 0;
   std::uint64_t byzantine_held_ = 0;
   Violation violation_;

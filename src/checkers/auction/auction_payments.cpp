@@ -4,13 +4,19 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
-#include <tuple>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
 
-#include "checkers/auction_book.hpp"
+#include "checkers/auction/open_auctions.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/packed_table.hpp"
+#include "observe/packed_place.hpp"
 #include "words/auction/amounts.hpp"
 
 namespace conclave {
@@ -21,54 +27,80 @@ class AuctionPayments final : public Checker {
   AuctionPayments(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
   void observe(const Event& event) override {
-    if (const auto* placed = event.record->as<BidPlaced>())
-      return void(costs_[{placed->auctioneer, placed->task, event.agent}] = std::min(placed->cost, placed->price));
+    if (const auto* placed = event.record->as<BidPlaced>()) return on_placed(event.agent, *placed);
     if (!roster_.truthful(event.agent)) return;
-    book_.observe(event);
-    dispatch<ContractEnded, BidderPaid>(
+    const std::optional<AuctionName> over = open_.observe(event);
+    dispatch<ContractEnded, BidderPaid, TaskClosed>(
         *event.record, Overload{
                            [&](const ContractEnded& ended) {
                              if (ended.end == ContractEnd::fulfilled && ended.quality_delivered >= ended.quality_due)
                                fulfilled_[{event.agent, ended.task}] = {ended.bidder, event};
                            },
                            [&](const BidderPaid& paid) { on_paid(event, paid); },
+                           [&](const TaskClosed& closed) { on_closed(event.agent, closed); },
                        });
+    if (!over || unsettled_.contains(*over)) return;
+    declined_ += declined_in(*open_.find(*over));
+    open_.forget(*over);
   }
 
   Verdict conclude(const RunEnd&) override {
     for (const auto& [task, contract] : fulfilled_)
-      if (!paid_.contains(task))
+      if (!is_paid(task))
         fail(fmt::format("{} has fulfilled task {} of {} and was not paid", roster_.name(contract.bidder), task.second,
                          roster_.name(task.first)),
              {{task.first, contract.bidder}, {{"task", task.second}}, {contract.fulfilled}});
-    std::size_t declined = 0;  // who is paid for a task without an award is a violation above
-    for (const auto& [name, auction] : book_.auctions)
-      for (const AuctionTask& task : auction.opened->tasks) declined += auction.declined(task.number);
-    const std::size_t judged = paid_.size() + declined;
+    std::size_t judged = payments_ + declined_;  // who is paid for a task without an award is a violation above
+    for (const auto& [name, auction] : open_.all()) judged += declined_in(auction);
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return {false, "nobody has been paid", 0};
-    return {true, fmt::format("{} payments, {} in all", paid_.size(), units(total_)), judged};
+    return {true, fmt::format("{} payments, {} in all", payments_, units(total_)), judged};
   }
 
  private:
+  static std::size_t declined_in(const AuctionBook::Auction& auction) {
+    std::size_t declined = 0;
+    for (const AuctionTask& task : auction.opened->tasks) declined += auction.declined(task.number);
+    return declined;
+  }
+
+  bool is_paid(const TaskName& task) { return paid_[task.first].get(task.second).has_value(); }
+
+  void on_placed(AgentId bidder, const BidPlaced& placed) {
+    if (!roster_.truthful(placed.auctioneer) || settled_[placed.auctioneer].contains(placed.task)) return;
+    costs_[{placed.auctioneer, placed.task}].emplace_back(bidder, std::min(placed.cost, placed.price));
+  }
+
+  void on_closed(AgentId auctioneer, const TaskClosed& closed) {
+    const TaskName task{auctioneer, closed.task};
+    if ((closed.done || fulfilled_.contains(task)) && !is_paid(task))
+      return void(unsettled_.insert({auctioneer, closed.auction}));
+    settled_[auctioneer].insert(closed.task);
+    costs_.erase(task);
+    fulfilled_.erase(task);
+  }
+
   void on_paid(const Event& event, const BidderPaid& paid) {
     const std::string what =
         fmt::format("at {:.6f} s {} paid {} to {} for task {}", seconds(event.time), roster_.name(event.agent),
                     units(paid.amount), roster_.name(paid.bidder), paid.task);
     const Subject about{{event.agent, paid.bidder}, {{"auction", paid.auction}, {"task", paid.task}}, {event}};
     const TaskName task{event.agent, paid.task};
-    if (const auto [earlier, first] = paid_.emplace(task, event); !first)
-      return fail(what + ", for the second time", {about.agents, about.things, {earlier->second, event}});
+    if (const auto [earlier, first] = paid_[event.agent].insert(paid.task, PackedPlace(event)); !first)
+      return fail(what + ", for the second time", {about.agents, about.things, {earlier->place(), event}});
+    payments_++;
     total_ += paid.amount;
     const auto fulfilled = fulfilled_.find(task);
     if (fulfilled == fulfilled_.end() || fulfilled->second.bidder != paid.bidder)
       return fail(what + ", who has not fulfilled it", about);
-    const AuctionBook::Auction* auction = book_.find(event.agent, paid.auction);
+    const AuctionBook::Auction* auction = open_.find({event.agent, paid.auction});
     if (!auction || !auction->task(paid.task)) return fail(what + ", which was never called", about);
     if (paid.amount > auction->task(paid.task)->reserve) fail(what + ", more than the reserve", about);
     judge_award(about, what, *auction, paid);
-    const auto cost = costs_.find({event.agent, paid.task, paid.bidder});
-    if (roster_.truthful(paid.bidder) && cost != costs_.end() && paid.amount < cost->second)
+    const Costs& costs = costs_[task];
+    const auto cost =
+        std::find_if(costs.rbegin(), costs.rend(), [&](const auto& bid) { return bid.first == paid.bidder; });
+    if (roster_.truthful(paid.bidder) && cost != costs.rend() && paid.amount < cost->second)
       fail(fmt::format("{}, whose cost is {}", what, units(cost->second)), about);
   }
 
@@ -94,11 +126,18 @@ class AuctionPayments final : public Checker {
     EventPlace fulfilled;
   };
 
+  /// Of each bid in the order of time; the price, if that is below the cost.
+  using Costs = std::vector<std::pair<AgentId, Millionths>>;
+
   const Roster& roster_;
-  AuctionBook book_;
-  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Millionths> costs_;  ///< or the price, if it bid below cost
+  OpenAuctions open_;
+  std::set<AuctionName> unsettled_;       ///< they have closed a task that is still to be paid
+  std::map<AgentId, NumberSet> settled_;  ///< tasks, by auctioneer
+  std::map<TaskName, Costs> costs_;
   std::map<TaskName, Contract> fulfilled_;
-  std::map<TaskName, EventPlace> paid_;
+  std::map<AgentId, PackedTable<PackedPlace>> paid_;  ///< by auctioneer and task
+  std::size_t payments_ = 0;
+  std::size_t declined_ = 0;  ///< tasks of forgotten auctions
   Millionths total_ = 0;
   Violation violation_;
 };

@@ -42,13 +42,14 @@ class AuctionProgress final : public Checker {
 
   void observe(const Event& event) override {
     if (faults_.observe(event) || !roster_.truthful(event.agent)) return;
-    offered_.observe(event);
+    if (options_.within) offered_.observe(event);
     backlog_.observe(event);
     if (event.kind != EventKind::emitted) return;
     if (const auto* opened = event.record->as<AuctionOpened>()) {
       for (const AuctionTask& task : opened->tasks) {
         const TaskName name{event.agent, task.number};
-        offered_in_.try_emplace(name, offered_.request_of(event.agent, task.number).value_or(event));
+        if (options_.within)
+          offered_in_.try_emplace(name, offered_.request_of(event.agent, task.number).value_or(event));
         Due& due = due_[name];
         due.at = opened->deadline + opened->ends_within;
         due.called = event;

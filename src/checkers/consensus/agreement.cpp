@@ -3,14 +3,16 @@
 #include <fmt/core.h>
 
 #include <map>
-#include <set>
-#include <utility>
+#include <vector>
 
 #include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/quorum.hpp"
+#include "core/packed_table.hpp"
+#include "observe/consensus/short_digest.hpp"
+#include "observe/number_set.hpp"
+#include "observe/packed_place.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
 
@@ -19,7 +21,7 @@ namespace {
 
 class Agreement final : public Checker {
  public:
-  Agreement(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  Agreement(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
 
   void observe(const Event& event) override {
     if (!violation_ && scope_.covers(event.agent)) judge(event);
@@ -28,36 +30,41 @@ class Agreement final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(decisions_);
     if (decisions_ == 0) return {true, "nothing was judged: no honest replica has decided anything", decisions_};
-    return {true, fmt::format("{} decisions on {} slots, none in conflict", decisions_, first_.size()), decisions_};
+    return {true, fmt::format("{} decisions on {} slots, none in conflict", decisions_, slots_), decisions_};
   }
 
  private:
   struct Decision {
-    std::uint64_t slot;
-    Digest digest;
-    EventPlace at;
-    VoteSet deciders{};
+    ShortDigest digest;
+    PackedPlace at;
+  };
+  struct Replica {
+    NumberSet decided;
+    bool recovered = false;  ///< from disk: it may repeat its decisions
   };
 
   void judge(const Event& event) {
-    if (recovers_from_disk(event)) recovered_.insert(event.agent);
+    Replica& replica = replicas_[index(event.agent)];
     const auto* decided = event.record->as<Decided>();
-    if (!decided) return;
-    const Decision decision{decided->sequence, decided->digest, event};
-    const AgentRange group = roster_.group_of(decision.at.agent).agents;
-    Decision& first = first_.try_emplace({group.first, decision.slot}, decision).first->second;
-    decisions_ += first.deciders.add(group.rank(event.agent), group.count) || !recovered_.contains(event.agent);
-    if (first.digest == decision.digest) return;
-    violation_.note(fmt::format("slot {}: {} decided {} at {:.6f} s, but {} decided {} at {:.6f} s", decision.slot,
-                                roster_.name(decision.at.agent), decision.digest.text(), seconds(decision.at.time),
-                                roster_.name(first.at.agent), first.digest.text(), seconds(first.at.time)),
-                    {{decision.at.agent, first.at.agent}, {{"slot", decision.slot}}, {first.at, decision.at}});
+    if (!decided) return void(replica.recovered = replica.recovered || recovers_from_disk(event));
+    const std::uint64_t slot = decided->sequence;
+    const Decision decision{ShortDigest(decided->digest), PackedPlace(event)};
+    const auto [first, fresh] = first_[roster_.group_of(event.agent).agents.first].insert(slot, decision);
+    slots_ += fresh;
+    decisions_ += replica.decided.insert(slot) || !replica.recovered;
+    if (first->digest == decision.digest) return;
+    const EventPlace other = first->at.place();
+    violation_.note(fmt::format("slot {}: {} decided {} at {:.6f} s, but {} decided {} at {:.6f} s", slot,
+                                roster_.name(event.agent), decision.digest.text(), seconds(event.time),
+                                roster_.name(other.agent), first->digest.text(), seconds(other.time)),
+                    {{event.agent, other.agent}, {{"slot", slot}}, {other, event}});
   }
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
-  std::map<std::pair<AgentId, std::uint64_t>, Decision> first_;  ///< by group and slot
-  std::set<AgentId> recovered_;                                  ///< from disk: they may repeat their decisions
+  std::map<AgentId, PackedTable<Decision>> first_;  ///< by group and slot
+  std::vector<Replica> replicas_;                   ///< by agent
+  std::uint64_t slots_ = 0;
   std::uint64_t decisions_ = 0;
   Violation violation_;
 };

@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <map>
+#include <optional>
 #include <tuple>
 #include <utility>
 
@@ -12,6 +13,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/packed_table.hpp"
+#include "observe/consensus/short_digest.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
@@ -34,35 +37,45 @@ class Integrity final : public Checker {
   }
 
  private:
+  using Decisions = PackedTable<ShortDigest>;                      ///< by slot
+  using Requests = std::map<AgentId, PackedTable<std::uint64_t>>;  ///< their slots, by client and number
   struct Replica {
-    std::map<std::uint64_t, Digest> decided;
+    Decisions decided;
     std::uint64_t last_executed = 0;
-    std::map<std::pair<AgentId, std::uint64_t>, std::uint64_t> requests;  ///< and their slots
-    std::map<std::uint64_t, Digest> forgotten;  ///< what it decided before it lost its memory
-    /// The slots of the requests that it executed before a restart from disk.
-    std::map<std::pair<AgentId, std::uint64_t>, std::uint64_t> replayable;
+    Requests requests;
+    Decisions forgotten;     ///< what it decided before it lost its memory
+    Requests replayable;     ///< what it executed before a restart from disk
     bool from_disk = false;  ///< its last restart; it then need not repeat a decision to execute it
 
-    const Digest* decision(std::uint64_t slot) const {
-      if (const auto found = decided.find(slot); found != decided.end()) return &found->second;
-      const auto found = forgotten.find(slot);
-      return from_disk && found != forgotten.end() ? &found->second : nullptr;
+    std::optional<ShortDigest> decision(std::uint64_t slot) const {
+      if (const auto found = decided.get(slot)) return found;
+      return from_disk ? forgotten.get(slot) : std::nullopt;
+    }
+    std::optional<std::uint64_t> slot_before_restart(const Executed& executed) const {
+      const auto client = replayable.find(executed.client);
+      return client == replayable.end() ? std::nullopt : client->second.get(executed.request);
     }
   };
+
+  template <class Row>
+  static void add_missing(const PackedTable<Row>& from, PackedTable<Row>& to) {
+    from.each([&](std::uint64_t key, const Row& row) { to.insert(key, row); });
+  }
 
   void judge(const Event& event) {
     if (const auto* decided = event.record->as<Decided>()) on_decided(event, *decided);
     if (const auto* executed = event.record->as<Executed>()) on_executed(event, *executed);
     if (recovers_from_disk(event)) {
       Replica& replica = replicas_[index(event.agent)];
-      replica.forgotten.merge(std::exchange(replica.decided, {}));
-      replica.replayable.merge(std::exchange(replica.requests, {}));
+      add_missing(std::exchange(replica.decided, {}), replica.forgotten);
+      for (const auto& [client, slots] : std::exchange(replica.requests, {}))
+        add_missing(slots, replica.replayable[client]);
       replica.last_executed = 0;
       replica.from_disk = true;
     } else if (FaultTimeline::loses_state(event)) {
       Replica& replica = replicas_[index(event.agent)];
-      std::map<std::uint64_t, Digest> before = std::move(replica.forgotten);
-      before.merge(replica.decided);
+      Decisions before = std::move(replica.forgotten);
+      add_missing(replica.decided, before);
       replica = {};
       replica.forgotten = std::move(before);
     }
@@ -70,33 +83,32 @@ class Integrity final : public Checker {
 
   void on_decided(const Event& event, const Decided& decided) {
     Replica& replica = replicas_[index(event.agent)];
-    if (!replica.decided.try_emplace(decided.sequence, decided.digest).second)
+    const ShortDigest digest(decided.digest);
+    if (!replica.decided.insert(decided.sequence, digest).second)
       return fail(event, decided.sequence, fmt::format("decided slot {} twice", decided.sequence));
-    const auto before = replica.forgotten.find(decided.sequence);
-    if (before == replica.forgotten.end() || before->second == decided.digest) return;
+    const auto before = replica.forgotten.get(decided.sequence);
+    if (!before || *before == digest) return;
     fail(event, decided.sequence,
          fmt::format("decided {} at slot {}, where it had decided {} before it {}", decided.digest.text(),
-                     decided.sequence, before->second.text(), replica.from_disk ? "restarted" : "lost its memory"));
+                     decided.sequence, before->text(), replica.from_disk ? "restarted" : "lost its memory"));
   }
 
   void on_executed(const Event& event, const Executed& executed) {
     Replica& replica = replicas_[index(event.agent)];
-    const std::pair request{executed.client, executed.request};
-    const auto before = replica.replayable.find(request);
-    const bool replayed = before != replica.replayable.end();
-    executions_ += !replayed;
-    const Digest* decided = replica.decision(executed.sequence);
+    const std::optional<std::uint64_t> before = replica.slot_before_restart(executed);
+    executions_ += !before;
+    const std::optional<ShortDigest> decided = replica.decision(executed.sequence);
     if (!decided) {
       fail(event, executed.sequence, fmt::format("executed slot {} without having decided it", executed.sequence));
-    } else if (*decided != executed.digest) {
+    } else if (*decided != ShortDigest(executed.digest)) {
       fail(event, executed.sequence,
            fmt::format("executed {} at slot {}, where it had decided {}", executed.digest.text(), executed.sequence,
                        decided->text()));
     } else if (executed.sequence < replica.last_executed) {
       fail(event, executed.sequence,
            fmt::format("executed slot {} after slot {}", executed.sequence, replica.last_executed));
-    } else if (!replica.requests.emplace(request, executed.sequence).second ||
-               (replayed && before->second != executed.sequence)) {
+    } else if (!replica.requests[executed.client].insert(executed.request, executed.sequence).second ||
+               (before && *before != executed.sequence)) {
       fail(event, executed.sequence,
            fmt::format("executed request {} of {} twice", executed.request, roster_.name(executed.client)));
     }

@@ -15,7 +15,10 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/packed_table.hpp"
+#include "observe/consensus/short_digest.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/packed_place.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
 
@@ -60,17 +63,20 @@ class TotalOrder final : public Checker {
   }
 
   struct Entry {
-    std::uint64_t sequence;
-    AgentId client;
-    std::uint64_t request;
-    Digest digest;
-    Digest result;
-    EventPlace by;  ///< who executed it first
-    bool same(const Executed& executed) const {
-      return sequence == executed.sequence && client == executed.client && request == executed.request &&
-             digest == executed.request_digest && result == executed.result;
-    }
+    struct Content {
+      explicit Content(const Executed& executed)
+          : sequence(executed.sequence),
+            client(index(executed.client)),
+            request(executed.request),
+            digest(digest_hash(executed.request_digest)),
+            result(digest_hash(executed.result)) {}
+      bool operator==(const Content&) const = default;
+      std::uint64_t sequence, client, request, digest, result;
+    };
+    Content content;
+    PackedPlace by;  ///< who executed it first
   };
+  using Entries = PackedTable<Entry>;
   struct Replica {
     std::size_t position = 0;          ///< in the log, of its next execution
     std::uint64_t last = 0;            ///< slot that it has executed
@@ -81,16 +87,19 @@ class TotalOrder final : public Checker {
   };
 
   /// Continues at this request if the replica had executed it, and otherwise at the beginning of its slot.
-  static void rewind(Replica& replica, const Executed& executed, const std::vector<Entry>& log) {
-    const auto end = log.begin() + static_cast<std::ptrdiff_t>(std::max(replica.position_reached, replica.position));
-    const auto slot = std::ranges::lower_bound(log.begin(), end, executed.sequence, {}, &Entry::sequence);
-    const auto same = std::find_if(slot, end, [&](const Entry& entry) { return entry.same(executed); });
-    replica.position = static_cast<std::size_t>((same == end ? slot : same) - log.begin());
+  static void rewind(Replica& replica, const Executed& executed, const Entries& log) {
+    const std::uint64_t end = std::max(replica.position_reached, replica.position);
+    const auto earlier = [&](const Entry& entry) { return entry.content.sequence < executed.sequence; };
+    const std::uint64_t slot = log.partition_point(0, end, earlier);
+    const Entry::Content content(executed);
+    std::uint64_t same = slot;
+    while (same < end && log.get(same)->content != content) same++;
+    replica.position = same == end ? slot : same;
     replica.may_rewind = false;
   }
 
   void on_executed(const Event& event, const Executed& executed, Replica& replica) {
-    std::vector<Entry>& log = logs_[group_of(event)].entries;
+    Entries& log = logs_[group_of(event)].entries;
     if (replica.may_rewind) rewind(replica, executed, log);
     executions_ += replica.position >= replica.position_reached;
     for (std::uint64_t slot = std::max(replica.last, replica.slot_reached) + 1; slot < executed.sequence; slot++)
@@ -98,33 +107,31 @@ class TotalOrder final : public Checker {
         return fail(event, slot, fmt::format("executed slot {} with slot {} left out", executed.sequence, slot));
     replica.last = executed.sequence;
     replica.decided.erase(replica.decided.begin(), replica.decided.upper_bound(executed.sequence - 1));
-    if (replica.position == log.size()) {
-      log.push_back(
-          {executed.sequence, executed.client, executed.request, executed.request_digest, executed.result, event});
-    } else if (const Entry& entry = log[replica.position]; !entry.same(executed)) {
+    const Entry::Content content(executed);
+    const Entry& entry = *log.insert(replica.position, {content, PackedPlace(event)}).first;
+    if (const Entry::Content& first = entry.content; first != content)
       fail(event, executed.sequence,
            fmt::format(
                "executed request {} of {} at slot {} as its number {}, where {} had executed request {} of {} at "
                "slot {}{}",
                executed.request, roster_.name(executed.client), executed.sequence, replica.position + 1,
-               roster_.name(entry.by.agent), entry.request, roster_.name(entry.client), entry.sequence,
-               entry.digest == executed.request_digest ? ", with another result" : ""),
-           entry.by);
-    }
+               roster_.name(entry.by.place().agent), first.request,
+               roster_.name(agent(static_cast<std::uint32_t>(first.client))), first.sequence,
+               first.digest == content.digest ? ", with another result" : ""),
+           entry.by.place());
     replica.position++;
   }
 
   void on_checkpointed(const Event& event, const Checkpointed& checkpointed, Replica& replica) {
     auto& [log, states] = logs_[group_of(event)];
-    const auto [first, fresh] = states.try_emplace(checkpointed.sequence, State{checkpointed.state, event});
-    if (first->second.digest != checkpointed.state)
+    const State state{digest_hash(checkpointed.state), PackedPlace(event)};
+    if (const State& first = *states.insert(checkpointed.sequence, state).first; first.digest != state.digest)
       return fail(event, checkpointed.sequence,
                   fmt::format("has another state after slot {} than {}", checkpointed.sequence,
-                              roster_.name(first->second.by.agent)),
-                  first->second.by);
-    const auto after = std::upper_bound(log.begin(), log.end(), checkpointed.sequence,
-                                        [](std::uint64_t slot, const Entry& entry) { return slot < entry.sequence; });
-    const auto position = static_cast<std::size_t>(after - log.begin());
+                              roster_.name(first.by.place().agent)),
+                  first.by.place());
+    const std::size_t position = log.partition_point(
+        0, log.size(), [&](const Entry& entry) { return entry.content.sequence <= checkpointed.sequence; });
     if (position <= replica.position && checkpointed.sequence <= replica.last) return;
     if (position > std::max(replica.position, replica.position_reached)) transfers_++;
     replica.position = std::max(replica.position, position);
@@ -139,13 +146,13 @@ class TotalOrder final : public Checker {
   }
 
   struct State {
-    Digest digest;
-    EventPlace by;
+    std::uint64_t digest;
+    PackedPlace by;
   };
   /// What one group of replicas agrees on.
   struct Log {
-    std::vector<Entry> entries;
-    std::map<std::uint64_t, State> states;  ///< of checkpoints
+    Entries entries;
+    PackedTable<State> states;  ///< of checkpoints, by slot
   };
   AgentId group_of(const Event& event) const { return roster_.group_of(event.agent).agents.first; }
 

@@ -75,7 +75,7 @@ class CausalOrder final : public DeliveryChecker {
   };
   struct Copy {
     std::uint32_t stamp = 0;  ///< position in stamps_
-    bool received = false;    ///< or exempt from causal order
+    std::uint32_t received = 0;  ///< or exempt from causal order
   };
 
   void on_submitted(const Event& event, const MessageSubmitted& submitted) {
@@ -88,16 +88,23 @@ class CausalOrder final : public DeliveryChecker {
     own[entry] = static_cast<std::uint32_t>(submitted.number);
     Stamp stamp{own, entry, 0};
     submitted.to.each(event.agent, [&](AgentId to) { stamp.awaited += judges(to); });
-    stamps_.push_back(std::move(stamp));
-    book_.submit(event.agent, submitted, {static_cast<std::uint32_t>(stamps_.size() - 1), false});
+    stamp.awaited += submitted.to.list.empty() && submitted.to.count == 1 && submitted.to.first == event.agent;
+    if (stamp.awaited == 0) return void(book_.submit(event.agent, submitted, {0, true}));
+    if (vacant_.empty()) {
+      vacant_.push_back(static_cast<std::uint32_t>(stamps_.size()));
+      stamps_.emplace_back();
+    }
+    if (!book_.submit(event.agent, submitted, {vacant_.back(), false})) return;
+    stamps_[vacant_.back()] = std::move(stamp);
+    vacant_.pop_back();
   }
 
   void on_received(const Event& event, const MessageName& message) {
     Copy* copy = book_.find(message, event.agent);
     if (!copy || copy->received) return;
-    copy->received = true;
+    const std::uint32_t position = std::exchange(*copy, {0, true}).stamp;
     received_++;
-    Stamp& stamp = stamps_[copy->stamp];
+    Stamp& stamp = stamps_[position];
     Clock& own = knows_[index(event.agent)];
     if (own.size() < stamp.clock.size()) own.resize(stamp.clock.size());
     std::vector<Delivery>& raised_by = raised_by_[index(event.agent)];
@@ -117,7 +124,9 @@ class CausalOrder final : public DeliveryChecker {
       ours[i] = theirs[i];
       raised_by[i] = {event.time, event.number};
     }
-    if (--stamp.awaited == 0) stamp.clock = Clock();
+    if (--stamp.awaited > 0) return;
+    stamp.clock = Clock();
+    vacant_.push_back(position);
   }
 
   const ConversationScope scope_;
@@ -126,6 +135,7 @@ class CausalOrder final : public DeliveryChecker {
   std::vector<Clock> knows_;                      ///< by agent: the messages that happened before its next one
   std::vector<std::vector<Delivery>> raised_by_;  ///< the last delivery that raised each entry of knows_
   std::vector<Stamp> stamps_;
+  std::vector<std::uint32_t> vacant_;  ///< positions in stamps_
   CopyBook<Copy> book_;
   std::uint64_t received_ = 0;
 };

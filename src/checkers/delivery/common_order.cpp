@@ -2,9 +2,11 @@
 // the same order. Compared pair by pair of agents, on the messages that both have; the first receipt counts.
 
 #include <map>
-#include <vector>
+#include <optional>
+#include <utility>
 
 #include "checkers/delivery_checker.hpp"
+#include "core/packed_table.hpp"
 
 namespace conclave {
 namespace {
@@ -26,8 +28,9 @@ class CommonOrder final : public DeliveryChecker {
     const auto* received = event.record->as<MessageReceived>();
     if (!received || !judges(event.agent) || !judges(received->message.author)) return;
     Receiver& receiver = receivers_[event.agent];
-    if (receiver.place.emplace(received->message, receiver.order.size()).second)
-      receiver.order.push_back({received->message, event.time, event.number});
+    const MessageName& message = received->message;
+    if (receiver.places[{message.author, message.life}].insert(message.number, receiver.order.size()).second)
+      receiver.order.push_back({index(message.author), message.life, message.number, event.time, event.number});
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -47,31 +50,38 @@ class CommonOrder final : public DeliveryChecker {
  private:
   struct Receiver {
     struct Receipt {
-      MessageName message;
+      std::uint64_t author, life, number;
       Time at;
       std::uint64_t event;  ///< the receiver's, in which it was handed over
+      MessageName message() const { return {agent(static_cast<std::uint32_t>(author)), life, number}; }
       EventPlace in(AgentId receiver) const { return place_of(at, receiver, event); }
     };
-    std::vector<Receipt> order;
-    std::map<MessageName, std::size_t> place;
+    PackedTable<Receipt> order;
+    std::map<std::pair<AgentId, std::uint64_t>, PackedTable<std::uint64_t>> places;  ///< by author, life and number
+
+    std::optional<std::uint64_t> place(const MessageName& message) const {
+      const auto author = places.find({message.author, message.life});
+      return author == places.end() ? std::nullopt : author->second.get(message.number);
+    }
   };
 
   void compare(AgentId a, const Receiver& one, AgentId b, const Receiver& other) {
-    const Receiver::Receipt* before = nullptr;
-    std::size_t place = 0;
-    for (const Receiver::Receipt& receipt : one.order) {
-      const MessageName& message = receipt.message;
-      const auto there = other.place.find(message);
-      if (there == other.place.end()) continue;
+    MessageName before;
+    std::uint64_t place = 0;
+    bool differ = false;
+    one.order.each([&](std::uint64_t, const Receiver::Receipt& receipt) {
+      const MessageName message = receipt.message();
+      const std::optional<std::uint64_t> there = differ ? std::nullopt : other.place(message);
+      if (!there) return;
       common_++;
-      if (before && there->second < place)
-        return fail(
-            fmt::format("{} was handed {} before {}, {} the other way round", roster().name(a), text(before->message),
-                        text(message), roster().name(b)),
-            {{a, b, message.author}, {{"message", message.number}}, {receipt.in(a), other.order[there->second].in(b)}});
-      before = &receipt;
-      place = there->second;
-    }
+      differ = *there < place;
+      if (differ)
+        fail(fmt::format("{} was handed {} before {}, {} the other way round", roster().name(a), text(before),
+                         text(message), roster().name(b)),
+             {{a, b, message.author}, {{"message", message.number}}, {receipt.in(a), other.order.get(*there)->in(b)}});
+      before = message;
+      place = *there;
+    });
   }
 
   std::map<AgentId, Receiver> receivers_;

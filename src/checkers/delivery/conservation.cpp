@@ -52,7 +52,7 @@ class Conservation final : public DeliveryChecker {
       Copy* copy = book_.find(received->message, event.agent);
       if (!copy) return;
       check_time(event, received->message, event.agent, *copy, "received");
-      copy->received = true;
+      *copy = {.received = true};  // nothing else matters any more, and equal marks take no memory
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
       const MessageName message{event.agent, settled->life, settled->number};
       Copy* copy = book_.find(message, settled->to);
@@ -87,12 +87,13 @@ class Conservation final : public DeliveryChecker {
 
  private:
   struct Copy {
-    Time at;
-    Time offered;             ///< by the workload; earlier than `at` if its author was busy
+    Time at{};
+    Time offered{};           ///< by the workload; earlier than `at` if its author was busy
     std::uint32_t event = 0;  ///< the author's, in which it was submitted
     bool received = false;
     bool given_up = false;
     bool excused = false;  ///< it was given up because its sender or receiver was down
+    bool padding = false;
   };
   struct Totals {
     std::uint64_t submitted = 0, received = 0, given_up = 0, in_flight = 0, excused = 0;

@@ -3,10 +3,10 @@
 
 #include <map>
 #include <set>
-#include <vector>
 
 #include "checkers/delivery_checker.hpp"
 #include "core/fault_events.hpp"
+#include "core/packed_table.hpp"
 
 namespace conclave {
 namespace {
@@ -19,8 +19,8 @@ class DeliveryIntegrity final : public DeliveryChecker {
     if (const auto* fault = event.record->as<FaultInjected>()) {
       if (fault_class_of(fault->behaviour) == FaultClass::byzantine) liars_.insert(event.agent);
     } else if (const auto* submitted = event.record->as<MessageSubmitted>()) {
-      std::vector<Written>& all = written_[{event.agent, submitted->life}];
-      if (submitted->number == all.size() + 1) all.push_back({submitted->content, submitted->to});
+      PackedTable<Written>& all = written_[{event.agent, submitted->life}];
+      if (submitted->number == all.size() + 1) all.push_back(written_of(*submitted));
     } else if (const auto* received = event.record->as<MessageReceived>()) {
       if (liars_.contains(event.agent) || liars_.contains(received->message.author)) return;
       received_++;
@@ -35,8 +35,24 @@ class DeliveryIntegrity final : public DeliveryChecker {
  private:
   struct Written {
     std::uint64_t content;
-    Addressees to;
+    std::uint64_t first, count;  ///< of the range of its receivers, or of their positions in listed_
+    std::uint64_t is_list;
   };
+
+  Written written_of(const MessageSubmitted& submitted) {
+    const Addressees& to = submitted.to;
+    if (to.list.empty()) return {submitted.content, index(to.first), to.count, 0};
+    for (const AgentId id : to.list) listed_.push_back(index(id));
+    return {submitted.content, listed_.size() - to.list.size(), to.list.size(), 1};
+  }
+
+  bool is_for(const Written& written, AgentId id) const {
+    const std::uint64_t end = written.first + written.count;
+    if (!written.is_list) return index(id) >= written.first && index(id) < end;
+    const std::uint64_t at =
+        listed_.partition_point(written.first, end, [&](std::uint64_t to) { return to < index(id); });
+    return at < end && listed_.get(at) == index(id);
+  }
 
   void judge(const Event& event, const MessageReceived& received) {
     const MessageName& name = received.message;
@@ -48,12 +64,13 @@ class DeliveryIntegrity final : public DeliveryChecker {
     };
     if (author == written_.end() || name.number == 0 || name.number > author->second.size())
       return what("which its author never wrote");
-    const Written& written = author->second[name.number - 1];
+    const Written written = *author->second.get(name.number - 1);
     if (written.content != received.content) return what("but with another content than its author wrote");
-    if (!written.to.contains(event.agent)) return what("which was not for it");
+    if (!is_for(written, event.agent)) return what("which was not for it");
   }
 
-  std::map<std::pair<AgentId, std::uint64_t>, std::vector<Written>> written_;
+  std::map<std::pair<AgentId, std::uint64_t>, PackedTable<Written>> written_;
+  PackedTable<std::uint64_t> listed_;
   std::set<AgentId> liars_;  ///< they may write anything
   std::uint64_t received_ = 0;
 };

@@ -1,6 +1,7 @@
 // Order by dependencies: whoever is handed a message has been handed before what that message requires, as far as it
 // was for the same receiver and was not given up.
 
+#include <array>
 #include <map>
 #include <set>
 
@@ -27,7 +28,7 @@ class DependencyOrder final : public DeliveryChecker {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       book_.submit(event.agent, *submitted, {.exempt = !scope_.covers(event.agent, submitted->conversation)});
       const MessageName name{event.agent, submitted->life, submitted->number};
-      if (!submitted->requires_before.empty()) required_.emplace(name, submitted->requires_before);
+      if (!submitted->requires_before.empty()) required_.emplace(name, requirements_of(event.agent, *submitted));
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
       Copy* copy = book_.find({event.agent, settled->life, settled->number}, settled->to);
       if (copy) copy->given_up = true;
@@ -45,7 +46,18 @@ class DependencyOrder final : public DeliveryChecker {
     bool received = false;
     bool given_up = false;
     bool exempt = false;  ///< its conversation has another order
+    std::array<bool, 5> padding{};
   };
+  struct Requirements {
+    std::vector<MessageName> messages;
+    std::uint32_t awaited = 0;  ///< copies that have not been received
+  };
+
+  Requirements requirements_of(AgentId author, const MessageSubmitted& submitted) const {
+    Requirements requirements{submitted.requires_before};
+    submitted.to.each(author, [&](AgentId to) { requirements.awaited += judges(to); });
+    return requirements;
+  }
 
   void on_received(const Event& event, const MessageName& message) {
     Copy* copy = book_.find(message, event.agent);
@@ -54,7 +66,7 @@ class DependencyOrder final : public DeliveryChecker {
     received_++;
     const auto required = required_.find(message);
     if (required == required_.end()) return;
-    for (const MessageName& before : required->second) {
+    for (const MessageName& before : required->second.messages) {
       const Copy* needed = book_.find(before, event.agent);
       if (!needed || needed->given_up || needed->exempt) continue;
       met_ += needed->received;
@@ -63,11 +75,12 @@ class DependencyOrder final : public DeliveryChecker {
                          text(message), seconds(event.time), text(before)),
              about(event, message));
     }
+    if (--required->second.awaited == 0) required_.erase(required);
   }
 
   const ConversationScope scope_;
   CopyBook<Copy> book_;
-  std::map<MessageName, std::vector<MessageName>> required_;
+  std::map<MessageName, Requirements> required_;
   std::uint64_t received_ = 0;
   std::uint64_t met_ = 0;
 };

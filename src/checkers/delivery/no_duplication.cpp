@@ -23,7 +23,7 @@ class NoDuplication final : public DeliveryChecker {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       if (judges(event.agent)) book_.submit(event.agent, *submitted);
     } else if (const auto* received = event.record->as<MessageReceived>(); received && judges(event.agent)) {
-      std::uint8_t* had = book_.find(received->message, event.agent);
+      std::uint64_t* had = book_.find(received->message, event.agent);
       if (!had) return;  // nothing that was submitted: the business of delivery_integrity
       if (*had == incarnations_.of(event.agent))
         fail(fmt::format("{} was handed {} again at {:.6f} s", roster().name(event.agent), text(received->message),
@@ -42,7 +42,7 @@ class NoDuplication final : public DeliveryChecker {
 
  private:
   Incarnations incarnations_;
-  CopyBook<std::uint8_t> book_;  ///< the incarnation of the receiver that last got the copy; 0 if none did
+  CopyBook<std::uint64_t> book_;  ///< the incarnation of the receiver that last got the copy; 0 if none did
   std::uint64_t received_ = 0;
 };
 

@@ -44,8 +44,10 @@ class SenderBelief final : public DeliveryChecker {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       book_.submit(event.agent, *submitted);
     } else if (const auto* received = event.record->as<MessageReceived>()) {
-      if (Copy* copy = book_.find(received->message, event.agent))
+      if (Copy* copy = book_.find(received->message, event.agent)) {
         copy->received = std::min(copy->received, event.time);
+        forget_if_true(*copy);
+      }
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && judges(settled->to)) {
       judge(event, *settled);
     }
@@ -72,7 +74,7 @@ class SenderBelief final : public DeliveryChecker {
     Time received = kNever;
     Time told = kNever;
     std::uint32_t event = 0;  ///< the author's, in which it was told
-    bool given_up = false;
+    std::uint32_t given_up = 0;
   };
 
   void judge(const Event& event, const MessageSettled& settled) {
@@ -89,6 +91,13 @@ class SenderBelief final : public DeliveryChecker {
     copy->event = static_cast<std::uint32_t>(event.number);
     copy->given_up = settled.state != "delivered";
     copy->given_up ? given_up_++ : delivered_++;
+    forget_if_true(*copy);
+  }
+
+  /// Equal marks take no memory.
+  void forget_if_true(Copy& copy) const {
+    if (copy.told != kNever && !copy.given_up && copy.received <= copy.told + within_)
+      copy = {.received = kStartOfRun, .told = kStartOfRun};
   }
 
   const Duration within_;

@@ -1,74 +1,113 @@
-// The truth about copies of messages: which were submitted for whom, and what an observer remembers of each. Sixteen
-// bytes a message and less, for runs of ten million.
+// The truth about copies of messages: which were submitted for whom, and what an observer remembers of each. Marks
+// that are equal, or that differ little, take a few bits for each copy (core/packed_table.hpp).
 #pragma once
 
 #include <algorithm>
+#include <cstdint>
 #include <map>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
+#include "core/packed_table.hpp"
 #include "words/delivery/events.hpp"
 
 namespace conclave {
 
-/// `Mark` is what a checker remembers of one copy: small, and default-made when it is submitted.
+/// `Mark` is what a checker remembers of one copy: small, and default-made when it is submitted. Marks are packed if
+/// they are trivially copyable, have no padding, and fill a multiple of 8 bytes.
 template <class Mark>
 class CopyBook {
  public:
   /// Enters the copies of a message; false if it is not the next of its author.
   bool submit(AgentId author, const MessageSubmitted& message, const Mark& mark = {}) {
-    std::vector<Entry>& entries = books_[{author, message.life}];
-    if (message.number != entries.size() + 1) return false;
-    if (message.to.list.empty() && message.to.count == 1) {
-      entries.push_back({message.to.first, 0, mark});
-    } else {
-      std::vector<Copy> copies;
-      message.to.each(author, [&](AgentId to) { copies.push_back({to, mark}); });
-      many_.push_back(std::move(copies));
-      entries.push_back({kNobody, static_cast<std::uint32_t>(many_.size()), mark});
-    }
+    if (books_.size() <= index(author)) books_.resize(index(author) + 1);
+    Book& book = books_[index(author)][message.life];
+    if (message.number != book.singles + book.spans.size() + 1) return false;
+    const std::uint64_t first = book.copies.size();
+    const bool single = message.to.list.empty() && message.to.count == 1;
+    const auto add = [&](AgentId to) { book.copies.push_back({index(to), mark}); };
+    single ? add(message.to.first) : message.to.each(author, add);
+    if (single && book.spans.empty())
+      book.singles++;
+    else
+      book.spans.push_back({first, book.copies.size() - first, message.to.list.empty() ? index(message.to.first) : 0});
     return true;
   }
 
-  /// What is remembered of a copy; nullptr if no such one was submitted.
+  /// What is remembered of a copy, until the next submit(); nullptr if no such one was submitted.
   Mark* find(const MessageName& message, AgentId receiver) {
-    const auto book = books_.find({message.author, message.life});
-    if (book == books_.end() || message.number == 0 || message.number > book->second.size()) return nullptr;
-    Entry& entry = book->second[message.number - 1];
-    if (entry.many == 0) return entry.to == receiver ? &entry.mark : nullptr;
-    std::vector<Copy>& copies = many_[entry.many - 1];
-    const auto copy = std::lower_bound(copies.begin(), copies.end(), receiver,
-                                       [](const Copy& each, AgentId wanted) { return each.to < wanted; });
-    return copy != copies.end() && copy->to == receiver ? &copy->mark : nullptr;
+    if (index(message.author) >= books_.size() || message.number == 0) return nullptr;
+    const auto life = books_[index(message.author)].find(message.life);
+    if (life == books_[index(message.author)].end()) return nullptr;
+    Book& book = life->second;
+    const auto mark_at = [&](std::uint64_t position) {
+      Copy* const copy = book.copies.find(position);
+      return copy->to == index(receiver) ? &copy->mark : nullptr;
+    };
+    if (message.number <= book.singles) return mark_at(message.number - 1);
+    const Span* const span = book.spans.find(message.number - 1 - book.singles);
+    if (!span || span->count == 0) return nullptr;
+    const bool skips_author = span->first_to <= index(message.author) && message.author < receiver;
+    std::uint64_t low = 0, high = span->count;
+    for (std::uint64_t at = std::min(index(receiver) - span->first_to - skips_author, high - 1); low < high;
+         at = low + (high - low) / 2) {
+      if (Mark* const mark = mark_at(span->first + at)) return mark;
+      book.copies.find(span->first + at)->to < index(receiver) ? low = at + 1 : high = at;
+    }
+    return nullptr;
   }
 
   /// Calls visit(name, receiver, mark) for each copy, in order.
   template <class Visit>
   void each(Visit&& visit) const {
-    for (const auto& [author, entries] : books_) {
-      for (std::size_t i = 0; i < entries.size(); i++) {
-        const MessageName message{author.first, author.second, i + 1};
-        if (entries[i].many == 0) {
-          visit(message, entries[i].to, entries[i].mark);
-        } else {
-          for (const Copy& copy : many_[entries[i].many - 1]) visit(message, copy.to, copy.mark);
-        }
+    for (std::uint32_t author = 0; author < books_.size(); author++)
+      for (const auto& life : books_[author]) {
+        const Book& book = life.second;
+        MessageName message{agent(author), life.first, 0};
+        std::uint64_t end = 0;  // of the copies of that message
+        book.copies.each([&](std::uint64_t position, const Copy& copy) {
+          while (position == end)
+            end += ++message.number <= book.singles ? 1 : book.spans.get(message.number - 1 - book.singles)->count;
+          visit(std::as_const(message), agent(static_cast<std::uint32_t>(copy.to)), copy.mark);
+        });
       }
-    }
   }
 
  private:
   struct Copy {
-    AgentId to;
+    std::uint64_t to;
     Mark mark;
   };
-  struct Entry {
-    AgentId to;
-    std::uint32_t many;  ///< 0 for one receiver, else position in many_ from 1
-    Mark mark;
+  /// The part of PackedTable that a book uses, for any type of mark.
+  class PlainCopies {
+   public:
+    std::uint64_t size() const { return copies_.size(); }
+    void push_back(const Copy& copy) { copies_.push_back(copy); }
+    Copy* find(std::uint64_t position) { return &copies_[position]; }
+    template <class Visit>
+    void each(Visit&& visit) const {
+      for (std::uint64_t position = 0; position < copies_.size(); position++) visit(position, copies_[position]);
+    }
+
+   private:
+    std::vector<Copy> copies_;
   };
-  std::map<std::pair<AgentId, std::uint64_t>, std::vector<Entry>> books_;
-  std::vector<std::vector<Copy>> many_;  ///< copies of one message, in the order of their receivers
+  /// The copies of one message.
+  struct Span {
+    std::uint64_t first, count;
+    std::uint64_t first_to;  ///< of a range of receivers: where the search begins
+  };
+  /// Of one life of an author.
+  struct Book {
+    /// In the order of the messages, and of their receivers.
+    std::conditional_t<std::has_unique_object_representations_v<Copy> && alignof(Copy) <= 8, PackedTable<Copy>,
+                       PlainCopies>
+        copies;
+    std::uint64_t singles = 0;  ///< so many messages from the first on have one receiver
+    PackedTable<Span> spans;    ///< of all later messages
+  };
+  std::vector<std::map<std::uint64_t, Book>> books_;  ///< by author and life
 };
 
 }  // namespace conclave

@@ -19,13 +19,15 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/outcome.hpp"
+#include "core/packed_table.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
+#include "core/streamed_outcome.hpp"
 #include "core/units.hpp"
 #include "outcomes/auction/auction_ledger.hpp"
 #include "outcomes/auction/auction_waste.hpp"
@@ -47,7 +49,7 @@ constexpr std::size_t kOptimumBids = 20'000;
 
 using Name = std::pair<AgentId, std::uint64_t>;
 
-class AuctionOutcome final : public Outcome {
+class AuctionOutcome final : public StreamedOutcome {
  public:
   AuctionOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster), seed_(facts.seed), ledger_(facts), waste_(ledger_.faults()) {}
@@ -69,7 +71,7 @@ class AuctionOutcome final : public Outcome {
                              if (Auction* auction = find(event, taken.auction)) auction->bids++;
                            },
                            [&](const CapabilityAssessed& assessed) {
-                             if (Auction* auction = find(event, assessed.auction))
+                             if (Auction* auction = find(event, assessed.auction); auction && auction->listed)
                                auction->assessed.emplace(assessed.bidder, record(assessed));
                            },
                            [&](const BidScored& scored) { on_scored(event, scored); },
@@ -80,10 +82,7 @@ class AuctionOutcome final : public Outcome {
         *event.record, Overload{
                            [&](const BidderAbility& ability) { bidders_.emplace(event.agent, record(ability)); },
                            [&](const PricesCutOff&) { cut_off_++; },
-                           [&](const TaskPutOff& later) {
-                             if (End* end = find_task(event, later.auction, later.task))
-                               end->put_off = std::static_pointer_cast<const TaskPutOff>(event.record);
-                           },
+                           [&](const TaskPutOff& later) { on_put_off(event, later); },
                            [&](const TaskHeld& held) {
                              work_[{held.auctioneer, held.task}].push_back(
                                  {.bidder = event.agent, .from = event.time, .begun = {}, .to = {}, .executed = false});
@@ -103,10 +102,11 @@ class AuctionOutcome final : public Outcome {
                        });
   }
 
-  OrderedJson value(const RunEnd& run_end) const override {
-    if (auctions_.empty()) return {};
+  bool empty() const override { return auctions_.empty(); }
+
+  void write(const RunEnd& run_end, JsonSink& sink) const override {
     const Totals totals = count();
-    OrderedJson out{{"auctions_total", auctions_.size()},
+    OrderedJson out{{"auctions_total", auctions_total_},
                     {"tasks", totals.tasks},
                     {"done", totals.done},
                     {"failed", totals.failed},
@@ -127,19 +127,17 @@ class AuctionOutcome final : public Outcome {
     OrderedJson& ends = out["contract_ends"] = OrderedJson::object();
     for (const auto& [end, count] : ends_) ends[std::string(name(end))] = count;
     out["time_to_award_median_ns"] = totals.time_to_award.count();
-    OrderedJson list = OrderedJson::array();
-    const std::size_t most = result_detail().entries_most("auctions", kAuctionsListed);
-    for (const auto& [name, auction] : auctions_) {
-      if (list.size() == most) break;
-      list.push_back(value_of_auction(name, auction));
-    }
-    put_list(out, "auctions", std::move(list), auctions_.size());
-    out["definitions"] = {
+    sink.begin_object();
+    begin_list(sink, std::move(out), "auctions", listed_.size(), auctions_total_);
+    for (const Name& name : listed_) write_auction(name, auctions_.at(name), sink);
+    sink.end();
+    OrderedJson definitions = {
         {"tasks", "tasks that had a call for bids; work.auctioned_tasks also has those that were only offered"},
         {"failed", "tasks that their auctioneer gave up; work.auctioned_tasks also has those that it lost in a crash"},
         {"open", "tasks that their auctioneer never closed, even if it is down"},
         {"time_to_award_median_ns", "from a task's last call for bids to the first award after it"}};
-    return out;
+    sink.member("definitions", std::move(definitions));
+    sink.end();
   }
 
   std::string summary(const RunEnd& end) const override {
@@ -147,7 +145,7 @@ class AuctionOutcome final : public Outcome {
     const Totals totals = count();
     const WorkCount tasks = ledger_.account().count(end.at);
     std::string text = fmt::format("{} of {} tasks done, {} failed in {} auctions, {} awards", tasks.completed,
-                                   tasks.offered, tasks.failed, auctions_.size(), totals.awards);
+                                   tasks.offered, tasks.failed, auctions_total_, totals.awards);
     text += fmt::format(" · paid {:.6g}, welfare {:.6g}", static_cast<double>(paid_) / 1e6,
                         static_cast<double>(totals.welfare) / 1e6);
     if (totals.optimum_known) {
@@ -172,6 +170,7 @@ class AuctionOutcome final : public Outcome {
     Time closed_at;
     std::shared_ptr<const TaskPutOff> put_off;  ///< to a later auction, which counts for it
     Time next_call = kNever;                    ///< when that auction was opened
+    bool recalled = false;                      ///< an earlier auction had the task
   };
   struct Auction {
     Time opened_at;
@@ -183,6 +182,7 @@ class AuctionOutcome final : public Outcome {
     std::map<AgentId, std::shared_ptr<const CapabilityAssessed>> assessed;  ///< likewise
     std::map<std::uint64_t, End> tasks;
     std::set<std::pair<std::uint64_t, AgentId>> excluded;  ///< tasks and honest bidders that miss a requirement
+    bool listed = true;                                    ///< or else it keeps no bids
   };
   /// A time for which a bidder held a task.
   struct Work {
@@ -196,6 +196,7 @@ class AuctionOutcome final : public Outcome {
   struct Ability {
     Millionths cost = 0, quality = 0, performance = 0;
   };
+  using Abilities = std::map<std::uint64_t, PackedTable<Ability>>;  ///< by task and bidder
   struct Totals {
     std::uint64_t tasks = 0, done = 0, failed = 0, awards = 0, phantoms = 0, twice = 0;
     std::uint64_t missed = 0;              ///< not done, although somebody could have done it at a gain
@@ -204,30 +205,97 @@ class AuctionOutcome final : public Outcome {
     Millionths cost = 0;  ///< true one, of the tasks that were done
     Millionths kept = 0;  ///< by the buyers: what those are worth to them less what they paid
     bool optimum_known = true;
-    Duration time_to_award{};
+    std::vector<Duration> times_to_award;
+    Duration time_to_award{};  ///< their median
   };
 
   void note_ability(AgentId bidder, const BidPlaced& said) {
-    abilities_[{said.auctioneer, said.auction}][{said.task, bidder}] = {said.cost, said.quality, said.performance};
+    const Ability ability{said.cost, said.quality, said.performance};
+    *abilities_[{said.auctioneer, said.auction}][said.task].insert(index(bidder), ability).first = ability;
   }
 
   void on_opened(const Event& event) {
     const auto opened = std::static_pointer_cast<const AuctionOpened>(event.record);
-    Auction& auction = auctions_[{event.agent, opened->auction}];
+    const Name name{event.agent, opened->auction};
+    const auto [entry, fresh] = auctions_.try_emplace(name);
+    Auction& auction = entry->second;
     auction.opened_at = event.time;
     auction.opened = opened;
     for (const AuctionTask& task : opened->tasks) {
       End*& latest = latest_[{event.agent, task.number}];
       if (latest) latest->next_call = event.time;
+      auction.tasks[task.number].recalled = latest != nullptr;
       latest = &auction.tasks[task.number];
     }
+    if (!fresh) return;
+    auctions_total_++;
+    listed_.insert(name);
+    if (listed_.size() > result_detail().entries_most("auctions", kAuctionsListed))
+      unlist(listed_.extract(std::prev(listed_.end())).value());
+  }
+
+  void unlist(const Name& name) {
+    Auction& auction = auctions_.at(name);
+    auction.listed = false;
+    auction.scored = decltype(auction.scored)();
+    auction.assessed.clear();
+    shrink_if_over(name, auction);
+  }
+
+  /// May erase the auction.
+  void shrink_if_over(const Name& name, Auction& auction) {
+    if (!std::ranges::all_of(auction.tasks, [](const auto& task) { return task.second.closed || task.second.put_off; }))
+      return;
+    if (!auction.listed && is_settled(name, auction)) {
+      add_auction(name, auction, settled_);
+      for (const auto& [number, end] : auction.tasks) {
+        latest_.erase({name.first, number});
+        executed_.erase({name.first, number});
+        work_.erase({name.first, number});
+      }
+      abilities_.erase(name);
+      auctions_.erase(name);
+    } else if (const auto known = abilities_.find(name); known != abilities_.end()) {
+      for (auto& [task, abilities] : known->second) abilities.pack();
+    }
+  }
+
+  /// True if no bid, execution or payment can still come that would change the auction's share of the totals.
+  bool is_settled(const Name& name, const Auction& auction) const {
+    const auto known = abilities_.find(name);
+    if (known == abilities_.end() || bidders_of(known->second).size() < auction.opened->asked) return false;
+    return std::ranges::all_of(auction.tasks, [&](const auto& task) {
+      const End& end = task.second;
+      if (end.recalled || end.next_call != kNever || !end.closed || end.awards.size() != 1) return false;
+      const TaskAwarded& award = *end.awards.front();
+      const auto executed = executed_.find({name.first, task.first});
+      return end.closed->done && end.paid == award.payment && executed != executed_.end() &&
+             executed->second.contains(award.bidder);
+    });
+  }
+
+  /// In ascending order.
+  static std::vector<AgentId> bidders_of(const Abilities& bids) {
+    std::vector<AgentId> all;
+    for (const auto& [task, abilities] : bids)
+      abilities.each([&](std::uint64_t id, const Ability&) { all.push_back(agent(static_cast<std::uint32_t>(id))); });
+    if (bids.size() > 1) std::ranges::sort(all);
+    all.erase(std::unique(all.begin(), all.end()), all.end());
+    return all;
+  }
+
+  void on_put_off(const Event& event, const TaskPutOff& later) {
+    End* end = find_task(event, later.auction, later.task);
+    if (!end) return;
+    end->put_off = std::static_pointer_cast<const TaskPutOff>(event.record);
+    shrink_if_over({event.agent, later.auction}, *find(event, later.auction));
   }
 
   void on_scored(const Event& event, const BidScored& bid) {
     Auction* auction = find(event, bid.auction);
     if (!auction) return;
     auction->scores++;
-    auction->scored.push_back(std::static_pointer_cast<const BidScored>(event.record));
+    if (auction->listed) auction->scored.push_back(std::static_pointer_cast<const BidScored>(event.record));
     // The price is the bidder's choice, and its reliability the auctioneer's estimate.
     const auto says = [&](std::string_view reason) { return bid.infeasible.starts_with(reason); };
     if (roster_.truthful(bid.bidder) && (says("takes ") || says("has a quality ") || says("has a performance ")))
@@ -256,6 +324,7 @@ class AuctionOutcome final : public Outcome {
     Auction& auction = *find(event, closed.auction);
     if (std::all_of(auction.tasks.begin(), auction.tasks.end(), [](const auto& task) { return task.second.closed; }))
       forget_unlisted(auction);
+    shrink_if_over({event.agent, closed.auction}, auction);
   }
 
   /// Keeps the bids that will be written out: the first kBidsListed and those that won.
@@ -305,11 +374,11 @@ class AuctionOutcome final : public Outcome {
     return checked_scores(terms, rule, measured).total(0);
   }
 
-  const Ability* ability(const Name& auction, std::uint64_t task, AgentId bidder) const {
+  std::optional<Ability> ability(const Name& auction, std::uint64_t task, AgentId bidder) const {
     const auto known = abilities_.find(auction);
-    if (known == abilities_.end()) return nullptr;
-    const auto found = known->second.find({task, bidder});
-    return found == known->second.end() ? nullptr : &found->second;
+    if (known == abilities_.end()) return std::nullopt;
+    const auto found = known->second.find(task);
+    return found == known->second.end() ? std::nullopt : found->second.get(index(bidder));
   }
 
   /// Welfare, true cost and what the buyer kept of one auction.
@@ -322,7 +391,7 @@ class AuctionOutcome final : public Outcome {
     for (const AuctionTask& task : auction.opened->tasks) {
       const End& end = auction.tasks.at(task.number);
       if (!end.closed || !end.closed->done) continue;
-      const Ability* bidder = ability(name, task.number, end.closed->bidder);
+      const std::optional<Ability> bidder = ability(name, task.number, end.closed->bidder);
       if (!bidder) continue;
       const Millionths gain = surplus(auction.opened->terms, *rule, task, *bidder);
       result.welfare += gain;
@@ -354,16 +423,20 @@ class AuctionOutcome final : public Outcome {
                           .right = static_cast<std::uint32_t>(at),
                           .gain = surplus(auction.opened->terms, *rule, tasks[at], ability)});
     };
-    std::set<AgentId> heard;
-    if (const auto known = abilities_.find(name); known != abilities_.end())
-      for (const auto& [which, ability] : known->second) {
-        heard.insert(which.second);
-        if (which.first >= tasks.front().number && which.first <= tasks.back().number)
-          add(which.second, which.first - tasks.front().number, ability);
+    std::vector<AgentId> heard;
+    if (const auto known = abilities_.find(name); known != abilities_.end()) {
+      heard = bidders_of(known->second);
+      for (const auto& [task, abilities] : known->second) {
+        if (task < tasks.front().number || task > tasks.back().number) continue;
+        const std::size_t at = task - tasks.front().number;
+        abilities.each(
+            [&](std::uint64_t id, const Ability& ability) { add(agent(static_cast<std::uint32_t>(id)), at, ability); });
       }
+    }
     for (const AskedBidders& asked : auction.opened->bidders)
       for (const AgentId bidder : AgentRange{asked.first, asked.count})
-        if (const auto secret = bidders_.find(bidder); secret != bidders_.end() && !heard.contains(bidder))
+        if (const auto secret = std::ranges::binary_search(heard, bidder) ? bidders_.end() : bidders_.find(bidder);
+            secret != bidders_.end())
           for (std::size_t at = 0; at < tasks.size(); at++)
             if (const auto ability = unsaid(name, auction, tasks[at], bidder, *secret->second))
               add(bidder, at, *ability);
@@ -418,35 +491,36 @@ class AuctionOutcome final : public Outcome {
   }
 
   Totals count() const {
-    Totals totals;
-    totals.earned = received_;
-    std::vector<Duration> times;
-    for (const auto& [name, auction] : auctions_) {
-      for (const auto& [number, end] : auction.tasks) totals.awards += end.awards.size();
-      if (auction.tasks.size() == 1 && auction.tasks.begin()->second.put_off) continue;  // a later auction has it
-      const Result reached = result(name, auction);
-      totals.welfare += reached.welfare;
-      totals.cost += reached.cost;
-      totals.kept += reached.kept;
-      const std::optional<Millionths> best = optimum(name, auction);
-      totals.optimum += best.value_or(0);
-      totals.optimum_known = totals.optimum_known && best;
-      totals.missed += missed(name, auction).size();
-      for (const auto& [number, end] : auction.tasks) {
-        if (end.put_off) continue;
-        totals.tasks++;
-        if (end.closed) (end.closed->done ? totals.done : totals.failed)++;
-        if (!end.awards.empty()) times.push_back(end.first_award - auction.opened_at);
-        count_executions(name, number, end, totals);
-      }
-    }
-    if (!times.empty()) totals.time_to_award = percentile(times, 50);
+    Totals totals = settled_;
+    for (const auto& [bidder, amount] : received_) totals.earned[bidder] += amount;
+    for (const auto& [name, auction] : auctions_) add_auction(name, auction, totals);
+    if (!totals.times_to_award.empty()) totals.time_to_award = percentile(totals.times_to_award, 50);
     return totals;
+  }
+
+  void add_auction(const Name& name, const Auction& auction, Totals& totals) const {
+    for (const auto& [number, end] : auction.tasks) totals.awards += end.awards.size();
+    if (auction.tasks.size() == 1 && auction.tasks.begin()->second.put_off) return;  // a later auction has it
+    const Result reached = result(name, auction);
+    totals.welfare += reached.welfare;
+    totals.cost += reached.cost;
+    totals.kept += reached.kept;
+    const std::optional<Millionths> best = optimum(name, auction);
+    totals.optimum += best.value_or(0);
+    totals.optimum_known = totals.optimum_known && best;
+    totals.missed += missed(name, auction).size();
+    for (const auto& [number, end] : auction.tasks) {
+      if (end.put_off) continue;
+      totals.tasks++;
+      if (end.closed) (end.closed->done ? totals.done : totals.failed)++;
+      if (!end.awards.empty()) totals.times_to_award.push_back(end.first_award - auction.opened_at);
+      count_executions(name, number, end, totals);
+    }
   }
 
   /// What a task cost somebody who has executed it, perhaps after an earlier call.
   Millionths true_cost(const Name& name, std::uint64_t task, AgentId bidder) const {
-    if (const Ability* own = ability(name, task, bidder)) return own->cost;
+    if (const std::optional<Ability> own = ability(name, task, bidder)) return own->cost;
     const auto secret = bidders_.find(bidder);
     const Auction& auction = auctions_.at(name);
     for (const AuctionTask& each : auction.opened->tasks)
@@ -475,9 +549,9 @@ class AuctionOutcome final : public Outcome {
     return out;
   }
 
-  OrderedJson value_of_auction(const Name& name, const Auction& auction) const {
+  void write_auction(const Name& name, const Auction& auction, JsonSink& sink) const {
     const AuctionTerms& terms = auction.opened->terms;
-    OrderedJson weights = OrderedJson::object(), tasks = OrderedJson::array(), bids = OrderedJson::array();
+    OrderedJson weights = OrderedJson::object(), tasks = OrderedJson::array();
     for (const Criterion& criterion : terms.criteria)
       weights[std::string(conclave::name(criterion))] = units(criterion.weight);
     const std::map<std::uint64_t, std::uint64_t> able = missed(name, auction);
@@ -485,7 +559,6 @@ class AuctionOutcome final : public Outcome {
       tasks.push_back(value_of_task(name, auction, task));
       if (const auto missed = able.find(task.number); missed != able.end()) tasks.back()["able"] = missed->second;
     }
-    for (const auto& bid : auction.scored) bids.push_back(value_of_bid(auction, *bid));
     const Result reached = result(name, auction);
     OrderedJson out{{"auction_id", name.second},
                     {"auctioneer", roster_.name(name.first)},
@@ -502,8 +575,11 @@ class AuctionOutcome final : public Outcome {
                     {"welfare", units(reached.welfare)}};
     if (const std::optional<Millionths> best = optimum(name, auction)) add_benchmark(out, reached.welfare, *best);
     out["tasks"] = std::move(tasks);
-    put_list(out, "bids", std::move(bids), auction.scores);
-    return out;
+    sink.begin_object();
+    begin_list(sink, std::move(out), "bids", auction.scored.size(), auction.scores);
+    for (const auto& bid : auction.scored) write_bid(auction, *bid, sink);
+    sink.end();
+    sink.end();
   }
 
   /// Who held the task from when to when, after this auction and before the next one for it.
@@ -573,43 +649,63 @@ class AuctionOutcome final : public Outcome {
             {"performance_shortfall", units(kOne - assessment.performance_calibration)}};
   }
 
-  OrderedJson value_of_bid(const Auction& auction, const BidScored& bid) const {
-    const AuctionTerms& terms = auction.opened->terms;
-    OrderedJson out{{"task", bid.task}, {"bidder", roster_.name(bid.bidder)}, {"price", units(bid.price)}};
+  void write_bid(const Auction& auction, const BidScored& bid, JsonSink& sink) const {
+    sink.begin_object();
+    sink.member("task", bid.task);
+    sink.member("bidder", roster_.name(bid.bidder));
+    sink.member("price", units(bid.price));
     if (const auto known = auction.assessed.find(bid.bidder); known != auction.assessed.end()) {
       const CapabilityAssessed& assessment = *known->second;
-      out["assessment"] = {{"contracts", assessment.contracts},
-                           {"quality_calibration", units(assessment.quality_calibration)},
-                           {"performance_calibration", units(assessment.performance_calibration)},
-                           {"reliability", units(assessment.reliability)},
-                           {"failure", units(assessment.failure)},
-                           {"risk", units(assessment.risk)}};
+      sink.key("assessment");
+      sink.begin_object();
+      sink.member("contracts", assessment.contracts);
+      sink.member("quality_calibration", units(assessment.quality_calibration));
+      sink.member("performance_calibration", units(assessment.performance_calibration));
+      sink.member("reliability", units(assessment.reliability));
+      sink.member("failure", units(assessment.failure));
+      sink.member("risk", units(assessment.risk));
+      sink.end();
     }
-    if (!bid.infeasible.empty()) {
-      out["infeasible"] = bid.infeasible;
-      return out;
+    if (bid.infeasible.empty()) {
+      write_by_criterion("measured", auction.opened->terms, bid.measured, sink);
+      write_by_criterion("scores", auction.opened->terms, bid.parts, sink);
+      sink.member("risk", units(bid.risk));
+      sink.member("score", units(bid.score));
+    } else {
+      sink.member("infeasible", bid.infeasible);
     }
-    OrderedJson measured = OrderedJson::object(), scores = OrderedJson::object();
-    for (std::size_t i = 0; i < terms.criteria.size() && i < bid.parts.size(); i++) {
-      const std::string criterion(conclave::name(terms.criteria[i]));
-      measured[criterion] = units(bid.measured[i]);
-      scores[criterion] = units(bid.parts[i]);
+    sink.end();
+  }
+
+  /// Of criteria with one name, the last counts.
+  static void write_by_criterion(std::string_view key, const AuctionTerms& terms, const std::vector<Millionths>& values,
+                                 JsonSink& sink) {
+    sink.key(key);
+    sink.begin_object();
+    const auto criteria = std::span(terms.criteria).first(std::min(terms.criteria.size(), values.size()));
+    for (std::size_t i = 0; i < criteria.size(); i++) {
+      const auto same_name = [&](const Criterion& other) {
+        return conclave::name(other) == conclave::name(criteria[i]);
+      };
+      if (std::ranges::any_of(criteria.first(i), same_name)) continue;
+      std::size_t last = criteria.size() - 1;
+      while (!same_name(criteria[last])) last--;
+      sink.member(conclave::name(criteria[i]), units(values[last]));
     }
-    out["measured"] = std::move(measured);
-    out["scores"] = std::move(scores);
-    out["risk"] = units(bid.risk);
-    out["score"] = units(bid.score);
-    return out;
+    sink.end();
   }
 
   const Roster& roster_;
   const std::uint64_t seed_;
   AuctionLedger ledger_;
   AuctionWaste waste_;
-  std::map<Name, Auction> auctions_;
+  std::map<Name, Auction> auctions_;  ///< except those in `settled_`
+  std::set<Name> listed_;
+  std::uint64_t auctions_total_ = 0;
+  Totals settled_;
   std::map<Name, End*> latest_;  ///< by auctioneer and task: its entry in its latest auction
   std::map<AgentId, std::shared_ptr<const BidderAbility>> bidders_;
-  std::map<Name, std::map<std::pair<std::uint64_t, AgentId>, Ability>> abilities_;  ///< by auction, task and bidder
+  std::map<Name, Abilities> abilities_;  ///< by auction
   std::map<AgentId, Millionths> received_;
   std::map<Name, std::set<AgentId>> executed_;  ///< by auctioneer and task
   std::map<Name, std::vector<Work>> work_;      ///< likewise

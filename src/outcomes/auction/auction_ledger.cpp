@@ -46,7 +46,8 @@ AuctionLedger::AuctionLedger(const RunFacts& facts)
 
 void AuctionLedger::observe(const Event& event) {
   faults_.observe(event);
-  offered_.observe(event);
+  // The size of lots needs only the first request.
+  if (event.kind != EventKind::requested || !offered_.workloads().contains(event.agent)) offered_.observe(event);
   if (roster_.group_of(event.agent).protocol == "auctioneer") offers_.observe(event);
   if (event.kind != EventKind::emitted) return;
   const auto not_done = [&](const auto& said) -> Task& {

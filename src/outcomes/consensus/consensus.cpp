@@ -18,6 +18,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -27,12 +28,15 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/outcome.hpp"
+#include "core/packed_table.hpp"
 #include "core/percentile.hpp"
 #include "core/quorum.hpp"
 #include "core/result_detail.hpp"
+#include "core/streamed_outcome.hpp"
 #include "core/units.hpp"
+#include "observe/consensus/short_digest.hpp"
 #include "outcomes/consensus/diagnosis.hpp"
+#include "outcomes/consensus/issued_requests.hpp"
 #include "outcomes/consensus/request_summary.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/events.hpp"
@@ -49,7 +53,7 @@ constexpr std::size_t kOpenListed = 1000;
 /// Accusations written out at most; the counts cover all.
 constexpr std::size_t kAccusationsListed = 1000;
 
-class ConsensusOutcome final : public Outcome {
+class ConsensusOutcome final : public StreamedOutcome {
  public:
   ConsensusOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster), workload_(facts), diagnosis_(facts, workload_.timeline()) {}
@@ -61,38 +65,28 @@ class ConsensusOutcome final : public Outcome {
     if (event.kind != EventKind::emitted) return;
     const Record& record = *event.record;
     if (const auto* issued = record.as<RequestIssued>()) {
-      issued_.try_emplace(issued->digest, Issued{event.time});
-      requests_[{event.agent, issued->request}].digest = issued->digest;
+      requests_.issue(event, *issued);
     } else if (const auto* proposed = record.as<Proposed>()) {
-      Round& round = round_of(event.agent, proposed->sequence);
-      if (!round.proposal) round.proposal = Proposal{proposed->view, proposed->digest, event.agent, event.time};
+      on_proposed(event, *proposed);
     } else if (const auto* completed = record.as<RequestCompleted>()) {
-      const auto request = requests_.find({event.agent, completed->request});
-      if (request == requests_.end()) return;
-      completed_++;
-      request->second.completed = true;
+      requests_.complete({event.agent, completed->request});
     } else if (roster_.truthful(event.agent)) {
       diagnosis_.observe(event);
       observe_replica(event);
     }
   }
 
-  OrderedJson value(const RunEnd& end) const override {
-    if (empty()) return {};
-    OrderedJson rounds = OrderedJson::array();
-    const std::size_t most = result_detail().entries_most("rounds", kRoundsListed);
-    for (const auto& [slot, round] : rounds_) {
-      if (rounds.size() == most) break;
-      rounds.push_back(round_json(slot, round, end.at));
-    }
+  bool empty() const override { return requests_.issued() == 0 && figures_.empty(); }
+
+  void write(const RunEnd& end, JsonSink& sink) const override {
     OrderedJson out{{"requests_offered", workload_.account().count(end.at).offered},
-                    {"requests_issued", requests_.size()},
-                    {"requests_completed", completed_}};
+                    {"requests_issued", requests_.issued()},
+                    {"requests_completed", requests_.completed()}};
     workload_.add_figures(out, end.at);
     add_open_requests(out);
-    out["rounds_total"] = rounds_.size();
-    out["rounds_decided"] = decided_rounds();
-    out["rounds_listed"] = rounds.size();
+    out["rounds_total"] = rounds_total_;
+    out["rounds_decided"] = rounds_decided_;
+    out["rounds_listed"] = listed_.size();
     out["round_latency_ns"] = round_latency(false).value();
     out["highest_view"] = views_;
     out["accusations"] = accused_total_;
@@ -100,8 +94,11 @@ class ConsensusOutcome final : public Outcome {
     OrderedJson accusations = OrderedJson::array();
     for (const Accusation& each : accusations_) accusations.push_back(accusation_json(each));
     put_list(out, "byzantine_detected", std::move(accusations), accused_total_);
-    put_list(out, "rounds", std::move(rounds), rounds_.size());
-    out["definitions"] = {
+    sink.begin_object();
+    begin_list(sink, std::move(out), "rounds", listed_.size(), rounds_total_);
+    for (const auto& [slot, round] : listed_) sink.value(round_json(slot, round, end.at));
+    sink.end();
+    OrderedJson definitions = {
         {"rounds",
          "a round is a slot of the log; its latency runs from the sending of its oldest request, or else from "
          "its proposal, to the first honest decision"},
@@ -110,22 +107,22 @@ class ConsensusOutcome final : public Outcome {
         {"requests_settled",
          "the requests that completed in the second half of the time from the first offer to the "
          "last completion"}};
-    return out;
+    sink.member("definitions", std::move(definitions));
+    sink.end();
   }
 
   std::string summary(const RunEnd& end) const override {
     if (empty()) return {};
     const WorkCount work = workload_.account().count(end.at);
     std::string text = fmt::format("{} of {} requests completed, {} of {} slots decided", work.completed, work.offered,
-                                   decided_rounds(), rounds_.size());
+                                   rounds_decided_, rounds_total_);
     if (!refused_.empty()) text += fmt::format(" · refused: {}", refused_.begin()->second);
     if (work.completed > 0) {
       text += " · " + workload_.latency_text(end.at);
     } else if (const DurationSummary slots = round_latency(true); slots.count > 0) {  // empty ones wait for others
       text += fmt::format(" · slot latency {} median, {} worst", rounded(slots.p50), rounded(slots.max));
     }
-    if (const std::size_t split = split_rounds(); split > 0)
-      text += fmt::format(" · {} slots with conflicting decisions", split);
+    if (rounds_split_ > 0) text += fmt::format(" · {} slots with conflicting decisions", rounds_split_);
     if (views_ > 0) text += fmt::format(" · reached view {}", views_);
     text += overload(end.at);
     if (!caught_.empty())
@@ -142,7 +139,7 @@ class ConsensusOutcome final : public Outcome {
     for (const auto& [digest, reason] : refused_) refusals[reason]++;
     for (const auto& [reason, count] : refusals)
       causes.push_back(fmt::format("the replicas rejected {} of {} issued requests: {} (`context`)", count,
-                                   requests_.size(), reason));
+                                   requests_.issued(), reason));
     for (std::string& cause : workload_.causes(end.at)) causes.push_back(std::move(cause));
     return causes;
   }
@@ -155,6 +152,23 @@ class ConsensusOutcome final : public Outcome {
     Time at;
   };
   using Slot = std::pair<AgentId, std::uint64_t>;  ///< the first agent of the group, and the slot's number
+  /// What the totals need of every round. A time is that of the round's first event until its flag is set.
+  struct Figures {
+    Time proposed_at, reached_at, executed_at;
+    Time requested_at;           ///< of the oldest request
+    std::uint64_t decision = 0;  ///< the hash of the first one
+    std::uint64_t requests = 0;
+    std::uint64_t executor = 0;  ///< the replica whose executions are counted
+    bool proposed = false, reached = false, executed = false, requested = false;
+    bool split = false;  ///< honest replicas have decided more than one value
+    std::array<bool, 3> padding{};
+
+    /// Requires that consensus was reached.
+    Duration latency() const {
+      return requested ? reached_at - requested_at : proposed ? reached_at - proposed_at : Duration::zero();
+    }
+  };
+  /// The details of a round that is listed.
   struct Round {
     std::optional<Proposal> proposal;
     std::map<Digest, VoteSet> deciders;                   ///< honest ones, by rank
@@ -163,12 +177,7 @@ class ConsensusOutcome final : public Outcome {
     std::string timed_out;                                ///< the last phase that timed out
     std::map<std::string, VoteSet> refusals;              ///< honest replicas by their reasons
     std::optional<Digest> decision;
-    std::optional<Time> reached_at;
     std::uint64_t view = 0;
-    AgentId executor = kNobody;  ///< the replica whose executions are counted
-    Time executed_at = kNever;
-    std::uint32_t requests = 0;
-    std::optional<Time> requested_at;  ///< the oldest of them
   };
   /// An Accused event in short: the evidence itself is in the trace.
   struct Accusation {
@@ -186,8 +195,6 @@ class ConsensusOutcome final : public Outcome {
     std::vector<std::size_t> listed;  ///< positions in accusations_
   };
 
-  bool empty() const { return requests_.empty() && rounds_.empty(); }
-
   void observe_replica(const Event& event) {
     dispatch<Voted, Certified, Decided, Executed, ProposalRefused, PhaseTimedOut, ViewEntered, Accused>(
         *event.record,
@@ -200,10 +207,12 @@ class ConsensusOutcome final : public Outcome {
             [&](const Executed& executed) { on_executed(event, executed); },
             [&](const ProposalRefused& refused) {
               if (refused.sequence == 0) refused_.try_emplace(refused.digest, refused.reason);
-              if (refused.sequence > 0) add(event, round_of(event.agent, refused.sequence).refusals[refused.reason]);
+              if (Round* round = refused.sequence > 0 ? round_of(event, refused.sequence).second : nullptr)
+                add(event, round->refusals[refused.reason]);
             },
             [&](const PhaseTimedOut& timeout) {
-              if (timeout.sequence > 0) round_of(event.agent, timeout.sequence).timed_out = timeout.phase;
+              if (Round* round = timeout.sequence > 0 ? round_of(event, timeout.sequence).second : nullptr)
+                round->timed_out = timeout.phase;
             },
             [&](const ViewEntered& entered) {
               if (entered.leader != kNobody) views_ = std::max(views_, entered.view);
@@ -215,13 +224,40 @@ class ConsensusOutcome final : public Outcome {
   /// Only what has been proposed, or waited for in vain, is a round: votes on views or for checkpoints make none.
   template <class Change>
   void at(const Event& event, std::uint64_t sequence, Change&& change) {
-    if (const auto round = rounds_.find(slot_of(event.agent, sequence)); round != rounds_.end()) change(round->second);
+    if (Round* round = find_listed(slot_of(event.agent, sequence))) change(*round);
+  }
+
+  Round* find_listed(const Slot& slot) {
+    if (listed_.empty() || slot > last_listed_) return nullptr;
+    const auto round = listed_.find(slot);
+    return round == listed_.end() ? nullptr : &round->second;
   }
 
   Slot slot_of(AgentId replica, std::uint64_t sequence) const {
     return {roster_.group_of(replica).agents.first, sequence};
   }
-  Round& round_of(AgentId replica, std::uint64_t sequence) { return rounds_[slot_of(replica, sequence)]; }
+
+  /// Makes the round if it is new. It has details while it is among the first ones, in the order of the slots.
+  std::pair<Figures&, Round*> round_of(const Event& event, std::uint64_t sequence) {
+    const Slot slot = slot_of(event.agent, sequence);
+    const auto [figures, fresh] =
+        figures_[slot.first].insert(sequence, {event.time, event.time, event.time, event.time});
+    if (fresh) {
+      rounds_total_++;
+      const bool full = listed_.size() == result_detail().entries_most("rounds", kRoundsListed);
+      if (full && slot < last_listed_) listed_.erase(last_listed_);
+      if (!full || slot < last_listed_) listed_.try_emplace(slot);
+      last_listed_ = listed_.rbegin()->first;
+    }
+    return {*figures, find_listed(slot)};
+  }
+
+  void on_proposed(const Event& event, const Proposed& proposed) {
+    const auto [figures, round] = round_of(event, proposed.sequence);
+    if (std::exchange(figures.proposed, true)) return;
+    figures.proposed_at = event.time;
+    if (round) round->proposal = Proposal{proposed.view, proposed.digest, event.agent, event.time};
+  }
 
   void add(const Event& event, VoteSet& replicas) const {
     const AgentRange group = roster_.group_of(event.agent).agents;
@@ -235,25 +271,32 @@ class ConsensusOutcome final : public Outcome {
   }
 
   void on_decided(const Event& event, const Decided& decided) {
-    Round& round = round_of(event.agent, decided.sequence);
-    add(event, round.deciders[decided.digest]);
-    if (round.reached_at) return;
-    round.reached_at = event.time;
-    round.decision = decided.digest;
-    round.view = decided.view;
+    const auto [figures, round] = round_of(event, decided.sequence);
+    if (round) add(event, round->deciders[decided.digest]);
+    if (std::exchange(figures.reached, true)) {
+      if (figures.decision != digest_hash(decided.digest)) rounds_split_ += !std::exchange(figures.split, true);
+      return;
+    }
+    rounds_decided_++;
+    figures.reached_at = event.time;
+    figures.decision = digest_hash(decided.digest);
+    if (!round) return;
+    round->decision = decided.digest;
+    round->view = decided.view;
   }
 
   void on_executed(const Event& event, const Executed& executed) {
-    Round& round = round_of(event.agent, executed.sequence);
-    if (round.executor == kNobody) round.executor = event.agent;
-    if (round.executor != event.agent) return;
-    round.executed_at = std::min(round.executed_at, event.time);
-    if (event.time > round.executed_at) return;  // executed again after a restart without state
-    round.requests++;
-    const auto issued = issued_.find(executed.request_digest);
-    if (issued == issued_.end()) return;
-    issued->second.executed = true;
-    round.requested_at = std::min(round.requested_at.value_or(kNever), issued->second.at);
+    Figures& figures = round_of(event, executed.sequence).first;
+    if (!std::exchange(figures.executed, true)) {
+      figures.executor = index(event.agent);
+      figures.executed_at = event.time;
+    }
+    if (figures.executor != index(event.agent)) return;
+    if (event.time > figures.executed_at) return;  // executed again after a restart without state
+    figures.requests++;
+    const std::optional<Time> issued = requests_.execute(executed);
+    if (!issued) return;
+    figures.requested_at = std::exchange(figures.requested, true) ? std::min(figures.requested_at, *issued) : *issued;
   }
 
   void on_accused(const Event& event, const Accused& accused) {
@@ -281,26 +324,19 @@ class ConsensusOutcome final : public Outcome {
     return faulty == 0 ? OrderedJson() : OrderedJson(caught / faulty);
   }
 
-  std::size_t decided_rounds() const {
-    return static_cast<std::size_t>(std::count_if(
-        rounds_.begin(), rounds_.end(), [](const auto& entry) { return entry.second.reached_at.has_value(); }));
-  }
-
   /// The requests that never completed, each with its reason.
   void add_open_requests(OrderedJson& out) const {
     OrderedJson all = OrderedJson::array();
     const std::size_t most = result_detail().entries_most("requests_open", kOpenListed);
-    std::uint64_t total = 0;
-    for (const auto& [name, asked] : requests_) {
-      if (asked.completed || total++ >= most) continue;
-      all.push_back(
-          {{"client", roster_.name(name.first)}, {"request", name.second}, {"reason", open_reason(asked.digest)}});
+    for (const auto& [name, digest] : requests_.open()) {
+      if (all.size() == most) break;
+      all.push_back({{"client", roster_.name(name.first)}, {"request", name.second}, {"reason", open_reason(digest)}});
     }
-    put_list(out, "requests_open", std::move(all), total);
+    put_list(out, "requests_open", std::move(all), requests_.open().size());
   }
 
   std::string open_reason(const Digest& digest) const {
-    if (issued_.at(digest).executed) return "executed, but too few replicas had answered when the run ended";
+    if (requests_.executed(digest)) return "executed, but too few replicas had answered when the run ended";
     const auto refused = refused_.find(digest);
     return refused == refused_.end() ? "no replica had executed it when the run ended" : "refused: " + refused->second;
   }
@@ -310,8 +346,7 @@ class ConsensusOutcome final : public Outcome {
     std::string text;
     for (const Group& group : roster_.groups()) {
       const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
-      const auto first = rounds_.lower_bound({group.agents.first, 0});
-      if (!protocol || first == rounds_.end() || first->first.first != group.agents.first) continue;
+      if (!protocol || !figures_.contains(group.agents.first)) continue;
       const std::uint32_t n = group.agents.count;
       const std::uint32_t borne = diagnosis_.tolerated(group);
       const auto faulty = std::count_if(group.agents.begin(), group.agents.end(), [&](AgentId id) {
@@ -324,24 +359,15 @@ class ConsensusOutcome final : public Outcome {
     return text;
   }
 
-  /// Slots for which honest replicas have decided more than one value: agreement is broken there.
-  std::size_t split_rounds() const {
-    return static_cast<std::size_t>(std::count_if(rounds_.begin(), rounds_.end(),
-                                                  [](const auto& entry) { return entry.second.deciders.size() > 1; }));
-  }
-
   /// Of all decided rounds, or of those that order requests.
   DurationSummary round_latency(bool with_requests) const {
     std::vector<Duration> latencies;
-    for (const auto& [slot, round] : rounds_)
-      if (round.reached_at && (round.requests > 0 || !with_requests)) latencies.push_back(latency(round));
+    latencies.reserve(rounds_decided_);
+    for (const auto& [group, rounds] : figures_)
+      rounds.each([&](std::uint64_t, const Figures& round) {
+        if (round.reached && (round.requests > 0 || !with_requests)) latencies.push_back(round.latency());
+      });
     return DurationSummary(std::move(latencies));
-  }
-
-  /// Requires that consensus was reached.
-  Duration latency(const Round& round) const {
-    if (round.requested_at) return *round.reached_at - *round.requested_at;
-    return round.proposal ? *round.reached_at - round.proposal->at : Duration::zero();
   }
 
   double confidence(AgentRange group, const Round& round, Time end) const {
@@ -356,6 +382,7 @@ class ConsensusOutcome final : public Outcome {
   OrderedJson round_json(const Slot& slot, const Round& round, Time end) const {
     const auto& [first, sequence] = slot;
     const Group& group = roster_.group_of(first);
+    const Figures figures = *figures_.at(first).get(sequence);
     OrderedJson all{{"round_id", sequence}, {"group", group.name}};
     if (round.proposal) {
       all["proposal"] = round.proposal->digest.text();
@@ -363,16 +390,16 @@ class ConsensusOutcome final : public Outcome {
       all["proposed_at_ns"] = nanoseconds(round.proposal->at);
     }
     all["view"] = round.view;
-    all["requests"] = round.requests;
+    all["requests"] = figures.requests;
     all["participants"] = ranges(participants(group, round));
     all["phases"] = OrderedJson::object();
     for (const auto& [phase, replicas] : round.phases) all["phases"][phase] = replicas.count();
     for (const auto& [reason, replicas] : round.refusals)
       all["refused"].push_back({{"reason", reason}, {"replicas", replicas.count()}});
-    all["consensus_reached"] = round.reached_at.has_value();
-    if (round.reached_at) {
+    all["consensus_reached"] = figures.reached;
+    if (figures.reached) {
       all["decision"] = round.decision->text();
-      all["latency_ns"] = latency(round).count();
+      all["latency_ns"] = figures.latency().count();
       if (round.deciders.size() > 1) all["decisions"] = decisions_json(group, round);
     } else {
       all["failed_in"] = failed_phase(round);
@@ -459,19 +486,12 @@ class ConsensusOutcome final : public Outcome {
   const Roster& roster_;
   RequestSummary workload_;
   ConsensusDiagnosis diagnosis_;
-  struct Issued {
-    Time at;
-    bool executed = false;  ///< by an honest replica
-  };
-  struct Asked {
-    Digest digest{};  ///< as it was issued last
-    bool completed = false;
-  };
-  std::map<Digest, Issued> issued_;
+  IssuedRequests requests_;
   std::map<Digest, std::string> refused_;  ///< requests that replicas would not keep, and the first reason
-  std::map<std::pair<AgentId, std::uint64_t>, Asked> requests_;
-  std::uint64_t completed_ = 0;
-  std::map<Slot, Round> rounds_;
+  std::map<AgentId, PackedTable<Figures>> figures_;  ///< by the first agent of the group, and slot
+  std::map<Slot, Round> listed_;
+  Slot last_listed_;
+  std::uint64_t rounds_total_ = 0, rounds_decided_ = 0, rounds_split_ = 0;
   std::vector<Accusation> accusations_;
   std::map<std::uint64_t, SlotAccusations> accusations_by_sequence_;
   std::uint64_t accused_total_ = 0;

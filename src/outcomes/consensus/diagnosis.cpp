@@ -36,8 +36,10 @@ void ConsensusDiagnosis::observe(const Event& event) {
           },
           [&](const Executed& executed) {
             if (std::exchange(reached, executed.sequence) == executed.sequence) return;
-            auto& slots = replicas_of(event.agent).first_executed;
-            if (slots.empty() || slots.back().first < reached) slots.emplace_back(reached, event.time);
+            Replicas& replicas = replicas_of(event.agent);
+            if (!replicas.first_executed.empty() && replicas.highest_executed >= reached) return;
+            replicas.first_executed.push_back({reached, event.time});
+            replicas.highest_executed = reached;
           },
           [&](const Checkpointed& checkpointed) { reached = std::max(reached, checkpointed.sequence); },
           [&](const PhaseTimedOut& timeout) {
@@ -148,14 +150,15 @@ void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replic
   std::uint32_t behind = 0;
   AgentId last = kNobody;
   for (const AgentId id : group.agents) {
-    const auto lacked = std::upper_bound(slots.begin(), slots.end(), std::pair(reached_[index(id)], kNever));
-    if (lacked == slots.end() || !timeline_.live(id, end)) continue;
-    if (end - std::max(lacked->second, timeline_.up_since(id, end)) < grace) continue;
+    const auto had = [&](const Execution& execution) { return execution.slot <= reached_[index(id)]; };
+    const std::optional<Execution> lacked = slots.get(slots.partition_point(0, slots.size(), had));
+    if (!lacked || !timeline_.live(id, end)) continue;
+    if (end - std::max(lacked->at, timeline_.up_since(id, end)) < grace) continue;
     if (behind++ == 0 || reached_[index(id)] < reached_[index(last)]) last = id;
   }
   if (behind == 0) return;
   causes.push_back(fmt::format("{} is up but has executed only up to slot {} of {}{}", roster_.name(last),
-                               reached_[index(last)], slots.back().first,
+                               reached_[index(last)], replicas.highest_executed,
                                behind > 1 ? fmt::format(", and {} more replicas are behind", behind - 1) : ""));
 }
 

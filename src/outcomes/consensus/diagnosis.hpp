@@ -10,6 +10,7 @@
 
 #include "core/checker.hpp"
 #include "core/digest.hpp"
+#include "core/packed_table.hpp"
 #include "observe/fault_timeline.hpp"
 
 namespace conclave {
@@ -31,10 +32,15 @@ class ConsensusDiagnosis {
     std::set<Digest> candidates;
     bool won = false;
   };
+  struct Execution {
+    std::uint64_t slot;
+    Time at;
+  };
   struct Replicas {
     std::map<std::uint64_t, Election> elections;                  ///< by term
     std::set<std::pair<std::uint64_t, std::uint64_t>> timed_out;  ///< views, with the slot if views count per slot
-    std::vector<std::pair<std::uint64_t, Time>> first_executed;   ///< slots in ascending order
+    PackedTable<Execution> first_executed;                        ///< slots in ascending order
+    std::uint64_t highest_executed = 0;
   };
 
   void add_excess_faults(const Group& group, std::vector<std::string>& causes) const;

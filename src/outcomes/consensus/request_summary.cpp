@@ -38,8 +38,8 @@ void RequestSummary::observe(const Event& event) {
   if (event.kind == EventKind::emitted) observe_layer_client(event);
   const auto& request = change.completed;
   if (!request) return;
-  completed_.push_back({event.agent, request->read, request->name.second, request->offered,
-                        request->issued.value_or(request->offered), event.time});
+  completed_.push_back({index(event.agent), request->read, request->name.second, event.time,
+                        event.time - request->offered, request->issued.value_or(request->offered) - request->offered});
   worst_ = std::max(worst_, event.time - request->offered);
 }
 
@@ -61,13 +61,14 @@ std::uint64_t RequestSummary::unmeasured_waits() const {
 }
 
 void RequestSummary::list_units(Time end, const WorkAccount::Visit& visit) const {
-  for (const Completed& request : completed_)
-    visit({.owner = request.client,
+  completed_.each([&](std::uint64_t, const Completed& request) {
+    visit({.owner = agent(static_cast<std::uint32_t>(request.client)),
            .number = request.number,
-           .offered = request.offered,
-           .started = request.issued,
+           .offered = request.at - request.latency,
+           .started = request.at - request.latency + request.wait,
            .ended = request.at,
            .state = WorkState::completed});
+  });
   for (const auto& [name, request] : ledger_.incomplete()) {
     const WorkUnit unit{.owner = name.first,
                         .number = name.second,
@@ -85,18 +86,22 @@ void RequestSummary::list_units(Time end, const WorkAccount::Visit& visit) const
 
 DurationSummary RequestSummary::latency_of(bool reads) const {
   std::vector<Duration> chosen;
-  for (const Completed& request : completed_)
-    if (request.read == reads) chosen.push_back(request.at - request.offered);
+  chosen.reserve(completed_.size());
+  completed_.each([&](std::uint64_t, const Completed& request) {
+    if ((request.read != 0) == reads) chosen.push_back(request.latency);
+  });
   return DurationSummary(std::move(chosen));
 }
 
 /// Null while no request has completed.
 OrderedJson RequestSummary::settled_json(Time end) const {
   if (completed_.empty()) return {};
-  const Time first = account_.period(end).from, last = completed_.back().at, middle = first + (last - first) / 2;
+  const Time first = account_.period(end).from, last = completed_.get(completed_.size() - 1)->at;
+  const Time middle = first + (last - first) / 2;
   std::vector<Duration> took;
-  for (const Completed& request : completed_)
-    if (request.at > middle) took.push_back(request.at - request.offered);
+  completed_.each([&](std::uint64_t, const Completed& request) {
+    if (request.at > middle) took.push_back(request.latency);
+  });
   if (took.empty()) return {};
   const DurationSummary latency(std::move(took));
   const double per_second = static_cast<double>(latency.count) / seconds(last - middle);

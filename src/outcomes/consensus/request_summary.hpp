@@ -2,13 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "core/packed_table.hpp"
 #include "observe/consensus/request_ledger.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/work_account.hpp"
@@ -33,10 +33,9 @@ class RequestSummary {
 
  private:
   struct Completed {
-    AgentId client;
-    bool read;
-    std::uint64_t number;
-    Time offered, issued, at;
+    std::uint64_t client, read, number;
+    Time at;
+    Duration latency, wait;
   };
 
   /// The layer `committed` emits nothing when it hands a request to its client. That a request has waited for a session
@@ -58,7 +57,7 @@ class RequestSummary {
   RequestLedger ledger_;
   OfferLog offers_;
   ServedRequests served_;
-  std::deque<Completed> completed_;  ///< in the order of time
+  PackedTable<Completed> completed_;  ///< in the order of time
   Duration worst_{};
   std::map<AgentId, LayerClient> layer_clients_;
   WorkAccount account_;

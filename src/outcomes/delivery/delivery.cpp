@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <map>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -171,19 +172,16 @@ class DeliveryOutcome final : public Outcome {
   }
 
  private:
-  /// Sixteen bytes, for runs of ten million.
   struct Copy {
     Time submitted;
-    std::uint64_t took_ns : 61 = 0;  ///< until its first receipt, or else until it was given up
+    Duration took{};  ///< until its first receipt, or else until it was given up
     std::uint64_t received : 1 = 0;
     std::uint64_t given_up : 1 = 0;
-    std::uint64_t confirmed : 1 = 0;
+    std::uint64_t confirmed : 62 = 0;
 
-    Duration took() const { return Duration(static_cast<std::int64_t>(took_ns)); }
-    void end(Time at) {
-      took_ns = static_cast<std::uint64_t>((at - submitted).count()) & ((std::uint64_t{1} << 61) - 1);
-    }
+    void end(Time at) { took = at - submitted; }
   };
+  static_assert(std::has_unique_object_representations_v<Copy>, "the book packs only such marks");
   /// A message of another family counts as missing after this time, or twice the worst latency if that is longer.
   static constexpr Duration kInFlightFor = std::chrono::seconds(1);
   /// `ended`: received or given up, whatever came first.
@@ -207,7 +205,7 @@ class DeliveryOutcome final : public Outcome {
     delivered_++;
     if (!copy->given_up) rates_.add(kEnded, event.time);
     copy->end(event.time);
-    longest_ = std::max(longest_, copy->took());
+    longest_ = std::max(longest_, copy->took);
   }
 
   void on_settled(const Event& event, const MessageSettled& settled) {
@@ -296,7 +294,7 @@ class DeliveryOutcome final : public Outcome {
                     .peer = to,
                     .offered = copy.submitted - offers_.wait(message),
                     .started = copy.submitted};
-      if (copy.received || copy.given_up) unit.end(copy.submitted + copy.took(), copy.received);
+      if (copy.received || copy.given_up) unit.end(copy.submitted + copy.took, copy.received);
       visit(unit);
     });
     offers_.each_unsubmitted(end, visit);
@@ -327,7 +325,7 @@ class DeliveryOutcome final : public Outcome {
       if (last.second >= 0) complete.add(static_cast<std::uint64_t>(last.second));
     };
     book_.each([&](const MessageName& message, AgentId, const Copy& copy) {
-      const std::int64_t took = copy.received ? copy.took().count() : -1;
+      const std::int64_t took = copy.received ? copy.took.count() : -1;
       if (message != last.first) {
         close();
         last = {message, took};

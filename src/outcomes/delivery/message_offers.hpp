@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/packed_table.hpp"
 #include "observe/delivery/traffic_offers.hpp"
 #include "observe/offer_log.hpp"
 
@@ -28,8 +29,7 @@ class MessageOffers {
   /// From the offer to the submission; zero for a message that serves no request.
   Duration wait(const MessageName& message) const {
     const auto known = waits_.find({message.author, message.life});
-    return known != waits_.end() && message.number <= known->second.size() ? known->second[message.number - 1]
-                                                                           : Duration::zero();
+    return known == waits_.end() ? Duration::zero() : known->second.get(message.number).value_or(Duration::zero());
   }
 
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const {
@@ -56,9 +56,7 @@ class MessageOffers {
     sender.owed--;
     const Duration waited = event.time - offers_.offered(event.agent, sender.request);
     if (waited <= Duration::zero() || submitted.number == 0) return;
-    std::vector<Duration>& waits = waits_[{event.agent, submitted.life}];
-    if (waits.size() < submitted.number) waits.resize(submitted.number);
-    waits[submitted.number - 1] = waited;
+    *waits_[{event.agent, submitted.life}].insert(submitted.number, waited).first = waited;
   }
 
   const Roster& roster_;
@@ -66,7 +64,7 @@ class MessageOffers {
   OfferLog offers_;
   ServedRequests served_;
   std::vector<Sender> senders_;                                               ///< by agent
-  std::map<std::pair<AgentId, std::uint64_t>, std::vector<Duration>> waits_;  ///< by author and life, if any waited
+  std::map<std::pair<AgentId, std::uint64_t>, PackedTable<Duration>> waits_;  ///< by author and life, if any waited
 };
 
 }  // namespace conclave

@@ -1,0 +1,55 @@
+// An AuctionBook for a checker that judges each auction when it ends, and then forgets it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "checkers/auction_book.hpp"
+#include "observe/number_set.hpp"
+#include "words/auction/missed.hpp"
+
+namespace conclave {
+
+class OpenAuctions {
+ public:
+  /// Returns the auction whose last task this event has closed or put off.
+  std::optional<AuctionName> observe(const Event& event) {
+    book_.observe(event);
+    if (const auto* closed = event.record->as<TaskClosed>())
+      return end_task({event.agent, closed->auction}, closed->task);
+    if (const auto* later = event.record->as<TaskPutOff>()) return end_task({event.agent, later->auction}, later->task);
+    return std::nullopt;
+  }
+
+  void forget(const AuctionName& name) {
+    book_.auctions.erase(name);
+    forgotten_[name.first].insert(name.second);
+  }
+  bool is_forgotten(const AuctionName& name) const {
+    const auto numbers = forgotten_.find(name.first);
+    return numbers != forgotten_.end() && numbers->second.contains(name.second) && !book_.auctions.contains(name);
+  }
+
+  /// Those that are not forgotten.
+  const std::map<AuctionName, AuctionBook::Auction>& all() const { return book_.auctions; }
+  const AuctionBook::Auction* find(const AuctionName& name) { return book_.find(name.first, name.second); }
+
+ private:
+  std::optional<AuctionName> end_task(const AuctionName& name, std::uint64_t task) {
+    const AuctionBook::Auction* auction = find(name);
+    if (!auction || !auction->task(task)) return std::nullopt;
+    std::set<std::uint64_t>& ended = ended_tasks_[name];
+    ended.insert(task);
+    if (ended.size() < auction->opened->tasks.size()) return std::nullopt;
+    ended_tasks_.erase(name);
+    return name;
+  }
+
+  AuctionBook book_;
+  std::map<AuctionName, std::set<std::uint64_t>> ended_tasks_;  ///< of auctions that have not ended
+  std::map<AgentId, NumberSet> forgotten_;                      ///< by auctioneer
+};
+
+}  // namespace conclave

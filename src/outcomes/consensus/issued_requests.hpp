@@ -1,0 +1,57 @@
+// The requests that clients have issued, Byzantine ones included: when, and whether they were executed and completed.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "core/event.hpp"
+#include "core/packed_table.hpp"
+#include "words/consensus/events.hpp"
+
+namespace conclave {
+
+class IssuedRequests {
+ public:
+  using Name = std::pair<AgentId, std::uint64_t>;  ///< the client and its number for the request
+
+  void issue(const Event& event, const RequestIssued& issued);
+  void complete(const Name& name);
+  /// Notes an honest replica's execution. Returns when the request was first issued, if a client was seen to issue it.
+  std::optional<Time> execute(const Executed& executed);
+
+  std::uint64_t issued() const { return issued_; }
+  std::uint64_t completed() const { return completed_; }
+  /// The requests that have not completed, each with the digest that it was last issued with.
+  const std::map<Name, Digest>& open() const { return open_; }
+  /// Requires the digest of an open request.
+  bool executed(const Digest& digest) const;
+
+ private:
+  struct Unsettled {
+    Name name;
+    Time issued;
+    bool read_only = false;
+    bool executed = false;
+    bool completed = false;
+  };
+  using ByDigest = std::map<Digest, Unsettled>;
+  /// Enough to recognise a settled request, if replicas that have lost their state execute it in another slot.
+  struct Row {
+    Time issued;
+    std::uint64_t digest_tag = 0;
+    std::uint64_t completed = 0;
+  };
+
+  static std::uint64_t tag_of(const Digest& digest);
+  void settle_if_done(ByDigest::iterator request);
+
+  ByDigest unsettled_;
+  std::map<Name, Digest> open_;
+  std::map<AgentId, PackedTable<Row>> rows_;  ///< by client and number
+  std::uint64_t issued_ = 0;
+  std::uint64_t completed_ = 0;
+};
+
+}  // namespace conclave

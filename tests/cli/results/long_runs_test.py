@@ -1,0 +1,49 @@
+"""Long runs: the notes on their cost, streamed outcomes, and totals that include what was forgotten."""
+
+import json
+import unittest
+
+from support import OK, PROJECT, CliTest
+
+STEADY = PROJECT / "tests/bench/scenarios"
+
+
+def changes(**settings):
+    return [word for key, value in settings.items() for word in ("--set", f"{key.replace('__', '.')}={value}")]
+
+
+class LongRuns(CliTest):
+    def test_a_note_suggests_modelled_signatures_when_signing_dominates(self):
+        def notes(requests, *more):
+            result = self.run_json(STEADY / "steady_consensus.yaml", "--no-trace", "--strict", *more,
+                                   *changes(agents__client__workload__requests=requests, stop_at="8s"))
+            return [note for note in result["notes"] if "signatures: modelled" in note]
+        self.assertEqual(1, len(notes(6500)))
+        self.assertEqual([], notes(6500, *changes(crypto__signatures="modelled")))
+        self.assertEqual([], notes(100))
+
+    def test_a_large_trace_gets_a_note_that_is_no_part_of_the_results(self):
+        def printed(requests):
+            settings = changes(agents__client__workload__requests=requests, crypto__signatures="modelled", stop_at="8s")
+            return self.expect(OK, self.conclave("run", STEADY / "steady_consensus.yaml", "--out", "run", *settings)).stdout
+        self.assertNotIn("the trace takes", printed(100))
+        text = printed(7000)
+        self.assertIn(f"the trace takes {(self.folder / 'run/trace.jsonl').stat().st_size / 1e6:.1f} MB; `--compress`", text)
+        self.assertEqual([], json.loads((self.folder / "run/verdict.json").read_text())["notes"])
+
+    def test_forgotten_auctions_count_in_the_totals(self):
+        def outcome(*more):
+            result = self.run_json(STEADY / "steady_auction.yaml", "--no-trace", "--out", "run", *more, *changes(
+                agents__bidder__count=4, agents__auctioneer__workload__requests=1300, agents__auctioneer__workload__every="400ms",
+                faults="[{link: loss, probability: 2%}]", over_time="{every: 100s}"))
+            self.assertEqual(json.loads((self.folder / "run/outcome.json").read_text()), result["outcome"])
+            self.assertEqual(["outcome", "over_time"], list(result)[-2:])
+            return result["outcome"]["auction"]
+        short, whole = outcome(), outcome("--tables")
+        self.assertEqual({"auctions": {"listed": 1000, "total": len(whole["auctions"])}}, short.pop("shortened"))
+        self.assertGreaterEqual(len(whole["auctions"]), 1300)
+        self.assertEqual({**whole, "auctions": whole["auctions"][:1000]}, short)
+
+
+if __name__ == "__main__":
+    unittest.main()
