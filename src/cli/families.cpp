@@ -7,6 +7,7 @@
 #include "words/auction/bidding_strategy.hpp"
 #include "words/auction/rules.hpp"
 #include "words/consensus/data_context.hpp"
+#include "words/hierarchy/job_model.hpp"
 #include "words/hierarchy/scheduler.hpp"
 
 namespace conclave {
@@ -65,10 +66,10 @@ std::string_view family_description(std::string_view family) {
 }
 
 std::vector<std::string> component_kinds() {
-  constexpr std::string_view kKinds[] = {ProtocolKind::kName,  LayerKind::kName,       BehaviourKind::kName,
-                                         LinkKind::kName,      CheckerKind::kName,     OutcomeKind::kName,
-                                         ScoringKind::kName,   MechanismKind::kName,   StrategyKind::kName,
-                                         CriterionKind::kName, DataContextKind::kName, SchedulerKind::kName};
+  constexpr std::string_view kKinds[] = {
+      ProtocolKind::kName,    LayerKind::kName,     BehaviourKind::kName, LinkKind::kName,     CheckerKind::kName,
+      OutcomeKind::kName,     ScoringKind::kName,   MechanismKind::kName, StrategyKind::kName, CriterionKind::kName,
+      DataContextKind::kName, SchedulerKind::kName, JobModelKind::kName};
   return {std::begin(kKinds), std::end(kKinds)};
 }
 

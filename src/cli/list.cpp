@@ -78,7 +78,7 @@ void add_list(const Command& app) {
   command
       .option("KIND", wanted->kind,
               "kind of component: protocol, layer, behaviour, link, checker, outcome, scoring, mechanism, strategy, "
-              "criterion, context or scheduler; or a family, such as auction (default: all)")
+              "criterion, context, scheduler or job_model; or a family, such as auction (default: all)")
       .such_as(kinds_and_families);
   command.flag("--json", wanted->json, "print one JSON array");
   command.option("--python", wanted->python, "also list the components of these Python files").of("FILE");

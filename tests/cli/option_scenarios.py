@@ -122,6 +122,24 @@ TWO_KINDS = {"tasks": 12, "kinds": 2, "work": "100Mf"}
 TWO_ROLES = {**ROLES, "profiles": [{"first": 0, "count": 3, "abilities": [80, 80, 80], "roles": 2}]}
 UNFILLED = {"roles": [{"skill": "a"}, {"skill": "b", "least": 100, "needs": 100}],
             "profiles": [{"first": 0, "count": 7, "abilities": [80, 80, 10]}]}
+
+
+def changing(place, distribution="lognormal", **more):
+    """A job with all options that let it change, at the job itself, in its `graph` or in its `types`, behind another job."""
+    rules = {"variation": {"distribution": distribution}, "fails": "30%", "review": {"accept": "60%"}, "memory": "1B",
+             "creates": [{"type": "other", "probability": "30%"}], **more}
+    job = {"graph": [{"creates": [{"type": "a", "count": 4}]} for _ in range(2)], "types": [{"name": "other"}, {"name": "a"}],
+           **({"workers": ["member[1]", "member[2]"]} if "times" in more else {})}
+    (job if place == "job" else job[place][-1]).update(rules)
+    if place == "job":
+        job["graph"].append({})
+    document = hierarchy(member={**ROLES, "all_cores": True, "memory": "10kB"}, job=job, count=3, stop_at="1s")
+    document["agents"].append(group("rival", 1, "job_owner", 1, job_owner={"job": {"priority": 1, "layers": 8}}))
+    return document
+
+
+CHANGING = [*(changing(place, each) for place in ("job", "graph", "types") for each in ("lognormal", "pareto")),
+            *(changing(place, times=["10ms", "20ms"]) for place in ("graph", "types")), changing("job", fails="0%")]
 IDLE = {"behaviour": "claim_and_idle", "agents": "member[4]"}
 TROUBLED = hierarchy([restart("member[4]", "150ms", "1s"), crash("member[5]", "600ms"), crash("member[6]", "1200ms")],
                      {"restarts": 1}, {"tasks": 24, "work": "400Mf"}, stop_at="5s")
@@ -268,11 +286,12 @@ OF_COMPONENT = {
                          hierarchy([LOSS, restart("member[4]", "150ms", "1s"), crash("member[5]", "1200ms")]),
                          hierarchy(member={"profiles": [{"first": 0, "abilities": [80, 80]}], "machine": {"cores": 2}}),
                          hierarchy([crash("member[4]", "200ms")], {"detector": "phi"}),
-                         hierarchy([crash("member[0]", "200ms")], {"election": "ring", "electors": 6})],
+                         hierarchy([crash("member[0]", "200ms")], {"election": "ring", "electors": 6}),
+                         hierarchy(member={"profiles": [{"first": 4}]}, job={"memory": "1kB"})],
     "job_owner": [hierarchy([LOSS]), hierarchy(job={"graph": GRAPH}), hierarchy(member=ROLES),
                   hierarchy(member=ROLES, job={"graph": GRAPH}), with_twin(hierarchy(), "member"),
                   hierarchy([crash("member", "0s")], star={"bandwidth": "1kbps"}, stop_at="10min"),
-                  hierarchy(job={"file": WORKFLOWS[0]}, requests=1)],
+                  hierarchy(job={"file": WORKFLOWS[0]}, requests=1), *CHANGING],
     **{layer: [gossip(layer), overtaken(layer)] for layer in ("flood", "forward_once", "push", "pull", "push_pull", "rumour")},
     "gossipsub": [gossip("gossipsub"), overtaken("gossipsub"), gossip("gossipsub", [], {"validation_delay": "100ms"}),
                   gossip("gossipsub", [], payload="300kB", star={"bandwidth": "20Mbps"}, stop_at="6s"),
@@ -377,6 +396,11 @@ VALUES = {
     "job.kinds": [2],
     "job.file": WORKFLOWS[1:],
     "job.graph.skill": ["b"],
+    "job.types.skill": ["b"],
+    "job.workers": [["member[2]", "member[1]"]],
+    **{f"job.{place}review.skill": ["b"] for place in ("", "graph.", "types.")},
+    **{f"job.{place}creates.type": ["a", ""] for place in ("", "graph.", "types.")},
+    **{f"job.{place}.times": [["30ms", "1ms"]] for place in ("graph", "types")},
     "capacity.exclusive": [[["a", "b"]]],
     "packet_size": ["150B"],
     "probe_interval": ["700ms"],
@@ -415,6 +439,8 @@ NOT_SHOWN = {
     "sender_belief.within": "the built-in layers confirm a message only after its delivery",
     "hierarchy_member.speed": "every member declares its own speed, which a note says",
     "reorganisations.calm": "it needs two voluntary reorganisations, which only large groups make",
+    "job_owner.job_model": "it names a class in Python",
+    "job_owner.job.types.name": "`creates` refers to it, so it cannot change alone",
     "raft.f": "it is only checked against `count`, and bounds a search, which a note says",
     "swim_layer.notify": "no built-in protocol reads the notices",
     **{f"maelstrom.{option}": "it acts on the program's process" for option in ("environment", "disk", "memory")},

@@ -258,7 +258,7 @@ def hierarchy(data: str, **options: object) -> Callable[[int, int], dict]:
 
 CASES["hierarchy/tree"] = Case(hierarchy("1kB"), (75, 300), (20, 2))
 CASES["hierarchy/data"] = Case(hierarchy("100kB"), (75, 300), (20, 2))
-for each in ("earliest_finish", "heft", "least_loaded"):
+for each in ("earliest_finish", "heft", "least_loaded", "shortest_job"):
     CASES[f"hierarchy/{each}"] = Case(hierarchy("1kB", scheduler=each), (75, 300), (20, 2))
 add_behaviours("hierarchy", "hierarchy/tree", "member", {name: {} for name in (
     "claim_and_idle", "impersonate", "misreport", "over_claim", "report_twice", "stall")})

@@ -3,11 +3,16 @@
 // bound counts from the offer, or from heal_at when the network was still broken then; jobs that are due after the end
 // are not judged, and a run in which nothing could be judged does not hold. If the owner is down before a job is due,
 // the bound counts from its return. An owner that restarts without its state has forgotten its jobs.
+//
+// A job may grow. A root creates a task only after it has settled the creator as completed, and it ends a job only when
+// it has settled all that it has created. Further attempts of a task do not add to the number of tasks.
 
 #include <fmt/core.h>
 
 #include <map>
+#include <set>
 #include <tuple>
+#include <utility>
 
 #include "checkers/job_name.hpp"
 #include "checkers/violation.hpp"
@@ -16,6 +21,7 @@
 #include "observe/fault_timeline.hpp"
 #include "observe/offer_schedule.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
 namespace {
@@ -47,11 +53,15 @@ class Completion final : public Checker {
 
   void observe(const Event& event) override {
     if (backlog_.observe(event) || faults_.observe(event) || !roster_.truthful(event.agent) || violation_) return;
-    dispatch<JobSubmitted, TaskSettled, JobFinished, JobAccepted>(
+    dispatch<JobSubmitted, JobStarted, TaskCreated, TaskSettled, JobFinished, JobAccepted>(
         *event.record, Overload{
                            [&](const JobSubmitted& job) {
                              jobs_[job.job] = {event, offered_at(event, job.job), job.tasks, false};
                            },
+                           [&](const JobStarted& job) {
+                             growth_.erase({job.job, job.epoch.term});
+                           },
+                           [&](const TaskCreated& task) { on_created(event, task); },
                            [&](const TaskSettled& task) { on_settled(event, task); },
                            [&](const JobFinished& job) { on_finished(event, job); },
                            [&](const JobAccepted& job) { on_accepted(event, job); },
@@ -81,6 +91,14 @@ class Completion final : public Checker {
     bool accepted = false;
   };
 
+  /// What one root has done for a job since it began it.
+  struct Growth {
+    std::set<std::uint32_t> completed;
+    std::set<std::uint32_t> created;
+    std::set<std::uint32_t> open;  ///< of the created ones
+    std::uint64_t tasks = 0;       ///< likewise, without further attempts
+  };
+
   Time offered_at(const Event& submitted, std::uint64_t job) const {
     return backlog_.schedule(submitted.agent).counts_from(job_number(job), submitted.time);
   }
@@ -106,7 +124,20 @@ class Completion final : public Checker {
     return due;
   }
 
+  void on_created(const Event& event, const TaskCreated& task) {
+    Growth& growth = growth_[{task.job, task.epoch.term}];
+    const std::string name = fmt::format("task {} of {}", task.task, job_name(roster_, task.job));
+    if (!growth.completed.contains(task.by))
+      return fail(event, task.job, fmt::format("creates {} before task {} is completed", name, task.by));
+    if (!growth.created.insert(task.task).second) return fail(event, task.job, fmt::format("creates {} twice", name));
+    growth.open.insert(task.task);
+    growth.tasks += task.attempt == 1;
+  }
+
   void on_settled(const Event& event, const TaskSettled& task) {
+    Growth& growth = growth_[{task.job, task.epoch.term}];
+    if (task.completed) growth.completed.insert(task.task);
+    growth.open.erase(task.task);
     const auto [first, fresh] = settled_.try_emplace({task.epoch, task.job, task.task}, event);
     if (!fresh)
       fail(event, task.job, fmt::format("settles task {} of {} twice", task.task, job_name(roster_, task.job)),
@@ -118,10 +149,15 @@ class Completion final : public Checker {
     if (job == jobs_.end())
       return fail(event, finished.job,
                   fmt::format("ends {}, which nobody has submitted", job_name(roster_, finished.job)));
-    if (finished.completed + finished.failed != job->second.tasks)
+    const Growth growth = std::exchange(growth_[{finished.job, finished.epoch.term}], {});
+    if (!growth.open.empty())
+      return fail(event, finished.job,
+                  fmt::format("ends {} while its created task {} is open", job_name(roster_, finished.job),
+                              *growth.open.begin()));
+    if (finished.completed + finished.failed != job->second.tasks + growth.tasks)
       fail(event, finished.job,
            fmt::format("ends {} with {} of {} tasks", job_name(roster_, finished.job),
-                       finished.completed + finished.failed, job->second.tasks));
+                       finished.completed + finished.failed, job->second.tasks + growth.tasks));
   }
 
   void on_accepted(const Event& event, const JobAccepted& accepted) {
@@ -157,6 +193,7 @@ class Completion final : public Checker {
   const std::optional<std::uint32_t> failed_most_;
   std::map<std::uint64_t, Job> jobs_;
   std::map<std::tuple<Epoch, std::uint64_t, std::uint32_t>, EventPlace> settled_;
+  std::map<std::pair<std::uint64_t, std::uint64_t>, Growth> growth_;  ///< by job and term
   std::uint64_t accepted_ = 0;
   std::uint64_t completed_ = 0;
   std::uint64_t failed_ = 0;

@@ -3,7 +3,9 @@
 // first one that was predicted, whatever has been reorganised on the way; an order of magnitude is always too much.
 //
 // The time for which the predicting root is down does not count, until a successor has taken the job over. The default
-// bound also allows for the work of jobs that start later, which may overtake and which no prediction can know.
+// bound also allows for the work of jobs that start later, which may overtake and which no prediction can know. For the
+// same reason it leaves out the time in which a created task is open, and the time by which tasks exceed estimates that
+// have no bound.
 
 #include <fmt/core.h>
 
@@ -18,12 +20,39 @@
 #include "core/component.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
 namespace {
 
 /// A job may take so many times as long as was expected, unless a scenario says it.
 constexpr std::int64_t kTimesMost = 10;
+
+/// Adds up the time that no prediction can foresee, over all jobs.
+class UnforeseenTime {
+ public:
+  void observe(const Event& event) {
+    if (!open_.empty()) total_ += event.time - last_;
+    last_ = event.time;
+    dispatch<TaskCreated, TaskSettled, JobFinished, EstimateExceeded>(
+        *event.record, Overload{
+                           [&](const TaskCreated& task) { open_.emplace(task.job, task.task); },
+                           [&](const TaskSettled& task) {
+                             open_.erase({task.job, task.task});
+                           },
+                           [&](const JobFinished& job) {
+                             open_.erase(open_.lower_bound({job.job, 0}), open_.upper_bound({job.job, UINT32_MAX}));
+                           },
+                           [&](const EstimateExceeded& task) { total_ += task.excess; },
+                       });
+  }
+  Duration total() const { return total_; }
+
+ private:
+  std::set<std::pair<std::uint64_t, std::uint32_t>> open_;  ///< created tasks
+  Time last_;
+  Duration total_{};
+};
 
 class Prediction final : public Checker {
  public:
@@ -47,6 +76,7 @@ class Prediction final : public Checker {
     if (const auto* said = event.record->as<PerformancePredicted>(); said && !roster_.truthful(event.agent))
       known_.insert(said->job);
     if (!roster_.truthful(event.agent) || violation_) return;
+    unforeseen_.observe(event);
     dispatch<PerformancePredicted, TaskStarted, JobStarted, JobFinished>(
         *event.record, Overload{
                            [&](const PerformancePredicted& said) { on_predicted(event, said); },
@@ -73,8 +103,8 @@ class Prediction final : public Checker {
     if (said.makespan < said.lower)
       return fail(event, fmt::format("expects {} to be done before it can be", job_name(roster_, said.job)));
     predicted_.insert({said.epoch, said.job});
-    const auto [own, fresh] =
-        first_.try_emplace(said.job, Expectation{said.makespan, event.time, event.agent, work_ + said.lower});
+    const auto [own, fresh] = first_.try_emplace(
+        said.job, Expectation{said.makespan, event.time, event.agent, work_ + said.lower, unforeseen_.total()});
     if (fresh) work_ += said.lower;
     if (own->second.root != event.agent) own->second.taken_over = std::min(own->second.taken_over, event.time);
   }
@@ -99,8 +129,9 @@ class Prediction final : public Checker {
     const std::int64_t thousandths =
         std::abs((expected - taken).count()) / std::max<std::int64_t>(1, taken.count() / 1000);
     worst_ = std::max(worst_, thousandths);
-    const bool off = error_ ? static_cast<double>(thousandths) > error_->value() * 1000
-                            : (taken - later_work) / kTimesMost > expected;
+    const bool off =
+        error_ ? static_cast<double>(thousandths) > error_->value() * 1000
+               : (taken - later_work - (unforeseen_.total() - first.unforeseen_before)) / kTimesMost > expected;
     if (off)
       fail(event, fmt::format("took {:.6f} s for {}, where {:.6f} s were expected", seconds(taken),
                               job_name(roster_, job.job), seconds(expected)));
@@ -116,11 +147,13 @@ class Prediction final : public Checker {
     Time since;  ///< when it was said, which is when the job began
     AgentId root;
     Duration work_before;      ///< `work_` with this job
+    Duration unforeseen_before;
     Time taken_over = kNever;  ///< when another root first predicted the job
   };
   Duration work_{};                             ///< the sum of the lower bounds of all jobs so far
   std::map<std::uint64_t, Expectation> first_;  ///< by job
   std::set<std::pair<Epoch, std::uint64_t>> predicted_;
+  UnforeseenTime unforeseen_;
   std::set<std::uint64_t> known_;
   std::set<std::uint64_t> begun_;
   std::uint64_t finished_ = 0;

@@ -7,7 +7,9 @@ namespace {
 
 const bool registered = add_phrases({
     {"assignment_certified", "assigns the roles ({method})"},
+    {"attempt_failed", "ends attempt {attempt} with task {task}: {cause}"},
     {"escalated", "escalates its work to its manager"},
+    {"estimate_exceeded", "has needed {~excess} more than estimated for task {task}"},
     {"job_accepted", "receives the result of its job: {completed} tasks done, {failed} failed"},
     {"job_finished", "has settled all tasks of its job"},
     {"job_started", "begins the job"},
@@ -25,9 +27,13 @@ const bool registered = add_phrases({
     {"structure_ready", "has heard from all {members} members"},
     {"suspected", "suspects {@suspect} after {~silence} of silence"},
     {"task_analysed", "analyses a job of {tasks} tasks"},
+    {"task_created", "adds task {task} after task {by} ({cause}, attempt {attempt})"},
     {"task_finished", "has done task {task} in {~elapsed}"},
+    {"task_preempted", "preempts task {task}"},
+    {"task_resumed", "resumes task {task}"},
     {"task_settled", "settles task {task}, done by {@worker}"},
     {"task_started", "begins task {task}"},
+    {"task_unplaceable", "has no worker that can run task {task}"},
     {"work_restarted", "restarts the work of incident {incident}"},
     {"work_stopped", "stops the work of {@report}"},
 });

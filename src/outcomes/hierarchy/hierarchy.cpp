@@ -17,6 +17,7 @@
 #include "core/result_detail.hpp"
 #include "core/units.hpp"
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
+#include "outcomes/hierarchy/job_changes.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
 #include "outcomes/hierarchy/task_executions.hpp"
 #include "outcomes/values.hpp"
@@ -133,6 +134,7 @@ class HierarchyOutcome final : public Outcome {
     if (event.kind == EventKind::stopped) return on_stopped(event);
     if (event.kind == EventKind::restarted) return on_restarted(event);
     if (note_care(event)) return;
+    if (roster_.truthful(event.agent)) job_changes_.observe(*event.record);
     dispatch<ProfileDeclared, TaskAnalysed, StructureDesigned, RoleAssigned, RoleUnassigned, AssignmentCertified,
              PerformancePredicted, JobStarted, JobFinished, JobAccepted, TaskStarted, TaskFinished, TaskSettled,
              FallbackExecuted, MemberJoined, StaleRefused>(
@@ -174,6 +176,7 @@ class HierarchyOutcome final : public Outcome {
     out["fallbacks_executed"] = fallbacks_;
     out["results_lost"] = progress_.results_lost();
     out["designs"] = designs_;
+    job_changes_.add_to(out);
     out["places_taken"] = joins_;
     out["places_shared_ns"] = places_.shared(end.at).count();
     out["stale_refused"] = stale_;
@@ -199,6 +202,7 @@ class HierarchyOutcome final : public Outcome {
       text += fmt::format(" by a {}{} of {} members, span {}, {} level{}", s->structure,
                           s->structure == "tree" ? "" : " structure", s->members, s->span, s->levels,
                           s->levels == 1 ? "" : "s");
+    text += job_changes_.summary();
     if (changes_ > 0)
       text += fmt::format(" · {} reorganisation{} took {}", changes_, changes_ == 1 ? "" : "s", rounded(down_));
     const Job& first = jobs_.begin()->second;
@@ -606,6 +610,7 @@ class HierarchyOutcome final : public Outcome {
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;
+  JobChanges job_changes_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
   RecordPtr designed_;

@@ -39,7 +39,37 @@ void JobProgress::on_submitted(const Event& event, const JobSubmitted& submitted
   const Job job{.owner = event.agent,
                 .offered = requested ? offers_.offered(event.agent, request) : event.time,
                 .submitted = event.time};
-  jobs_.try_emplace(submitted.job, job).first->second.tasks.resize(submitted.tasks);
+  Job& known = jobs_.try_emplace(submitted.job, job).first->second;
+  known.written = submitted.tasks;
+  for (auto number = static_cast<std::uint32_t>(known.tasks.size()); number < submitted.tasks; number++)
+    known.tasks.push_back({.number = number, .latest = number});
+}
+
+/// Another attempt opens its task again.
+void JobProgress::on_created(const Event& event, const TaskCreated& created) {
+  const auto known = jobs_.find(created.job);
+  if (known == jobs_.end() || known->second.accepted || find_task(created.job, created.task)) return;
+  Job& job = known->second;
+  Task* task = find_task(created.job, created.first);
+  if (!task) task = &job.tasks.emplace_back(Task{.number = created.task, .created = event.time});
+  job.positions[created.task] = static_cast<std::size_t>(task - job.tasks.data());
+  task->latest = created.task;
+  task->state = WorkState::open;
+  task->settled = kNever;
+}
+
+void JobProgress::on_settled(const Event& event, const TaskSettled& settled) {
+  Task* task = find_task(settled.job, settled.task);
+  if (!task || jobs_.at(settled.job).accepted) return;
+  last_result_ = event.time;
+  unplaceable_.erase({settled.job, settled.task});
+  if (settled.task != task->latest) return;  // a new root goes through the earlier attempts again
+  if (!settled.completed && task->state != WorkState::failed) failures_[settled.reason]++;
+  const WorkState state = settled.completed ? WorkState::completed : WorkState::failed;
+  if (std::exchange(task->state, state) != state) {
+    task->settled = event.time;
+    task->worker = settled.worker;
+  }
 }
 
 /// The owner's report decides how many tasks have failed. It only counts them, so those that no honest root has settled
@@ -58,7 +88,10 @@ void JobProgress::apply_report(Job& job, Time at) {
 
 JobProgress::Task* JobProgress::find_task(std::uint64_t job, std::uint32_t task) {
   const auto known = jobs_.find(job);
-  return known == jobs_.end() || task >= known->second.tasks.size() ? nullptr : &known->second.tasks[task];
+  if (known == jobs_.end()) return nullptr;
+  if (task < known->second.written) return &known->second.tasks[task];
+  const auto position = known->second.positions.find(task);
+  return position == known->second.positions.end() ? nullptr : &known->second.tasks[position->second];
 }
 
 void JobProgress::note_job_event(const Event& event) {
@@ -68,16 +101,13 @@ void JobProgress::note_job_event(const Event& event) {
   } else if (const auto* started = record.as<TaskStarted>()) {
     Task* task = find_task(started->job, started->task);
     if (task && task->state == WorkState::open) task->started = std::min(task->started, event.time);
+    unplaceable_.erase({started->job, started->task});
   } else if (const auto* settled = record.as<TaskSettled>()) {
-    Task* task = find_task(settled->job, settled->task);
-    if (!task || !roster_.truthful(event.agent) || jobs_.at(settled->job).accepted) return;
-    if (!settled->completed && task->state != WorkState::failed) failures_[settled->reason]++;
-    const WorkState state = settled->completed ? WorkState::completed : WorkState::failed;
-    if (std::exchange(task->state, state) != state) {
-      task->settled = event.time;
-      task->worker = settled->worker;
-    }
-    last_result_ = event.time;
+    if (roster_.truthful(event.agent)) on_settled(event, *settled);
+  } else if (const auto* created = record.as<TaskCreated>()) {
+    if (roster_.truthful(event.agent)) on_created(event, *created);
+  } else if (const auto* unplaceable = record.as<TaskUnplaceable>()) {
+    unplaceable_.try_emplace({unplaceable->job, unplaceable->task}, *unplaceable);
   } else if (const auto* predicted = record.as<PerformancePredicted>()) {
     const auto job = jobs_.find(predicted->job);
     if (job == jobs_.end()) return;
@@ -151,13 +181,12 @@ void JobProgress::list_jobs(Time end, const WorkAccount::Visit& visit) const {
 
 void JobProgress::list_tasks(Time end, const WorkAccount::Visit& visit) const {
   for (const auto& [id, job] : jobs_)
-    for (std::size_t part = 0; part < job.tasks.size(); part++) {
-      const Task& task = job.tasks[part];
+    for (const Task& task : job.tasks) {
       visit({.owner = job.owner,
              .number = id & UINT32_MAX,
-             .part = part,
+             .part = task.number,
              .peer = task.worker,
-             .offered = job.offered,
+             .offered = task.created == kNever ? job.offered : task.created,
              .started = task.started,
              .ended = task.settled,
              .state = task.state});
@@ -176,6 +205,7 @@ std::vector<std::string> JobProgress::causes(const RunEnd& end) const {
   std::vector<std::string> causes;
   if (job_account_.count(end.at).offered == 0) return causes;
   explain_failures(causes);
+  explain_unplaceable(causes);
   explain_open_jobs(end, causes);
   explain_organisation(end, causes);
   return causes;
@@ -191,12 +221,31 @@ void JobProgress::explain_failures(std::vector<std::string>& causes) const {
                                    tasks, fmt::join(roles, " or ")));
     } else if (reason == "given up by those in charge") {
       causes.push_back(fmt::format("{} tasks failed in every attempt (`retries`)", tasks));
+    } else if (reason == kFailedEveryAttempt) {
+      causes.push_back(fmt::format("{} tasks failed in their last attempt (`fails`, `attempts`)", tasks));
+    } else if (reason == kRejectedEveryAttempt) {
+      causes.push_back(fmt::format("{} tasks were rejected in their last attempt (`review`, `attempts`)", tasks));
+    } else if (reason == kCreationLimitReached) {
+      causes.push_back(
+          fmt::format("{} tasks failed because their job had reached its limit on created tasks (`created_most`); a "
+                      "job whose tasks "
+                      "create 1 or more tasks on average may never end",
+                      tasks));
     } else if (reason == "what it needs has failed") {
       causes.push_back(fmt::format("{} tasks failed because a predecessor had failed", tasks));
     } else {
       causes.push_back(fmt::format("{} tasks failed: {}", tasks, reason));
     }
   }
+}
+
+void JobProgress::explain_unplaceable(std::vector<std::string>& causes) const {
+  if (unplaceable_.empty()) return;
+  const TaskUnplaceable& first = unplaceable_.begin()->second;
+  causes.push_back(fmt::format(
+      "{} tasks fitted no worker, such as task {} with `cores: {}` and `memory: {}` (`all_cores` and `memory` of the "
+      "members, `workers` of the job)",
+      unplaceable_.size(), first.task, first.cores, text(ByteCount{first.memory})));
 }
 
 void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>& causes) const {

@@ -11,6 +11,7 @@
 #include "observe/offer_log.hpp"
 #include "observe/work_account.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
 
@@ -36,12 +37,17 @@ class JobProgress {
     Time settled = kNever;  ///< when it got its present state
     AgentId worker = kNobody;
     WorkState state = WorkState::open;
+    std::uint32_t number = 0;  ///< of its first attempt
+    std::uint32_t latest = 0;  ///< the number of its latest attempt
+    Time created = kNever;     ///< if its owner has not written it
   };
   struct Job {
     AgentId owner = kNobody;
     Time offered;
     Time submitted;
     std::vector<Task> tasks{};
+    std::size_t written = 0;
+    std::map<std::uint32_t, std::size_t> positions{};  ///< in `tasks`, by the number of a created task or attempt
     std::optional<Time> began{};
     Duration predicted{};
     bool finished = false;  ///< at a root
@@ -57,6 +63,9 @@ class JobProgress {
   /// The tasks in each job of a group, by its options.
   std::uint64_t job_size(const Group& group) const;
   void on_submitted(const Event& event, const JobSubmitted& submitted);
+  void on_created(const Event& event, const TaskCreated& created);
+  void on_settled(const Event& event, const TaskSettled& settled);
+  void explain_unplaceable(std::vector<std::string>& causes) const;
   static void apply_report(Job& job, Time at);
   void note_job_event(const Event& event);
   void note_organisation_event(const Event& event);
@@ -74,6 +83,7 @@ class JobProgress {
   std::map<std::string, std::uint64_t> failures_;  ///< by reason
   std::map<std::string, std::string> vacancies_;   ///< by role that has had no holder: the reason
   std::map<AgentId, bool> placed_;                 ///< by member
+  std::map<std::pair<std::uint64_t, std::uint32_t>, TaskUnplaceable> unplaceable_;  ///< and not started since
   std::uint64_t suspicions_ = 0;
   std::uint64_t live_suspects_ = 0;
   std::uint64_t results_lost_ = 0;

@@ -14,9 +14,10 @@ class Heft {
  public:
   Heft(const SchedulingProblem& problem, bool insertion)
       : problem_(problem), insertion_(insertion), placed_(problem.tasks.size()) {
+    std::size_t usable = 0;  // cores, by all tasks together
+    for (const SchedulingTask& task : problem.tasks) usable += task.memory > 0 ? kCoresMax : task.cores;
     for (std::size_t worker = 0; worker < problem.workers.size(); worker++)
-      cores_.insert(cores_.end(), std::min<std::size_t>(problem.workers[worker].cores, problem.tasks.size()),
-                    Core{worker, {}});
+      cores_.insert(cores_.end(), std::min<std::size_t>(problem.workers[worker].cores, usable), Core{worker, {}});
   }
 
   std::vector<AgentId> run() {
@@ -45,6 +46,7 @@ class Heft {
     const bool anybody = std::none_of(cores_.begin(), cores_.end(), able);
     Core* best = &cores_.front();
     Duration begins{}, done = kLongestDuration;
+    if (!anybody && (problem_.tasks[task].cores > 1 || problem_.tasks[task].memory > 0)) return place_wide(task);
     for (Core& core : cores_) {
       if (!anybody && !able(core)) continue;
       const Duration takes = problem_.duration(task, core.worker);
@@ -54,6 +56,29 @@ class Heft {
     best->busy.emplace(begins, done);
     placed_[task] = {best->worker, done};
     return best->worker;
+  }
+
+  /// A task with several cores or with memory reserves its slots after all that they have already.
+  std::size_t place_wide(std::uint32_t task) {
+    TaskDetails needs;
+    needs.cores = problem_.tasks[task].cores, needs.memory = problem_.tasks[task].memory;
+    const auto end_of = [](const Core* core) { return core->busy.empty() ? Duration() : core->busy.rbegin()->second; };
+    std::vector<Core*> best;
+    Duration begins{}, done = kLongestDuration;
+    for (auto core = cores_.begin(); core != cores_.end();) {
+      const std::size_t worker = core->worker;
+      std::vector<Core*> own;
+      for (; core != cores_.end() && core->worker == worker; ++core) own.push_back(&*core);
+      if (!problem_.qualified(task, worker)) continue;
+      std::ranges::stable_sort(own, {}, end_of);
+      own.resize(std::min<std::size_t>(own.size(),
+                                       needs.slots(problem_.workers[worker].cores, problem_.workers[worker].memory)));
+      const Duration start = std::max(ready(task, worker), end_of(own.back())), takes = problem_.duration(task, worker);
+      if (best.empty() || start + takes < done) best = own, begins = start, done = start + takes;
+    }
+    for (Core* core : best) core->busy.emplace(begins, done);
+    placed_[task] = {best.front()->worker, done};
+    return best.front()->worker;
   }
 
   /// When all that a task needs can be with a worker.
@@ -85,6 +110,23 @@ class Heft {
   std::vector<Place> placed_;  ///< by task
 };
 
+void add_details(SchedulingTask& task, const TaskDetails& details, const std::vector<SchedulingWorker>& workers) {
+  task.priority = details.priority;
+  task.cores = details.cores;
+  task.memory = details.memory;
+  task.varies = details.varies;
+  for (std::size_t i = 0; !details.times.empty() && i < workers.size(); i++)
+    task.times.push_back(details.time_on(workers[i].agent));
+}
+
+/// At the workers' mean speed, or the mean of the task's row in the table of times.
+Duration mean_time(const SchedulingTask& task, std::uint64_t mean_speed) {
+  Duration total{};
+  std::int64_t listed = 0;
+  for (const std::optional<Duration>& time : task.times) total += time.value_or(Duration()), listed += time.has_value();
+  return listed > 0 ? total / listed : work_time(task.flops, mean_speed) / task.cores;
+}
+
 }  // namespace
 
 SchedulingProblem scheduling_problem(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
@@ -99,7 +141,9 @@ SchedulingProblem scheduling_problem(const std::vector<JobTask>& tasks, const st
   for (const OrgNode& node : nodes)
     if (node.skills != 0)
       problem.workers.push_back({node.holder, node.speed > 0 ? node.speed : facts.speed.flops, node.cores, node.machine,
-                                 node.skills, node.paces});
+                                 node.skills, node.paces, node.memory});
+  for (std::size_t i = 0; i < tasks.size(); i++)
+    if (tasks[i].details) add_details(problem.tasks[i], *tasks[i].details, problem.workers);
   problem.members = static_cast<std::uint32_t>(nodes.size());
   problem.latency = facts.latency;
   problem.message_cost = facts.message;
@@ -115,7 +159,7 @@ std::vector<Duration> upward_ranks(const SchedulingProblem& problem, std::uint64
   std::vector<Duration> rank(problem.tasks.size());
   for (std::size_t i = rank.size(); i-- > 0;) {
     const SchedulingTask& task = problem.tasks[i];
-    rank[i] += work_time(task.flops, mean);
+    rank[i] += mean_time(task, mean);
     for (std::size_t k = 0; k < task.after.size(); k++) {
       Duration& before = rank[task.after[k]];
       before = std::max(before, rank[i] + problem.communication(task.takes[k]));
@@ -139,7 +183,7 @@ std::vector<AgentId> plan_by_heft(const std::vector<JobTask>& tasks, const std::
 }
 
 JobSchedule tentative_heft(const SchedulingProblem& problem, std::uint64_t plan_up_to) {
-  const auto uncertain = [](const SchedulingTask& task) { return task.uncertainty > 0; };
+  const auto uncertain = [](const SchedulingTask& task) { return task.uncertainty > 0 || task.varies; };
   if (std::any_of(problem.tasks.begin(), problem.tasks.end(), uncertain)) return {};
   if (problem.tasks.size() * problem.members > plan_up_to) return {};
   return {.workers = plan_by_heft(problem), .only_if_faster = true};

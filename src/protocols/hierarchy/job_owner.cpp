@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "protocols/hierarchy/job_checks.hpp"
+#include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 
@@ -25,6 +27,7 @@ class JobOwner final : public Protocol {
     Duration retry = std::chrono::seconds(2);
     bool pace = true;
     JobSection job;
+    std::optional<JobModelChoice> job_model;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -37,7 +40,9 @@ class JobOwner final : public Protocol {
                    "send it to all electors",
                    {.least = std::chrono::nanoseconds(1)})
               .add("pace", &Options::pace, "`retry` counts from when the offer has left the link; false allows storms")
-              .add("job", &Options::job, "the job that each request submits");
+              .add("job", &Options::job, "the job that each request submits")
+              .add("job_model", &Options::job_model,
+                   "a class in Python that decides each attempt's actual work, its end and the tasks that it creates");
       return table;
     }
   };
@@ -46,6 +51,8 @@ class JobOwner final : public Protocol {
       : retry_(options.retry),
         pace_(options.pace),
         section_(options.job),
+        roster_(deployment.roster),
+        model_(options.job_model ? options.job_model->chosen.make(deployment) : nullptr),
         draws_(Stream(deployment.seed, "job").child(deployment.roster.random_key(deployment.self))) {
     const AgentRange members = deployment.roster.find(options.members)->agents;
     for (std::uint32_t i = 0; i < std::min(options.electors, members.count); i++) electors_.push_back(members[i]);
@@ -66,6 +73,9 @@ class JobOwner final : public Protocol {
                         "expected a group that runs `hierarchy_member`");
     }
     const Value* job = written.find("job");
+    if (const Group* members = deployment.roster.find(options.members); members && job)
+      check_job(options.job, *job, *members, deployment.roster, diagnostics);
+    if (options.job_model) options.job_model->chosen.check(deployment, diagnostics);
     for (const TaskSection& task : options.job.graph)
       if (!task.takes.empty() && task.takes.size() != task.after.size())
         return diagnostics.error(job ? job->at : written.at,
@@ -86,6 +96,8 @@ class JobOwner final : public Protocol {
     const Duration offer =
         path.broadcast({.bytes = size_of_job(options.job).offer_bytes}, std::min(options.electors, members.count));
     derivation.at_least("retry", options.retry, 4 * offer, offer, "offering the job to all electors takes that long");
+    report_unused_job_options(options.job, options.job_model.has_value(), *deployment.roster.find(options.members),
+                              deployment.estimate, derivation);
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
@@ -102,11 +114,9 @@ class JobOwner final : public Protocol {
 
  private:
   void submit(const View& view, std::uint64_t number, Outbox& out) {
-    HierarchyJob job;
-    job.job = std::uint64_t{index(view.self)} << 32 | number;
-    job.tasks = make_job(section_, draws_.child(number));
+    const std::uint64_t id = std::uint64_t{index(view.self)} << 32 | number;
+    HierarchyJob job = script_job(id, section_, draws_.child(number), roster_, model_.get());
     out.emit(JobSubmitted{.job = job.job, .tasks = job.tasks.size()});
-    const std::uint64_t id = job.job;
     open_[id] = share(std::move(job));
     offer(id, out);
   }
@@ -127,27 +137,22 @@ class JobOwner final : public Protocol {
     known_ = report.epoch;
     const auto job = open_.find(report.job);
     if (job == open_.end()) return;
-    const std::uint64_t tasks = job->second->tasks.size();
+    // The owner could compute the results itself; it does so only to tell a report that is made up.
+    const JobTally expected = tally(*job->second, report.failed);
     out.emit(JobAccepted{.epoch = report.epoch,
                          .job = report.job,
-                         .completed = tasks - report.failed.size(),
+                         .completed = expected.tasks - report.failed.size(),
                          .failed = report.failed.size(),
-                         .sound = adds_up(*job->second, report)});
+                         .sound = expected.sum == report.sum});
     out.cancel_timer({.id = report.job});
     open_.erase(job);
-  }
-
-  /// The owner could compute the results itself; it does so only to tell a report that is made up.
-  static bool adds_up(const HierarchyJob& job, const HierarchyReport& report) {
-    std::uint64_t sum = 0;
-    for (std::uint32_t task = 0; task < job.tasks.size(); task++)
-      if (!std::binary_search(report.failed.begin(), report.failed.end(), task)) sum += true_value({job.job, task});
-    return sum == report.sum;
   }
 
   const Duration retry_;
   const bool pace_;
   const JobSection section_;
+  const Roster& roster_;
+  const std::unique_ptr<JobModel> model_;
   const Stream draws_;
   std::vector<AgentId> electors_;
   std::map<std::uint64_t, HierarchyJobPtr> open_;

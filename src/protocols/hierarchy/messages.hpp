@@ -36,6 +36,9 @@ struct HierarchyJob : RecordOf<HierarchyJob> {
   static constexpr std::string_view kName = "hierarchy_job";
   std::uint64_t job = 0;
   std::vector<JobTask> tasks;
+  /// The rest of its script (job_script.hpp), numbered on from `tasks`. It stands for what executions will bring about,
+  /// so it is not among the fields and costs no bytes. Each has details.
+  std::vector<JobTask> later{};
   static void fields(auto& self, auto& field) {
     field("job", self.job);
     field("tasks", self.tasks);
@@ -106,6 +109,7 @@ struct OrgNode {
   // Not among the fields. The root takes both from the profile, and managers get `cores` from HierarchyCores.
   std::uint32_t cores = 1;    ///< tasks that it runs at once, each at `speed`
   std::uint32_t machine = 0;  ///< see Machine::number
+  std::optional<std::uint64_t> memory{};  ///< of a worker that has a limit, in bytes
   static void fields(auto& self, auto& field) {
     field("position", self.position);
     field("holder", self.holder);
@@ -116,6 +120,7 @@ struct OrgNode {
     field("speed", self.speed);
     field("link", self.link);
     field("paces", self.paces);
+    optional_part(field, "memory", self.memory);
   }
 };
 

@@ -9,11 +9,12 @@ const ParamTable& ProfileSection::params() {
       Params<ProfileSection>()
           .require("first", &ProfileSection::first, "rank in the group of the first agent with this profile")
           .add("count", &ProfileSection::count, "number of consecutive agents with this profile", {.least = 1})
-          .require("abilities", &ProfileSection::abilities,
-                   "abilities from 0 to 100: leadership, then each skill of `roles` in order")
+          .add("abilities", &ProfileSection::abilities,
+               "abilities from 0 to 100: leadership, then each skill of `roles` in order; sampled by default")
           .add("capacity", &ProfileSection::capacity, "capacity of each resource; 100 by default")
           .add("roles", &ProfileSection::roles, "maximum number of roles that it holds at once",
-               {.least = 1, .most = 31});
+               {.least = 1, .most = 31})
+          .add("memory", &ProfileSection::memory, "memory for tasks, instead of the group's `memory`");
   return table;
 }
 
@@ -46,6 +47,7 @@ Profile profile_of(std::uint32_t rank, const std::vector<ProfileSection>& writte
   for (const ProfileSection& each : written) {
     if (rank < each.first || rank - each.first >= each.count) continue;
     profile = {each.abilities, each.capacity, each.roles};
+    if (each.memory) profile.machine.memory = each.memory->bytes;
   }
   if (profile.abilities.empty())
     for (std::size_t skill = 0; skill < skills; skill++)

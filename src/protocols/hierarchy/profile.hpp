@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "core/params.hpp"
 #include "core/random.hpp"
 #include "core/time.hpp"
+#include "protocols/hierarchy/optional_part.hpp"
 
 namespace conclave {
 
@@ -28,12 +30,14 @@ struct Machine {
   std::uint64_t speed = 0;  ///< of a core, in operations a second; 0 if unknown
   std::uint32_t site = 0;   ///< machines of one site are near each other
   std::uint64_t link = 0;   ///< of its link, in bits a second; 0 if unknown
+  std::optional<std::uint64_t> memory{};  ///< that the agent has for tasks, in bytes; unlimited if empty
   static void fields(auto& self, auto& field) {
     field("number", self.number);
     field("cores", self.cores);
     field("speed", self.speed);
     field("site", self.site);
     field("link", self.link);
+    optional_part(field, "memory", self.memory);
   }
 };
 
@@ -56,6 +60,7 @@ struct ProfileSection {
   std::vector<std::uint32_t> abilities;
   std::vector<std::uint32_t> capacity;
   std::uint32_t roles = 1;
+  std::optional<ByteCount> memory{};
   static const ParamTable& params();
 };
 

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <numeric>
+#include <type_traits>
 
 #include "protocols/hierarchy/bulk.hpp"
+#include "protocols/hierarchy/profile.hpp"
 
 namespace conclave {
 
@@ -11,31 +13,76 @@ namespace {
 
 constexpr ByteCount kResultMost{kResultBytesMax};
 
+/// The speed at which a table of times is converted to the work that roles and bounds are planned with.
+constexpr double kNominalFlopsPerSecond = 1e9;
+
+template <class Options>
+Params<Options>& add_task_rules(Params<Options>& table) {
+  return table
+      .add("priority", &TaskRules::priority, "tasks with a higher one go first, at managers and workers; 0 by default")
+      .add("time_slice", &TaskRules::time_slice,
+           "interval at which a task with a higher priority can preempt it; by default it runs to its end",
+           {.least = kTimeSliceMin})
+      .add("cores", &TaskRules::cores, "cores of one worker that share its work evenly; 1 by default",
+           {.least = 1, .most = kCoresMax})
+      .add("memory", &TaskRules::memory, "memory of its worker that it holds while it runs")
+      .add("variation", &TaskRules::variation, "random ratio of each attempt's actual work to the estimate")
+      .add("fails", &TaskRules::fails, "probability that an attempt fails at its end, and returns to its worker")
+      .add("review", &TaskRules::review, "a task that follows each attempt, and accepts it or returns it to its worker")
+      .add("attempts", &TaskRules::attempts, "attempts after which a returned task fails; 3 by default", {.least = 1})
+      .add("creates", &TaskRules::creates, "tasks that it creates when it succeeds; its successors wait for them");
+}
+
+template <class Options>
+void add_task_options(Params<Options>& table) {
+  table
+      .add("work", &TaskSection::work, "estimated floating-point operations",
+           {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})
+      .only_if("times is not given")
+      .add("kind", &TaskSection::kind, "index of the required skill in `roles`, from 0")
+      .add("bytes", &TaskSection::bytes, "size of its result", {.most = kResultMost});
+  if constexpr (std::is_same_v<Options, TaskSection>)
+    table.add("failure_cost", &TaskSection::failure_cost, "cost of leaving the task undone");
+  table.add("uncertainty", &TaskSection::uncertainty, "the actual work differs from the estimate by up to this share");
+  if constexpr (std::is_same_v<Options, TaskSection>) {
+    table
+        .add("after", &TaskSection::after,
+             "indices of the tasks whose results it needs, from 0; all must be listed before it")
+        .add("takes", &TaskSection::takes,
+             "size of the data that it needs from each task in `after`; by default the whole results")
+        .add("name", &TaskSection::name, "name in the trace and in the outcome");
+  } else {
+    table.require("name", &TaskSection::name, "name in `creates`, in the trace and in the outcome");
+  }
+  table
+      .add("skill", &TaskSection::skill,
+           "name of the required skill in `roles`, instead of `kind`; if no role has it, any worker may do the task")
+      .add("actual_work", &TaskSection::actual_work,
+           "floating-point operations that each attempt really takes, instead of `uncertainty` and `variation`",
+           {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})
+      .add("times", &TaskSection::times, "its duration on each of the job's `workers`; no other member runs it");
+  add_task_rules(table);
+}
+
+template <class Options>
+struct TaskParams : Params<Options> {
+  TaskParams() { add_task_options<Options>(*this); }
+};
+
 }  // namespace
 
 const ParamTable& TaskSection::params() {
-  static const auto table =
-      Params<TaskSection>()
-          .add("work", &TaskSection::work, "estimated floating-point operations",
-               {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})
-          .add("kind", &TaskSection::kind, "index of the required skill in `roles`, from 0")
-          .add("bytes", &TaskSection::bytes, "size of its result", {.most = kResultMost})
-          .add("failure_cost", &TaskSection::failure_cost, "cost of leaving the task undone")
-          .add("uncertainty", &TaskSection::uncertainty,
-               "the actual work differs from the estimate by up to this share")
-          .add("after", &TaskSection::after,
-               "indices of the tasks whose results it needs, from 0; all must be listed before it")
-          .add("takes", &TaskSection::takes,
-               "size of the data that it needs from each task in `after`; by default the whole results")
-          .add("name", &TaskSection::name, "name in the trace and in the outcome")
-          .add("skill", &TaskSection::skill,
-               "name of the required skill in `roles`, instead of `kind`; if no role has it, any worker may do the "
-               "task");
+  static const TaskParams<TaskSection> table;
+  return table;
+}
+
+const ParamTable& TaskTypeSection::params() {
+  static const TaskParams<TaskTypeSection> table;
   return table;
 }
 
 const ParamTable& JobSection::params() {
-  static const auto table =
+  static const auto table = add_task_rules(
       Params<JobSection>()
           .add("file", &JobSection::file,
                "workflow file with the tasks: WfCommons (JSON), DAX (XML) or DOT, relative to the scenario. `speed`, "
@@ -67,38 +114,46 @@ const ParamTable& JobSection::params() {
           .add("failure_cost", &JobSection::failure_cost, "cost of leaving a task undone")
           .only_if("graph is not given")
           .add("graph", &JobSection::graph,
-               "explicit list of tasks; the options from `tasks` to `failure_cost` are then ignored");
+               "explicit list of tasks; the options from `tasks` to `failure_cost` are then ignored")
+          .add("types", &JobSection::types, "named tasks that `creates` can refer to")
+          .add("workers", &JobSection::workers, "names of the members that the columns of `times` stand for")
+          .add("created_most", &JobSection::created_most,
+               "limit on the created tasks, reviews and further attempts of a job; a task that would exceed it fails. "
+               "By default 10,000, and 10 more for each written task",
+               {.most = kCreatedMax}));
   return table;
 }
 
-namespace {
-
-/// `flops` more or less by up to a share of it, and at least 1.
-std::uint64_t varied(std::uint64_t flops, Probability share, std::uint64_t word) {
-  const auto thousandths = static_cast<std::uint64_t>(share.value() * 1000 + 0.5);
+std::uint64_t varied_work(std::uint64_t flops, std::uint64_t thousandths, std::uint64_t word) {
   const std::uint64_t range = flops / 1000 * thousandths + flops % 1000 * thousandths / 1000;
   if (range == 0) return flops;
   return std::max<std::uint64_t>(1, flops - range + word % (2 * range + 1));
 }
 
+namespace {
+
 std::uint32_t thousandths_of(Probability share) {
   return static_cast<std::uint32_t>(share.value() * 1000 + 0.5);
+}
+
+/// `flops` more or less by up to a share of it, and at least 1.
+std::uint64_t varied(std::uint64_t flops, Probability share, std::uint64_t word) {
+  return varied_work(flops, thousandths_of(share), word);
+}
+
+std::uint64_t nominal_work(const std::vector<Duration>& times) {
+  double total = 0;
+  for (const Duration time : times) total += seconds(time);
+  const double flops = total / static_cast<double>(times.size()) * kNominalFlopsPerSecond + 0.5;
+  return static_cast<std::uint64_t>(std::clamp(flops, 1.0, static_cast<double>(kTaskFlopsMax)));
 }
 
 std::vector<JobTask> written_job(const JobSection& section, const Stream& draws) {
   std::vector<JobTask> tasks;
   for (const TaskSection& each : section.graph) {
-    tasks.push_back({.flops = each.work.flops,
-                     .actual_flops = varied(each.work.flops, each.uncertainty, draws.at(tasks.size())),
-                     .kind = each.kind,
-                     .bytes = each.bytes.bytes,
-                     .failure_cost = each.failure_cost,
-                     .uncertainty = thousandths_of(each.uncertainty),
-                     .after = each.after,
-                     .takes = {},
-                     .name = each.name,
-                     .skill = each.skill});
-    for (const ByteCount taken : each.takes) tasks.back().takes.push_back(taken.bytes);
+    JobTask task = task_of(each);
+    task.actual_flops = varied(task.flops, each.uncertainty, draws.at(tasks.size()));
+    tasks.push_back(std::move(task));
   }
   return tasks;
 }
@@ -114,6 +169,28 @@ std::vector<std::uint32_t> predecessors(std::uint32_t first, std::uint32_t count
 }
 
 }  // namespace
+
+const TaskDetails& details_of(const JobTask& task) {
+  static const TaskDetails defaults;
+  return task.details ? *task.details : defaults;
+}
+
+JobTask task_of(const TaskSection& section) {
+  const std::uint64_t flops =
+      section.times && !section.times->empty() ? nominal_work(*section.times) : section.work.flops;
+  JobTask task{.flops = flops,
+               .actual_flops = flops,
+               .kind = section.kind,
+               .bytes = section.bytes.bytes,
+               .failure_cost = section.failure_cost,
+               .uncertainty = thousandths_of(section.uncertainty),
+               .after = section.after,
+               .takes = {},
+               .name = section.name,
+               .skill = section.skill};
+  for (const ByteCount taken : section.takes) task.takes.push_back(taken.bytes);
+  return task;
+}
 
 std::vector<JobTask> make_job(const JobSection& section, const Stream& draws) {
   if (!section.graph.empty()) return written_job(section, draws);
@@ -154,6 +231,7 @@ bool well_formed(const std::vector<JobTask>& tasks) {
   if (tasks.empty() || tasks.size() > kTasksMax) return false;
   for (std::size_t i = 0; i < tasks.size(); i++) {
     if (tasks[i].flops > kTaskFlopsMax || tasks[i].actual_flops > kTaskFlopsMax) return false;
+    if (const std::uint32_t cores = details_of(tasks[i]).cores; cores == 0 || cores > kCoresMax) return false;
     if (!tasks[i].takes.empty() && tasks[i].takes.size() != tasks[i].after.size()) return false;
     const auto earlier = [i](std::uint32_t before) { return before < i; };
     if (!std::all_of(tasks[i].after.begin(), tasks[i].after.end(), earlier)) return false;

@@ -11,6 +11,9 @@
 
 #include "core/params.hpp"
 #include "core/random.hpp"
+#include "protocols/hierarchy/optional_part.hpp"
+#include "protocols/hierarchy/task_details.hpp"
+#include "protocols/hierarchy/task_rules.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -26,7 +29,9 @@ struct JobTask {
   std::vector<std::uint64_t> takes;  ///< bytes that it needs of the result of each of them; all of it if empty
   std::string name;                  ///< for people; may be empty
   std::string skill;                 ///< name of the role that it takes; if empty, `kind` says which
+  std::optional<TaskDetails> details{};
   static void fields(auto& self, auto& field) {
+    optional_part(field, "details", self.details);
     field("flops", self.flops);
     field("actual_flops", self.actual_flops);
     field("kind", self.kind);
@@ -40,15 +45,20 @@ struct JobTask {
   }
 };
 
+/// The task's details, or the defaults.
+const TaskDetails& details_of(const JobTask& task);
+
 /// Kind of a task that takes no skill.
 inline constexpr std::uint32_t kNoSkill = UINT32_MAX;
 
 /// Work that a task may be, so that sums over a job do not overflow.
 inline constexpr std::uint64_t kTaskFlopsMax = 1'000'000'000'000'000;
 inline constexpr std::uint32_t kTasksMax = 100'000;
+/// The upper limit of `created_most`.
+inline constexpr std::uint32_t kCreatedMax = 1'000'000;
 
 /// A task as a scenario writes it.
-struct TaskSection {
+struct TaskSection : TaskRules {
   ComputeSpeed work{10'000'000};
   std::uint32_t kind = 0;
   ByteCount bytes{1000};
@@ -58,11 +68,18 @@ struct TaskSection {
   std::vector<ByteCount> takes;
   std::string name;
   std::string skill;
+  std::optional<ComputeSpeed> actual_work{};
+  std::optional<std::vector<Duration>> times{};
+  static const ParamTable& params();
+};
+
+/// An entry of `types`: a task without predecessors.
+struct TaskTypeSection : TaskSection {
   static const ParamTable& params();
 };
 
 /// A job as a scenario writes it: task by task, by the file of a workflow, or drawn in layers.
-struct JobSection {
+struct JobSection : TaskRules {
   std::optional<std::string> file;  ///< the loader puts its tasks into `graph`
   std::optional<ComputeSpeed> speed;
   std::uint32_t tasks = 16;
@@ -75,11 +92,18 @@ struct JobSection {
   ByteCount bytes{1000};
   std::uint32_t failure_cost = 1;
   std::vector<TaskSection> graph;
+  std::vector<TaskTypeSection> types{};
+  std::vector<std::string> workers{};  ///< the columns of `times`
+  std::optional<std::uint32_t> created_most{};
   static const ParamTable& params();
 };
 
-/// The job that a section describes; what is drawn comes from `draws`.
+/// The written tasks of the job that a section describes, without details; what is drawn comes from `draws`.
 std::vector<JobTask> make_job(const JobSection& section, const Stream& draws);
+/// One task, likewise. Its actual work is its estimate.
+JobTask task_of(const TaskSection& section);
+/// `flops`, more or less by up to so many thousandths of it, and at least 1.
+std::uint64_t varied_work(std::uint64_t flops, std::uint64_t thousandths, std::uint64_t word);
 
 /// Bytes that a task needs of the result of its `i`-th predecessor.
 std::uint64_t bytes_taken(const std::vector<JobTask>& tasks, std::size_t task, std::size_t i);

@@ -1,9 +1,9 @@
-"""For hierarchies: task schedulers, and the messages and events of a protocol that serves `job_owner`."""
+"""For hierarchies: task schedulers, job models, and the messages and events of a protocol that serves `job_owner`."""
 
 from typing import Any, Callable, NamedTuple, Sequence
 
 from . import _registry
-from ._component import Component, Entry, overrides
+from ._component import Component, Entry, overrides, require_method
 from ._native import native
 from ._records import BuiltIn
 from ._registry import ClassT
@@ -22,6 +22,9 @@ class Task(NamedTuple):
     result_bytes: int
     after: tuple[int, ...]  # its predecessors, which have lower numbers
     takes: tuple[int, ...]  # the bytes that it needs from each of them
+    priority: int = 0  # from the scenario; it takes precedence over Schedule.priorities
+    cores: int = 1
+    memory: int = 0  # in bytes
 
 
 class Worker(NamedTuple):
@@ -30,6 +33,7 @@ class Worker(NamedTuple):
     speed: int  # of one core, in flops per second
     cores: int
     machine: int  # workers with the same number share a host, unless it is 0
+    memory: int | None = None  # in bytes; None if it is unlimited
 
 
 class Problem(NamedTuple):
@@ -41,7 +45,7 @@ class Problem(NamedTuple):
     bits_per_second: int
 
     def qualified(self, task: Task, worker: Worker) -> bool:
-        """True if the worker holds the role that the task needs."""
+        """True if the worker has the role, the cores, the memory and the entry in `times` that the task needs."""
         return bool(native.task_qualified(task.number, worker.number))
 
     def duration(self, task: Task, worker: Worker) -> float:
@@ -117,6 +121,82 @@ class _SchedulerEntry(Entry):
         if chosen not in candidates:
             raise ValueError(f"choose() must return one of the candidates, not {chosen!r}")
         return candidates.index(chosen)
+
+
+def job_model(name: str) -> Callable[[ClassT], ClassT]:
+    """Registers a subclass of JobModel, for `job_owner: { job_model: NAME }`."""
+    return _registry.component("job_model", JobModel, name, "hierarchy")
+
+
+class Attempt(NamedTuple):
+    job: int
+    task: int  # the number of the task's first attempt
+    name: str
+    type: str  # its entry in the job's `types`, or ""
+    attempt: int  # from 1
+    depth: int  # 0 for a written task, otherwise its creator's plus 1
+    flops: int  # the estimate
+
+
+class NewTask(NamedTuple):
+    """Its `type`, an entry of the job's `types`, supplies all that is not given here. Without one, its creator does."""
+    name: str | None = None
+    flops: float | None = None  # the estimate
+    result_bytes: int | None = None
+    skill: str | None = None
+    after: Sequence[int] = ()  # positions of earlier tasks in the same list
+    type: str = ""
+
+
+class AttemptResult(NamedTuple):
+    """What is None is sampled from the job's options."""
+    flops: float | None = None  # the actual work
+    failed: bool | None = None
+    rejected: bool | None = None  # by the task's review, or at once if it has none
+    creates: Sequence[NewTask] | None = None  # unless it fails or is rejected
+
+
+class JobModel(Component):
+    """Decides what the tasks of a job bring about. Each owner has its own instance."""
+    id: int
+
+    def execute(self, task: Attempt) -> AttemptResult:
+        """Called once for each attempt, when the job is submitted. `self.random` belongs to this attempt alone."""
+        raise NotImplementedError
+
+    @classmethod
+    def _entry(cls) -> Entry:
+        return _JobModelEntry(cls)
+
+
+def _whole_flops(flops: float | None) -> int | None:
+    if flops is not None and not 0 <= flops <= 1e15:
+        raise ValueError(f"flops must be between 0 and 1e15, not {flops!r}")
+    return None if flops is None else round(flops)
+
+
+class _JobModelEntry(Entry):
+    attempt = Attempt
+
+    def __init__(self, cls: type[JobModel]) -> None:
+        super().__init__(cls)
+        require_method(cls, "execute")
+
+    def execute(self, instance: JobModel, task: Attempt) -> AttemptResult:
+        result = instance.execute(task)
+        if not isinstance(result, AttemptResult):
+            raise TypeError(f"execute() must return an AttemptResult, not {type(result).__name__}")
+        creates = None if result.creates is None else [self._checked(*each) for each in enumerate(result.creates)]
+        failed, rejected = (None if flag is None else bool(flag) for flag in (result.failed, result.rejected))
+        return AttemptResult(_whole_flops(result.flops), failed, rejected, creates)
+
+    @staticmethod
+    def _checked(position: int, task: NewTask) -> NewTask:
+        if not isinstance(task, NewTask):
+            raise TypeError(f"AttemptResult.creates must hold NewTask objects, not {type(task).__name__}")
+        if not all(0 <= earlier < position for earlier in task.after):
+            raise ValueError(f"the NewTask at position {position} has after={task.after!r}; expected earlier positions")
+        return task._replace(flops=_whole_flops(task.flops))
 
 
 # For protocols of your own.

@@ -30,10 +30,11 @@ Object problem_to_python(const Object& entry, const SchedulingProblem& problem) 
   tasks.reserve(problem.tasks.size());
   workers.reserve(problem.workers.size());
   for (const SchedulingTask& task : problem.tasks)
-    tasks.push_back(
-        new_task(tasks.size(), task.name, task.flops, task.uncertainty / 1000.0, task.bytes, task.after, task.takes));
+    tasks.push_back(new_task(tasks.size(), task.name, task.flops, task.uncertainty / 1000.0, task.bytes, task.after,
+                             task.takes, task.priority, task.cores, task.memory));
   for (const SchedulingWorker& worker : problem.workers)
-    workers.push_back(new_worker(workers.size(), worker.agent, worker.speed, worker.cores, worker.machine));
+    workers.push_back(
+        new_worker(workers.size(), worker.agent, worker.speed, worker.cores, worker.machine, worker.memory));
   return entry["problem"](problem.job, tasks, workers, problem.latency, problem.bandwidth.bits_per_second);
 }
 

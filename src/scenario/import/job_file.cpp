@@ -19,6 +19,10 @@ namespace {
 
 /// The keys of `job` that may accompany `file`.
 constexpr std::string_view kBesideFile[] = {"file", "speed", "work", "uncertainty", "failure_cost"};
+/// Those that may accompany it too, and that remain options of the job.
+constexpr std::string_view kKeptBesideFile[] = {"priority",  "time_slice", "cores",   "memory",
+                                                "variation", "fails",      "review",  "attempts",
+                                                "creates",   "types",      "workers", "created_most"};
 
 /// The name of the protocol that the agents of an entry run; empty if there is none.
 std::string protocol_of(const Value& entry) {
@@ -121,6 +125,10 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
   Value tasks = Value::map(job->at);
   for (const Value::Entry& key : job->entries) {
     if (std::find(std::begin(kBesideFile), std::end(kBesideFile), key.key) != std::end(kBesideFile)) continue;
+    if (std::ranges::find(kKeptBesideFile, key.key) != std::end(kKeptBesideFile)) {
+      tasks.set(key.key, key.value);
+      continue;
+    }
     draft.diagnostics.error(key.at, fmt::format("`{}` beside `file`", key.key), "the file defines the tasks");
   }
   const Value& file = *job->find("file");

@@ -31,6 +31,12 @@ struct SchedulingTask {
   std::vector<std::uint32_t> after;  ///< predecessors, all with a lower index
   std::vector<std::uint64_t> takes;  ///< bytes that it needs from each predecessor
   std::string name;
+  std::uint32_t priority = 0;  ///< from the scenario; it takes precedence over the scheduler's priorities
+  std::uint32_t cores = 1;     ///< that share its work
+  std::uint64_t memory = 0;    ///< in bytes
+  /// By worker: its time from the job's table, or nothing if that worker has no column. Empty without a table.
+  std::vector<std::optional<Duration>> times{};
+  bool varies = false;  ///< `uncertainty` is no bound on its actual work
 };
 
 struct SchedulingWorker {
@@ -40,6 +46,7 @@ struct SchedulingWorker {
   std::uint32_t machine = 0;         ///< workers with the same number share a host; 0: not shared
   std::uint32_t skills = 0;          ///< bit k is set if it holds the role for tasks of kind k
   std::vector<std::uint32_t> paces;  ///< by kind: thousandths of `speed` that it reaches; empty if always 1000
+  std::optional<std::uint64_t> memory{};  ///< in bytes; unlimited if empty
 };
 
 /// A job, and the organisation that will execute it.
@@ -53,7 +60,7 @@ struct SchedulingProblem {
   Bandwidth bandwidth{1'000'000'000};
   bool direct_data = false;  ///< large results go from worker to worker instead of through the root
 
-  /// True if the worker holds the task's role, or if the task needs none.
+  /// True if the worker has the role, the cores, the memory and the entry in the table of times that the task needs.
   bool qualified(std::size_t task, std::size_t worker) const;
   /// The estimated computation time. Both arguments are indices.
   Duration duration(std::size_t task, std::size_t worker) const;

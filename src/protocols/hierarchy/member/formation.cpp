@@ -27,10 +27,11 @@ HierarchyJobPtr with_kinds_of(const std::vector<RoleSection>& roles, const Hiera
         std::find_if(roles.begin(), roles.end(), [&](const RoleSection& each) { return each.skill == task.skill; });
     return role == roles.end() ? kNoSkill : static_cast<std::uint32_t>(role - roles.begin());
   };
-  if (std::all_of(job->tasks.begin(), job->tasks.end(), [&](const JobTask& t) { return t.kind == kind_of(t); }))
-    return job;
+  const auto right = [&](const JobTask& task) { return task.kind == kind_of(task); };
+  if (std::ranges::all_of(job->tasks, right) && std::ranges::all_of(job->later, right)) return job;
   HierarchyJob same = *job;
-  for (JobTask& task : same.tasks) task.kind = kind_of(task);
+  for (auto* tasks : {&same.tasks, &same.later})
+    for (JobTask& task : *tasks) task.kind = kind_of(task);
   return share(std::move(same));
 }
 

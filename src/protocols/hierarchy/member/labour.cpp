@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/clock.hpp"
+#include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
 
@@ -15,7 +16,9 @@ bool Labour::take(const View& view, AgentId manager, const OrderPtr& order, Outb
     received_.erase(received_.begin(), received_.lower_bound({oldest_, 0}));
   }
   if (done_.contains(order->name) || std::any_of(queue_.begin(), queue_.end(), same)) return false;
-  queue_.push_back({manager, order});
+  self_ = view.self;
+  const auto goes_first = [&](const Item& item) { return item.details().priority >= details_of(order->task).priority; };
+  queue_.insert(std::ranges::partition_point(queue_, goes_first), {manager, order});
   fill_cores(view, out);
   return true;
 }
@@ -40,16 +43,32 @@ std::vector<OrderPtr> Labour::queued() const {
   return orders;
 }
 
+bool Labour::has_room(const TaskDetails& details) const {
+  const std::optional<std::uint64_t>& memory = truth_.machine.memory;
+  return details.cores <= cores_ - running_ && (!memory || details.memory <= *memory - memory_used_);
+}
+
+void Labour::vacate(const TaskDetails& details) {
+  running_ -= details.cores, memory_used_ -= details.memory;
+}
+
 void Labour::fill_cores(const View& view, Outbox& out) {
-  for (auto item = queue_.begin(); item != queue_.end() && running_ < cores_; ++item)
-    if (item->computation == 0 && missing_inputs(*item->order).empty()) begin(view, *item, out);
+  for (auto item = queue_.begin(); item != queue_.end() && running_ < cores_; ++item) {
+    if (!ready(*item)) continue;
+    if (!has_room(item->details())) return;
+    begin(view, *item, out);
+  }
 }
 
 void Labour::begin(const View& view, Item& item, Outbox& out) {
   const HierarchyDelegate& order = *item.order;
   item.began = view.now;
   item.truly_began = true_time(view);
-  running_++;
+  running_ += item.details().cores, memory_used_ += item.details().memory;
+  if (item.left > 0) {
+    out.emit(TaskResumed{.job = order.name.job, .task = order.name.task});
+    return compute(item, out);
+  }
   out.emit(TaskStarted{.epoch = order.epoch,
                        .job = order.name.job,
                        .task = order.name.task,
@@ -63,17 +82,47 @@ void Labour::begin(const View& view, Item& item, Outbox& out) {
   compute(item, out);
 }
 
+/// Starts the task's next piece. Without a known speed, the whole task is one computation.
 void Labour::compute(Item& item, Outbox& out) {
   constexpr std::uint64_t kPiecesMost = 16;  // of a task, each of which takes a second or more
-  const std::uint64_t whole = flops_of(*item.order), second = truth_.machine.speed;
-  const std::uint64_t piece = second == 0 ? item.left : std::min(item.left, std::max(second, whole / kPiecesMost + 1));
+  const TaskDetails& details = item.details();
+  const std::uint64_t whole = flops_of(*item.order), second = truth_.machine.speed * details.cores;
+  std::uint64_t piece = second == 0 ? item.left : std::min(item.left, std::max(second, whole / kPiecesMost + 1));
+  const double slice = seconds(std::max(details.time_slice, kTimeSliceMin)) * static_cast<double>(second);
+  if (details.time_slice > Duration() && second > 0)
+    piece = std::min(item.left, static_cast<std::uint64_t>(std::clamp(slice, 1.0, 1e19)));
   item.left -= piece;
-  item.computation = ++computations_;
-  out.compute({.id = item.computation}, piece);
+  item.computation = computations_ + 1;
+  item.parts = item.parts_left =
+      second == 0 ? 1 : static_cast<std::uint32_t>(std::clamp<std::uint64_t>(piece, 1, details.cores));
+  for (std::uint32_t part = 0; part < item.parts; part++)
+    out.compute({.id = ++computations_}, piece / item.parts + (part < piece % item.parts));
+}
+
+/// Whether a task of a higher priority waits. If its cores had been free, it would have begun.
+bool Labour::must_yield(const Item& item) const {
+  if (item.details().time_slice <= Duration()) return false;
+  for (auto other = queue_.begin(); other->details().priority > item.details().priority; ++other)
+    if (ready(*other)) return true;
+  return false;
+}
+
+void Labour::preempt(const View& view, Item& item, Outbox& out) {
+  item.computation = 0;
+  item.ran += view.now - item.began;
+  item.truly_ran += true_time(view) - item.truly_began;
+  vacate(item.details());
+  out.emit(TaskPreempted{.job = item.order->name.job, .task = item.order->name.task});
+  fill_cores(view, out);
 }
 
 std::uint64_t Labour::flops_of(const HierarchyDelegate& order) const {
   const std::uint64_t flops = order.task.actual_flops;
+  if (const std::optional<Duration> time = details_of(order.task).time_on(self_); time && truth_.machine.speed > 0) {
+    const double ratio = static_cast<double>(flops) / static_cast<double>(std::max<std::uint64_t>(1, order.task.flops));
+    const double speed = static_cast<double>(truth_.machine.speed) * details_of(order.task).cores;
+    return static_cast<std::uint64_t>(std::clamp(seconds(*time) * ratio * speed + 0.5, 1.0, 1e19));
+  }
   const std::uint32_t kind = order.task.kind;
   if (kind == kNoSkill) return flops;
   const std::uint64_t has = kind + 1 < truth_.abilities.size() ? truth_.abilities[kind + 1] : 0;
@@ -83,29 +132,43 @@ std::uint64_t Labour::flops_of(const HierarchyDelegate& order) const {
   return flops / has * needs + flops % has * needs / has;
 }
 
+void Labour::say_finished(const HierarchyDelegate& order, bool completed, Duration took, Outbox& out) const {
+  const auto [job, task] = order.name;
+  out.emit(TaskFinished{.job = job, .task = task, .elapsed = took, .task_name = order.task.name});
+  const TaskDetails& details = details_of(order.task);
+  if (completed && details.end != AttemptEnd::succeeded)
+    out.emit(AttemptFailed{
+        .job = job, .task = task, .attempt = details.attempt, .cause = std::string(text_of(details.end))});
+  if (!completed || !details.varies || order.task.actual_flops <= order.task.flops) return;
+  const double share = 1 - static_cast<double>(order.task.flops) / static_cast<double>(order.task.actual_flops);
+  const Duration excess(static_cast<std::int64_t>(static_cast<double>(took.count()) * share));
+  out.emit(EstimateExceeded{.job = job, .task = task, .excess = excess});
+}
+
 ResultPtr Labour::finish(const View& view, const WorkFinished& work, Outbox& out) {
-  const auto item =
-      std::find_if(queue_.begin(), queue_.end(), [&](const Item& each) { return each.computation == work.key.id; });
+  const auto item = std::find_if(queue_.begin(), queue_.end(), [&](const Item& each) {
+    return each.computation != 0 && work.key.id >= each.computation && work.key.id < each.computation + each.parts;
+  });
   if (item == queue_.end()) return nullptr;
-  if (work.completed && item->left > 0) return compute(*item, out), nullptr;
+  item->failed = item->failed || !work.completed;
+  if (--item->parts_left > 0) return nullptr;
+  const bool completed = !item->failed;
+  if (completed && item->left > 0) return must_yield(*item) ? preempt(view, *item, out) : compute(*item, out), nullptr;
   const OrderPtr order = item->order;
-  const Time began = item->began;
-  const Duration took = true_time(view) - item->truly_began;
-  queue_.erase(item);
-  running_--;
   HierarchyResult result;
   result.epoch = order->epoch;
   result.name = order->name;
-  result.completed = work.completed;
+  result.completed = completed;
   result.worker = view.self;
-  result.value = work.completed ? true_value(order->name) : 0;
-  result.elapsed = view.now - began;
-  result.flops = work.completed ? flops_of(*order) : 0;
-  result.output = payload(work.completed ? order->task.bytes : 0);
-  out.emit(
-      TaskFinished{.job = order->name.job, .task = order->name.task, .elapsed = took, .task_name = order->task.name});
-  const ResultPtr shared = work.completed ? view.crypto.sign(std::move(result)) : share(std::move(result));
-  if (work.completed) done_[order->name] = shared;
+  result.value = completed ? true_value(order->name) : 0;
+  result.elapsed = item->ran + (view.now - item->began);
+  result.flops = completed ? flops_of(*order) : 0;
+  result.output = payload(completed ? order->task.bytes : 0);
+  say_finished(*order, completed, item->truly_ran + (true_time(view) - item->truly_began), out);
+  vacate(item->details());
+  queue_.erase(item);
+  const ResultPtr shared = completed ? view.crypto.sign(std::move(result)) : share(std::move(result));
+  if (completed) done_[order->name] = shared;
   fill_cores(view, out);
   return shared;
 }
@@ -116,9 +179,9 @@ ResultPtr Labour::drop(const View& view, TaskName name, Outbox& out) {
   const bool under_way = item->computation != 0;
   const OrderPtr order = item->order;
   queue_.erase(item);
-  if (!under_way) return nullptr;
+  if (!under_way) return fill_cores(view, out), nullptr;  // it may have held others up
   computations_++;  // so that its end is not heard
-  running_--;
+  vacate(details_of(order->task));
   fill_cores(view, out);
   HierarchyResult effort;
   effort.epoch = order->epoch;
@@ -132,7 +195,8 @@ ResultPtr Labour::drop(const View& view, TaskName name, Outbox& out) {
 std::vector<OrderPtr> Labour::shed(std::size_t kept) {
   std::vector<OrderPtr> orders;
   for (const Item& item : std::exchange(queue_, {})) {
-    const bool stays = queue_.size() < kept || item.computation != 0 || item.order->kind == OrderKind::by_manager;
+    const bool stays =
+        queue_.size() < kept || item.computation != 0 || item.left > 0 || item.order->kind == OrderKind::by_manager;
     stays ? queue_.push_back(item) : orders.push_back(item.order);
   }
   return orders;
@@ -160,8 +224,8 @@ std::vector<TaskName> Labour::held() const {
 }
 
 void Labour::restart(const View& view, Outbox& out) {
-  for (Item& item : queue_) item.computation = 0;
-  running_ = 0;
+  for (Item& item : queue_) item = {item.manager, item.order};
+  running_ = 0, memory_used_ = 0;
   fill_cores(view, out);
 }
 

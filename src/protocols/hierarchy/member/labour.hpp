@@ -4,6 +4,9 @@
 //
 // With several cores as many tasks run at once. With direct data a task waits for its inputs, and later ones overtake
 // it.
+//
+// Tasks of a higher priority go first. One that lacks cores or memory holds up those behind it, so it cannot starve. A
+// task with a time slice gives way to it at the end of a slice, and later resumes where it has stopped.
 #pragma once
 
 #include <deque>
@@ -26,7 +29,7 @@ class Labour {
   Labour(Profile truth, std::vector<std::uint32_t> needs, std::uint32_t cores = 1, bool direct_data = false)
       : truth_(std::move(truth)), needs_(std::move(needs)), cores_(cores), direct_data_(direct_data) {}
 
-  /// Queues a task. False if it has it already, or has done it.
+  /// Queues a task, which must fit its cores and its memory. False if it has it already, or has done it.
   bool take(const View& view, AgentId manager, const OrderPtr& order, Outbox& out);
   /// The result of the computation that has ended, for `manager`; null if it was called off.
   ResultPtr finish(const View& view, const WorkFinished& work, Outbox& out);
@@ -59,11 +62,24 @@ class Labour {
   struct Item {
     AgentId manager;
     OrderPtr order;
-    std::uint64_t computation = 0;  ///< that is under way; 0 if the task has not begun
-    std::uint64_t left = 0;         ///< work that has not been begun
-    Time began{};
-    Time truly_began{};  ///< for the trace
+    std::uint64_t computation = 0;  ///< the first of its current piece, which has one on each core; 0 if it waits
+    std::uint64_t left = 0;         ///< work that has not been begun; above 0 for a waiting task if it is preempted
+    Time began{};                   ///< or resumed
+    Time truly_began{};             ///< for the trace
+    Duration ran{};                 ///< before it was last preempted
+    Duration truly_ran{};
+    std::uint32_t parts = 0;       ///< computations of its current piece
+    std::uint32_t parts_left = 0;  ///< of those, the ones that have not ended
+    bool failed = false;           ///< one of them has
+
+    const TaskDetails& details() const { return details_of(order->task); }
   };
+  bool ready(const Item& item) const { return item.computation == 0 && missing_inputs(*item.order).empty(); }
+  bool has_room(const TaskDetails& details) const;
+  void vacate(const TaskDetails& details);
+  bool must_yield(const Item& item) const;
+  void preempt(const View& view, Item& item, Outbox& out);
+  void say_finished(const HierarchyDelegate& order, bool completed, Duration took, Outbox& out) const;
   void fill_cores(const View& view, Outbox& out);
   void begin(const View& view, Item& item, Outbox& out);
   void compute(Item& item, Outbox& out);
@@ -73,8 +89,10 @@ class Labour {
   std::vector<std::uint32_t> needs_;  ///< by kind of task
   std::uint32_t cores_;
   bool direct_data_;
-  std::deque<Item> queue_;
-  std::uint32_t running_ = 0;
+  AgentId self_ = kNobody;
+  std::deque<Item> queue_;     ///< by priority, then by arrival
+  std::uint32_t running_ = 0;  ///< cores in use
+  std::uint64_t memory_used_ = 0;
   std::uint64_t oldest_ = 0;  ///< job of which results are kept
   std::uint64_t computations_ = 0;
   std::set<TaskName> received_;

@@ -20,6 +20,7 @@ void add_plan(Params<MemberOptions>& table) {
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
       .add("all_cores", &O::all_cores, "a worker runs one task on each core of its host, instead of one at a time")
+      .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default inside the layer `auctioned`")
       .add("assignment", &O::assignment, "method that assigns roles to agents")
@@ -166,8 +167,13 @@ Profile own_profile(const MemberOptions& options, const Deployment& deployment) 
                            roles_of(options).size() + 1, options.resources,
                            Stream(deployment.seed, "profile").child(deployment.roster.random_key(deployment.self)));
   if (const auto& machine = options.machine)
-    own.machine = {machine->number, machine->cores, machine->speed.flops, machine->site,
-                   machine->bandwidth ? machine->bandwidth->bits_per_second : 0};
+    own.machine = {machine->number,
+                   machine->cores,
+                   machine->speed.flops,
+                   machine->site,
+                   machine->bandwidth ? machine->bandwidth->bits_per_second : 0,
+                   own.machine.memory};
+  if (options.memory && !own.machine.memory) own.machine.memory = options.memory->bytes;
   return own;
 }
 
@@ -266,7 +272,7 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
     if (profile.first >= members)
       diagnostics.note(fmt::format("`agents.{}.{}.profiles` with `first: {}` has no effect: the group has {} members",
                                    deployment.group.name, deployment.group.protocol, profile.first, members));
-    if (profile.abilities.size() != skills)
+    if (!profile.abilities.empty() && profile.abilities.size() != skills)
       complain("profiles", fmt::format("{} abilities where there are {} skills", profile.abilities.size(), skills),
                "expected the ability to lead, then one for each of `roles`");
     for (const std::uint32_t ability : profile.abilities)

@@ -78,6 +78,7 @@ struct MemberOptions {
   DataPath data = DataPath::root;
   bool all_cores = false;
   bool speculate = true;
+  std::optional<ByteCount> memory{};
   static const ParamTable& params();
 };
 

@@ -11,7 +11,8 @@ namespace conclave {
 Team HierarchyMember::new_team() const {
   // With a limit on time nobody is recalled, so that who only claims to work is found by it.
   return Team({options_.window, options_.latency, bandwidth_of(options_), options_.task_timeout.count() == 0,
-               options_.data == DataPath::direct, scheduler_->chooses() ? scheduler_.get() : nullptr},
+               options_.data == DataPath::direct, scheduler_->chooses() ? scheduler_.get() : nullptr,
+               options_.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, profile_.machine.memory},
               kOrderSent);
 }
 
@@ -37,6 +38,7 @@ void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& o
 
 void HierarchyMember::do_myself(const View& view, const OrderPtr& order, Outbox& out) {
   if (const ResultPtr done = labour_.done(order->name)) return report(view, done, out);
+  if (!team_.manager_fits(view.self, *order)) return rooted() ? team_.enqueue(order) : give_back(view, {order}, out);
   OrderPtr current = order;
   if (order->epoch < place_.epoch()) {
     HierarchyDelegate anew = *order;

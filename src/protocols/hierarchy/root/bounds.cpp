@@ -59,6 +59,21 @@ ComputePower power_of_all(const Profiles& profiles, const std::vector<RoleSectio
   return power;
 }
 
+/// The shortest time of a task that has a table of times, and the fewest operations that it costs any member.
+std::pair<double, double> least_by_table(const JobTask& task, const Profiles& profiles, const PredictionFacts& facts) {
+  const double ratio =
+      static_cast<double>(task.actual_flops) / static_cast<double>(std::max<std::uint64_t>(1, task.flops));
+  std::pair least(kUnlimited, kUnlimited);
+  for (const auto& [worker, listed] : task.details->times) {
+    const auto profile = profiles.find(worker);
+    const std::uint64_t speed = profile == profiles.end() ? 0 : profile->second.machine.speed;
+    const double time = seconds(listed) * ratio;
+    const double flops = time * static_cast<double>(speed > 0 ? speed : facts.speed.flops) * task.details->cores;
+    least = {std::min(least.first, time), std::min(least.second, flops)};
+  }
+  return least;
+}
+
 /// Graham's argument, for workers that differ. Follow the chain of tasks that ends last. Each of its tasks is
 /// computed, travels, waits in the window of a worker, or waits at a manager. In the last case the fastest qualified
 /// workers of some pool are busy, and that cannot last longer than their work. A pool is the workers of one manager if
@@ -173,26 +188,33 @@ class UpperBound {
 }  // namespace
 
 Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
-                        const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts) {
+                        const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts,
+                        const std::function<double(const std::vector<double>&)>& critical_path) {
   std::map<std::uint32_t, ComputePower> powers{{kNoSkill, power_of_all(profiles, roles, kNoSkill, facts)}};
   std::map<std::uint32_t, double> work;  // by kind; all of it under kNoSkill
   std::vector<double> times(tasks.size());
   for (std::uint32_t task = 0; task < tasks.size(); task++) {
     if (!counted(task)) continue;
+    if (!details_of(tasks[task]).times.empty()) {
+      const auto [time, flops] = least_by_table(tasks[task], profiles, facts);
+      times[task] = time, work[kNoSkill] += flops;
+      continue;
+    }
     const std::uint32_t kind = tasks[task].kind;
     const auto flops = static_cast<double>(tasks[task].actual_flops);
     if (!powers.contains(kind)) powers[kind] = power_of_all(profiles, roles, kind, facts);
     work[kNoSkill] += flops;
     if (kind != kNoSkill) work[kind] += flops;
-    times[task] = flops / powers[kind].fastest_core;
+    times[task] = flops / powers[kind].fastest_core / details_of(tasks[task]).cores;
   }
-  double least = heaviest_chain(tasks, std::move(times));
+  double least = critical_path(times);
   for (const auto& [kind, flops] : work) least = std::max(least, flops / powers[kind].total);
   return whole_nanoseconds(least);
 }
 
 Duration most_makespan(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
                        const PredictionFacts& facts, bool planned) {
+  if (std::ranges::any_of(tasks, [](const JobTask& task) { return task.details.has_value(); })) return {};
   const auto works = [](const OrgNode& node) { return node.skills != 0; };
   if (nodes.size() == 1 ? !works(nodes[0]) : std::none_of(nodes.begin() + 1, nodes.end(), works)) return {};
   return whole_nanoseconds(UpperBound(tasks, nodes, facts, planned).seconds_most()) + Duration(1);

@@ -10,9 +10,10 @@
 namespace conclave {
 
 /// With the actual work of the tasks that are `counted`, if all members worked, in any role, and data cost nothing.
-/// Requires a well-formed graph and at least one profile.
+/// `critical_path` gets the seconds of each task. Requires at least one profile.
 Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
-                        const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts);
+                        const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts,
+                        const std::function<double(const std::vector<double>&)>& critical_path);
 
 /// `planned` says that the workers of the tasks are fixed in advance. Zero if there is no bound.
 Duration most_makespan(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,

@@ -1,7 +1,12 @@
 // A root's book of a job: which tasks are ready, which are settled, and what the results add up to. A task is ready
 // when all that it needs is completed; if one of those fails, it fails too.
+//
+// A job can grow. When a task has been executed, the ledger adds the tasks that the job's script has for it: a review,
+// another attempt, or children. A task is *closed* when it and all that descends from it are completed, and only then
+// do its successors become ready. Tasks keep the numbers of the script, so all roots agree on them.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -14,11 +19,19 @@ namespace conclave {
 
 class TaskLedger {
  public:
-  /// Requires a well-formed graph, and the urgency of each task.
+  /// Requires a well-formed graph, and the urgency of each written task. The others inherit their creator's.
   TaskLedger(AgentId owner, HierarchyJobPtr job, Time began, std::vector<Duration> urgency);
 
   AgentId owner() const { return owner_; }
+  /// Its `tasks` are the whole script, and each `after` names the attempts whose results the task gets.
   const HierarchyJob& job() const { return *job_; }
+  /// As its owner has offered it.
+  const HierarchyJobPtr& offered() const { return offered_; }
+  bool exists(std::uint32_t task) const { return task < state_.size() && state_[task] != State::uncreated; }
+  /// The number of the task's first attempt.
+  std::uint32_t first_attempt(std::uint32_t task) const { return lineage_[task].first; }
+  /// Whose result has counted; kNobody if there is none, also for kNoTask.
+  AgentId worker_of(std::uint32_t task) const { return task < lineage_.size() ? lineage_[task].worker : kNobody; }
   Time began() const { return began_; }
   Duration urgency_of(std::uint32_t task) const { return urgency_[task]; }
   const std::vector<Duration>& urgencies() const { return urgency_; }
@@ -30,22 +43,51 @@ class TaskLedger {
     std::uint32_t task;
     bool completed;
     std::string reason;
+    std::vector<std::uint32_t> created{};
   };
   /// Notes how a task has ended and returns what that settles, itself first; nothing if it was settled before. Tasks
-  /// that it makes ready are added to ready().
-  std::vector<Settled> settle(std::uint32_t task, bool completed, std::uint64_t value, std::string reason);
+  /// that it makes ready are added to ready(). A new root may get a result before it has created the task, and then
+  /// settles it at its creation.
+  std::vector<Settled> settle(std::uint32_t task, bool completed, std::uint64_t value, std::string reason,
+                              AgentId worker = kNobody);
   /// Tasks that have become ready since the last call, ascending.
-  std::vector<std::uint32_t> take_ready() { return std::exchange(ready_, {}); }
-  bool settled(std::uint32_t task) const { return task >= state_.size() || state_[task] != State::open; }
+  std::vector<std::uint32_t> take_ready();
+  bool settled(std::uint32_t task) const { return task >= state_.size() || state_[task] > State::open; }
   bool over() const { return open_ == 0; }
-  std::uint64_t completed() const { return state_.size() - open_ - failed_.size(); }
+  /// Of a job that is over. A task counts once, however many attempts it has had.
+  std::uint64_t completed() const { return tasks_ - failed_.size(); }
   std::vector<std::uint32_t> failed() const { return {failed_.begin(), failed_.end()}; }
   std::uint64_t sum() const { return sum_; }
+  /// Of a job that is over: its length with unlimited workers, if its tasks take these times.
+  double critical_path(const std::vector<double>& times) const;
 
  private:
-  enum class State : std::uint8_t { open, completed, failed };
+  enum class State : std::uint8_t { uncreated, open, completed, failed };
+  struct Lineage {
+    std::uint32_t first = 0;  ///< attempt
+    std::uint32_t creator = kNoTask;
+    std::uint32_t unclosed = 1;  ///< of itself and the tasks that it creates
+    bool broken = false;         ///< it or a descendant has failed, so it never closes
+    AgentId worker = kNobody;
+    std::vector<std::uint32_t> creates{};
+    std::vector<std::uint32_t> waiting{};  ///< for it to close
+  };
+  struct Ending {
+    std::uint32_t task;
+    bool completed;
+    std::uint64_t value;
+    std::string reason;
+    AgentId worker;
+  };
+
+  void add_lineage();
+  void route_inputs(HierarchyJob& whole) const;
+  /// Both append what this settles in turn to `next`.
+  void complete(Settled& settled, std::vector<Ending>& next);
+  void fail(std::uint32_t task, std::vector<Ending>& next);
 
   AgentId owner_;
+  HierarchyJobPtr offered_;
   HierarchyJobPtr job_;
   Time began_;
   std::vector<Duration> urgency_;
@@ -54,7 +96,10 @@ class TaskLedger {
   std::vector<State> state_;
   std::vector<std::uint32_t> ready_;
   std::set<std::uint32_t> failed_;
+  std::vector<Lineage> lineage_;
+  std::map<std::uint32_t, Ending> early_;  ///< results of tasks that are not created yet
   std::size_t open_;
+  std::uint64_t tasks_;  ///< that exist, without further attempts
   std::uint64_t sum_ = 0;
 };
 

@@ -580,7 +580,40 @@ std::set<AgentId> specialists_for(std::uint32_t kinds, AgentId root, const Profi
   return specialists;
 }
 
+bool meets(const TaskDetails& needs, AgentId agent, const Profile& profile, const PlanningRules& rules) {
+  return needs.fits(agent, rules.all_cores ? profile.machine.cores : 1, profile.machine.memory);
+}
+
+/// Adds an agent besides the root for each of these needs that none of the specialists meets.
+void add_specialists_for(const std::vector<TaskDetails>& unmet, AgentId root, const Profiles& profiles,
+                         const PlanningRules& rules, std::set<AgentId>& specialists) {
+  for (const TaskDetails& needs : unmet) {
+    const auto fits = [&](AgentId agent) { return agent != root && meets(needs, agent, profiles.at(agent), rules); };
+    const auto first = std::ranges::find_if(profiles, [&](const auto& each) { return fits(each.first); });
+    if (first != profiles.end() && std::ranges::none_of(specialists, fits)) specialists.insert(first->first);
+  }
+}
+
 }  // namespace
+
+std::vector<TaskDetails> unmet_needs(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
+                                     const Profiles& profiles, const PlanningRules& rules) {
+  std::vector<TaskDetails> unmet;
+  std::set<std::tuple<std::uint32_t, std::uint64_t, std::vector<AgentId>>> seen;
+  for (const JobTask& task : tasks) {
+    const TaskDetails& needs = details_of(task);
+    if (!needs.constrained()) continue;
+    std::vector<AgentId> listed;
+    listed.reserve(needs.times.size());
+    for (const WorkerTime& entry : needs.times) listed.push_back(entry.worker);
+    const auto fits = [&](const OrgNode& node) {
+      return node.skills != 0 && meets(needs, node.holder, profiles.at(node.holder), rules);
+    };
+    if (seen.emplace(needs.cores, needs.memory, std::move(listed)).second && std::ranges::none_of(nodes, fits))
+      unmet.push_back(needs);
+  }
+  return unmet;
+}
 
 JobPlan make_plan(AgentId root, Epoch epoch, const Profiles& profiles, const std::vector<JobTask>& tasks,
                   const PlanningRules& rules, const Incumbency& incumbency) {
@@ -588,9 +621,13 @@ JobPlan make_plan(AgentId root, Epoch epoch, const Profiles& profiles, const std
   // An able agent may have become a manager, or may have been cheaper in a role that others hold too.
   const std::uint32_t vacant = kinds_without_holder(plan, tasks, rules);
   std::set<AgentId> specialists = specialists_for(vacant, root, profiles, rules);
+  const std::vector<TaskDetails> unmet = unmet_needs(tasks, plan.nodes, profiles, rules);
+  add_specialists_for(unmet, root, profiles, rules, specialists);
   if (specialists.empty()) return plan;
   JobPlan second = Planner(root, epoch, profiles, rules, incumbency, std::move(specialists)).plan(tasks);
-  const bool better = std::popcount(kinds_without_holder(second, tasks, rules)) < std::popcount(vacant);
+  const bool better = std::pair(std::popcount(kinds_without_holder(second, tasks, rules)),
+                                unmet_needs(tasks, second.nodes, profiles, rules).size()) <
+                      std::pair(std::popcount(vacant), unmet.size());
   return better ? std::move(second) : std::move(plan);
 }
 

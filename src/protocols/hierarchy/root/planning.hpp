@@ -75,4 +75,8 @@ struct JobPlan {
 JobPlan make_plan(AgentId root, Epoch epoch, const Profiles& profiles, const std::vector<JobTask>& tasks,
                   const PlanningRules& rules, const Incumbency& incumbency);
 
+/// The different needs for cores, memory and listed workers among these tasks that no worker of `nodes` meets.
+std::vector<TaskDetails> unmet_needs(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
+                                     const Profiles& profiles, const PlanningRules& rules);
+
 }  // namespace conclave

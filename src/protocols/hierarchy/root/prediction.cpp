@@ -65,11 +65,11 @@ class Forecast {
       const bool specialist = i == 0 && nodes.size() > 1;
       if (specialist) root_ = node.holder;
       (specialist ? working_root_ : workforce_)
-          .add(node.holder, {branch[i], node.skills, speed, node.paces}, Time(), node.cores);
+          .add(node.holder, {branch[i], node.skills, speed, node.paces}, Time(), node.cores, node.memory);
       if (facts.direct_data) hosts_[node.holder] = node.machine != 0 ? node.machine : (std::uint64_t{1} << 32) + i;
       if (!specialist) depths_[branch[i]] = std::max(depths_[branch[i]], depth[i]);
       busy_[node.holder] = Duration::zero();
-      speed_ += speed * node.cores, fastest_ = std::max(fastest_, speed);
+      cores_ += node.cores, speed_ += speed * node.cores, fastest_ = std::max(fastest_, speed);
     }
     for (const auto& [each, levels] : depths_) branches_.push_back(each), even_ &= levels == depths_.begin()->second;
   }
@@ -105,7 +105,7 @@ class Forecast {
 
   /// Gives a task to somebody. A root that has nobody does all itself.
   void begin(std::uint32_t task, Duration at) {
-    if (working_root_.can(root_, {tasks_[task].flops, tasks_[task].kind, true})) return begin_at_root(task, at);
+    if (working_root_.can(root_, work_of(task, true))) return begin_at_root(task, at);
     const bool alone = depths_.begin()->second == 0;
     if (!alone)
       root_free_ = at = std::max(root_free_, at) + facts_.message * 2;  // it sends one message, and takes in one
@@ -115,7 +115,7 @@ class Forecast {
       link_out_free_ = std::max(link_out_free_, at) + transfer(bytes);
     for (const std::uint32_t before : tasks_[task].after) holders_[before].insert(chosen.branch);
     holders_[task].insert(chosen.branch);
-    workforce_.book(chosen.worker, chosen.done);
+    workforce_.book(chosen.worker, chosen.done, chosen.slots);
     if (facts_.direct_data) made_on_[task] = hosts_.at(chosen.worker);
     busy_[chosen.worker] += chosen.takes;
     messages_ += 2 * depth;
@@ -126,8 +126,8 @@ class Forecast {
   /// A task for which only the root is qualified.
   void begin_at_root(std::uint32_t task, Duration at) {
     const Time arrival = Time() + at + (facts_.direct_data ? transfer(bytes_to(task, 0)) : Duration());
-    const Workforce::Choice chosen = working_root_.of(root_, {tasks_[task].flops, tasks_[task].kind, true}, arrival);
-    working_root_.book(root_, chosen.done);
+    const Workforce::Choice chosen = working_root_.of(root_, work_of(task, true), arrival);
+    working_root_.book(root_, chosen.done, chosen.slots);
     holders_[task].insert(0);
     busy_[root_] += chosen.takes;
     moments_.insert({chosen.done - Time() + Duration(1), false, {}, task});
@@ -162,7 +162,7 @@ class Forecast {
           travels_directly(bytes, facts_.direct_data)
               ? std::max(arrival_of(depths_.at(branch), 0), pushed_inputs_arrive(task, branch, hosts_.at(planned)))
               : arrival_of(depths_.at(branch), bytes);
-      return workforce_.of(planned, {job.flops, job.kind, false}, there);
+      return workforce_.of(planned, work_of(task, false), there);
     }
     std::vector<std::uint32_t> near = branches_;  // where it may be sooner than anywhere
     Time there = kFarFuture;
@@ -173,8 +173,31 @@ class Forecast {
       near.assign(holders.begin(), holders.end());
       there = arrival_of(depths_.begin()->second, bytes_to(task, UINT32_MAX));
     }
-    const Workforce::Choice chosen = workforce_.soonest({job.flops, job.kind, true}, near, there, arrival);
-    return chosen.worker != kNobody ? chosen : workforce_.soonest({job.flops, job.kind, false}, near, there, arrival);
+    for (const bool by_role : {true, false})
+      if (const auto chosen = workforce_.soonest(work_of(task, by_role), near, there, arrival);
+          chosen.worker != kNobody)
+        return chosen;
+    return workforce_.soonest({job.flops, job.kind, false}, near, there, arrival);  // it fits no worker
+  }
+
+  Workforce::Work work_of(std::uint32_t task, bool by_role) const {
+    const JobTask& own = tasks_[task];
+    return {own.flops, own.kind, by_role, own.details ? &*own.details : nullptr};
+  }
+
+  /// max(T1 / P, T∞) in terms of each task's shortest time, for tasks that have several cores or a table of times.
+  Duration lower_bound_by_times() const {
+    std::vector<Duration> end(tasks_.size());
+    Duration total{}, span{};
+    for (std::uint32_t task = 0; task < tasks_.size(); task++) {
+      const TaskDetails& details = details_of(tasks_[task]);
+      Duration least = work_time(tasks_[task].flops, fastest_) / details.cores;
+      if (!details.times.empty()) least = std::ranges::min(details.times, {}, &WorkerTime::time).time;
+      for (const std::uint32_t before : tasks_[task].after) end[task] = std::max(end[task], end[before]);
+      span = std::max(span, end[task] += least);
+      total += least * details.cores / cores_;
+    }
+    return std::min(makespan_, std::max(span, total));  // the forecast may have placed a task that fits no worker
   }
 
   /// What a branch needs to be sent for a task. Results that were made on `host` are there already.
@@ -209,7 +232,8 @@ class Forecast {
     if (depths_.empty()) return predicted;
     const Duration work = work_time(job.work_flops, speed_);
     const Duration span = work_time(job.span_flops, fastest_);
-    predicted.lower = std::max(work, span);
+    const auto constrained = [](const JobTask& task) { return details_of(task).constrained(); };
+    predicted.lower = std::ranges::any_of(tasks_, constrained) ? lower_bound_by_times() : std::max(work, span);
     const std::int64_t whole = std::max<std::int64_t>(1, makespan_.count() / 1000);
     std::int64_t total = 0, most = 0;
     for (const auto& [worker, each] : busy_) total += each.count() / whole, most = std::max(most, each.count() / whole);
@@ -238,6 +262,7 @@ class Forecast {
   std::map<AgentId, Duration> busy_;  ///< by worker
   std::uint64_t speed_ = 0;           ///< of all workers together
   std::uint64_t fastest_ = 0;
+  std::int64_t cores_ = 0;
   Duration root_free_{};
   Duration link_out_free_{};
   SharedLink link_in_;

@@ -7,6 +7,7 @@
 #include "core/clock.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
 #include "words/hierarchy/bound_events.hpp"
+#include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
 
@@ -20,6 +21,14 @@ constexpr double kOffPlainly = 2.5;
 constexpr std::size_t kComparedMost = 500;
 /// Skill of those who do what nobody is for; no role has this bit.
 constexpr std::uint32_t kAnything = 1u << 31;
+
+/// False for a job that has lost the rest of its script, because it was rebuilt from its bytes.
+bool has_whole_script(const HierarchyJob& job) {
+  std::uint64_t announced = 0;
+  for (const auto* tasks : {&job.tasks, &job.later})
+    for (const JobTask& task : *tasks) announced += details_of(task).creates;
+  return announced == job.later.size();
+}
 
 }  // namespace
 
@@ -38,6 +47,7 @@ void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
 }
 
 bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
+  if (!has_whole_script(*job)) return false;
   if (!well_formed(job->tasks) || closed_.contains(job->job) || jobs_.size() >= kJobsMax) return false;
   latest_job_ = job;
   return jobs_.try_emplace(job->job, Offer{owner, job}).second;
@@ -76,8 +86,9 @@ bool RootOffice::needs_no_worker(TaskName name) const {
 std::uint32_t RootOffice::needed_kinds() const {
   std::uint32_t kinds = 0;
   for (const auto& [id, offer] : jobs_)
-    for (const JobTask& task : offer.job->tasks)
-      if (task.kind < rules_.roles.size()) kinds |= 1u << task.kind;
+    for (const auto* tasks : {&offer.job->tasks, &offer.job->later})
+      for (const JobTask& task : *tasks)
+        if (task.kind < rules_.roles.size()) kinds |= 1u << task.kind;
   return kinds;
 }
 
@@ -89,10 +100,14 @@ std::uint32_t RootOffice::kinds_left_to_root(const std::vector<OrgNode>& nodes, 
   return kinds;
 }
 
+/// Roles are designed for the mix of skills in whole jobs, so this includes the tasks that they will create.
 std::vector<JobTask> RootOffice::all_tasks() const {
-  if (jobs_.empty()) return latest_job_->tasks;
   std::vector<JobTask> all;
-  for (const auto& [id, offer] : jobs_) all.insert(all.end(), offer.job->tasks.begin(), offer.job->tasks.end());
+  const auto add = [&](const HierarchyJob& job) {
+    for (const auto* tasks : {&job.tasks, &job.later}) all.insert(all.end(), tasks->begin(), tasks->end());
+  };
+  if (jobs_.empty()) add(*latest_job_);
+  for (const auto& [id, offer] : jobs_) add(*offer.job);
   return all;
 }
 
@@ -280,6 +295,7 @@ void RootOffice::rate(std::vector<OrgNode>& nodes) const {
     const std::uint64_t cores = machine.number == 0 ? 1 : machine.cores;
     node.speed = machine.speed == 0 ? facts_.speed.flops : std::max<std::uint64_t>(1, machine.speed / workers * cores);
     node.machine = machine.number;
+    node.memory = machine.memory;
     node.cores = facts_.all_cores ? std::clamp(machine.cores, 1u, kCoresMax) : 1;
     if (node.cores > 1 && machine.speed > 0)  // all who share the machine use all of its cores
       node.speed = std::max<std::uint64_t>(1, machine.speed / (machine.number == 0 ? 1 : sharing[machine.number]));
@@ -320,6 +336,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
     }
     profile.capacity.assign(rules_.resources, 0);
     profile.machine.speed = node.speed;
+    profile.machine.memory = node.memory;
     declared_.try_emplace(node.holder, profile);
     profiles_[node.holder] = std::move(profile);
   }
@@ -355,11 +372,11 @@ void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team
   for (std::vector<std::uint32_t> ready = ledger.take_ready(); !ready.empty(); ready = ledger.take_ready())
     for (const std::uint32_t task : ready) {
       if (!uncovered(ledger.job().tasks[task].kind) || rules_.fallback != Fallback::report) {
-        team.enqueue(order_of(epoch, ledger, task));
+        enqueue(view, epoch, ledger, task, team, out);
         continue;
       }
       const auto settled = ledger.settle(task, false, 0, "nobody holds its role");
-      say_settled(epoch, ledger, settled, kNobody, out);
+      say_settled(epoch, ledger, settled, out);
     }
   if (ledger.over()) close(view, epoch, ledger, out);
 }
@@ -378,6 +395,21 @@ std::uint64_t RootOffice::result_bytes(const TaskLedger& ledger, std::uint32_t t
   return forwarded;
 }
 
+/// A task for which no holder of its role has the cores or the memory may go to any worker that has them.
+void RootOffice::enqueue(const View& view, Epoch epoch, const TaskLedger& ledger, std::uint32_t task, Team& team,
+                         Outbox& out) const {
+  OrderPtr order = order_of(epoch, ledger, task);
+  const TaskDetails& details = details_of(ledger.job().tasks[task]);
+  if (details.constrained() && !team.has_worker_for(*order) && rules_.fallback != Fallback::report) {
+    HierarchyDelegate anybody = *order;
+    anybody.kind = OrderKind::by_anyone;
+    if (team.has_worker_for(anybody)) order = share(std::move(anybody));
+  }
+  if (details.constrained() && !team.has_worker_for(*order) && !team.manager_fits(view.self, *order))
+    out.emit(TaskUnplaceable{.job = order->name.job, .task = task, .cores = details.cores, .memory = details.memory});
+  team.enqueue(order);
+}
+
 OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const {
   HierarchyDelegate order;
   order.epoch = epoch;
@@ -385,10 +417,16 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
   order.task = ledger.job().tasks[task];
   order.urgency = static_cast<std::uint64_t>(ledger.urgency_of(task).count());
   order.oldest = jobs_.begin()->first;
-  if (uncovered(order.task.kind))
-    order.kind = rules_.fallback == Fallback::manager ? OrderKind::by_manager : OrderKind::by_anyone;
+  const bool for_manager = rules_.fallback == Fallback::manager && !details_of(order.task).constrained();
+  if (uncovered(order.task.kind)) order.kind = for_manager ? OrderKind::by_manager : OrderKind::by_anyone;
   const auto planned = schedules_.find(order.name.job);
-  if (planned != schedules_.end() && !failures_.contains(order.name)) order.only = planned->second[task];
+  if (planned != schedules_.end() && task < planned->second.size()) order.only = planned->second[task];
+  if (auto& details = order.task.details; details && details->origin == TaskOrigin::review) {
+    details->author = ledger.worker_of(details->creator);
+  } else if (details && details->previous != kNoTask) {
+    order.only = ledger.worker_of(details->previous);
+  }
+  if (failures_.contains(order.name)) order.only = kNobody;
   order.task.skill.clear();  // of use to who plans
   order.task.takes = ledger.input_bytes(task);
   order.task.bytes = result_bytes(ledger, task);
@@ -396,14 +434,26 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
 }
 
 void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
-                             AgentId worker, Outbox& out) const {
-  for (const TaskLedger::Settled& each : settled)
+                             Outbox& out) const {
+  for (const TaskLedger::Settled& each : settled) {
     out.emit(TaskSettled{.epoch = epoch,
                          .job = ledger.job().job,
                          .task = each.task,
                          .completed = each.completed,
-                         .worker = each.completed ? worker : kNobody,
+                         .worker = ledger.worker_of(each.task),
                          .reason = each.reason});
+    for (const std::uint32_t number : each.created) {
+      const JobTask& task = ledger.job().tasks[number];
+      out.emit(TaskCreated{.epoch = epoch,
+                           .job = ledger.job().job,
+                           .task = number,
+                           .by = each.task,
+                           .first = ledger.first_attempt(number),
+                           .attempt = details_of(task).attempt,
+                           .cause = std::string(text_of(details_of(task).origin)),
+                           .task_name = task.name});
+    }
+  }
 }
 
 void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& result, Team& team, Outbox& out) {
@@ -411,25 +461,26 @@ void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& re
   if (known == ledgers_.end()) return;
   TaskLedger& ledger = known->second;
   if (facts_.direct_data) note_holder(epoch, ledger, result, team, out);
-  if (ledger.settled(result.name.task)) return;
+  if (ledger.settled(result.name.task) || (!result.completed && !ledger.exists(result.name.task))) return;
   const std::uint32_t kind = ledger.job().tasks[result.name.task].kind;
   const bool nobody = uncovered(kind) && rules_.fallback == Fallback::report;
   // What was given back untried is nobody's failure.
   if (!result.completed && !nobody && (!result.tried || failures_[result.name]++ < retries_)) {
-    team.enqueue(order_of(epoch, ledger, result.name.task));
+    enqueue(view, epoch, ledger, result.name.task, team, out);
     return;
   }
   const auto settled = ledger.settle(result.name.task, result.completed, result.value,
                                      result.completed ? ""
                                      : nobody         ? "nobody holds its role"
-                                                      : "given up by those in charge");
+                                                      : "given up by those in charge",
+                                     result.worker);
   if (settled.empty()) return;
   if (result.completed) {
     incumbency_.seen[result.worker]++;
     done_[result.worker]++;
     observe(result, ledger.job().tasks[result.name.task], out);
   }
-  say_settled(epoch, ledger, settled, result.worker, out);
+  say_settled(epoch, ledger, settled, out);
   release(view, epoch, ledger, team, out);
 }
 
@@ -443,7 +494,7 @@ void RootOffice::note_effort(const HierarchyResult& effort, Outbox& out) {
 /// what it sees if that is much less, and after a few tasks. Time would not do: a machine may be slow, or shared.
 void RootOffice::observe(const HierarchyResult& result, const JobTask& task, Outbox& out) {
   const auto known = profiles_.find(result.worker);
-  if (known == profiles_.end() || task.kind >= rules_.roles.size()) return;
+  if (known == profiles_.end() || task.kind >= rules_.roles.size() || !details_of(task).times.empty()) return;
   const RoleSection& role = rules_.roles[task.kind];
   std::uint32_t& ability = known->second.abilities[task.kind + 1];
   Effort& effort = efforts_[{result.worker, task.kind}];
@@ -474,15 +525,19 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
                        .completed = ledger.completed(),
                        .failed = report.failed.size(),
                        .makespan = true_time(view) - ledger.began()});
-  const auto completed = [&](std::uint32_t task) { return !std::ranges::binary_search(report.failed, task); };
-  out.emit(MakespanBounded{.job = job,
-                           .lower = least_makespan(ledger.job().tasks, completed, declared_, rules_.roles, facts_)});
+  const auto completed = [&](std::uint32_t task) {
+    return ledger.exists(task) && !std::ranges::binary_search(report.failed, task);
+  };
+  const auto chain = [&](const std::vector<double>& times) { return ledger.critical_path(times); };
+  out.emit(MakespanBounded{
+      .job = job, .lower = least_makespan(ledger.job().tasks, completed, declared_, rules_.roles, facts_, chain)});
   finished_.push_back(share(std::move(report)));
   out.send(ledger.owner(), finished_.back());
 }
 
 // Vacant roles. If the open jobs need a role that has no holder, or fewer than `fewest`, the root designs anew,
-// provided that the new design has fewer vacancies. `fallback` applies only to what is still vacant then.
+// provided that the new design has fewer vacancies. `fallback` applies only to what is still vacant then. The same
+// holds if no worker has the cores or the memory for a task.
 
 std::vector<std::uint32_t> RootOffice::holders_by_role(const std::vector<OrgNode>& nodes) const {
   std::vector<std::uint32_t> holders(rules_.roles.size());
@@ -507,9 +562,16 @@ std::pair<std::uint32_t, std::uint32_t> RootOffice::vacancies(std::vector<OrgNod
 bool RootOffice::can_refill(AgentId root, const std::vector<OrgNode>& nodes) const {
   if (planned_ || profiles_.size() < 2) return false;
   const std::uint32_t needed = needed_kinds();
-  const auto vacant = vacancies(nodes, needed);
-  if (vacant.first == 0 && vacant.second == 0) return false;
-  return vacancies(choose_plan(root, {}).nodes, needed) < vacant;
+  const auto shortfall = [&](std::vector<OrgNode> design) {
+    put_to_work(design);
+    std::size_t unmet = 0;
+    for (const auto& [id, offer] : jobs_)
+      for (const auto* tasks : {&offer.job->tasks, &offer.job->later})
+        unmet += unmet_needs(*tasks, design, profiles_, rules_).size();
+    return std::pair(vacancies(std::move(design), needed), unmet);
+  };
+  const auto now = shortfall(nodes);
+  return now != decltype(now)() && shortfall(choose_plan(root, {}).nodes) < now;
 }
 
 std::uint32_t RootOffice::full_roles(const std::vector<OrgNode>& nodes) const {

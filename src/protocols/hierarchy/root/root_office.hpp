@@ -130,6 +130,7 @@ class RootOffice {
   JobSchedule plan_job(const View& view, const HierarchyJob& job, const std::vector<OrgNode>& nodes) const;
   PerformancePredicted schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
                                 JobSchedule plan);
+  Duration blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
   void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
 
   // Vacant roles.
@@ -151,9 +152,11 @@ class RootOffice {
   void cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said, Outbox& out);
   void release(const View& view, Epoch epoch, TaskLedger& ledger, Team& team, Outbox& out);
   void close(const View& view, Epoch epoch, const TaskLedger& ledger, Outbox& out);
+  void enqueue(const View& view, Epoch epoch, const TaskLedger& ledger, std::uint32_t task, Team& team,
+               Outbox& out) const;
   OrderPtr order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const;
   void say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
-                   AgentId worker, Outbox& out) const;
+                   Outbox& out) const;
 
   PlanningRules rules_;
   const PredictionFacts facts_;

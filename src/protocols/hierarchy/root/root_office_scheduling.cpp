@@ -49,7 +49,7 @@ JobSchedule RootOffice::plan_job(const View& view, const HierarchyJob& job, cons
 /// Adopts the static schedule unless it is optional and slower, and returns the prediction.
 PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
                                           JobSchedule plan) {
-  const HierarchyJob& job = ledger.job();
+  const HierarchyJob& job = *ledger.offered();
   PerformancePredicted predicted = expect(epoch, job, nodes, plan.workers, ledger.urgencies());
   if (!plan.workers.empty() && plan.only_if_faster) {
     const PerformancePredicted online = expect(epoch, job, nodes, {}, ledger.urgencies());
@@ -61,19 +61,53 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
   return predicted;
 }
 
+/// A job that overtakes others at the managers still waits at the workers, if these others keep all of them busy. With
+/// a higher priority it waits for half a task or half a slice. If only its scheduler has put it before tasks that are
+/// larger than itself, it waits for the rest of a window too.
+Duration RootOffice::blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const {
+  double own_flops = 0, speed = 0, cores = 0, overtaken = 0, waits = 0;
+  std::uint32_t priority = UINT32_MAX;
+  for (const JobTask& task : ledger.offered()->tasks)
+    own_flops += static_cast<double>(task.flops), priority = std::min(priority, details_of(task).priority);
+  for (const OrgNode& node : nodes)
+    if (node.skills != 0) cores += node.cores, speed += static_cast<double>(node.speed) * node.cores;
+  const Duration least = std::ranges::min(ledger.urgencies());
+  for (const auto& [id, other] : ledgers_)
+    for (std::uint32_t number = 0; speed > 0 && number < other.job().tasks.size(); number++) {
+      const JobTask& task = other.job().tasks[number];
+      const TaskDetails& details = details_of(task);
+      if (!other.exists(number) || other.settled(number) || details.priority > priority) continue;
+      const double time = static_cast<double>(task.flops) * cores / speed;
+      if (details.priority < priority) {
+        const bool sliced = details.time_slice > Duration();
+        overtaken += details.cores, waits += (sliced ? std::min(time, seconds(details.time_slice)) : time) / 2;
+      } else if (other.urgency_of(number) < least && static_cast<double>(task.flops) > own_flops) {
+        overtaken += details.cores, waits += time * (facts_.limits.window - 0.5);
+      }
+    }
+  if (overtaken == 0 || overtaken < cores) return {};
+  return Duration(static_cast<std::int64_t>(std::min(waits / overtaken * 1e9, 1e18)));
+}
+
 /// A job ends with its least urgent task, so it waits for all open tasks of other jobs that are at least as urgent.
 void RootOffice::add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger,
                               const std::vector<OrgNode>& nodes) const {
-  const Duration least = *std::min_element(ledger.urgencies().begin(), ledger.urgencies().end());
+  const auto rank = [](const TaskLedger& of, std::uint32_t task) {
+    return std::pair(details_of(of.job().tasks[task]).priority, of.urgency_of(task));
+  };
+  auto least = rank(ledger, 0);
+  for (std::uint32_t task = 0; task < ledger.offered()->tasks.size(); task++)
+    least = std::min(least, rank(ledger, task));
   TaskTotals ahead, own;
   for (const auto& [id, other] : ledgers_)
     for (std::uint32_t task = 0; task < other.job().tasks.size(); task++) {
-      if (other.settled(task) || other.urgency_of(task) < least) continue;
+      if (!other.exists(task) || other.settled(task) || rank(other, task) < least) continue;
       (&other == &ledger ? own : ahead)
           .add(other.job().tasks[task].kind, other.job().tasks[task].flops, result_bytes(other, task));
     }
-  if (ahead.tasks == 0) return;
-  const Duration alone = predicted.makespan, queued = time_behind(own, ahead, nodes, facts_);
+  const Duration alone = predicted.makespan;
+  const Duration queued =
+      std::max(alone, ahead.tasks == 0 ? alone : time_behind(own, ahead, nodes, facts_)) + blocking_time(ledger, nodes);
   if (queued <= alone) return;
   const auto diluted = [&](std::uint64_t load) {
     return static_cast<std::uint64_t>(static_cast<double>(load) * seconds(alone) / seconds(queued));

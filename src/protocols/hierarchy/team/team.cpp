@@ -22,7 +22,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
     for (std::uint32_t kind = 0; kind < kKinds; kind++)
       if (node.skills >> kind & 1) counted(report.by_kind, kind) += node.cores;
     workforce_.add(node.holder, {index(branch[i]), node.skills, std::max<std::uint64_t>(1, node.speed), node.paces},
-                   view.now, node.cores);
+                   view.now, node.cores, node.memory);
   }
   note_branches(nodes, branch);
   for (auto& [agent, old] : before) {
@@ -50,7 +50,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       Load& load = loads_[given.worker];
       load.tasks++, load.backlog += given.takes;
       if (workforce_.cores(given.worker) > 1) {
-        load.due = workforce_.book(given.worker, given.due);
+        load.due = workforce_.book(given.worker, given.due, given.slots);
       } else {
         workforce_.set_free(given.worker, load.due = view.now + load.backlog);
       }
@@ -133,8 +133,7 @@ void Team::adopt(const View& view, AgentId agent, const OrderPtr& order) {
 
 void Team::adopt_inherited(const View& view) {
   for (const auto& [agent, order] : std::exchange(adoptable_, {}))
-    if (joined(agent) && !reports_.at(agent).given.contains(order->name) &&
-        queue_.erase(Rank{~order->urgency, order->name}) > 0)
+    if (joined(agent) && !reports_.at(agent).given.contains(order->name) && queue_.erase(rank_of(*order)) > 0)
       adopt(view, agent, order);
 }
 
@@ -171,9 +170,11 @@ void Team::enqueue(const OrderPtr& order) {
 }
 
 void Team::count_given(Report& report, const HierarchyDelegate& order, bool more) {
-  if (order.task.kind >= kKinds) return;
-  std::uint32_t& given = counted(report.given_by_kind, order.task.kind);
-  more ? given++ : given--;
+  const std::uint32_t cores = details_of(order.task).cores;
+  const auto count = [&](auto& given) { more ? given += cores : given -= cores; };
+  count(report.given_cores);
+  if (priority_of(order) > 0) count(report.given_by_priority[{priority_of(order), order.task.kind}]);
+  if (order.task.kind < kKinds) count(counted(report.given_by_kind, order.task.kind));
 }
 
 std::vector<TaskName> Team::take_back(const View& view, AgentId agent, std::uint64_t incident) {
@@ -212,7 +213,9 @@ std::vector<OrderPtr> Team::take_hopeless() {
   for (auto waiting = queue_.begin(); waiting != queue_.end();) {
     const HierarchyDelegate& order = *waiting->second;
     const std::uint32_t kind = order.task.kind;
-    if (order.kind != OrderKind::by_role || (kind == kNoSkill ? workers_ > 0 : kind < kKinds && holders[kind] > 0)) {
+    const bool has_role =
+        order.kind != OrderKind::by_role || (kind == kNoSkill ? workers_ > 0 : kind < kKinds && holders[kind] > 0);
+    if (details_of(order.task).constrained() ? has_worker_for(order) : has_role) {
       ++waiting;
       continue;
     }
@@ -270,7 +273,10 @@ std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::func
   for (const auto& [rank, order] : queue_) {
     const std::uint32_t kind = order->task.kind;
     const bool able = order->kind != OrderKind::by_role || kind == kNoSkill || (kind < kKinds && (skills >> kind & 1));
-    if (able && may_go(order->name)) theirs.push_back(rank);
+    // The other team may have no worker that it fits, and an author stays with its task.
+    const TaskDetails& details = details_of(order->task);
+    const bool bound = details.constrained() || details.author != kNobody || details.previous != kNoTask;
+    if (able && !bound && may_go(order->name)) theirs.push_back(rank);
   }
   std::vector<OrderPtr> orders;
   for (std::size_t half = theirs.size() / 2; half > 0; half--, theirs.pop_back()) {

@@ -4,6 +4,9 @@
 // workers, so that what waits can still go elsewhere; a task waits for a fast worker that has its fill rather than
 // going to a slow one that would be done much later.
 //
+// A task's priority comes before its urgency. Tasks of lower priorities do not count against its window, because it
+// overtakes them at the worker.
+//
 // What is late, and what another would have done much sooner, is given out a second time when nothing waits; the first
 // result counts. What is done is not late, however long its result travels.
 //
@@ -41,6 +44,8 @@ class Team {
     bool recalls = true;             ///< those who have what another has done are told to drop it
     bool direct_data = false;        ///< workers fetch large inputs themselves
     Scheduler* scheduler = nullptr;  ///< borrowed; asked for each task that has no planned worker, if set
+    std::uint32_t own_cores = 1;     ///< of the manager, for tasks that fit none of its workers
+    std::optional<std::uint64_t> own_memory{};
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer) : rules_(rules), transfer_(transfer) {}
@@ -66,6 +71,12 @@ class Team {
   std::uint32_t members() const;
 
   void enqueue(const OrderPtr& order);
+  /// Whether a worker below has the role, the cores, the memory and the entry in the table of times for the task.
+  bool has_worker_for(const HierarchyDelegate& order) const { return workforce_.anybody_can(work_of(order)); }
+  /// Whether the manager itself has the last three.
+  bool manager_fits(AgentId self, const HierarchyDelegate& order) const {
+    return details_of(order.task).fits(self, rules_.own_cores, rules_.own_memory);
+  }
   /// Tasks that were enqueued after a report had joined with them count as given to that report.
   void adopt_inherited(const View& view);
   /// Gives out what can be given out. Returns what the manager has to do itself.
@@ -136,6 +147,7 @@ class Team {
     bool waits = true;               ///< it has not left yet
     bool finished = false;           ///< its result is on its way
     bool over = false;               ///< another has done it
+    std::uint32_t slots = 1;         ///< cores of the worker that it reserves
   };
   struct Shipment {
     AgentId to;
@@ -153,7 +165,10 @@ class Team {
     std::uint32_t workers = 0;           ///< likewise
     std::uint64_t link = 0;              ///< bits a second; 0 if unknown
     std::vector<std::uint32_t> by_kind;  ///< workers for each kind of task
-    std::vector<std::uint32_t> given_by_kind;
+    std::vector<std::uint32_t> given_by_kind;  ///< in cores
+    std::uint64_t given_cores = 0;
+    /// In cores, by priority and kind, for priorities above 0.
+    std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t> given_by_priority;
     std::map<TaskName, Given> given;
     std::set<TaskName> missed;                   ///< that it has kept too long
     std::vector<TaskName> inherited;             ///< that it has by the order of somebody else
@@ -186,7 +201,7 @@ class Team {
     Duration expected{};  ///< of what it has done since its speed was last corrected
     Duration taken{};
   };
-  using Rank = std::tuple<std::uint64_t, TaskName>;  ///< urgency, most first; name
+  using Rank = std::tuple<std::uint32_t, std::uint64_t, TaskName>;  ///< priority and urgency, most first; name
   using GivenTasks = std::map<TaskName, Given>;
 
   static constexpr std::uint32_t kKinds = 32;
@@ -201,11 +216,14 @@ class Team {
     return counts[kind];
   }
 
-  void wait(const OrderPtr& order) { queue_.emplace(Rank{~order->urgency, order->name}, order); }
+  static std::uint32_t priority_of(const HierarchyDelegate& order) { return details_of(order.task).priority; }
+  static Rank rank_of(const HierarchyDelegate& order) { return {~priority_of(order), ~order.urgency, order.name}; }
+  void wait(const OrderPtr& order) { queue_.emplace(rank_of(*order), order); }
   bool full() const { return given_ >= std::size_t{rules_.window} * workers_; }
 
   bool has_room(const Report& report, const HierarchyDelegate& order) const;
   bool anybody_has_room(const HierarchyDelegate& order) const;
+  Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
   static Workforce::Work work_of(const HierarchyDelegate& order);
   /// Who would have it done soonest, except for those below `but`; if asked for, of those who may be given it now.
   Workforce::Choice soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now);
@@ -259,6 +277,8 @@ class Team {
   Overrun overrun_;
   Duration longest_{};                       ///< that a task was expected to take, or has taken
   std::uint64_t slowest_link_ = UINT64_MAX;  ///< in the team, in bits a second
+  std::uint32_t lowest_priority_ = UINT32_MAX;  ///< of all that has ever been given out
+  std::uint32_t highest_priority_ = 0;          ///< likewise
   std::size_t given_ = 0;
   std::size_t workers_ = 0;
   std::uint64_t to_move_ = 0;  ///< bytes that travel for all that has ever been given out

@@ -24,7 +24,7 @@ Duration stretched(Duration time, double factor) {
 
 /// Whether the task is at most twice as large as its estimate.
 bool has_bounded_work(const JobTask& task) {
-  return task.uncertainty <= 1000;
+  return task.uncertainty <= 1000 && !details_of(task).varies;
 }
 
 }  // namespace

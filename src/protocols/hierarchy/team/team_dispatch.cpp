@@ -9,26 +9,55 @@
 
 namespace conclave {
 
+namespace {
+
+/// Tasks with equal values can go to the same workers.
+auto placement_class(const HierarchyDelegate& order) {
+  const TaskDetails& details = details_of(order.task);
+  const std::optional<std::uint64_t> table = details.times.empty() ? std::nullopt : std::optional(order.name.job);
+  return std::tuple(order.kind, order.task.kind, details.cores, details.memory, table, details.author);
+}
+using PlacementClass = decltype(placement_class(HierarchyDelegate()));
+
+/// What a task has to wait for at one worker.
+struct WorkAhead {
+  Duration equal_or_higher{};  ///< core time of the tasks that it cannot overtake
+  std::uint32_t lower_slots = 0;
+  Duration lower_yields = kLongestDuration;  ///< until the first of the others gives way
+};
+
+}  // namespace
+
 bool Team::has_room(const Report& report, const HierarchyDelegate& order) const {
-  if (order.kind != OrderKind::by_role || order.task.kind == kNoSkill)
-    return report.given.size() < std::uint64_t{rules_.window} * report.workers;
   const std::uint32_t kind = order.task.kind;
-  return count_at(report.given_by_kind, kind) < std::uint64_t{rules_.window} * count_at(report.by_kind, kind);
+  const bool any_worker = order.kind != OrderKind::by_role || kind == kNoSkill;
+  std::uint64_t given = any_worker ? report.given_cores : count_at(report.given_by_kind, kind);
+  if (priority_of(order) > 0) {
+    given = 0;
+    const auto& counts = report.given_by_priority;
+    for (auto each = counts.lower_bound({priority_of(order), 0}); each != counts.end(); ++each)
+      if (any_worker || each->first.second == kind) given += each->second;
+  }
+  return given < std::uint64_t{rules_.window} * (any_worker ? report.workers : count_at(report.by_kind, kind));
 }
 
 bool Team::anybody_has_room(const HierarchyDelegate& order) const {
-  return std::any_of(reports_.begin(), reports_.end(),
-                     [&](const auto& each) { return each.second.joined && has_room(each.second, order); });
+  const auto room = [&](const Report& report) { return report.joined && has_room(report, order); };
+  if (!details_of(order.task).constrained())
+    return std::ranges::any_of(reports_, [&](const auto& each) { return room(each.second); });
+  return std::ranges::any_of(workforce_.able_workers(work_of(order)),
+                             [&](AgentId worker) { return room(reports_.at(agent(workforce_.kind(worker).branch))); });
 }
 
 Workforce::Work Team::work_of(const HierarchyDelegate& order) {
   const bool by_role = order.kind == OrderKind::by_role && order.task.kind != kNoSkill;
-  return {order.task.flops, order.task.kind, by_role};
+  return {order.task.flops, order.task.kind, by_role, order.task.details ? &*order.task.details : nullptr};
 }
 
-/// Whether it has been planned who does the task, and it can be done so.
+/// Whether it has been planned who does the task, and it can be done so. A task that returns goes to its author.
 bool Team::follows_plan(const HierarchyDelegate& order) const {
-  return order.only != kNobody && workforce_.can(order.only, work_of(order)) && !misjudged_.contains(order.only);
+  if (order.only == kNobody || !workforce_.can(order.only, work_of(order))) return false;
+  return !misjudged_.contains(order.only) || details_of(order.task).previous != kNoTask;
 }
 
 Time Team::arrival_time(const View& view, std::uint64_t bytes) const {
@@ -66,6 +95,39 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
     // It should be free by now and is not: so late as it is, it may be once more.
     workforce_.set_free(choice.worker, view.now + std::max(view.now - load.due, Duration(1)));
   }
+}
+
+/// Like soonest(), for a task that overtakes those of lower priorities. Nobody if no worker can be given it now.
+Workforce::Choice Team::soonest_overtaking(const View& view, const HierarchyDelegate& order) {
+  std::map<AgentId, WorkAhead> ahead;
+  for (const auto& [agent, report] : reports_)
+    for (const auto& [name, given] : report.given) {
+      WorkAhead& work = ahead[given.worker];
+      const Duration left = std::clamp(given.due - view.now, given.takes / 8, given.takes);
+      if (priority_of(*given.order) >= priority_of(order)) {
+        work.equal_or_higher += left * given.slots;
+        continue;
+      }
+      const Duration slice = details_of(given.order->task).time_slice;
+      work.lower_slots += given.slots;
+      if (given.due - given.takes <= view.now + rules_.latency)
+        work.lower_yields = std::min(work.lower_yields, slice > Duration() ? std::min(slice, left) : left);
+    }
+  Workforce::Choice best{.done = kFarFuture};
+  const Workforce::Work work = work_of(order);
+  for (const AgentId worker : workforce_.able_workers(work)) {
+    const AgentId branch = agent(workforce_.kind(worker).branch);
+    if (const Report& report = reports_.at(branch); !report.accepts(order.name) || !has_room(report, order)) continue;
+    const Time arrival = arrival_time(view, missing_bytes(order, branch));
+    Workforce::Choice choice = workforce_.of(worker, work, arrival);
+    const WorkAhead& before = ahead[worker];
+    const std::uint32_t cores = workforce_.cores(worker);
+    const bool blocked = before.lower_slots + choice.slots > cores && before.lower_yields < kLongestDuration;
+    const Time start = view.now + before.equal_or_higher / cores + (blocked ? before.lower_yields : Duration());
+    choice.done = std::max(start, arrival) + choice.takes;
+    Workforce::keep_better(best, choice);
+  }
+  return best;
 }
 
 /// Where all have kept a task too long, they may try it again. False if nobody has.
@@ -114,6 +176,9 @@ Workforce::Choice Team::ask_scheduler(const View& view, const HierarchyDelegate&
 Workforce::Choice Team::choose(const View& view, const HierarchyDelegate& order) {
   if (rules_.scheduler && order.kind != OrderKind::by_manager && !follows_plan(order))
     if (const Workforce::Choice chosen = ask_scheduler(view, order); chosen.worker != kNobody) return chosen;
+  // Without a window a team holds whole jobs, and its leader decides what goes first.
+  if (priority_of(order) > lowest_priority_ && rules_.window < kTasksMax && !follows_plan(order))
+    if (const Workforce::Choice chosen = soonest_overtaking(view, order); chosen.worker != kNobody) return chosen;
   const Workforce::Choice best = soonest(view, order, kNobody, false);
   return has_room_for(best, order) ? best : or_now(view, order, best);
 }
@@ -121,11 +186,16 @@ Workforce::Choice Team::choose(const View& view, const HierarchyDelegate& order)
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
   if (reports_.empty()) return give_away_all();
   std::vector<OrderPtr> own;
-  std::set<std::pair<OrderKind, std::uint32_t>> hopeless;
+  const auto keep = [&](auto& waiting) {
+    held_.erase(waiting->second->name);
+    own.push_back(waiting->second);
+    waiting = queue_.erase(waiting);
+  };
+  std::set<PlacementClass> hopeless;
   std::vector<Workforce::Choice> reserved;  // workers for whom something waits, and when they are free
-  for (auto waiting = queue_.begin(); waiting != queue_.end() && !full();) {
+  for (auto waiting = queue_.begin(); waiting != queue_.end() && (!full() || priority_of(*waiting->second) > 0);) {
     const OrderPtr order = waiting->second;
-    const auto what = std::pair(order->kind, order->task.kind);
+    const auto what = placement_class(*order);
     if (hopeless.contains(what) || pausing_.contains(order->name)) {
       ++waiting;
       continue;
@@ -133,6 +203,10 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     const Workforce::Choice choice = choose(view, *order);
     if (choice.worker == kNobody) {
       if (forgive(order->name)) continue;
+      if (details_of(order->task).constrained() && !has_worker_for(*order) && manager_fits(view.self, *order)) {
+        keep(waiting);
+        continue;
+      }
       hopeless.insert(what);
       ++waiting;
       continue;
@@ -142,21 +216,20 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     if (!has_room(report, *order)) {
       if (!anybody_has_room(*order)) hopeless.insert(what);
       reserved.push_back(choice);
-      workforce_.book(choice.worker, choice.done);
+      workforce_.book(choice.worker, choice.done, choice.slots);
       ++waiting;
       continue;
     }
-    waiting = queue_.erase(waiting);
     if (order->kind == OrderKind::by_manager && report.members == 1) {
-      held_.erase(order->name);
-      own.push_back(order);
+      keep(waiting);
       continue;
     }
+    waiting = queue_.erase(waiting);
     give(view, to, order, choice);
   }
   send_waiting(view, epoch, out);
   for (auto each = reserved.rbegin(); each != reserved.rend(); ++each) {
-    workforce_.release(each->worker, each->done, view.now);
+    workforce_.release(each->worker, each->done, view.now, each->slots);
     workforce_.set_free(each->worker, each->free);
   }
   return own;
@@ -196,15 +269,21 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
                                           .moved_before = moved_,
                                           .worker = choice.worker,
                                           .takes = choice.takes,
-                                          .due = choice.done});
+                                          .due = choice.done,
+                                          .slots = choice.slots});
   count_given(report, *order, true);
   report.had += choice.takes;
   longest_ = std::max(longest_, choice.takes);
+  lowest_priority_ = std::min(lowest_priority_, priority_of(*order));
+  highest_priority_ = std::max(highest_priority_, priority_of(*order));
   given_++, to_move_ += volume(*order);
   leaving_.add(agent, order, missing_bytes(*order, agent, true));
   if (choice.worker == kNobody) return;
   Load& load = loads_[choice.worker];
-  load.tasks++, load.backlog += choice.takes, load.due = workforce_.book(choice.worker, choice.done);
+  // A task that overtakes others ends early, and delays them.
+  const Time busy =
+      workforce_.cores(choice.worker) > 1 ? choice.done : std::max(choice.done, choice.free + choice.takes);
+  load.tasks++, load.backlog += choice.takes, load.due = workforce_.book(choice.worker, busy, choice.slots);
 }
 
 }  // namespace conclave

@@ -71,7 +71,9 @@ void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox&
     const bool works = theirs.members == 1 && !late.waits && late.transfer == 0 && !late.finished;
     // It has not finished, so its time so far can only show that it is slow.
     const bool underestimated = late.order->task.actual_flops > late.order->task.flops;
-    if (works && late.due < view.now && !underestimated) learn(other, *late.order, late.takes + (view.now - late.due));
+    const bool overtaken = priority_of(*late.order) < highest_priority_;
+    if (works && late.due < view.now && !underestimated && !overtaken)
+      learn(other, *late.order, late.takes + (view.now - late.due));
     same->second.over = true;
     if (!rules_.recalls) continue;
     take(view, theirs, same);
@@ -132,17 +134,18 @@ void Team::unload(const View& view, const Given& given) {
   Load& load = known->second;
   load.tasks--, load.backlog -= given.takes;
   const bool several = workforce_.cores(given.worker) > 1;
-  load.due = several ? workforce_.release(given.worker, given.due, view.now) : view.now + load.backlog;
+  load.due = several ? workforce_.release(given.worker, given.due, view.now, given.slots) : view.now + load.backlog;
   workforce_.set_free(given.worker, load.due);
 }
 
 /// Corrects what is believed of the speed of a worker who has taken so long, or who is still at it. The task has a
 /// result by now, which shows its actual work: a wrong estimate says nothing about the worker.
 void Team::learn(AgentId worker, const HierarchyDelegate& order, Duration taken) {
-  if (order.kind != OrderKind::by_role || !workforce_.has(worker)) return;
+  const TaskDetails& details = details_of(order.task);
+  if (order.kind != OrderKind::by_role || !workforce_.has(worker) || !details.times.empty()) return;
   const Workforce::Kind& kind = workforce_.kind(worker);
   Load& load = loads_[worker];
-  load.expected += work_time(order.task.actual_flops, kind.speed_at(order.task.kind));
+  load.expected += work_time(order.task.actual_flops, kind.speed_at(order.task.kind)) / std::max(1u, details.cores);
   load.taken += taken;
   const bool slower = load.taken * 2 > load.expected * kHalvesOff, faster = load.expected * 2 > load.taken * kHalvesOff;
   if ((!slower && !faster) || load.taken.count() == 0) return;

@@ -31,15 +31,35 @@ void Workforce::take(AgentId worker, const Worker& what) {
   from(alike_, alike);
 }
 
-void Workforce::add(AgentId worker, Kind kind, Time free, std::uint32_t cores) {
-  const auto [known, fresh] = workers_.emplace(worker, Worker{std::move(kind), free, cores});
+void Workforce::add(AgentId worker, Kind kind, Time free, std::uint32_t cores, std::optional<std::uint64_t> memory) {
+  const auto [known, fresh] = workers_.emplace(worker, Worker{std::move(kind), free, cores, {}, memory});
   if (fresh) put(worker, known->second);
 }
 
 Workforce::Choice Workforce::of(AgentId worker, const Work& work, Time arrival) const {
   const Worker& known = workers_.at(worker);
-  const Duration takes = time_of(known.kind, work);
-  return {worker, known.kind.branch, known.free, std::max(known.free, arrival) + takes, takes};
+  const Duration takes = time_on(worker, work);
+  const std::uint32_t slots = work.details ? work.details->slots(known.cores, known.memory) : 1;
+  const Time start = std::max({known.free, arrival, slots > 1 ? first_free(known, known.free, slots) : arrival});
+  return {worker, known.kind.branch, known.free, start + takes, takes, slots};
+}
+
+Duration Workforce::time_on(AgentId worker, const Work& work) const {
+  const Duration on_one_core = time_of(workers_.at(worker).kind, work);
+  if (!work.details) return on_one_core;
+  return work.details->time_on(worker).value_or(on_one_core / std::max(1u, work.details->cores));
+}
+
+bool Workforce::suits(AgentId id, const Worker& worker, const Work& work) const {
+  const auto fits = [&](AgentId agent, const Worker& each) {
+    return able(each.kind, work) && (!work.details || work.details->fits(agent, each.cores, each.memory));
+  };
+  const auto another = [&](const auto& each) { return each.first != id && fits(each.first, each.second); };
+  return fits(id, worker) && (!work.details || work.details->author != id || std::ranges::none_of(workers_, another));
+}
+
+bool Workforce::anybody_can(const Work& work) const {
+  return std::ranges::any_of(workers_, [&](const auto& each) { return suits(each.first, each.second, work); });
 }
 
 void Workforce::set_free(AgentId id, Time free) {
@@ -55,25 +75,26 @@ std::uint32_t Workforce::cores(AgentId id) const {
   return known == workers_.end() ? 1 : known->second.cores;
 }
 
-Time Workforce::book(AgentId id, Time done) {
+Time Workforce::book(AgentId id, Time done, std::uint32_t slots) {
   Worker& worker = workers_.at(id);
-  if (worker.cores > 1) worker.ends.insert(done);
+  for (std::uint32_t slot = 0; worker.cores > 1 && slot < slots; slot++) worker.ends.insert(done);
   set_free(id, worker.cores > 1 ? first_free(worker, worker.free) : done);
   return worker.free;
 }
 
-Time Workforce::release(AgentId id, Time done, Time now) {
+Time Workforce::release(AgentId id, Time done, Time now, std::uint32_t slots) {
   const auto known = workers_.find(id);
   if (known == workers_.end()) return now;
   std::multiset<Time>& ends = known->second.ends;
-  if (const auto end = ends.find(done); end != ends.end()) ends.erase(end);
+  for (auto end = ends.lower_bound(done); slots > 0 && end != ends.end() && *end == done; slots--)
+    end = ends.erase(end);
   return first_free(known->second, now);
 }
 
 std::vector<AgentId> Workforce::able_workers(const Work& work) const {
   std::vector<AgentId> all;
   for (const auto& [id, worker] : workers_)
-    if (able(worker.kind, work)) all.push_back(id);
+    if (suits(id, worker, work)) all.push_back(id);
   return all;
 }
 

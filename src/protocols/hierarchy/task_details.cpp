@@ -1,0 +1,42 @@
+#include "protocols/hierarchy/task_details.hpp"
+
+#include <algorithm>
+
+namespace conclave {
+
+std::string_view text_of(AttemptEnd end) {
+  switch (end) {
+    case AttemptEnd::succeeded: return "succeeded";
+    case AttemptEnd::rejected: return "rejected";
+    case AttemptEnd::limit: return "limit";
+    default: return "failed";
+  }
+}
+
+std::string_view text_of(TaskOrigin origin) {
+  switch (origin) {
+    case TaskOrigin::written: return "written";
+    case TaskOrigin::review: return "review";
+    case TaskOrigin::failed: return "failed";
+    case TaskOrigin::rejected: return "rejected";
+    default: return "created";
+  }
+}
+
+std::optional<Duration> TaskDetails::time_on(AgentId worker) const {
+  const auto entry = std::ranges::lower_bound(times, worker, {}, &WorkerTime::worker);
+  if (entry == times.end() || entry->worker != worker) return std::nullopt;
+  return std::clamp(entry->time, Duration(1), kTaskTimeMax);
+}
+
+bool TaskDetails::fits(AgentId worker, std::uint32_t worker_cores, std::optional<std::uint64_t> worker_memory) const {
+  return cores <= worker_cores && memory <= worker_memory.value_or(UINT64_MAX) && (times.empty() || time_on(worker));
+}
+
+std::uint32_t TaskDetails::slots(std::uint32_t worker_cores, std::optional<std::uint64_t> worker_memory) const {
+  const std::uint64_t at_once = memory == 0 || !worker_memory ? worker_cores : *worker_memory / memory;
+  const std::uint64_t for_memory = worker_cores / std::clamp<std::uint64_t>(at_once, 1, worker_cores);
+  return std::clamp(std::max(cores, static_cast<std::uint32_t>(for_memory)), 1u, worker_cores);
+}
+
+}  // namespace conclave

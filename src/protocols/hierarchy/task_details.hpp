@@ -1,0 +1,83 @@
+// The properties that only some tasks have: a priority, resources, a table of times, and a part in a job that changes.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/ids.hpp"
+#include "core/time.hpp"
+
+namespace conclave {
+
+inline constexpr std::uint32_t kNoTask = UINT32_MAX;
+
+/// One entry of a task's row in the table of times.
+struct WorkerTime {
+  AgentId worker = kNobody;
+  Duration time{};
+  bool operator==(const WorkerTime&) const = default;
+  static void fields(auto& self, auto& field) {
+    field("worker", self.worker);
+    field("time", self.time);
+  }
+};
+
+enum class AttemptEnd : std::uint8_t { succeeded, failed, rejected, limit };
+enum class TaskOrigin : std::uint8_t { written, created, review, failed, rejected };
+
+std::string_view text_of(AttemptEnd end);
+std::string_view text_of(TaskOrigin origin);
+
+struct TaskDetails {
+  // What schedulers may know.
+  std::uint32_t priority = 0;
+  Duration time_slice{};  ///< at the end of which it can be preempted; 0 if it cannot
+  std::uint32_t cores = 1;
+  std::uint64_t memory = 0;       ///< in bytes
+  std::vector<WorkerTime> times;  ///< sorted by worker; if there are any, only these workers run it
+  bool varies = false;            ///< `uncertainty` is no bound on its actual work
+  AgentId author = kNobody;       ///< of a review: the worker whose result it judges, as the root fills in
+
+  // Where it comes from.
+  TaskOrigin origin = TaskOrigin::written;
+  std::uint32_t creator = kNoTask;
+  std::uint32_t previous = kNoTask;  ///< attempt
+  std::uint32_t attempt = 1;
+
+  // What its execution will show. Like `actual_flops`, nothing may depend on it before then.
+  AttemptEnd end = AttemptEnd::succeeded;
+  std::uint32_t creates = 0;  ///< tasks that have it as their creator
+
+  bool operator==(const TaskDetails&) const = default;
+  static void fields(auto& self, auto& field) {
+    field("priority", self.priority);
+    field("time_slice", self.time_slice);
+    field("cores", self.cores);
+    field("memory", self.memory);
+    field("times", self.times);
+    field("varies", self.varies);
+    field("author", self.author);
+    field("origin", self.origin);
+    field("creator", self.creator);
+    field("previous", self.previous);
+    field("attempt", self.attempt);
+    field("end", self.end);
+    field("creates", self.creates);
+  }
+
+  /// True if some workers may be unable to run it.
+  bool constrained() const { return cores > 1 || memory > 0 || !times.empty(); }
+  /// Its time on that worker, if the table has one.
+  std::optional<Duration> time_on(AgentId worker) const;
+  /// A worker without a `worker_memory` has no limit.
+  bool fits(AgentId worker, std::uint32_t worker_cores, std::optional<std::uint64_t> worker_memory) const;
+  /// The cores that a schedule reserves for it: its own, or its share of the worker's memory if that is larger.
+  std::uint32_t slots(std::uint32_t worker_cores, std::optional<std::uint64_t> worker_memory) const;
+};
+
+/// The longest entry of a table of times.
+inline constexpr Duration kTaskTimeMax = std::chrono::seconds(1'000'000);
+
+}  // namespace conclave
