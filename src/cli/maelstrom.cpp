@@ -22,6 +22,7 @@
 #include "process/interrupt.hpp"
 #include "process/jobs.hpp"
 #include "process/shell_word.hpp"
+#include "run/cause_tester.hpp"
 #include "run/determinism_check.hpp"
 #include "run/judged_run.hpp"
 #include "run/output_guard.hpp"
@@ -248,6 +249,8 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
     warn_about_nemeses(test, scenario, report);
     warn_about_final_reads(report);
     if (second) check_determinism(report, *second);
+    leave_causes_untested(report, fmt::format("this command repeats no runs; `{} run {}` does", program_name(),
+                                              shell_word((folder / "scenario.yaml").string())));
   };
   Report report = record_run(scenario, run, recording, std::move(options));
   logs.publish(report.folder);

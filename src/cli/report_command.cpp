@@ -30,6 +30,7 @@ struct ReportCommand {
   std::string output = "report.html";
   std::string from;
   std::string until;
+  CauseRunsOption cause_runs;
 };
 
 /// The arguments of `conclave run` that reproduce the run.
@@ -111,7 +112,10 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
     throw UserError("an SVG drawing shows one run; to compare two, name an HTML file and omit --from and --until");
   const std::optional<TimeFrame> frame = frame_of(command);
   const Scratch scratch;
-  const std::vector<fs::path> folders = recorded_runs(sources, scratch.path(), command.runs.time_limit);
+  // Runs without a trace cost little beside the report, so their events are not limited.
+  const CauseBudget budget = command.cause_runs.budget({.events = std::nullopt});
+  const std::vector<fs::path> folders =
+      recorded_runs(sources, scratch.path(), command.runs.time_limit, frame ? std::nullopt : std::optional(budget));
   const RunResults first{folders.front(), arguments_of(sources.front())};
   if (sources.size() > 1) return write_page(report_of_two(first, {folders.back(), arguments_of(sources.back())}), out);
   if (!is_drawing(command)) return write_page(report_of_run(first), out);
@@ -125,6 +129,9 @@ int execute(const ReportCommand& command) {
   const std::vector<RunSource> sources = command.runs.sources();
   const bool to_file = command.output != "-";
   check_report_target(command, sweeps, sources);
+  const bool repeats = sweeps.empty() && !frame_of(command) && !std::ranges::all_of(sources, &RunSource::is_folder);
+  if (command.cause_runs.given() && !repeats)
+    fmt::print(stderr, "conclave: warning: --cause-runs has no effect, because no scenario is run and explained\n");
   Output out = to_file ? Output(command.output) : Output::to_standard_output();
   sweeps.empty() ? write_runs(command, sources, out) : write_sweeps(sweeps, out);
   if (to_file && is_drawing(command) && fs::path(command.output).extension() != ".svg")
@@ -154,6 +161,7 @@ void add_report(const Command& app) {
   report.option("--from", command->from, "draw every message sent from this time on, as in 80ms, as SVG").of("TIME");
   report.option("--until", command->until, "draw every message sent up to this time, as SVG").of("TIME");
   command->runs.declare(report);
+  command->cause_runs.declare(report);
   report.examples(R"(conclave report results/pbft_4-7                      explain a finished run
 conclave report results/loss.sqlite -o loss.html      plot a sweep
 conclave report pbft.sqlite raft.sqlite               plot two sweeps together

@@ -57,6 +57,7 @@ struct RunCommand {
   unsigned threads = 1;
   std::uint64_t seeds = 1;
   unsigned jobs = 1;
+  CauseRunsOption cause_runs;
 
   Recording::Trace trace() const {
     if (no_trace) return Recording::Trace::none;
@@ -87,6 +88,7 @@ void print_or_throw(const std::string& text) {
 
 /// Runs a valid scenario on a valid platform. Throws PlatformError and OutputError.
 int run_and_print(const RunCommand& command, const GivenScenario& given, const Scenario& scenario, NodeLogs& logs) {
+  CauseTester causes(scenario, command.cause_runs.budget(CauseBudget()));
   auto wall_start = std::chrono::steady_clock::now();
   Run run(scenario);
   std::optional<std::string> second;
@@ -108,14 +110,18 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   };
   if (!logs.empty()) options.observers.push_back(&logs);
   Recording recording{results_folder(command, scenario), command.trace()};
-  if (second) recording.amend = [&](Report& report) { check_determinism(report, *second); };
+  recording.amend = [&](Report& report) {
+    if (second) check_determinism(report, *second);
+    progress.clear();
+  };
+  recording.causes = &causes;
   if (command.tables) recording.keep_tables();
   std::ifstream outcome;
   Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
   logs.publish(report.folder);
-  progress.clear();
   report.command = repeat_command(command, scenario);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
+  report.wall_time_s -= causes.wall_time_s();
   if (command.json) {
     for (const std::string& warning : report.result.warnings)
       fmt::print(stderr, "{}: warning: {}\n", command.file, warning);
@@ -161,6 +167,8 @@ int execute(const RunCommand& command) {
     fmt::print(stderr, "conclave: warning: --compress has no effect with --no-trace\n");
   if (command.seeds > 1 && (command.compress || command.threads > 1))
     fmt::print(stderr, "conclave: warning: --compress and --threads have no effect with --seeds\n");
+  if (command.seeds > 1 && command.cause_runs.given())
+    fmt::print(stderr, "conclave: warning: --cause-runs has no effect with --seeds\n");
   if (command.seed) warn_about_set_seed(command.set, "--seed");
   const std::optional<SecondRun> second = command.twice ? SecondRun::requested() : std::nullopt;
   const InputRecord inputs;
@@ -217,6 +225,7 @@ void add_run(const Command& app) {
       .between(1, kThreadsMax);
   run.flag("--twice", command->twice, "run again in a new process, and fail if the fingerprints differ");
   run.flag("--any-memory", command->any_memory, "run even if the memory estimate exceeds the free memory");
+  command->cause_runs.declare(run);
   const Option seeds =
       run.option("--seeds", command->seeds,
                  "run N consecutive seeds and print means with confidence intervals; writes no run folder")

@@ -14,6 +14,16 @@ void warn_about_set_seed(const std::vector<std::string>& set, std::string_view o
       fmt::print(stderr, "conclave: warning: {} has no effect, because {} determines the seed\n", change, option);
 }
 
+void CauseRunsOption::declare(const Command& command) {
+  constexpr std::uint64_t kRunsMax = 10'000;
+  command
+      .option("--cause-runs", runs_,
+              fmt::format("repeat a failed run up to N times to test which faults it needs; 0 for no test (default: "
+                          "up to {})",
+                          CauseBudget().runs))
+      .between(0, kRunsMax);
+}
+
 void RunSourceOptions::declare(const Command& command) {
   command.changes("--set", set, "override one value in each scenario, as in agents.replica.count=7");
   command.changes("--set-b", set_second, "override one value in the second scenario only");

@@ -14,6 +14,18 @@ namespace conclave {
 /// Warns if an override sets the seed, which `option` determines instead.
 void warn_about_set_seed(const std::vector<std::string>& set, std::string_view option);
 
+/// `--cause-runs`, which `run` and `report` share.
+class CauseRunsOption {
+ public:
+  void declare(const Command& command);
+  bool given() const { return runs_ != kNotGiven; }
+  CauseBudget budget(const CauseBudget& by_default) const { return given() ? CauseBudget::of_runs(runs_) : by_default; }
+
+ private:
+  static constexpr std::uint64_t kNotGiven = ~std::uint64_t{0};
+  std::uint64_t runs_ = kNotGiven;
+};
+
 struct RunSourceOptions {
   std::string first;
   std::string second;  ///< may be empty

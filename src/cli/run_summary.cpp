@@ -7,6 +7,8 @@
 #include <sstream>
 #include <string>
 #include <system_error>
+#include <utility>
+#include <vector>
 
 #include "cli/style.hpp"
 #include "cli/wrapped_line.hpp"
@@ -77,13 +79,93 @@ std::string series_text(const nlohmann::ordered_json& series) {
                      rounded_ns(series.at("until_ns")));
 }
 
+/// Wraps the lines of a summary. Text in backticks and the scenario's path are never broken, because users copy them.
+class SummaryLines {
+ public:
+  explicit SummaryLines(const Scenario& scenario) : paths_{scenario.file.string()} {
+    std::error_code none;
+    paths_.push_back(std::filesystem::absolute(scenario.file, none).parent_path().string());
+    paths_.push_back(scenario.file.parent_path().string());
+  }
+
+  /// `head` takes `indent` columns. Line ends in the text stay.
+  std::string wrapped(std::string head, std::size_t indent, std::string text, LineBreaks breaks) const {
+    for (const std::string& path : paths_)
+      for (std::size_t at = path.empty() ? text.npos : text.find(path); at != text.npos; at = text.find(path, at + 1))
+        bind(text, at, at + path.size());
+    for (std::size_t open = text.find('`'); open != text.npos;) {
+      const std::size_t close = text.find('`', open + 1);
+      if (close == text.npos) break;
+      bind(text, open, close);
+      open = text.find('`', close + 1);
+    }
+    std::string out;
+    std::istringstream lines(text + '\n');
+    for (std::string line; std::getline(lines, line);)
+      out += wrapped_line(std::exchange(head, ""), indent, line, breaks);
+    std::ranges::replace(out, kBoundSpace, ' ');
+    return out;
+  }
+
+  /// `head` is ASCII without colour.
+  std::string prose(const std::string& head, std::string text) const {
+    return wrapped(head, head.size(), std::move(text), LineBreaks::between_words);
+  }
+
+ private:
+  static constexpr char kBoundSpace = '\x1f';
+
+  static void bind(std::string& text, std::size_t begin, std::size_t end) {
+    for (std::size_t i = begin; i < end; i++)
+      if (text[i] == ' ') text[i] = kBoundSpace;
+  }
+
+  std::vector<std::string> paths_;
+};
+
+/// Warnings, the cause test, the evidence that it has not superseded, and notes.
+std::string findings_text(const Report& report, const SummaryLines& lines, const Style& style) {
+  std::string out;
+  const std::size_t indent = std::string_view("  ! warning: ").size();
+  for (const std::string& warning : report.warnings)
+    out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning, LineBreaks::between_words);
+  const auto of_test = [&](const char* key) {
+    return report.cause_test.contains(key) ? report.cause_test.at(key).get<std::vector<std::string>>()
+                                           : std::vector<std::string>();
+  };
+  for (const std::string& line : of_test("summary")) {
+    const std::size_t clause = line.find(": ") + 2;
+    out += lines.prose("    " + line.substr(0, clause), in_console_terms(line.substr(clause)));
+  }
+  const std::vector<std::string> superseded = of_test("superseded_causes");
+  for (const std::string& cause : report.causes)
+    if (std::ranges::find(superseded, cause) == superseded.end()) out += lines.prose("    cause: ", cause);
+  for (const std::string& note : report.notes) out += lines.prose("    note: ", note);
+  return out;
+}
+
+/// The command gets a line of its own if only that makes it fit.
+std::string verdict_text(const Report& report, const Style& style) {
+  const std::string verdict = report.verdict();
+  const std::string word = verdict == "pass" ? "PASS" : verdict == "fail" ? "FAIL" : "INTERRUPTED";
+  const std::size_t count = report.warnings.size() + report.result.warnings.size();
+  const std::string warnings = count == 0 ? "" : fmt::format(" with {} warning{}", count, count == 1 ? "" : "s");
+  const std::string reproduce = "reproduce: " + report.command;
+  const std::string_view gap = "   ";
+  const bool own_line = word.size() + warnings.size() + gap.size() + reproduce.size() > kConsoleColumns &&
+                        reproduce.size() <= kConsoleColumns;
+  return fmt::format("{}{}{}{}\n", verdict == "pass" ? style.green(word) : style.red(word), warnings,
+                     own_line ? "\n" : gap, style.dim(reproduce));
+}
+
 /// The network model is named only if the scenario has chosen one.
-std::string setting_text(const Report& report) {
+std::string setting_text(const Report& report, const SummaryLines& lines) {
   const Scenario& scenario = report.scenario;
-  std::string text = wrapped_line(
+  std::string text = lines.wrapped(
       "", 0,
       fmt::format("{}, seed {}: {} agents on {} hosts · {} executor ({})", scenario.file.string(), scenario.seed,
-                  scenario.roster.size(), report.plan.hosts, report.plan.executor, report.plan.executor_reason));
+                  scenario.roster.size(), report.plan.hosts, report.plan.executor, report.plan.executor_reason),
+      LineBreaks::between_items);
   const NetworkSection &chosen = scenario.network, usual;
   if (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp())
     text +=
@@ -97,29 +179,28 @@ std::string report_text(const Report& report, bool colour) {
   const Style style(colour);
   const Scenario& scenario = report.scenario;
   const Metrics& metrics = report.result.metrics;
-  std::string out = fmt::format("{}\n", style.bold(scenario.title));
-  out += style.dim(setting_text(report));
-  for (const std::string& warning : report.result.warnings) out += fmt::format("  warning: {}\n", warning);
+  const SummaryLines summary(scenario);
+  std::string title = summary.prose("", scenario.title);
+  title.pop_back();
+  std::string out = fmt::format("{}\n", style.bold(title));
+  out += style.dim(setting_text(report, summary));
+  for (const std::string& warning : report.result.warnings) out += summary.prose("  warning: ", warning);
   if (!report.result.warnings.empty()) out += '\n';
-  for (const std::string& fault : scenario.drawn) out += fmt::format("  generated fault: {}\n", fault);
+  for (const std::string& fault : scenario.drawn) out += summary.prose("  generated fault: ", fault);
   if (!scenario.drawn.empty()) out += '\n';
   std::size_t width = 11;
   for (const CheckResult& check : report.checks) width = std::max(width, check.name.size());
   for (const CheckResult& check : report.checks) {
     const std::string head =
         fmt::format("  {} {:<{}}  ", check.verdict.holds ? style.green("✔") : style.red("✘"), check.name, width);
-    const std::string detail = in_console_terms(check.verdict.detail);
-    // A failure stays on one line, like a warning, so that a search finds all of it.
-    out += check.verdict.holds ? wrapped_line(head, width + 6, detail) : head + detail + '\n';
+    out += summary.wrapped(head, width + 6, in_console_terms(check.verdict.detail),
+                           check.verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
   }
   if (report.checks.empty()) out += "  no checks: the scenario lists none\n";
-  for (const std::string& warning : report.warnings) out += fmt::format("  {} warning: {}\n", style.red("!"), warning);
-  for (const std::string& cause : report.causes) out += fmt::format("    cause: {}\n", cause);
-  for (const std::string& note : report.notes) out += fmt::format("    note: {}\n", note);
-  out += '\n';
+  out += findings_text(report, summary, style) + '\n';
   const auto line = [&](std::string_view name, std::string_view text) {
     const std::string head = fmt::format("    {:<{}}  ", name, width);
-    out += wrapped_line(head, head.size(), text);
+    out += summary.wrapped(head, head.size(), std::string(text), LineBreaks::between_items);
   };
   for (const WorkCount& work : report.work) line(&work == &report.work.front() ? "work" : "", work_line(report, work));
   for (const OutcomeResult& outcome : report.outcomes) {
@@ -148,14 +229,7 @@ std::string report_text(const Report& report, bool colour) {
                    report.wall_time_s, per_second(metrics.messages_delivered, report.wall_time_s)));
   line("fingerprint", report.result.fingerprint.text());
   out += fmt::format("    {:<{}}  {}\n", "results", width, as_typed(report.folder));
-  const std::string verdict = report.verdict();
-  out += fmt::format("\n{}", verdict == "pass"   ? style.green("PASS")
-                             : verdict == "fail" ? style.red("FAIL")
-                                                 : style.red("INTERRUPTED"));
-  if (const std::size_t count = report.warnings.size() + report.result.warnings.size(); count > 0)
-    out += fmt::format(" with {} warning{}", count, count == 1 ? "" : "s");
-  out += fmt::format("   {}\n", style.dim("reproduce: " + report.command));
-  return out;
+  return out + '\n' + verdict_text(report, style);
 }
 
 }  // namespace conclave

@@ -9,9 +9,15 @@ namespace conclave {
 
 inline constexpr std::size_t kConsoleColumns = 120;
 
+enum class LineBreaks {
+  between_items,  ///< at " · " if possible, else after a comma, else at a space
+  between_words,  ///< at a space
+};
+
 /// `head`, which takes `indent` columns, and then `text` with a line end. Text that does not fit continues below its
-/// beginning. It is broken at " · " if possible, else after a comma, else at a space; never within a word.
-inline std::string wrapped_line(std::string head, std::size_t indent, std::string_view text) {
+/// beginning. A word is never broken.
+inline std::string wrapped_line(std::string head, std::size_t indent, std::string_view text,
+                                LineBreaks breaks = LineBreaks::between_items) {
   constexpr std::string_view kSeparator = " · ";
   const std::size_t room = indent + 40 > kConsoleColumns ? 40 : kConsoleColumns - indent;
   for (;;) {
@@ -19,9 +25,10 @@ inline std::string wrapped_line(std::string head, std::size_t indent, std::strin
     for (std::size_t columns = 0; fits < text.size(); fits++)
       if ((static_cast<unsigned char>(text[fits]) & 0xC0) != 0x80 && columns++ == room) break;
     if (fits == text.size()) break;
-    std::size_t end = text.rfind(kSeparator, fits), next = end + kSeparator.size();
+    const bool items = breaks == LineBreaks::between_items;
+    std::size_t end = items ? text.rfind(kSeparator, fits) : std::string_view::npos, next = end + kSeparator.size();
     if (end == std::string_view::npos) {
-      const std::size_t comma = text.rfind(", ", fits - 1);
+      const std::size_t comma = items ? text.rfind(", ", fits - 1) : std::string_view::npos;
       end = comma != std::string_view::npos ? comma + 1 : text.rfind(' ', fits);
       if (end == std::string_view::npos) end = text.find(' ');
       if (end == std::string_view::npos) break;

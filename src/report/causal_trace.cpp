@@ -59,7 +59,8 @@ class CausalTrace::Filling {
         lines_(lines),
         agents_(causal_trace.roster_.size()),
         last_input_(agents_, kNoRow),
-        sent_(agents_) {
+        sent_(agents_),
+        crashed_(agents_) {
     causal_trace_.names_.emplace_back();
     names_.emplace("", 0);
     for (std::uint32_t i = 0; i < agents_; i++)
@@ -88,6 +89,7 @@ class CausalTrace::Filling {
     if (subject_ == FaultInjected::kName && !listed_.contains(row.agent))
       causal_trace_.roster_.mark(agent(row.agent), fault_class_of(LineFields::find_text(text_, "behaviour")));
     note();
+    note_downtime();
   }
 
   /// When messages take no time, an arrival stands before its departure: it finds its cause at the end.
@@ -166,6 +168,20 @@ class CausalTrace::Filling {
     if (row.input()) last_input_[row.agent] = at;
   }
 
+  /// A message to a crashed agent counts as dropped, unless the agent reacts to it after all.
+  void note_downtime() {
+    CausalTraceRow& row = causal_trace_.rows_.back();
+    const FaultEffect effect = causal_trace_.effect(row);
+    if (effect == FaultEffect::crashed || is_process_restart(effect))
+      crashed_[row.agent] = effect == FaultEffect::crashed;
+    if (row.kind == EventKind::delivered && crashed_[row.agent]) {
+      row.kind = EventKind::dropped;
+      row.reason = kDropReasons;
+    } else if (CausalTraceRow& input = causal_trace_.rows_[row.cause]; !row.arrival() && input.ignored()) {
+      input.kind = EventKind::delivered;
+    }
+  }
+
   void link(CausalTraceRow& arrival, std::uint32_t departure) const {
     arrival.cause = departure;
     arrival.subject = causal_trace_.rows_[departure].subject;
@@ -184,6 +200,7 @@ class CausalTrace::Filling {
   std::set<std::uint32_t> listed_;  ///< agents whose fault class the header states
   std::vector<std::uint32_t> last_input_;
   std::vector<std::vector<std::pair<std::uint64_t, std::uint32_t>>> sent_;  ///< by agent: number and row
+  std::vector<bool> crashed_;
   std::vector<std::uint32_t> early_;
   std::map<std::string, std::size_t, std::less<>> names_;
   // Of the line that is being read.
@@ -206,6 +223,13 @@ CausalTrace::CausalTrace(const std::filesystem::path& trace) {
 std::string_view CausalTrace::text(const CausalTraceRow& row) const {
   const CausalTraceRow& said = row.arrival() ? rows_[row.cause] : row;
   return std::string_view(texts_).substr(said.text_begin, said.text_size);
+}
+
+FaultEffect CausalTrace::effect(const CausalTraceRow& row) const {
+  if (row.kind == EventKind::stopped) return FaultEffect::host_off;
+  if (row.kind == EventKind::restarted) return FaultEffect::host_on;
+  const bool injected = row.kind == EventKind::emitted && subject(row) == FaultInjected::kName;
+  return injected ? effect_of(LineFields::find_text(text(row), "what")) : FaultEffect::none;
 }
 
 std::size_t CausalTrace::find(std::int64_t time_ns, std::uint32_t agent, std::uint64_t number) const {

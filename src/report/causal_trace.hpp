@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/fault_events.hpp"
 #include "trace/trace_reader.hpp"
 
 namespace conclave {
@@ -27,10 +28,12 @@ struct CausalTraceRow {
   std::uint32_t subject = 0;  ///< position in names()
   std::uint32_t cause = 0;    ///< the row that led to it; its own when none did
   EventKind kind{};
-  std::uint8_t reason = 0;  ///< of `dropped`: a DropReason
+  std::uint8_t reason = 0;  ///< of `dropped`: a DropReason, or kDropReasons if ignored()
   std::uint8_t copy = 0;    ///< of an arrival: 0 the message itself
 
   bool arrival() const { return kind == EventKind::delivered || kind == EventKind::dropped; }
+  /// The trace has it as delivered, but its receiver had crashed.
+  bool ignored() const { return kind == EventKind::dropped && reason == kDropReasons; }
   /// Whether the agent reacts to it, and not the other way round.
   bool input() const { return kind != EventKind::sent && kind != EventKind::emitted && kind != EventKind::dropped; }
 };
@@ -49,6 +52,10 @@ class CausalTrace {
   const std::string& subject(const CausalTraceRow& row) const { return names_[row.subject]; }
   /// The body of a message or an emitted record, as JSON; that of an arrival is where it was sent.
   std::string_view text(const CausalTraceRow& row) const;
+  /// What the row does to its agent's process.
+  FaultEffect effect(const CausalTraceRow& row) const;
+  /// The time of the last event.
+  std::int64_t end_ns() const { return rows_.empty() ? 0 : rows_.back().time_ns; }
 
   static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
   /// The row of that event; kNone if there is none.

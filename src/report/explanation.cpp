@@ -70,8 +70,11 @@ std::size_t placed_bid(const CausalTrace& trace, std::size_t arrival) {
 /// The evidence, the faults that can have caused it, and the messages that led to it or came of it.
 class Telling {
  public:
-  Telling(const CausalTrace& trace, const std::vector<std::size_t>& evidence, const std::vector<std::uint32_t>& agents)
-      : trace_(trace), rows_(trace.rows()), evidence_(chosen_evidence(trace, evidence)), relevance_(rows_.size()) {
+  Telling(const CausalTrace& trace, const TracedFailure& check)
+      : trace_(trace),
+        rows_(trace.rows()),
+        evidence_(chosen_evidence(trace, check.evidence)),
+        relevance_(rows_.size()) {
     for (const std::size_t row : evidence_) add_evidence(row);
     if (evidence_.empty()) {
       std::ranges::fill(relevance_, Relevance::possible);
@@ -79,8 +82,11 @@ class Telling {
       rate_consequences(evidence_.back(), rows_.size());
     } else {
       if (begins_work(trace, evidence_.front())) rate_consequences(evidence_.front(), evidence_.back());
-      rate_causes(agents);
+      rate_causes(check.agents);
     }
+    for (std::size_t i = 0; i < rows_.size(); i++)
+      if (relevance_[i] != Relevance::none && check.faults.need_of(trace, rows_[i]) == KnownFaults::Need::ruled_out)
+        relevance_[i] = Relevance::none;
     add_faults();
     for (const std::size_t arrival : way_) add(rows_[arrival].cause);
     for (const std::size_t arrival : arrows_) story_.add_arrow(trace, arrival);
@@ -213,17 +219,27 @@ bool contradictory_decisions(const CausalTrace& trace, const std::vector<std::si
 
 }  // namespace
 
-Explanation tell(const CausalTrace& trace, const std::vector<std::size_t>& evidence, const std::string& detail,
-                 const std::vector<std::uint32_t>& agents) {
-  Explanation story = contradictory_decisions(trace, evidence) ? tell_of_decisions(trace, evidence[0], evidence[1])
-                                                               : Telling(trace, evidence, agents).story();
+Explanation tell(const CausalTrace& trace, const TracedFailure& check) {
+  const std::vector<std::size_t>& evidence = check.evidence;
+  std::optional<Explanation> stall = tell_of_stall(trace, check);
+  Explanation story = stall                                      ? std::move(*stall)
+                      : contradictory_decisions(trace, evidence) ? tell_of_decisions(trace, evidence[0], evidence[1])
+                                                                 : Telling(trace, check).story();
   if (story.sentence.empty()) {
-    story.sentence = with_job_names(detail, trace.roster());
+    story.sentence = with_job_names(check.detail, trace.roster());
     if (!story.sentence.ends_with('.')) story.sentence += '.';
   }
-  std::stable_sort(story.steps.begin(), story.steps.end(),
-                   [](const ExplanationStep& a, const ExplanationStep& b) { return a.row < b.row; });
+  if (story.stall) story.agents = agents_named(story.sentence, trace.roster());
+  std::ranges::stable_sort(story.steps, {},
+                           [&](const ExplanationStep& step) { return std::pair(step.time_in(trace), step.row); });
   return story;
+}
+
+std::optional<ExplanationStep> onset_of(const CausalTrace& trace, const KnownFaults& faults,
+                                        const ExplanationStep& step) {
+  const ListedFault* fault = faults.dropped_by(trace, trace.rows()[step.row]);
+  if (!fault || fault->window.from == kStartOfRun) return std::nullopt;
+  return ExplanationStep{step.row, fault->what + " begins", fault->name, nanoseconds(fault->window.from)};
 }
 
 void Explanation::add_arrow(const CausalTrace& trace, std::size_t arrival) {

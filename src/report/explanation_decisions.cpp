@@ -139,7 +139,7 @@ std::string meaning_of(const CausalTrace& trace, std::string_view digest) {
 ExplanationStep step_of_both(const CausalTrace& trace, const Agents& both, const std::array<Side, 2>& sides) {
   const std::size_t later = std::max(sides[0].certified.value_or(0), sides[1].certified.value_or(0));
   const std::size_t earlier = std::min(sides[0].certified.value_or(0), sides[1].certified.value_or(0));
-  const std::string who = in_words(both, trace.roster());
+  const std::string who = agents_text(both, trace.roster());
   for (std::size_t i = earlier; i < later; i++) {
     const CausalTraceRow& row = trace.rows()[i];
     if (!both.contains(row.agent) || row.kind != EventKind::emitted || trace.subject(row) != "fault_injected") continue;
@@ -176,7 +176,7 @@ Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::
       const std::size_t row = side.certified.value_or(side.decided);
       story.steps.push_back(
           {row,
-           fmt::format("{} vote for {}: a quorum", in_words(side.voters, trace.roster()), story.values[i].first),
+           fmt::format("{} vote for {}: a quorum", agents_text(side.voters, trace.roster()), story.values[i].first),
            {}});
     }
     story.steps.push_back({side.decided, in_words(trace, rows[side.decided], names), {}});

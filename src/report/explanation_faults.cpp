@@ -63,13 +63,6 @@ std::optional<AnomalyKind> anomaly_of(const CausalTrace& trace, const CausalTrac
   return std::nullopt;
 }
 
-/// Long lists of agents are given as their number.
-std::string agents_text(const std::set<std::uint32_t>& agents, const Roster& roster) {
-  constexpr std::size_t kLengthMax = 60;
-  const std::string names = in_words(agents, roster);
-  return names.size() <= kLengthMax ? names : fmt::format("{} agents", agents.size());
-}
-
 ExplanationStep message_step(const CausalTrace& trace, const AnomalyKind& kind, const Occurrences& found) {
   const std::string to = agents_text(found.agents, trace.roster()), from = agents_text(found.peers, trace.roster());
   const bool several = found.messages.size() > 1;

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
 #include <set>
 #include <string_view>
 
 #include "report/explanation.hpp"
 #include "report/phrases.hpp"
+#include "report/work_paths.hpp"
 #include "trace/line_fields.hpp"
 
 namespace conclave {
@@ -62,6 +64,9 @@ class WorkFilter {
       task_ = field(row, "task");
       bidder_ = field(row, "bidder");
     }
+    for (const WorkPath& path : work_paths())
+      if (const auto unit = path.thing == "request" ? unit_beginning_at(trace, path, first) : std::nullopt)
+        request_.emplace(trace, *unit);
   }
 
   bool led_to(std::size_t row) const { return led_[row]; }
@@ -71,6 +76,7 @@ class WorkFilter {
     const CausalTraceRow& row = trace_.rows()[at];
     const std::string& name = trace_.subject(row);
     if (name == "bundle_agreed") return course_.end == name && row.agent == owner_;
+    if (request_) return belongs_to_request(at);
     if (key_.empty()) return led_[at];
     if (name != course_.end && course_.milestones.find(" " + name + " ") == std::string_view::npos) return false;
     const auto differs = [](std::string_view value, std::string_view wanted) {
@@ -84,6 +90,18 @@ class WorkFilter {
   }
 
  private:
+  /// The messages of one request also carry the votes and decisions of other slots.
+  bool belongs_to_request(std::size_t at) const {
+    const CausalTraceRow& row = trace_.rows()[at];
+    const std::vector<UnitProgress::Reached>& reached = request_->reached();
+    if (std::ranges::find(reached, at, &UnitProgress::Reached::row) != reached.end()) return true;
+    if (const std::string_view number = field(row, "request"); !number.empty())
+      return led_[at] && number == request_->unit().number &&
+             (row.agent == owner_ || field(row, "client") == std::to_string(owner_));
+    if (field(row, "sequence").empty()) return led_[at];
+    return request_->has_slot() ? request_->in_slot(row) : led_[at];
+  }
+
   std::string_view field(const CausalTraceRow& row, std::string_view key) const {
     return LineFields::find(trace_.text(row), key);
   }
@@ -99,6 +117,7 @@ class WorkFilter {
   const std::string_view key_;
   std::string_view task_;
   std::string_view bidder_;  ///< that won the task
+  std::optional<UnitProgress> request_;
 };
 
 /// The messages that the beginning led to, unless they are too many, and those that led to the steps.

@@ -23,14 +23,9 @@ const bool registered = add_phrases({
     {"disk_blocked", "waits for its stalled disk"},
     {"disk_interrupted", "stops, and loses {lost} of {unsynced} unsynced writes"},
     {"disk_recovered", "restarts from {records} stored records"},
+    {"work_unit_started", "starts number {number} of its {kind}"},
+    {"work_unit_ended", "ends number {number} of the {kind}"},
 });
-
-/// The value at a path such as `epoch.term`.
-std::string_view value_at(std::string_view object, std::string_view path) {
-  const std::size_t dot = path.find('.');
-  const std::string_view value = LineFields::find(object, path.substr(0, dot));
-  return dot == path.npos ? value : value_at(value, path.substr(dot + 1));
-}
 
 std::int64_t whole(std::string_view value) {
   const bool negative = value.starts_with('-');
@@ -80,6 +75,28 @@ std::string said(const CausalTrace& trace, const CausalTraceRow& row, const Shor
 }
 
 }  // namespace
+
+std::string_view value_at(std::string_view object, std::string_view path) {
+  const std::size_t dot = path.find('.');
+  const std::string_view value = LineFields::find(object, path.substr(0, dot));
+  return dot == path.npos ? value : value_at(value, path.substr(dot + 1));
+}
+
+std::string agents_text(const std::set<std::uint32_t>& agents, const Roster& roster) {
+  constexpr std::size_t kLengthMax = 60;
+  const std::string names = in_words(agents, roster);
+  return names.size() <= kLengthMax ? names : fmt::format("{} agents", agents.size());
+}
+
+std::vector<std::uint32_t> agents_named(std::string_view text, const Roster& roster) {
+  std::vector<std::uint32_t> agents;
+  for (std::size_t close = text.find(']'); close != text.npos; close = text.find(']', close + 1)) {
+    const std::size_t begin = text.find_last_of(" (`", close) + 1;
+    const std::optional<AgentId> id = roster.agent_called(text.substr(begin, close + 1 - begin));
+    if (id && std::ranges::find(agents, index(*id)) == agents.end()) agents.push_back(index(*id));
+  }
+  return agents;
+}
 
 std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names) {
   std::string who = agent_name(row.agent, trace.roster());
@@ -139,7 +156,7 @@ std::string_view in_words(DropReason reason) {
     case DropReason::partition: return "blocked by a partition";
     case DropReason::undecodable: return "its bytes were corrupted";
   }
-  return "dropped";
+  return "the receiver has crashed";  // CausalTraceRow::ignored()
 }
 
 std::string with_job_names(std::string_view detail, const Roster& roster) {

@@ -18,6 +18,7 @@
 #include "process/shell_word.hpp"
 #include "report/causal_trace.hpp"
 #include "report/columns.hpp"
+#include "report/down_periods.hpp"
 #include "report/explanation.hpp"
 #include "report/phrases.hpp"
 #include "report/report_page.hpp"
@@ -169,23 +170,20 @@ std::string sentence_of_pass(const Json& checks) {
   return judged == 0 ? all + "." : fmt::format("{}, over {} examined cases.", all, rounded_count(judged));
 }
 
-/// The rows by which a check shows what it has found.
-std::vector<std::size_t> evidence_of(const Json& check, const CausalTrace& trace) {
-  std::vector<std::size_t> evidence;
-  for (const Json& event : check.value("subject", Json::object()).value("events", Json::array())) {
+/// The check with its subject in terms of the trace.
+TracedFailure traced_check(const Json& check, const CausalTrace& trace, const KnownFaults& faults) {
+  TracedFailure failed{.detail = check.at("detail"), .name = check.at("name"), .faults = faults};
+  const Json subject = check.value("subject", Json::object());
+  for (const Json& event : subject.value("events", Json::array())) {
     const std::size_t row = trace.find(event.at("t"), event.at("agent"), event.at("n"));
-    if (row != CausalTrace::kNone) evidence.push_back(row);
+    if (row != CausalTrace::kNone) failed.evidence.push_back(row);
   }
-  return evidence;
-}
-
-/// The agents that a check names.
-std::vector<std::uint32_t> agents_of(const Json& check, const Roster& roster) {
-  std::vector<std::uint32_t> agents;
-  for (const Json& name : check.value("subject", Json::object()).value("agents", Json::array()))
-    if (const auto id = name.is_string() ? roster.agent_called(name.get<std::string>()) : std::nullopt)
-      agents.push_back(index(*id));
-  return agents;
+  for (const Json& name : subject.value("agents", Json::array()))
+    if (const auto id = name.is_string() ? trace.roster().agent_called(name.get<std::string>()) : std::nullopt)
+      failed.agents.push_back(index(*id));
+  for (const auto& [thing, number] : subject.items())
+    if (number.is_number_unsigned()) failed.things.emplace(thing, number.get<std::uint64_t>());
+  return failed;
 }
 
 /// The failed check that is explained: the first that shows events, else the first that has judged anything at all;
@@ -202,34 +200,81 @@ const Json* failed_check(const Json& checks) {
   return found;
 }
 
-/// Of a check that failed; of the first request when none did.
-Explanation story_of(const Json& verdict, const std::optional<CausalTrace>& trace) {
-  if (const Json* check = failed_check(verdict.at("checks"))) {
-    const std::string detail = check->at("detail");
-    return trace ? tell(*trace, evidence_of(*check, *trace), detail, agents_of(*check, trace->roster()))
-                 : Explanation{.sentence = detail};
+struct ExplainedRun {
+  Explanation story;
+  std::vector<DownPeriod> down;
+};
+
+/// Explains a check that failed, or the first unit of work when none did. `trace` may be null.
+ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const CausalTrace* trace) {
+  const Json* check = failed_check(verdict.at("checks"));
+  ExplainedRun run;
+  if (trace) {
+    Diagnostics none;  // it has been read before
+    const KnownFaults faults(parse_yaml(scenario, none).value_or(Value()), verdict.value("cause_test", Json()),
+                             check ? check->value("name", "") : "");
+    run = {check ? tell(*trace, traced_check(*check, *trace, faults)) : tell_of_first(*trace),
+           down_periods(*trace, faults)};
+  } else if (check) {
+    run.story.sentence = check->at("detail");
   }
-  Explanation story = trace ? tell_of_first(*trace) : Explanation();
-  story.sentence = sentence_of_pass(verdict.at("checks"));
-  return story;
+  if (!check) run.story.sentence = sentence_of_pass(verdict.at("checks"));
+  return run;
+}
+
+Json stall_json(const Stall& stall) {
+  Json waits = Json::array();
+  for (const Stall::Wait& wait : stall.waits)
+    waits.push_back({{"for", wait.waits_for},
+                     {"from", wait.from_ns},
+                     {"length", wait.length_ns},
+                     {"open", wait.open},
+                     {"between", wait.between}});
+  return {{"unit", stall.unit},
+          {"from", stall.from_ns},
+          {"until", stall.until_ns ? Json(*stall.until_ns) : Json()},
+          {"waits", std::move(waits)}};
 }
 
 /// `places` are those of the trace's rows on the page.
-Json story_json(const Explanation& story, const std::optional<CausalTrace>& trace,
+Json story_json(const ExplainedRun& run, const std::optional<CausalTrace>& trace,
                 const std::vector<std::uint32_t>& places) {
+  const Explanation& story = run.story;
   Json steps = Json::array();
   for (const ExplanationStep& step : story.steps)
-    steps.push_back({{"time", trace->rows()[step.row].time_ns},
-                     {"text", step.text},
-                     {"fault", step.fault},
-                     {"row", places[step.row]}});
+    steps.push_back(
+        {{"time", step.time_in(*trace)}, {"text", step.text}, {"fault", step.fault}, {"row", places[step.row]}});
   Json values = Json::array();
   for (const auto& [name, meaning] : story.values) values.push_back({name, meaning});
   return {{"sentence", story.sentence},
           {"work", story.work},
           {"steps", std::move(steps)},
           {"values", std::move(values)},
-          {"picture", trace ? draw(*trace, story) : ""}};
+          {"agents", story.agents},
+          {"stuck", story.stall ? stall_json(*story.stall) : Json()},
+          {"picture", trace ? draw(*trace, story, run.down) : ""}};
+}
+
+/// Each period is the agent, the beginning, and the end or null.
+Json down_json(const std::vector<DownPeriod>& periods) {
+  Json out = Json::array();
+  for (const DownPeriod& down : periods)
+    out.push_back({down.agent, down.from_ns, down.until_ns == nanoseconds(kNever) ? Json() : Json(down.until_ns)});
+  return out;
+}
+
+/// The agents that proposed a value, were elected or were a hierarchy's root, in that order. The page may have only a
+/// sample of these records.
+Json leaders_json(const CausalTrace& trace) {
+  Json leaders = Json::array();
+  std::vector<bool> listed(trace.roster().size());
+  for (const CausalTraceRow& row : trace.rows()) {
+    if (row.kind != EventKind::emitted || listed[row.agent]) continue;
+    const std::string& record = trace.subject(row);
+    listed[row.agent] = record == "proposed" || record == "leader_elected" || record == "structure_designed";
+    if (listed[row.agent]) leaders.push_back(row.agent);
+  }
+  return leaders;
 }
 
 /// The point of no return, where the scenario says when it was; null elsewhere.
@@ -255,6 +300,7 @@ Json results_json(const RunResults& run) {
     throw UserError(fmt::format("{}: not the folder of a run: it has no {}", run.folder.native(), kVerdictFile));
   return {{"command", fmt::format("{} run {}", program_name(), run.scenario)},
           {"smaller", fmt::format("{} shrink {}", program_name(), run.scenario)},
+          {"test_causes", fmt::format("{} report {}", program_name(), run.scenario)},
           {"verdict", read_json(run.folder / kVerdictFile)},
           {"metrics", read_json(run.folder / "metrics.json")},
           {"outcome", read_json(run.folder / "outcome.json")},
@@ -279,7 +325,8 @@ ReportPage report_of_run(const RunResults& run) {
   Json about = results_json(run);
   about["of"] = "run";
   const std::optional<CausalTrace> trace = trace_of(run.folder);
-  const Explanation story = story_of(about["verdict"], trace);
+  const ExplainedRun explained = explain_run(about["verdict"], about["scenario"], trace ? &*trace : nullptr);
+  const Explanation& story = explained.story;
   Columns columns;
   std::vector<std::uint32_t> places;
   if (trace) {
@@ -288,6 +335,8 @@ ReportPage report_of_run(const RunResults& run) {
     const std::vector<std::uint32_t> chosen = choose_rows(*trace, share, sampled, story);
     places = places_of(*trace, chosen);
     add_rows(columns, *trace, chosen, places);
+    about["down"] = down_json(explained.down);
+    about["leaders"] = leaders_json(*trace);
     about["roster"] = roster_json(*trace);
     for (Json& check : about["verdict"]["checks"])
       check["detail"] = with_job_names(check.value("detail", ""), trace->roster());
@@ -296,20 +345,21 @@ ReportPage report_of_run(const RunResults& run) {
     about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
   }
   about["work_plots"] = work_plots(run.folder, about["verdict"], trace ? &*trace : nullptr);
-  about["story"] = story_json(story, trace, places);
+  about["story"] = story_json(explained, trace, places);
   return {about["verdict"].at("title"), story.sentence, columns.pack(std::move(about))};
 }
 
 std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>& frame) {
   const CausalTrace trace(find_trace(run.folder));
-  Explanation story = frame ? tell_of_time(trace, frame->from.count(), frame->until.count())
-                            : story_of(read_json(run.folder / kVerdictFile), trace);
-  if (story.arrows.size() > kPictureArrowsMax)
+  auto [story, down] = explain_run(frame ? Json{{"checks", Json::array()}} : read_json(run.folder / kVerdictFile),
+                                   read_text(run.folder / "scenario.yaml"), &trace);
+  if (frame) story = tell_of_time(trace, frame->from.count(), frame->until.count());
+  if (frame && story.arrows.size() > kPictureArrowsMax)
     throw UserError(
         fmt::format("{} messages were sent in that interval, and at most {} can be drawn\n      = narrow it with "
                     "--from and --until",
                     story.arrows.size(), kPictureArrowsMax));
-  std::string picture = frame ? draw(trace, story) : draw_with_words(trace, story);
+  std::string picture = frame ? draw(trace, story, down) : draw_with_words(trace, story, down);
   if (picture.empty()) throw UserError("there is nothing to draw: no message was sent in that interval");
   return picture;
 }
@@ -321,7 +371,7 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
   for (const RunResults* run : {&a, &b}) {
     const std::optional<CausalTrace> trace = trace_of(run->folder);
     Json side = results_json(*run);
-    const Explanation story = story_of(side["verdict"], trace);
+    const ExplainedRun story = explain_run(side["verdict"], side["scenario"], &*trace);
     side["story"] = story_json(story, trace, std::vector<std::uint32_t>(trace->rows().size()));
     if (parting) side["parting"] = side_json(run == &a ? parting->a : parting->b, *trace);
     about["runs"].push_back(std::move(side));

@@ -3,11 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <map>
+#include <set>
+#include <tuple>
 #include <vector>
 
 #include "core/units.hpp"
+#include "report/diagram_lanes.hpp"
 #include "report/phrases.hpp"
 #include "trace/xml_text.hpp"
 
@@ -35,6 +39,7 @@ constexpr std::string_view kStyle =
     ".story .lost{stroke:var(--bad);fill:var(--bad);stroke-dasharray:5 4}"
     ".story text.faulty{fill:var(--bad);font-weight:bold}.story .sentence{font-size:17px;font-weight:bold}"
     ".story text.benign{fill:var(--warn);font-style:italic}"
+    ".story .down{fill:currentColor;opacity:.16}"
     ".story .step{fill:currentColor}.story .fault{fill:var(--bad)}"
     ".story text.number{fill:#fff;font-size:11px}@media(prefers-color-scheme:dark){.story text.number{fill:#15181b}}";
 
@@ -61,8 +66,17 @@ class TimeScale {
     scale_ = (kWidth - kLeft - kRight - kNumbers) / std::max(length, 1.0);
   }
 
-  /// Requires one of the times.
-  double x(std::int64_t time_ns) const { return kLeft + 10 + places_.at(time_ns) * scale_; }
+  /// A time between two of the times is interpolated, and one outside them is at the edge.
+  double x(std::int64_t time_ns) const {
+    const auto after = places_.lower_bound(time_ns);
+    if (after == places_.end()) return kWidth - kRight;
+    if (after->first == time_ns) return kLeft + 10 + after->second * scale_;
+    if (after == places_.begin()) return kLeft;
+    const auto before = std::prev(after);
+    const double share =
+        static_cast<double>(time_ns - before->first) / static_cast<double>(after->first - before->first);
+    return kLeft + 10 + (before->second + share * (after->second - before->second)) * scale_;
+  }
   std::vector<double> cuts() const {
     std::vector<double> xs;
     for (const double cut : cuts_) xs.push_back(kLeft + 10 + cut * scale_);
@@ -85,17 +99,24 @@ struct LegendKey {
 
 class Drawing {
  public:
-  Drawing(const CausalTrace& trace, const Explanation& story, bool words)
-      : trace_(trace), story_(story), words_(words), scale_(times(trace, story), idle(trace, story)) {
-    for (const ExplanationArrow& arrow : story.arrows) {
-      lanes_[row(arrow.row).agent] = 0;
-      lanes_[row(arrow.row).peer] = 0;
-    }
-    for (const ExplanationStep& step : story.steps) lanes_[row(step.row).agent] = 0;
-    for (const std::size_t at : story.decisions) lanes_[row(at).agent] = 0;
+  Drawing(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down, bool words)
+      : trace_(trace),
+        story_(story),
+        words_(words),
+        scale_(times(trace, story), idle(trace, story)),
+        shown_(diagram_lanes(trace, story)) {
+    for (const DiagramLane& lane : shown_)
+      for (const std::uint32_t agent : lane.agents) lanes_[agent] = 0;
+    for (const DownPeriod& period : down)
+      if (lanes_.contains(period.agent) && period.from_ns <= scale_.places().rbegin()->first &&
+          period.until_ns >= scale_.places().begin()->first)
+        down_.push_back(period);
     lay_out_legend();
     double y = top() + kLane / 2 + 8;
-    for (auto& [agent, place] : lanes_) place = std::exchange(y, y + kLane);
+    for (const DiagramLane& lane : shown_) {
+      for (const std::uint32_t agent : lane.agents) lanes_[agent] = y;
+      y += kLane;
+    }
     axis_ = y - kLane / 2 + kBottom - 10;
   }
 
@@ -106,7 +127,8 @@ class Drawing {
         markup_text(story_.sentence), kStyle);
     if (words_) write(0, 20, "sentence", story_.sentence);
     draw_legend();
-    for (const auto& [agent, y] : lanes_) draw_lane(agent, y);
+    draw_downtimes();
+    for (const DiagramLane& lane : shown_) draw_lane(lane);
     draw_times();
     for (const ExplanationArrow& arrow : story_.arrows) draw_arrow(arrow);
     for (const std::size_t at : story_.decisions)
@@ -121,7 +143,7 @@ class Drawing {
 
   static std::vector<std::int64_t> times(const CausalTrace& trace, const Explanation& story) {
     std::vector<std::int64_t> found;
-    for (const ExplanationStep& step : story.steps) found.push_back(trace.rows()[step.row].time_ns);
+    for (const ExplanationStep& step : story.steps) found.push_back(step.time_in(trace));
     for (const std::size_t at : story.decisions) found.push_back(trace.rows()[at].time_ns);
     for (const ExplanationArrow& arrow : story.arrows) {
       found.push_back(trace.rows()[arrow.row].time_ns);
@@ -157,6 +179,7 @@ class Drawing {
     };
     if (has("faulty")) legend_.push_back({trace_.has_fault_classes() ? "Byzantine" : "faulty", "faulty"});
     if (has("benign")) legend_.push_back({"benign fault", "benign"});
+    if (!down_.empty()) legend_.push_back({"down", "shade"});
     double x = kWidth;
     for (LegendKey& key : legend_) {
       const double width = 46 + 7.5 * static_cast<double>(key.text.size());
@@ -179,6 +202,7 @@ class Drawing {
       if (style.empty())
         out_ += fmt::format(R"(<line class="side{}" x1="{}" x2="{}" y1="{}" y2="{}" stroke-width="3"/>)",
                             std::min(i, kColours - 1), x, x + 20, y, y);
+      if (style == "shade") draw_shade(x, x + 20, y);
       if (style == "decision") draw_decision(x + 14, y);
       write(x + 26, y + 4, style, text);
     }
@@ -189,7 +213,7 @@ class Drawing {
       const ExplanationStep& step = story_.steps[i];
       const double y = axis_ + 26 + kLine * static_cast<double>(i);
       draw_number(i, kNumberRadius + 1, y - 4);
-      write(28, y, "", time_label(row(step.row).time_ns));
+      write(28, y, "", time_label(step.time_in(trace_)));
       write(kLeft, y, "", step.text + (step.fault.empty() ? "" : " (" + spoken(step.fault) + ")"));
     }
   }
@@ -206,11 +230,24 @@ class Drawing {
         fmt::format(R"(<text class="number" x="{:.1f}" y="{:.1f}" text-anchor="middle">{}</text>)", x, y + 4, i + 1);
   }
 
-  void draw_lane(std::uint32_t number, double y) {
-    const AgentId id = agent(number);
+  void draw_shade(double from, double until, double y) {
+    out_ += fmt::format(R"(<rect class="down" x="{:.1f}" y="{:.1f}" width="{:.1f}" height="16"/>)", from, y - 8,
+                        std::max(until - from, 2.0));
+  }
+
+  void draw_downtimes() {
+    std::set<std::tuple<double, double, double>> shades;  // the agents of a shared lane often fail together
+    for (const DownPeriod& period : down_)
+      shades.emplace(scale_.x(period.from_ns), scale_.x(period.until_ns), lanes_.at(period.agent));
+    for (const auto& [from, until, y] : shades) draw_shade(from, until, y);
+  }
+
+  void draw_lane(const DiagramLane& lane) {
+    const std::uint32_t number = lane.agents.front();
+    const double y = lanes_.at(number);
     out_ += fmt::format(R"(<line class="lane" x1="{}" x2="{}" y1="{}" y2="{}"/>)", kLeft, kWidth - kRight, y, y);
     out_ += fmt::format(R"(<text x="{}" y="{}" text-anchor="end" class="{}">{}</text>)", kLeft - 8, y + 4,
-                        fault_style(number), markup_text(trace_.roster().name(id)));
+                        fault_style(number), markup_text(lane.label));
   }
 
   void draw_times() {
@@ -231,6 +268,10 @@ class Drawing {
     const double x1 = scale_.x(row(arrival.cause).time_ns), y1 = lanes_.at(arrival.peer);
     double x2 = scale_.x(arrival.time_ns), y2 = lanes_.at(arrival.agent);
     if (lost) x2 = std::max((x1 + x2) / 2, x1 + 12), y2 = (y1 + y2) / 2;
+    // Between shared lanes, hundreds of arrows would hide each other.
+    if (shown_.size() < lanes_.size() &&
+        !drawn_.emplace(std::lround(x1 / 2), std::lround(x2 / 2), y1, y2, arrow.side, lost).second)
+      return;
     out_ += fmt::format(R"(<g class="{}"><title>{}</title><line x1="{:.1f}" y1="{:.1f}" x2="{:.1f}" y2="{:.1f}"/>)",
                         lost ? "lost" : fmt::format("side{}", std::min<std::size_t>(arrow.side, kColours - 1)),
                         markup_text(in_words(trace_, arrival)), x1, y1, x2, y2);
@@ -242,7 +283,7 @@ class Drawing {
     const CausalTraceRow& event = row(story_.steps[i].row);
     const double y = lanes_.at(event.agent) - 12;
     double& free = taken_.try_emplace(event.agent, 0).first->second;
-    const double x = std::max(scale_.x(event.time_ns), free);
+    const double x = std::max(scale_.x(story_.steps[i].time_in(trace_)), free);
     free = x + 2 * kNumberRadius + 1;
     draw_number(i, x, y);
   }
@@ -251,6 +292,9 @@ class Drawing {
   const Explanation& story_;
   bool words_;
   TimeScale scale_;
+  std::vector<DiagramLane> shown_;
+  std::vector<DownPeriod> down_;                                                 ///< those in the picture
+  std::set<std::tuple<long, long, double, double, std::uint32_t, bool>> drawn_;  ///< arrows
   std::vector<LegendKey> legend_;
   std::size_t legend_rows_ = 0;
   std::map<std::uint32_t, double> lanes_;  ///< agent to the height of its line
@@ -261,12 +305,13 @@ class Drawing {
 
 }  // namespace
 
-std::string draw(const CausalTrace& trace, const Explanation& story) {
-  return story.steps.empty() && story.arrows.empty() ? std::string() : Drawing(trace, story, false).svg();
+std::string draw(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down) {
+  return story.steps.empty() && story.arrows.empty() ? std::string() : Drawing(trace, story, down, false).svg();
 }
 
-std::string draw_with_words(const CausalTrace& trace, const Explanation& story) {
-  return Drawing(trace, story, true).svg();
+std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down) {
+  if (story.steps.empty() && story.arrows.empty()) return {};
+  return Drawing(trace, story, down, true).svg();
 }
 
 std::string markup_text(std::string_view text) {

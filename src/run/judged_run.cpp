@@ -17,6 +17,7 @@
 #include "core/signature_count.hpp"
 #include "core/streamed_outcome.hpp"
 #include "observe/fault_recorder.hpp"
+#include "run/cause_tester.hpp"
 #include "run/cost_notes.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
@@ -213,6 +214,7 @@ Report record_into(const Scenario& scenario, Run& run, const Recording& recordin
   if (work_table) work_table->close();
   if (recording.amend) recording.amend(report);
   if (trace_file) trace_file->close();
+  if (recording.causes) recording.causes->test(report, run.resolved());
   if (trace_file) write_file(folder.path() / kLadderFile, ladder.ladder().json());
   (streamed ? write_results_but_outcome : write_results)(report, run.resolved(), folder);
   folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);

@@ -12,6 +12,8 @@
 
 namespace conclave {
 
+class CauseTester;
+
 /// Starts the run and judges it; `options` may bring further observers. Requires that `run` has not been started.
 /// The rows of the work ledger are written to `work_table`, unless that is null.
 Report judge_run(const Scenario& scenario, Run& run, RunOptions options = {}, ResultDetail detail = {},
@@ -25,6 +27,7 @@ struct Recording {
   std::function<void(Report&)> amend{};  ///< adds what only the caller knows, before the report is written
   ResultDetail detail{};
   bool work_table = false;  ///< also without a trace
+  CauseTester* causes = nullptr;  ///< borrowed; tests the causes of a failure
 
   /// As `conclave run --tables` does.
   void keep_tables() {

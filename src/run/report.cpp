@@ -64,24 +64,26 @@ Json verdict_value(const Report& report) {
   for (const CheckResult& check : report.checks) checks.push_back(value_of(check, report.scenario.roster));
   std::vector<std::string> warnings = report.warnings;
   warnings.insert(warnings.end(), report.result.warnings.begin(), report.result.warnings.end());
-  return {{"scenario", report.scenario.file.string()},
-          {"title", report.scenario.title},
-          {"seed", report.scenario.seed},
-          {"version", CONCLAVE_VERSION},
-          {"executor", report.plan.executor},
-          {"network", report.plan.network},
-          {"simgrid", report.plan.simgrid_version},
-          {"fingerprint", report.result.fingerprint.text()},
-          {"decisions_fingerprint", report.result.decisions_fingerprint.text()},
-          {"verdict", report.verdict()},
-          {"checks", std::move(checks)},
-          {"warnings", warnings},
-          {"notes", report.notes},
-          {"work", work_value(report.work)},
-          {"work_timing", report.work_timing},
-          {"causes", report.causes},
-          {"scenario_hash", report.scenario_hash},
-          {"sim_time_s", seconds(report.result.last_event)}};
+  Json out{{"scenario", report.scenario.file.string()},
+           {"title", report.scenario.title},
+           {"seed", report.scenario.seed},
+           {"version", CONCLAVE_VERSION},
+           {"executor", report.plan.executor},
+           {"network", report.plan.network},
+           {"simgrid", report.plan.simgrid_version},
+           {"fingerprint", report.result.fingerprint.text()},
+           {"decisions_fingerprint", report.result.decisions_fingerprint.text()},
+           {"verdict", report.verdict()},
+           {"checks", std::move(checks)},
+           {"warnings", warnings},
+           {"notes", report.notes},
+           {"work", work_value(report.work)},
+           {"work_timing", report.work_timing},
+           {"causes", report.causes},
+           {"scenario_hash", report.scenario_hash},
+           {"sim_time_s", seconds(report.result.last_event)}};
+  if (!report.cause_test.is_null()) out["cause_test"] = report.cause_test;
+  return out;
 }
 
 }  // namespace

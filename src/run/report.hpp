@@ -42,6 +42,8 @@ struct Report {
   std::string command;        ///< that repeats the run
   std::string scenario_hash;  ///< of scenario.yaml; set by write_results()
   std::vector<std::string> notes{};  ///< advice that does not make the result misleading
+  std::vector<std::string> fault_causes{};  ///< those of `causes` that only say when agents were faulty
+  nlohmann::ordered_json cause_test{};      ///< of a failed run, see run/cause_tester.hpp; else null
 
   bool passed() const;
   /// "pass", "fail" or "interrupted".

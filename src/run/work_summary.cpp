@@ -132,7 +132,8 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
 
   for (const Outcome* outcome : outcomes)
     for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
-  for (std::string& cause : faults.causes(end.at)) report.causes.push_back(std::move(cause));
+  report.fault_causes = faults.causes(end.at);
+  report.causes.insert(report.causes.end(), report.fault_causes.begin(), report.fault_causes.end());
   if (report.disk) add_disk_causes(*report.disk, report.checks, open, report.causes);
   add_saturation(report, faults, open || violation, report.causes);
   add_tcp_causes(report.result.metrics, report.causes);

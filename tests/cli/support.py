@@ -6,6 +6,7 @@ Every test file runs by itself: CONCLAVE=build/conclave PYTHONPATH=tests/cli pyt
 import json
 import os
 import pathlib
+import re
 import resource
 import signal
 import subprocess
@@ -56,9 +57,11 @@ class CliTest(unittest.TestCase):
         return path
 
     def conclave(self, *arguments, cwd=None, environment=None, **options):
-        """Runs the program to its end."""
-        return subprocess.run([PROGRAM, *map(str, arguments)], cwd=cwd or self.folder, capture_output=True, text=True,
-                              env=clean_environment(environment), timeout=TIME_LIMIT_S, **options)
+        """Runs the program to its end. `stdout` is unwrapped, and `printed` is the output as it was."""
+        result = subprocess.run([PROGRAM, *map(str, arguments)], cwd=cwd or self.folder, capture_output=True, text=True,
+                                env=clean_environment(environment), timeout=TIME_LIMIT_S, **options)
+        result.printed, result.stdout = result.stdout, unwrapped(result.stdout)
+        return result
 
     def expect(self, code, result):
         """Fails with all that the program said unless it ended with this exit code."""
@@ -75,6 +78,15 @@ class CliTest(unittest.TestCase):
         """Everything in a folder, hidden files too."""
         folder = folder or self.folder
         return sorted(str(path.relative_to(folder)) for path in folder.rglob("*"))
+
+
+def unwrapped(console):
+    """The summary of a run with each failure, warning, cause and note on one line, and the verdict with its command."""
+    wrapped = r"^ {2,4}(?:✘ |! warning: |[a-z]+(?: [a-z]+)?: ).*(?:\n {10,}\S.*)+"
+    if "reproduce: " not in console:
+        return console
+    console = re.sub(wrapped, lambda lines: re.sub(r"\n +", " ", lines[0]), console, flags=re.MULTILINE)
+    return re.sub(r"^((?:PASS|FAIL|INTERRUPTED).*)\n(?=reproduce: )", r"\1   ", console, flags=re.MULTILINE)
 
 
 def clean_environment(changes=None):

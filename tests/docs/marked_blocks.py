@@ -93,12 +93,12 @@ def shown_lines(output: str, pattern: str) -> list[str]:
     lines: list[str] = []
     continues = False
     for line in output.splitlines():
-        continuation = bool(re.match(r" {17,}\S", line))
+        continuation = bool(re.match(r" {10,}\S", line))
         matches = bool(re.search(pattern, line))
         if matches or (continuation and continues):
             lines.append(line.rstrip())
         if not continuation:
-            continues = matches and bool(re.match(r"(  ✔|    (?!work |messages )\w+ )", line))
+            continues = matches and bool(re.match(r"(  [✔✘!]|  warning:|    (?!work |messages )\w+[ :])", line))
     return lines
 
 

@@ -22,6 +22,7 @@ OTHER_MEANINGS = {
     "host/disk_section.cpp jitter": "a key of disks",
     "report/explanation_plain.cpp auctioneer": "a field of events",
     "report/explanation_plain.cpp bidder": "a field of events",
+    "report/work_paths.cpp auctioneer": "a field of events",
     "run/fault_log.cpp slow": "a word of a sentence",
     "run/seed_range.cpp crash": "a crash of the simulator",
     "scenario/choices.hpp fifo": "a queueing discipline",

@@ -125,7 +125,7 @@ TEST_CASE("causal_trace: damage is reported with its line") {
 TEST_CASE("story: two decisions hang on who has voted for both") {
   const TraceFile file(two_faced());
   const CausalTrace trace(file.path());
-  const Explanation story = tell(trace, {trace.find(6, 2, 2), trace.find(5, 1, 2)}, "detail");
+  const Explanation story = tell(trace, {{trace.find(6, 2, 2), trace.find(5, 1, 2)}, "detail"});
   CHECK(story.sentence == "replica[1] and replica[2] decided different values for slot 1: a (view 0) and b (view 0).");
   std::string steps;
   for (const ExplanationStep& step : story.steps)
@@ -150,10 +150,11 @@ TEST_CASE("story: what became of a request that nobody answered") {
       event(1, 1, 0, R"("dropped","from":4,"message":0,"kind":"request","reason":"host_off")") +
       event(2, 2, 0, R"("dropped","from":3,"message":0,"kind":"vote","reason":"loss")"));
   const CausalTrace trace(file.path());
-  const Explanation story = tell(trace, {1}, "request 1 never completed");
+  const Explanation story = tell(trace, {{1}, "request 1 never completed"});
   CHECK(story.sentence == "request 1 never completed.");
   REQUIRE(story.steps.size() == 2);  // the lost vote has nothing to do with it
-  CHECK(story.steps[0].text == "client[0] issues request 1");
+  CHECK(story.steps[0].text ==
+        "client[0] issues request 1; request 1 of client[0] waits for a leader to propose it, until the end");
   CHECK(story.steps[1].text == "request from client[0] does not reach replica[1]: its host is down");
   CHECK(story.steps[1].fault == "lost");
 }
@@ -215,7 +216,7 @@ TEST_CASE("story: a duplicate shows both deliveries and only losses that can be 
       copy(5, 2) + event(6, 1, 3, R"("dropped","from":2,"message":1,"kind":"late","reason":"loss")") + delivery(7, 2));
   const CausalTrace trace(file.path());
   std::string steps;
-  for (const ExplanationStep& step : tell(trace, {trace.find(7, 2, 5)}, "twice").steps) steps += step.text + "\n";
+  for (const ExplanationStep& step : tell(trace, {{trace.find(7, 2, 5)}, "twice"}).steps) steps += step.text + "\n";
   CHECK(steps ==
         "replica[1] sends data to replica[2]\n"
         "replica[2] delivers message 1 of replica[1]\n"

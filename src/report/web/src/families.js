@@ -1,6 +1,7 @@
 // The sections for each protocol family: consensus, broadcast, auctions, bundles, hierarchies, delivery and Maelstrom.
 import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
+import { EXECUTION_RECORDS, executionBars } from "./executions.js";
 import { gantt } from "./gantt.js";
 import { gossip } from "./gossip.js";
 import { membership } from "./membership.js";
@@ -63,16 +64,16 @@ function holdingsChart(trace, tasks) {
     if (said.executed === undefined) held.set(key, trace.time[row]);
     else if (held.has(key)) {
       const name = nameOf(said.auctioneer, said.task);
-      bars.push({ lane: trace.nameOf(trace.agent[row]), from: held.get(key), until: trace.time[row], name, label: `${name}, ${said.reason}`, bad: !said.executed });
+      bars.push({ agent: trace.agent[row], from: held.get(key), until: trace.time[row], name, label: `${name}, ${said.reason}`, bad: !said.executed });
       held.delete(key);
     }
   });
   for (const [key, from] of held) {
     const [agent, auctioneer, task] = key.split(" ").map(Number);
     const name = nameOf(auctioneer, task);
-    bars.push({ lane: trace.nameOf(agent), from, until: trace.activeUntil, name, label: `${name}, never ended`, bad: true });
+    bars.push({ agent, from, until: trace.activeUntil, name, label: `${name}, never ended`, bad: true });
   }
-  return gantt("Task assignment over time", bars.sort((a, b) => a.from - b.from));
+  return gantt("Task assignment over time", trace, bars.sort((a, b) => a.from - b.from));
 }
 
 function auction(outcome, trace, faults) {
@@ -123,34 +124,12 @@ function bundles(outcome, trace) {
 /** A job's id holds its owner in the upper 32 bits and its number in the lower. */
 const jobName = (id, trace) => (trace ? `${id % 2 ** 32} of ${trace.nameOf(Math.floor(id / 2 ** 32))}` : String(id));
 
-/** When a task that began at a row and never finished was given up: its agent went down or began another one. */
-function abandoned(trace, start) {
-  for (let row = start + 1; row < trace.size; row++) {
-    if (trace.agent[row] !== trace.agent[start]) continue;
-    const name = trace.is(row, "emitted") ? trace.subjectOf(row) : "";
-    const down = trace.is(row, "stopped") || (name === "fault_injected" && trace.record(row).what === "crashed");
-    if (down || name === "place_left" || (name === "task_started" && trace.time[row] > trace.time[start])) return trace.time[row];
-  }
-  return Math.max(trace.activeUntil, trace.time[start]);
-}
-
 function hierarchy(outcome, trace, faults) {
-  const bars = [];
-  const begun = new Map();
-  const executions = ["task_started", "task_finished"];
-  if (trace?.hasAll(executions)) trace.eachSaid(executions, (row, said) => {
-    const key = `${trace.agent[row]} ${said.job} ${said.task}`;
-    if (said.elapsed === undefined) begun.set(key, { row, lane: trace.nameOf(trace.agent[row]), from: trace.time[row], name: said.task_name || `task ${said.task}` });
-    else if (begun.has(key)) {
-      bars.push({ ...begun.get(key), until: trace.time[row], label: begun.get(key).name });
-      begun.delete(key);
-    }
-  });
-  for (const bar of begun.values()) bars.push({ ...bar, until: abandoned(trace, bar.row), label: `${bar.name}, never finished`, bad: true });
+  const bars = trace?.hasAll(EXECUTION_RECORDS) ? executionBars(trace) : [];
   return section("Hierarchy",
     whole(trace, ["member_joined", "place_left"], "Reporting structure", () => organisation(trace)),
-    whole(trace, executions, "Task execution", () =>
-      [gantt("Task execution", bars.sort((a, b) => a.from - b.from), faults), bars.length > 1 && load(bars, faults)]),
+    whole(trace, EXECUTION_RECORDS, "Task execution", () =>
+      [gantt("Task execution", trace, bars, faults), bars.length > 1 && load(bars, faults)]),
     table([
       { name: "job", value: (job) => jobName(job.job, trace) },
       { name: "tasks completed", value: (job) => job.completed },
@@ -205,7 +184,7 @@ function history(trace) {
   trace.eachSaid(["operation_begun", "operation_ended"], (row, said) => {
     const key = `${trace.agent[row]} ${said.process}`;
     if (trace.subjectOf(row) === "operation_begun") {
-      operations.push({ lane: trace.nameOf(trace.agent[row]), from: trace.time[row], name: said.function, argument: text(said.value), end: "open" });
+      operations.push({ agent: trace.agent[row], from: trace.time[row], name: said.function, argument: text(said.value), end: "open" });
       open.set(key, operations[operations.length - 1]);
     } else if (open.has(key)) {
       Object.assign(open.get(key), { until: trace.time[row], end: said.end, result: said.problem || text(said.value) });
@@ -226,9 +205,9 @@ function maelstrom(outcome, trace, faults, work) {
       work ? latencyPlot("Operation latency", work.operations, faults)
         : points("Operation latency", "latency [ms]", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults),
       rates("Operations by result", ["ok", "fail", "info"].map((end) => [end, ends(end)]), faults)),
-    whole(trace, records, "Operations of each client", () => gantt("Operations of each client", operations.map(bar), faults)),
+    whole(trace, records, "Operations of each client", () => gantt("Operations of each client", trace, operations.map(bar), faults)),
     operations.length > 0 && table([
-      { name: "client", value: (one) => one.lane },
+      { name: "client", value: (one) => trace.nameOf(one.agent) },
       { name: "invoked", unit: "ns", value: (one) => one.from, show: (one) => moment(one.from) },
       ms("latency", (one) => (one.until === undefined ? null : one.until - one.from)),
       { name: "function", value: (one) => one.name },

@@ -1,59 +1,92 @@
-// A Gantt chart: a lane for each agent and a bar for each task.
+// A Gantt chart: a bar for each task, and a lane for each agent or, if there are many, for each set of agents.
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
+import { downtimeBands, lanesOf } from "./lanes.js";
 import { duration, moment, ticks } from "./units.js";
 
 const BARS_MAX = 4000;
 const LANE_ROWS_MAX = 8;
-const [LEFT, RIGHT, TOP, LANE] = [110, 24, 6, 22];
+const [RIGHT, TOP, LANE, SHARED_LANE] = [24, 6, 22, 30];
+/** The first kind that a bar has decides its colour. */
+const BAR_KINDS = [
+  { key: "bad", fill: "#b3261e", text: "failed, rejected or unfinished" },
+  { key: "preempted", fill: "#a87400", text: "preempted" },
+  { key: "spawned", fill: "#008a65", text: "created during the run" },
+];
+const kindOf = (bar) => BAR_KINDS.find((kind) => bar[kind.key]);
 
-/** The bars in the order of their starts, each in the first row of its lane that is free. */
+/** The bars in the order of their starts, each in the first row of its agent that is free. */
 function stack(bars) {
   const ends = new Map();
   const rows = new Map();
   for (const bar of bars) {
-    const lane = ends.get(bar.lane) ?? [];
-    const free = lane.findIndex((end) => end <= bar.from);
-    const row = free >= 0 ? free : Math.min(lane.length, LANE_ROWS_MAX - 1);
-    lane[row] = Math.max(lane[row] ?? 0, bar.until);
-    ends.set(bar.lane, lane);
+    const own = ends.get(bar.agent) ?? [];
+    const free = own.findIndex((end) => end <= bar.from);
+    const row = free >= 0 ? free : Math.min(own.length, LANE_ROWS_MAX - 1);
+    own[row] = Math.max(own[row] ?? 0, bar.until);
+    ends.set(bar.agent, own);
     rows.set(bar, row);
   }
-  return { rowOf: (bar) => rows.get(bar), rowsIn: (lane) => ends.get(lane).length };
+  return { rowOf: (bar) => rows.get(bar), rowsOf: (agent) => ends.get(agent).length };
 }
 
-/** `bars` are { lane, from, until, name, label, bad? }, times in ns; `faults` are spans that are shaded behind them. */
-export function gantt(title, bars, faults = []) {
+/** Gives each lane its `top` and `height`, and returns a bar's [top, height]. In a shared lane, an agent has a thin strip. */
+function layOut(lanes, bars) {
+  const { rowOf, rowsOf } = stack(bars);
+  const places = new Map();
+  let top = TOP;
+  for (const lane of lanes) {
+    Object.assign(lane, { top, height: lane.agents.length > 1 ? SHARED_LANE : rowsOf(lane.agents[0]) * LANE });
+    lane.agents.forEach((agent, i) => places.set(agent, [lane, i]));
+    top += lane.height;
+  }
+  return (bar) => {
+    const [lane, i] = places.get(bar.agent);
+    const strip = (SHARED_LANE - 6) / lane.agents.length;
+    return lane.agents.length > 1 ? [lane.top + 3 + i * strip, strip] : [lane.top + 3 + rowOf(bar) * LANE, LANE - 6];
+  };
+}
+
+/** `bars` are { agent, from, until, name, label } and keys of BAR_KINDS, times in ns; `faults` are shaded spans. */
+export function gantt(title, trace, bars, faults = []) {
   if (!bars.some((bar) => bar.until > bar.from)) return null;
   const shown = bars.slice(0, BARS_MAX);
-  const lanes = [...new Set(shown.map((bar) => bar.lane))].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  const lanes = lanesOf(trace, [...new Set(shown.map((bar) => bar.agent))].sort((a, b) => a - b));
+  const place = layOut(lanes, shown);
   const end = Math.max(...shown.map((bar) => bar.until), 1);
   const width = 1100;
-  const { rowOf, rowsIn } = stack(shown);
-  const places = new Map();
-  let bottom = TOP;
-  for (const lane of lanes) {
-    places.set(lane, bottom);
-    bottom += rowsIn(lane) * LANE;
-  }
-  const y = (one) => places.get(one.lane) + rowOf(one) * LANE;
-  const height = bottom + 24;
-  const x = (time) => LEFT + (time / end) * (width - LEFT - RIGHT);
-  const bar = (one) => svg("rect", {
-    x: x(one.from).toFixed(1), y: y(one) + 3, width: Math.max(x(one.until) - x(one.from), 1).toFixed(1), height: LANE - 6,
-    class: one.bad ? "bar bad" : "bar", fill: one.bad ? "#b3261e" : "#0072b2", "fill-opacity": 0.9, stroke: x(one.until) - x(one.from) > 4 ? "#fff" : null, "stroke-width": 0.5,
-  }, svg("title", {}, `${one.label}: ${moment(one.from)} to ${moment(one.until)}, ${duration(one.until - one.from)}`));
+  const left = lanes.some((lane) => lane.agents.length > 1) ? 190 : 110;
+  const bottom = lanes.reduce((sum, lane) => sum + lane.height, TOP);
+  const x = (time) => left + (Math.min(time, end) / end) * (width - left - RIGHT);
+  const bar = (one) => {
+    const [top, height] = place(one);
+    const length = x(one.until) - x(one.from);
+    const whole = height === LANE - 6;
+    return [
+      svg("rect", {
+        x: x(one.from).toFixed(1), y: top.toFixed(2), width: Math.max(length, 1).toFixed(1), height: height.toFixed(2), class: one.bad ? "bar bad" : "bar",
+        fill: kindOf(one)?.fill ?? "#0072b2", "fill-opacity": 0.9, stroke: whole && length > 4 ? "#fff" : null, "stroke-width": 0.5,
+      }, svg("title", {}, `${whole ? "" : `${trace.nameOf(one.agent)}, `}${one.label}: ${moment(one.from)} to ${moment(one.until)}, ${duration(one.until - one.from)}`)),
+      whole && length > 7 * one.name.length + 8 &&
+        svg("text", { x: (x(one.from) + 4).toFixed(1), y: top + 12, style: "fill: #fff", "pointer-events": "none" }, one.name),
+    ];
+  };
+  const downtimes = downtimeBands(trace, lanes).filter((band) => band.from < end).map(({ lane, from, until, top, bottom: below }) => svg("rect", {
+    class: "down", x: x(from), width: x(until) - x(from), y: lanes[lane].top + 3 + top * (lanes[lane].height - 6),
+    height: (below - top) * (lanes[lane].height - 6), fill: "#777", opacity: 0.4,
+  }));
   const drawing = svg("svg", {
-    xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, role: "img", "aria-label": title, "font-family": "sans-serif", "font-size": 12,
+    xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${bottom + 24}`, role: "img", "aria-label": title, "font-family": "sans-serif", "font-size": 12,
   },
-    faults.map(([from, until]) => from < end && svg("rect", { x: x(from), width: x(Math.min(until, end)) - x(from), y: TOP, height: bottom - TOP, fill: "#b3261e", opacity: 0.1 })),
-    lanes.map((lane) => svg("text", { x: LEFT - 8, y: places.get(lane) + 15, "text-anchor": "end" }, lane)),
+    faults.map(([from, until]) => from < end && svg("rect", { x: x(from), width: x(until) - x(from), y: TOP, height: bottom - TOP, fill: "#b3261e", opacity: 0.1 })),
+    downtimes,
+    lanes.map((lane) => svg("text", { x: left - 8, y: lane.top + (lane.agents.length > 1 ? 19 : 15), "text-anchor": "end" }, lane.label)),
     shown.map(bar),
-    shown.map((one) => x(one.until) - x(one.from) > 7 * one.name.length + 8 &&
-      svg("text", { x: (x(one.from) + 4).toFixed(1), y: y(one) + 15, style: "fill: #fff", "pointer-events": "none" }, one.name)),
-    ticks(0, end, 8).map((time) => svg("text", { x: x(time), y: height - 6, "text-anchor": "middle" }, duration(time))));
-  const rows = () => [["agent", "from [ns]", "until [ns]", "task"], ...bars.map((one) => [one.lane, one.from, one.until, one.label])];
+    ticks(0, end, 8).map((time) => svg("text", { x: x(time), y: bottom + 18, "text-anchor": "middle" }, duration(time))));
+  const rows = () => [["agent", "from [ns]", "until [ns]", "task"], ...bars.map((one) => [trace.nameOf(one.agent), one.from, one.until, one.label])];
+  const keys = [...BAR_KINDS.filter((kind) => shown.some((one) => kindOf(one) === kind)), ...(downtimes.length ? [{ fill: "#7777", text: "agent down" }] : [])];
   return figure(title, { drawing: () => drawing.outerHTML, rows },
     bars.length > BARS_MAX && h("p", { class: "note" }, `The chart shows the first ${BARS_MAX} of ${bars.length} bars. The CSV file has all of them.`),
+    keys.length > 0 && h("p", { class: "legend" }, keys.map(({ fill, text }) => h("span", {}, h("i", { class: "dot", style: `background: ${fill}` }), text))),
     h("div", { class: "picture tall", tabindex: 0, role: "region", "aria-label": title }, drawing));
 }

@@ -16,27 +16,52 @@ export function membersAt(joined, left, time) {
   return members;
 }
 
+const LEAVES_MAX = 40;
+
+/** Folds a wide tree: the subordinates that are drawn of each member, and how many others are below it. */
+function fold(roots, reports, notable) {
+  const sizes = new Map();
+  const kept = new Set(); // notable members and their managers
+  const measure = (member) => {
+    const below = reports.get(member) ?? [];
+    sizes.set(member, below.reduce((sum, one) => sum + 1 + measure(one), 0));
+    if (notable.has(member) || below.some((one) => kept.has(one))) kept.add(member);
+    return sizes.get(member);
+  };
+  roots.forEach(measure);
+  const drawn = new Map();
+  let leaves = roots.length;
+  for (let level = roots, whole = true; level.length; level = level.flatMap((member) => drawn.get(member))) {
+    const added = level.reduce((sum, member) => sum + Math.max((reports.get(member)?.length ?? 0) - 1, 0), 0);
+    whole &&= (leaves += added) <= LEAVES_MAX;
+    for (const member of level) drawn.set(member, (reports.get(member) ?? []).filter((one) => whole || kept.has(one)));
+  }
+  const hidden = (member) => drawn.get(member).reduce((rest, one) => rest - 1 - sizes.get(one), sizes.get(member));
+  return { drawn, hidden };
+}
+
 function drawTree(trace, members, off) {
   const reports = new Map();
   for (const [member, manager] of members) reports.set(manager, [...(reports.get(manager) || []), member]);
   const roots = [...members.keys()].filter((member) => members.get(member) === NOBODY || !members.has(members.get(member)));
   const places = new Map();
   let next = 0;
-  const place = (member, level, path) => {
-    if (path.has(member)) return 0; // managers of each other: drawn where it was met first
-    const below = (reports.get(member) || []).map((one) => place(one, level + 1, new Set([...path, member])));
+  const notable = [...members.keys()].filter((member) => trace.troubleOf(member)).slice(0, LEAVES_MAX / 2);
+  const folded = fold(roots, reports, new Set(notable));
+  const place = (member, level) => {
+    const below = folded.drawn.get(member).map((one) => place(one, level + 1));
     const x = below.length ? (below[0] + below[below.length - 1]) / 2 : next++;
     places.set(member, [x, level]);
     return x;
   };
-  for (const root of roots) place(root, 0, new Set());
+  for (const root of roots) place(root, 0);
   const step = Math.max(26, Math.min(120, 1060 / Math.max(next, 1)));
   const levels = Math.max(0, ...[...places.values()].map(([, level]) => level)) + 1;
   const [width, height] = [Math.max(next * step + 40, 300), levels * 64 + 20];
   const at = (member) => [places.get(member)[0] * step + step / 2 + 20, places.get(member)[1] * 64 + 26];
   const drawn = [...places.keys()];
   return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, width, height, role: "img", "font-family": "sans-serif", "font-size": 11,
-    "aria-label": `${drawn.length} members below ${roots.map((root) => trace.nameOf(root)).join(", ")}` },
+    "aria-label": `${members.size} members below ${roots.map((root) => trace.nameOf(root)).join(", ")}` },
     drawn.filter((member) => places.has(members.get(member))).map((member) => {
       const [[x1, y1], [x2, y2]] = [at(members.get(member)), at(member)];
       return svg("line", { x1, y1, x2, y2, stroke: "#999" });
@@ -49,6 +74,7 @@ function drawTree(trace, members, off) {
         svg("circle", { cx: x, cy: y, r: 8, fill: off.has(member) ? "#fff" : colour, stroke: colour, "stroke-width": 2 },
           svg("title", {}, [trace.nameOf(member), fault, off.has(member) && "down"].filter(Boolean).join(", "))),
         svg("text", { x, y: y + 22, "text-anchor": "middle" }, step < 80 ? String(trace.nameOf(member).match(/\d+/g).pop()) : trace.nameOf(member)),
+        folded.hidden(member) > 0 && svg("text", { x, y: y + 35, "text-anchor": "middle", "font-size": 9 }, `+${folded.hidden(member)}`),
       ];
     }));
 }
@@ -82,6 +108,7 @@ export function organisation(trace) {
   const rows = () => [["member", "reports to"], ...[...members].map((pair) => pair.map((agent) => trace.nameOf(agent)))];
   return figure("Reporting structure", { drawing: () => holder.firstChild.outerHTML, rows },
     h("div", { class: "tools" }, h("label", {}, "step through changes ", slider), status,
-      h("span", { class: "bad" }, `red: ${trace.byzantine ? "Byzantine" : "faulty"}`), h("span", { class: "warn" }, "amber: benign fault; hollow: down")),
+      h("span", { class: "bad" }, `red: ${trace.byzantine ? "Byzantine" : "faulty"}`), h("span", { class: "warn" }, "amber: benign fault; hollow: down"),
+      members.size > LEAVES_MAX && h("span", {}, "+n: subordinates that are not drawn")),
     holder);
 }

@@ -1,6 +1,7 @@
 // The report of one run.
 import { commandLine } from "./command.js";
 import { h, section } from "./dom.js";
+import { stuckWork, testedCauses } from "./failure.js";
 import { families } from "./families.js";
 import { faultIntervals } from "./fault_intervals.js";
 import { latencyBreakdown } from "./latency_breakdown.js";
@@ -129,6 +130,8 @@ export function runReport(about) {
     h("h1", {}, h("span", { class: `verdict ${verdict.verdict === "pass" ? "good" : "bad"}` }, WORDS[verdict.verdict] || verdict.verdict), " ", story.sentence),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
     (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${note}`)),
+    verdict.verdict === "fail" && testedCauses(verdict.cause_test, about.test_causes),
+    story.stuck && stuckWork(story.stuck),
     causes(story, verdict.verdict === "pass", goTo),
     about.lost && noReturn(about.lost),
     workSection(verdict),

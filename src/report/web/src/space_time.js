@@ -1,18 +1,16 @@
-// The space-time diagram of a run: a line for each agent, time to the right, and an arrow for each message. If there
+// The space-time diagram of a run: a lane for each agent or set of agents, time to the right, and an arrow for each message. If there
 // are too many messages in view, it shows their density instead.
 import { h, save, section, svg } from "./dom.js";
-import { BENIGN, KINDS } from "./trace.js";
+import { agentStyle, downtimeBands, lanesOf } from "./lanes.js";
+import { KINDS } from "./trace.js";
 import { count, duration, moment, ticks } from "./units.js";
 
 const ARROWS_MAX = 3000; // drawn one by one
 const TOP = 26;
-const LEFT = 96;
+const [LEFT, LEFT_OF_SHARED] = [96, 180];
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
 const SIGNS = { fault: ["!", "--bad"], decision: ["◆", "--good"], stopped: ["■", "--bad"], restarted: ["▶", "--good"] };
 const DROPPED = KINDS.indexOf("dropped");
-
-/** The sign before an agent's name, and its colour. */
-const agentStyle = (fault) => (!fault ? ["", "--ink"] : fault === BENIGN ? ["○ ", "--warn"] : ["⚠ ", "--bad"]);
 
 export class SpaceTime {
   /** `legend` lists the message kinds whose colours another diagram has fixed. `picked` is called with a selected row. */
@@ -31,7 +29,8 @@ export class SpaceTime {
     this.kinds = this.kindsInOrder(legend);
     // The other diagram has five colours and grey.
     this.colours = legend.length > 5 ? COLOURS.filter((name) => name !== "--c6") : COLOURS;
-    this.chosen = { agents: null, kind: "", faults: false };
+    this.chosen = { agents: null, kind: "", faults: false, opened: new Set() };
+    this.laneList = h("p", { class: "quiet lanes" });
     this.status = h("p", { class: "quiet", role: "status" });
     this.listen();
     this.choose({});
@@ -52,26 +51,41 @@ export class SpaceTime {
     return this.colours[Math.min(this.kinds.indexOf(subject), this.colours.length - 1)];
   }
 
-  /** Shows only what is chosen: `agents` a set or null, `kind` a name or "", `faults` only what was lost or forged. */
+  /** Shows only what is chosen: `agents` a set or null, `kind` a name or "", `faults` only what was lost or forged.
+   * The agents of `opened` get finer lanes. */
   choose(chosen) {
     Object.assign(this.chosen, chosen);
     const { trace } = this;
-    const { agents, kind, faults } = this.chosen;
+    const { agents, kind, faults, opened } = this.chosen;
     const subject = kind ? trace.names.indexOf(kind) : -1;
     this.rows = trace.arrivals.filter((row) => {
       if (kind && trace.subject[row] !== subject) return false;
       if (faults && trace.kind[row] !== DROPPED && !trace.faulty.has(trace.peer[row]) && !trace.copy[row]) return false;
       return !agents || (agents.has(trace.agent[row]) && agents.has(trace.peer[row]));
     });
-    this.lanes = new Map();
-    for (let agent = 0; agent < trace.agents; agent++)
-      if (!agents || agents.has(agent)) this.lanes.set(agent, this.lanes.size);
+    this.arrange(Array.from({ length: trace.agents }, (_, agent) => agent).filter((agent) => !agents || agents.has(agent)), opened);
     this.marks = Uint32Array.from(trace.rowsOf((row) => this.lanes.has(trace.agent[row]) && this.markOf(row)));
     this.signs = Array.from(this.marks, (row) => SIGNS[this.markOf(row)]);
     this.seen = new Uint32Array(this.rows.length);
-    this.height = TOP + 30 + Math.min(Math.max(this.lanes.size * 34, 120), 620);
+    this.height = TOP + 30 + Math.max(Math.min(this.shown.length * 34, 620), this.shown.length * 17, 120);
     this.canvas.style.height = `${this.height}px`;
     this.draw();
+  }
+
+  arrange(agents, opened) {
+    this.shown = lanesOf(this.trace, agents, opened);
+    /** By agent: the position of its lane. */
+    this.lanes = new Map(this.shown.flatMap((lane, position) => lane.agents.map((agent) => [agent, position])));
+    this.bands = downtimeBands(this.trace, this.shown);
+    const shared = this.shown.filter((lane) => lane.agents.length > 1);
+    this.left = shared.length ? LEFT_OF_SHARED : LEFT;
+    const split = h("select", { onchange: () => this.choose({ opened: new Set(shared[split.value].agents) }) },
+      h("option", { value: "" }, "choose a lane"), shared.map((lane, i) => h("option", { value: i }, lane.label)));
+    this.laneList.replaceChildren(...[
+      shared.length > 0 && `${count(agents.length)} agents in ${this.shown.length} lanes. `,
+      shared.length > 0 && h("label", {}, "Split ", split, " "),
+      opened.size > 0 && h("button", { type: "button", onclick: () => this.choose({ opened: new Set() }) }, "merge again"),
+    ].filter(Boolean));
   }
 
   /** What stands on the line of an agent: faults, outages, decisions. */
@@ -85,13 +99,26 @@ export class SpaceTime {
   }
 
   x(time) {
-    return LEFT + ((time - this.from) / (this.until - this.from)) * (this.width - LEFT - 8);
+    return this.left + ((time - this.from) / (this.until - this.from)) * (this.width - this.left - 8);
   }
   timeAt(x) {
-    return this.from + ((x - LEFT) / (this.width - LEFT - 8)) * (this.until - this.from);
+    return this.from + ((x - this.left) / (this.width - this.left - 8)) * (this.until - this.from);
   }
   y(agent) {
-    return TOP + ((this.lanes.get(agent) + 0.5) * (this.height - TOP - 24)) / this.lanes.size;
+    return TOP + (this.lanes.get(agent) + 0.5) * this.room;
+  }
+  /** The height of a lane. */
+  get room() {
+    return (this.height - TOP - 24) / this.shown.length;
+  }
+
+  /** The rectangles [x, y, width, height] of the downtimes in view. */
+  shades() {
+    const height = Math.min(this.room - 2, 22);
+    return this.bands.filter((band) => band.until > this.from && band.from < this.until).map((band) => {
+      const [from, until] = [this.x(Math.max(band.from, this.from)), this.x(Math.min(band.until, this.until))];
+      return [from, TOP + (band.lane + 0.5) * this.room + (band.top - 0.5) * height, Math.max(until - from, 1), (band.bottom - band.top) * height];
+    });
   }
 
   /** The first position in `rows` whose time is not before `time`. */
@@ -137,6 +164,11 @@ export class SpaceTime {
     this.paintFrame(pen, colour);
     const rows = this.inSight();
     this.drawn = rows.length <= ARROWS_MAX ? rows.slice() : [];
+    pen.beginPath();
+    pen.rect(this.left - 6, 0, this.width, this.height); // messages from before the view would cross the names
+    pen.clip();
+    pen.fillStyle = colour("--down");
+    for (const shade of this.shades()) pen.fillRect(...shade);
     if (this.drawn.length) this.paintArrows(pen, colour);
     else this.paintDensity(pen, colour, rows);
     this.paintMarks(pen, colour);
@@ -148,23 +180,16 @@ export class SpaceTime {
   paintFrame(pen, colour) {
     pen.font = "12px system-ui, sans-serif";
     pen.textBaseline = "middle";
-    const room = (this.height - TOP - 24) / this.lanes.size;
-    let free = 0; // where the next name has room
-    for (const agent of this.lanes.keys()) {
-      const y = this.y(agent);
-      pen.strokeStyle = colour("--line");
-      if (room >= 4) {
-        pen.beginPath();
-        pen.moveTo(LEFT, y);
-        pen.lineTo(this.width - 8, y);
-        pen.stroke();
-      }
-      if (y < free) continue;
-      free = y + 14;
-      const [sign, ink] = agentStyle(this.trace.faultOf(agent));
-      pen.fillStyle = colour(ink);
-      pen.textAlign = "right";
-      pen.fillText(sign + this.trace.nameOf(agent), LEFT - 8, y, LEFT - 10);
+    pen.textAlign = "right";
+    pen.strokeStyle = colour("--line");
+    for (const lane of this.shown) {
+      const y = this.y(lane.agents[0]);
+      pen.beginPath();
+      pen.moveTo(this.left, y);
+      pen.lineTo(this.width - 8, y);
+      pen.stroke();
+      pen.fillStyle = colour(agentStyle(lane.fault)[1]);
+      pen.fillText(lane.label, this.left - 8, y, this.left - 10);
     }
     pen.textAlign = "center";
     pen.fillStyle = colour("--quiet");
@@ -207,32 +232,33 @@ export class SpaceTime {
     return [x1, y1, Math.max((x1 + x2) / 2, x1 + 6), (y1 + y2) / 2];
   }
 
-  /** How many messages come to each agent in each few pixels. */
+  /** How many messages come to the average agent of each lane in each few pixels. */
   paintDensity(pen, colour, rows) {
     const { trace } = this;
     const step = 3;
-    const cells = Math.ceil((this.width - LEFT) / step);
-    const lanes = Math.min(this.lanes.size, Math.floor((this.height - TOP - 24) / 2));
+    const cells = Math.ceil((this.width - this.left) / step);
+    const lanes = this.shown.length;
     const counts = new Uint32Array(cells * lanes);
     const lost = new Uint32Array(cells * lanes);
     const firstCell = new Uint32Array(trace.agents);
-    for (const [agent, lane] of this.lanes) firstCell[agent] = Math.floor((lane * lanes) / this.lanes.size) * cells;
-    const scale = (this.width - LEFT - 8) / (this.until - this.from) / step;
-    let most = 1;
+    for (const [agent, lane] of this.lanes) firstCell[agent] = lane * cells;
+    const scale = (this.width - this.left - 8) / (this.until - this.from) / step;
     for (const row of rows) {
       const column = Math.floor((trace.time[row] - this.from) * scale);
-      if (column < 0 || column >= cells) continue;
+      if (column < 0 || column >= cells || trace.ignored(row)) continue;
       const cell = firstCell[trace.agent[row]] + column;
-      if (++counts[cell] > most) most = counts[cell];
+      counts[cell]++;
       if (trace.kind[row] === DROPPED) lost[cell]++;
     }
-    const room = (this.height - TOP - 24) / lanes;
+    const { room } = this;
+    const density = (cell) => counts[cell] / this.shown[Math.floor(cell / cells)].agents.length;
+    const most = counts.reduce((highest, _, cell) => Math.max(highest, density(cell)), 0);
     const colours = [colour("--c1"), colour("--bad")];
     for (let cell = 0; cell < counts.length; cell++) {
       if (!counts[cell]) continue;
       pen.fillStyle = colours[lost[cell] * 2 > counts[cell] ? 1 : 0];
-      pen.globalAlpha = 0.2 + 0.8 * Math.sqrt(counts[cell] / most);
-      pen.fillRect(LEFT + (cell % cells) * step, TOP + Math.floor(cell / cells) * room + room * 0.1, step, room * 0.8);
+      pen.globalAlpha = 0.2 + 0.8 * Math.sqrt(density(cell) / most);
+      pen.fillRect(this.left + (cell % cells) * step, TOP + Math.floor(cell / cells) * room + room * 0.25, step, room * 0.5);
     }
     pen.globalAlpha = 1;
   }
@@ -246,7 +272,7 @@ export class SpaceTime {
       const row = marks[i];
       const x = this.x(trace.time[row]);
       const [sign, ink] = this.signs[i];
-      const place = trace.agent[row] * 4 + "!◆■▶".indexOf(sign);
+      const place = this.lanes.get(trace.agent[row]) * 4 + "!◆■▶".indexOf(sign);
       if (x - last.get(place) < 6) continue;
       last.set(place, x);
       pen.fillStyle = inks[ink];
@@ -377,10 +403,11 @@ export class SpaceTime {
   toSvg() {
     const { trace } = this;
     const text = (x, y, words, more = {}) => svg("text", { x, y, ...more }, words);
-    const lines = [...this.lanes.keys()].map((agent) => [
-      svg("line", { x1: LEFT, x2: this.width - 8, y1: this.y(agent), y2: this.y(agent), stroke: "#bbb" }),
-      text(LEFT - 8, this.y(agent) + 4, trace.nameOf(agent), { "text-anchor": "end" }),
+    const lines = this.shown.map(({ agents: [agent], label }) => [
+      svg("line", { x1: this.left, x2: this.width - 8, y1: this.y(agent), y2: this.y(agent), stroke: "#bbb" }),
+      text(this.left - 8, this.y(agent) + 4, label, { "text-anchor": "end" }),
     ]);
+    const shades = this.shades().map(([x, y, width, height]) => svg("rect", { class: "down", x, y, width, height, opacity: 0.2 }));
     const style = getComputedStyle(this.canvas);
     const arrows = this.drawn.map((row) => {
       const [x1, y1, x2, y2] = this.wayOf(row).map((value) => value.toFixed(1));
@@ -392,7 +419,7 @@ export class SpaceTime {
     const axis = ticks(this.from, this.until, this.width / 130).map((time) =>
       text(this.x(time), this.height - 8, duration(time, 6), { "text-anchor": "middle", fill: "#555" }));
     return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${this.width} ${this.height}`, "font-family": "sans-serif", "font-size": 12 },
-      svg("rect", { width: "100%", height: "100%", fill: "white" }), lines, arrows, axis).outerHTML;
+      svg("rect", { width: "100%", height: "100%", fill: "white" }), shades, lines, arrows, axis).outerHTML;
   }
 
   /** `replica, client[0..2]`: a set of agents; null for everybody. */
@@ -426,7 +453,7 @@ export class SpaceTime {
     const legend = this.kinds.slice(0, this.colours.length).map((kind, i) => h("span", { class: "key" },
       h("i", { style: `background: var(${this.colours[i]})` }),
       i === this.colours.length - 1 && this.kinds.length > this.colours.length ? "others" : this.trace.names[kind].replaceAll("_", " ")));
-    const faults = [...new Set([...this.trace.faulty].map((agent) => this.trace.faultOf(agent)))].sort().map((fault) => {
+    const faults = [...new Set([...this.trace.faulty, ...this.trace.down.keys()].map((agent) => this.trace.troubleOf(agent)))].sort().map((fault) => {
       const [sign, ink] = agentStyle(fault);
       return h("span", { class: "class", style: `color: var(${ink})` }, sign + fault);
     });
@@ -442,8 +469,10 @@ export class SpaceTime {
           button("−", "Zoom out", () => this.zoom(1.6)), button("+", "Zoom in", () => this.zoom(0.6)),
           button("whole run", "Show the whole run", () => this.show(0, this.trace.end)),
           button("SVG", "Save the current view as SVG", () => save("space_time.svg", "image/svg+xml", this.toSvg())))),
+      this.laneList,
       this.canvas,
-      h("p", { class: "legend" }, legend, h("span", {}, "◆ decision"), h("span", { class: "bad" }, "! fault  ■ host down  × lost"), faults),
+      h("p", { class: "legend" }, legend, h("span", {}, "◆ decision"), this.trace.leaders.size > 0 && h("span", {}, "★ leader"),
+        this.trace.down.size > 0 && h("span", { class: "down" }, h("i"), "down"), h("span", { class: "bad" }, "! fault  ■ host down  × lost"), faults),
       this.status,
     );
   }

@@ -41,7 +41,9 @@ function byRun(sweep) {
     show: (run) => h("div", {}, texts(run).map((text) => h("div", {}, text))),
   };
   const command = h("div", {});
-  return runs.length > 0 && [command, table([
+  const untested = runs.some(failed) &&
+    h("p", { class: "quiet" }, "A sweep does not test which faults a failure needs. The command that reproduces a run does.");
+  return runs.length > 0 && [untested, command, table([
     ...sweep.parameterColumns((run) => run.point).filter((column) => column.name !== "seed"),
     { name: "seed", value: (run) => (Number.isSafeInteger(Number(run.seed)) ? Number(run.seed) : run.seed) },
     { name: "verdict", value: ({ result }) => (result.status === "ok" ? result.verdict : result.status) },

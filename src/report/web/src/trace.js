@@ -5,7 +5,7 @@ export const NOBODY = 4294967295;
 export const BENIGN = "benign fault";
 export const KINDS = ["started", "stopped", "restarted", "requested", "sent", "delivered", "dropped", "timer", "worked", "emitted"];
 const KIND = Object.fromEntries(KINDS.map((name, i) => [name, i]));
-const REASONS = ["its host is down", "a link is down", "lost in transit", "blocked by a partition", "corrupted"];
+const REASONS = ["its host is down", "a link is down", "lost in transit", "blocked by a partition", "corrupted", "the receiver has crashed"];
 
 const decoder = new TextDecoder();
 
@@ -35,6 +35,11 @@ export class Trace {
     this.faulty = new Set(about.roster.faulty);
     /** Null for an older trace, which does not tell Byzantine from benignly faulty agents. */
     this.byzantine = about.roster.byzantine && new Set(about.roster.byzantine);
+    this.leaders = new Set(about.leaders);
+    this.mentioned = [...new Set([...about.story.agents, ...about.story.steps.map((step) => this.agent[step.row])])];
+    /** By agent: the periods [from, until] in which it was crashed, paused or on a host that was off. */
+    this.down = new Map(about.down.map(([agent]) => [agent, []]));
+    for (const [agent, from, until] of about.down) this.down.get(agent).push([from, until ?? Infinity]);
     this.size = this.time.length;
     this.agents = this.groups.reduce((sum, group) => sum + group.count, 0);
     this.textAt = new Float64Array(this.size);
@@ -70,6 +75,15 @@ export class Trace {
     return this.byzantine.has(agent) ? "Byzantine" : BENIGN;
   }
 
+  /** The same, but an agent that was only down in an outage counts as benignly faulty. */
+  troubleOf(agent) {
+    return this.faultOf(agent) || (this.down.has(agent) ? BENIGN : "");
+  }
+
+  groupOf(agent) {
+    return this.groups.find((one) => agent < one.first + one.count);
+  }
+
   *rowsOf(chosen) {
     for (let i = 0; i < this.size; i++) if (chosen(i)) yield i;
   }
@@ -80,6 +94,10 @@ export class Trace {
   arrival(row) {
     return this.kind[row] === KIND.delivered || this.kind[row] === KIND.dropped;
   }
+  /** Whether it is a message to an agent that had crashed. */
+  ignored(row) {
+    return this.kind[row] === KIND.dropped && this.reason[row] === REASONS.length - 1;
+  }
   subjectOf(row) {
     return this.names[this.subject[row]];
   }
@@ -87,7 +105,7 @@ export class Trace {
   /** How people call an agent: `replica[3]`. */
   nameOf(agent) {
     if (agent === NOBODY) return "none";
-    const group = this.groups.find((one) => agent < one.first + one.count);
+    const group = this.groupOf(agent);
     return group ? `${group.name}[${agent - group.first}]` : String(agent);
   }
 

@@ -35,6 +35,7 @@ export function reportOfTwo({ sentence, runs }) {
     h("h1", {}, sentence),
     side((run) => [
       h("p", {}, h("span", { class: `verdict ${run.verdict.verdict === "pass" ? "good" : "bad"}` }, run.verdict.verdict.toUpperCase()), run.story.sentence),
+      (run.verdict.cause_test?.summary ?? []).map((line) => h("p", { class: "quiet" }, line)),
       commandLine(run.command)]),
     runs[0].parting && section("First divergence and its causes", side(events)),
     section("Metrics that differ", sideBySide(runs)),

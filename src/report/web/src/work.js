@@ -17,8 +17,9 @@ function timingTable(timing) {
   ], rows, "work timing")];
 }
 
-/** `work`, `work_timing` and `causes` are those of verdict.json. Older runs lack some. */
-export function workSection({ work = {}, work_timing: timing = {}, causes = [] }) {
+/** `work`, `work_timing`, `causes` and `cause_test` are those of verdict.json. Older runs lack some. */
+export function workSection({ work = {}, work_timing: timing = {}, causes: evidence = [], cause_test: test }) {
+  const causes = evidence.filter((cause) => !test?.superseded_causes?.includes(cause));
   const rows = Object.entries(work ?? {}).map(([kind, counts]) => ({ kind: kind.replaceAll("_", " "), ...counts }));
   if (!rows.length && !causes.length) return null;
   const undone = (name) => ({ name, value: (row) => row[name], show: (row) => h("span", { class: row[name] > 0 ? "bad" : null }, String(row[name])) });

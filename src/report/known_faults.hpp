@@ -1,0 +1,43 @@
+// What a report knows of a run's faults besides the trace: the scenario's entries, and which of them a check needs.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "report/causal_trace.hpp"
+#include "run/fault_list.hpp"
+
+namespace conclave {
+
+class KnownFaults {
+ public:
+  KnownFaults() = default;
+  /// `cause_test` is that of verdict.json, or null. `check` is the failed check that is explained.
+  KnownFaults(const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check);
+
+  enum class Need : std::uint8_t { unknown, needed, ruled_out };
+  /// Whether the failure needs a fault that can have produced this row; unknown for rows that are no faults. A fault is
+  /// ruled out only if the check fails with the necessary faults alone.
+  Need need_of(const CausalTrace& trace, const CausalTraceRow& row) const;
+
+  /// The link fault that dropped the message of a row; null unless exactly one can have.
+  const ListedFault* dropped_by(const CausalTrace& trace, const CausalTraceRow& row) const;
+  /// The latest end of the faults that can have produced the row; kNever if there is none.
+  Time latest_end(const CausalTrace& trace, const CausalTraceRow& row) const;
+
+ private:
+  struct Entry {
+    ListedFault fault;
+    std::vector<std::pair<std::uint32_t, std::uint32_t>> agents{};  ///< first and count; empty if unknown
+    Need need = Need::unknown;
+  };
+  static bool can_produce(const Entry& entry, const CausalTrace& trace, const CausalTraceRow& row);
+
+  std::vector<Entry> entries_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,111 @@
+"""A failed run is repeated without its faults, and its summary fits a terminal."""
+
+import json
+import re
+import unittest
+
+from support import CHECK_FAILED, OK, SMALL, CliTest
+
+BASE = SMALL.replace("stop_at: 10s", "stop_at: 2s")
+
+
+def crash(replica, at="50ms"):
+    return {"behaviour": "crash", "agents": f"replica[{replica}]", "at": at}
+
+
+JITTER = {"link": "jitter", "mean": "100us"}
+
+
+class Causes(CliTest):
+    def scenario(self, faults, base=BASE, **sections):
+        lines = [f"{key}: {json.dumps(value)}\n" for key, value in {"faults": faults, **sections}.items()]
+        return self.write("a.yaml", base + "".join(lines))
+
+    def cause_test(self, scenario, *options):
+        return self.run_json(scenario, "--no-trace", *options, code=CHECK_FAILED)["cause_test"]
+
+    def roles(self, test):
+        [check] = test["checks"]
+        return [check[role] for role in ("necessary", "redundant", "untested", "sufficient")]
+
+    def console(self, *arguments, **options):
+        return self.expect(CHECK_FAILED, self.conclave("run", *arguments, "--no-trace", **options)).stdout
+
+    def test_names_the_necessary_faults_and_outages(self):
+        scenario = self.scenario([JITTER, crash(2)], outages=[{"host": "host-3", "at": "60ms"}])
+        test = self.cause_test(scenario, "--out", "out")
+        self.assertEqual(("tested", [[1, 2], [0], [], [1, 2]]), (test["status"], self.roles(test)))
+        self.assertEqual(test, json.loads((self.folder / "out/verdict.json").read_text())["cause_test"])
+        console = self.console("-", input=scenario.read_text())
+        self.assertIn("necessary: crash of replica[2] at 50 ms (faults[1]); outage of host host-3 at 60 ms (outages[0])\n", console)
+        self.assertIn("redundant: jitter (faults[0])\n", console)
+
+    def test_faults_that_can_replace_each_other_are_redundant(self):
+        necessary, redundant, _, sufficient = self.roles(self.cause_test(self.scenario([crash(1), crash(2), crash(3)])))
+        self.assertEqual(([], [0, 1, 2], 2), (necessary, redundant, len(sufficient)))
+
+    def test_a_crash_is_not_blamed_for_a_check_that_fails_without_it(self):
+        scenario = self.scenario([crash(3)], BASE.replace("within: 1s", "within: 1ms"))
+        result = self.run_json(scenario, code=CHECK_FAILED)
+        self.assertEqual("fails_without_faults", result["cause_test"]["checks"][0]["result"])
+        self.assertIn("was down after a crash", " ".join(result["causes"]))
+        console = self.console(scenario)
+        self.assertIn("tested: `progress` fails without any fault too", console)
+        self.assertNotIn("crash", console)
+        self.assertIn("fails without any fault; the scenario has none", self.console(scenario, "--set", "faults=[]"))
+
+    def test_finds_two_among_more_faults_than_runs(self):
+        idle = [{**JITTER, "from": f"{i}ms", "until": f"{i + 1}ms"} for i in range(30)]
+        test = self.cause_test(self.scenario([*idle[:20], crash(2), crash(3), *idle[20:]]))
+        self.assertEqual([20, 21], self.roles(test)[0])
+        self.assertLessEqual(test["runs"], 20)
+
+    def test_a_budget_is_kept_and_changes_no_result(self):
+        scenario = self.scenario([JITTER, crash(2), crash(3)])
+        results = [self.run_json(scenario, "--no-trace", "--cause-runs", runs, code=CHECK_FAILED) for runs in (0, 3, 20)]
+        tests = [result.pop("cause_test") for result in results]
+        self.assertEqual([("not_tested", None), ("incomplete", 3), ("tested", 5)],
+                         [(test["status"], test.get("runs")) for test in tests])
+        self.assertEqual([[], [], [0, 1, 2], [0, 1, 2]], self.roles(tests[1]))
+        self.assertRegex(self.console(scenario, "--cause-runs", 3), "not tested: .*the budget of runs is spent")
+        for result in results:
+            del result["wall_time_s"]
+            self.assertEqual(results[0], result)
+
+    def test_removing_a_link_fault_keeps_the_random_numbers_of_the_others(self):
+        never, loss = {**JITTER, "from": "1900ms"}, {"link": "loss", "probability": "10%"}
+        base, differing = BASE.replace("within: 1s", "within: 10ms"), 0
+        for seed in range(1, 9):
+            result = json.loads(self.conclave("run", self.scenario([never, loss], base), "--seed", seed, "--json").stdout)
+            if result["verdict"] == "fail":
+                self.assertEqual([[1], [0], [], [1]], self.roles(result["cause_test"]), seed)
+                differing += self.conclave("run", self.scenario([loss], base), "--seed", seed, "--cause-runs", 0).returncode == OK
+        self.assertGreater(differing, 0)  # or else no seed shows the difference
+
+    def test_a_passing_run_has_no_test(self):
+        self.assertNotIn("cause_test", self.run_json(self.scenario([crash(3)])))
+
+
+class Width(CliTest):
+    def test_every_line_fits_and_nothing_is_lost(self):
+        faults = [crash(2), crash(3), {"behaviour": "pause", "agents": "replica[0..1]", "from": "10ms", "until": "20ms"}]
+        text = BASE.replace("four replicas agree", "long " * 30).replace("requests: 3", "requests: 15")
+        name = "a folder with spaces/and a scenario with a rather long name that has spaces.yaml"
+        self.write(name, f"{text}faults: {json.dumps(faults)}\n")
+        arguments = ("run", name, "--strict", "--out", "out")
+        result = self.expect(CHECK_FAILED, self.conclave(*arguments))
+        *lines, command = result.printed.splitlines()
+        self.assertEqual([], [line for line in lines if len(line) > 120 or line.count("`") % 2])
+        self.assertIn(name, result.printed.splitlines()[2])
+        self.assertTrue(command.endswith(f"run '{name}' --seed 7 --set strict=true"), command)
+        report = json.loads(self.conclave(*arguments, "--json").stdout)
+        wrapped = [text for text in (*report["warnings"], *report["cause_test"]["summary"], report["checks"][-1]["detail"])
+                   if text not in result.printed]
+        self.assertTrue(wrapped)
+        for text in wrapped:
+            self.assertIn(text, result.stdout)
+        self.assertRegex(result.printed, re.compile(r"^  ! warning: .*\n {13}\S", re.MULTILINE))
+
+
+if __name__ == "__main__":
+    unittest.main()
