@@ -305,7 +305,7 @@ class _AsyncEntry(_AgentEntry):
     """Runs each call inside the agent's event loop, and then the loop until it is idle."""
 
     def __init__(self, cls: type[Agent]) -> None:
-        super().__init__(cls, lambda agent, sender, received: agent._conclave_loop.inbox.put(sender, received))
+        super().__init__(cls, lambda agent, sender, received: agent._conclave_loop.put_in_inbox(sender, received))
         from ._event_loop import AgentLoop
         self._new_loop = AgentLoop
         self._has_main = overrides(cls, "main")
@@ -363,7 +363,7 @@ def _timer_in_loop(agent: Any, name: int, number: int) -> None:
 
 def _to_inbox(agent: Any, sender: int, received: object) -> None:
     loop = agent._conclave_loop
-    loop.step(loop.inbox.put, sender, received)
+    loop.step(loop.put_in_inbox, sender, received)
 
 
 def _to_network(agent: Any, sender: int, packet: object) -> None:

@@ -251,4 +251,5 @@ class _Keys:
 
 def next_number(last: int) -> int:
     """Follows the clock, so that an agent that restarts without its state does not use a number again."""
-    return max(last + 1, int(native.true_ns()))
+    now_ns: int = native.true_ns()
+    return now_ns if now_ns > last else last + 1

@@ -133,7 +133,7 @@ class Connection:
 
     def _acknowledge(self, probe: Any = None) -> None:
         self._consumed_acknowledged = self._consumed
-        if not self.ended:
+        if self._closed or not self.ended:  # the segment may have made the user close
             self._send(StreamAck(self.stream ^ 1, self.received, self._consumed, probe, tuple(self._early) if probe else ()))
 
     def _take_acknowledgement(self, ack: StreamAck) -> None:

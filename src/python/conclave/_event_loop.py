@@ -81,16 +81,24 @@ class _Future(asyncio.Future[Any]):
         return self.number
 
 
-class _Handle(asyncio.Handle):
-    """The loop fills in the members, which is much faster than the constructor."""
-    __init__ = object.__init__  # type: ignore[assignment]
-    _source_traceback = _repr = None
+class _Bare:
+    """The loop fills in the members of its handles, which is much faster than their constructors."""
+    __slots__ = ()
+    __init__ = object.__init__
+    _source_traceback = None
+    _repr = property(lambda self: None, lambda self, text: None)
 
 
-class _Timer(asyncio.TimerHandle):
-    __init__ = object.__init__  # type: ignore[assignment]
-    _source_traceback = _repr = None
-    _scheduled = False
+class _Handle(_Bare, asyncio.Handle):
+    __slots__ = ()
+
+
+class _TimerHandle(_Bare, asyncio.TimerHandle):
+    __slots__ = ("number",)
+
+
+# When it is due in nanoseconds, its number, its deadline in seconds, and its handle or the future of a sleep().
+_Timer = tuple[int, int, float, Any]
 
 
 class AgentLoop(_BaseLoop):  # type: ignore[misc]
@@ -107,8 +115,8 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         self._closed = self._in_step = False
         self._error: BaseException | None = None
         self._ready: collections.deque[Any] = collections.deque()
-        self._timers: dict[int, Any] = {}
-        self._deadlines: list[tuple[int, int]] = []  # a heap of the timers' due times and numbers, with some cancelled ones
+        self._timers: dict[int, _Timer] = {}
+        self._deadlines: list[_Timer] = []  # a heap of the same, and of some cancelled ones
         self._latest_deadline = 0.0
         self._asked: dict[tuple[int, int], _Future] = {}
         self._computations: dict[int, _Future] = {}
@@ -145,12 +153,26 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         timers, deadlines = self._timers, self._deadlines
         if number not in timers:
             return
-        now_ns = max(native.now_ns(), timers[number].due_ns)
+        now_ns = timers[number][0] if len(timers) == 1 else max(timers[number][0], native.now_ns())
         while deadlines and deadlines[0][0] <= now_ns:
-            if timer := timers.pop(heapq.heappop(deadlines)[1], None):
-                self._ready.append(timer)
-                if timer._when > self._latest_deadline:
-                    self._latest_deadline = timer._when
+            _, number, when, target = heapq.heappop(deadlines)
+            if not timers.pop(number, None):
+                continue
+            if when > self._latest_deadline:
+                self._latest_deadline = when
+            if type(target) is _TimerHandle:
+                self._ready.append(target)
+            elif self._ready or (deadlines and deadlines[0][0] <= now_ns):
+                self.call_soon(_resolve, target, None)
+            else:
+                return _resume(target)
+
+    def put_in_inbox(self, sender: int, message: object) -> None:
+        if reader := self.inbox.put(sender, message):
+            if self._ready:
+                reader.set_result(None)
+            else:
+                _resume(reader)
 
     def end_work(self, number: int, completed: bool) -> None:
         _resolve(self._computations.pop(number, None), completed)
@@ -161,8 +183,8 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def resume_after_crash(self) -> None:
         """The crash has dropped the simulator's timers and computations."""
         self._deadlines.clear()
-        for timer in self._timers.values():
-            self._arm(timer)
+        for _, number, when, target in list(self._timers.values()):
+            self._arm(number, when, target)
         for number in list(self._computations):
             self.end_work(number, False)
 
@@ -308,31 +330,30 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     call_soon_threadsafe = call_soon
 
     def call_later(self, delay: float, callback: Callable[..., Any], *arguments: Any, context: Any = None) -> Any:
-        return self._start_timer(native.now() + delay, callback, arguments, context)
+        return self.call_at(native.now() + delay, callback, *arguments, context=context)
 
     def call_at(self, when: float, callback: Callable[..., Any], *arguments: Any, context: Any = None) -> Any:
-        return self._start_timer(when, callback, arguments, context)
-
-    def _start_timer(self, when: float, callback: Callable[..., Any], arguments: tuple[Any, ...], context: Any) -> Any:
-        timer: Any = _Timer()
-        timer._callback, timer._args, timer._loop = callback, arguments, self
-        timer._cancelled, timer._context = False, contextvars.copy_context() if context is None else context
-        timer._when, timer.number = when, self.new_number()
+        handle: Any = _TimerHandle()
+        handle._callback, handle._args, handle._loop = callback, arguments, self
+        handle._cancelled, handle._context = False, contextvars.copy_context() if context is None else context
+        handle._when, handle.number = when, self.new_number()
         if self._in_step or self.can_act():
-            self._timers[timer.number] = timer
-            self._arm(timer)
-        return timer
+            self._arm(handle.number, when, handle)
+        return handle
 
-    def _arm(self, timer: Any) -> None:
-        timer.due_ns = native.set_loop_timer(AWAITED, timer.number, timer._when)
-        heapq.heappush(self._deadlines, (timer.due_ns, timer.number))
+    def _arm(self, number: int, when: float, target: Any) -> None:
+        timer = self._timers[number] = native.set_loop_timer(AWAITED, number, when), number, when, target
+        heapq.heappush(self._deadlines, timer)
 
-    def _timer_handle_cancelled(self, timer: Any) -> None:
-        if timer.number in self._timers and self.can_act():
-            del self._timers[timer.number]
-            native.cancel_timer(AWAITED, timer.number)
+    def _timer_handle_cancelled(self, handle: Any) -> None:
+        self._cancel_timer(handle.number)
+
+    def _cancel_timer(self, number: int) -> None:
+        if number in self._timers and self.can_act():
+            del self._timers[number]
+            native.cancel_timer(AWAITED, number)
             if len(self._deadlines) > 2 * len(self._timers) + 16:
-                self._deadlines = sorted((each.due_ns, number) for number, each in self._timers.items())
+                self._deadlines = sorted(self._timers.values())
 
     def get_exception_handler(self) -> Any:
         return self._exception_handler
@@ -453,7 +474,30 @@ def _generator_abandoned(generator: AsyncGenerator[Any, Any]) -> None:
         loop.call_soon(loop.create_task, generator.aclose())
 
 
-sys.set_asyncgen_hooks(_generator_began, _generator_abandoned)
+def _resume(future: Any) -> None:
+    """Resolves a private future, and continues its task without an iteration of the loop. Requires that nothing is ready."""
+    callbacks = future._callbacks
+    if not callbacks or len(callbacks) > 1:  # no task drives the coroutine
+        return _resolve(future, None)
+    wake_up, context = callbacks[0]
+    future.remove_done_callback(wake_up)
+    future.set_result(None)
+    context.run(wake_up, future)
+
+
+async def sleep(delay: float, result: Any = None) -> Any:
+    """Completes after `delay` seconds of simulated time. It equals asyncio's own function, but needs no handle."""
+    loop = asyncio._get_running_loop()
+    if type(loop) is not AgentLoop or not delay > 0:
+        return await asyncio.tasks.sleep(delay, result)
+    future, number = loop.create_private_future(), loop.new_number()
+    loop._arm(number, native.now() + delay, future)
+    try:
+        await future
+    except BaseException:
+        loop._cancel_timer(number)
+        raise
+    return result
 
 
 def _resolve(future: _Future | None, result: object) -> None:
@@ -464,3 +508,8 @@ def _resolve(future: _Future | None, result: object) -> None:
 def _forget_if_observed(task: Any) -> None:
     if not task._log_traceback:
         _failed_tasks.pop(task, None)
+
+
+sys.set_asyncgen_hooks(_generator_began, _generator_abandoned)
+if asyncio.sleep is asyncio.tasks.sleep:
+    setattr(asyncio, "sleep", sleep)

@@ -49,6 +49,13 @@ def workload(label, protocol, n, rounds):
                     python=[str(HERE / "workloads.py")])
 
 
+def queues():
+    for style, protocol in (("callbacks", "queue"), ("coroutines", "async_queue")):
+        ours = workload(f"queues, n = 500, {style}", protocol, 500, 400)
+        theirs = measure(f"queues, n = 500, SimPy {style}", [sys.executable, HERE / "simpy_queues.py", protocol, "500", "400"], int)
+        print(f"  {ours / theirs:.2f} times the speed of SimPy")
+
+
 def main():
     for name, protocol, rounds in (("broadcast", "rounds", 1), ("unicast", "relay", 2000)):
         ours = workload(f"{name}, n = 1,000, callbacks", protocol, 1000, rounds)
@@ -56,6 +63,7 @@ def main():
         theirs = measure(f"{name}, n = 1,000, SimPy", with_simpy, int)
         print(f"  {ours / theirs:.1f} times the speed of SimPy")
     workload("unicast, n = 1,000, asyncio", "async_relay", 1000, 200)
+    queues()
     agents = [{"group": "replica", "count": 1000, "stack": ["unison"]},
               {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 2}}]
     ours = simulate("consensus template, n = 1,000, Python", agents, python=[str(TEMPLATE)], checks=["agreement"])

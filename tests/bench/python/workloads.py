@@ -1,4 +1,7 @@
-"""The two workloads of the comparison with SimPy, as Conclave agents."""
+"""The workloads of the comparison with SimPy, as Conclave agents."""
+
+import asyncio
+import random
 
 import conclave
 
@@ -53,3 +56,45 @@ class AsyncRelay(conclave.Agent):
             number = token.round + 1
             if number < self.rounds:
                 self.send((self.id + 1 + number % 7) % n, Token(number, 200))
+
+
+@conclave.message
+class Job:
+    visits_left: int
+
+
+@conclave.protocol("queue")
+class Queue(conclave.Agent):
+    """a network of queues: each job visits random agents, which serve it for an exponential time"""
+    rounds: int = conclave.option(1)
+
+    def on_start(self):
+        self.n, self.jobs = len(self.peers), []
+        self.send(random.randrange(self.n), Job(self.rounds))
+
+    def on_message(self, sender, job):
+        self.jobs.append(job)
+        if len(self.jobs) == 1:
+            self.set_timer(0, random.expovariate(100))
+
+    def on_timer(self, key):
+        job = self.jobs.pop(0)
+        if job.visits_left > 1:
+            self.send(random.randrange(self.n), Job(job.visits_left - 1))
+        if self.jobs:
+            self.set_timer(0, random.expovariate(100))
+
+
+@conclave.protocol("async_queue")
+class AsyncQueue(conclave.Agent):
+    """the same with a coroutine"""
+    rounds: int = conclave.option(1)
+
+    async def main(self):
+        n = len(self.peers)
+        self.send(random.randrange(n), Job(self.rounds))
+        while True:
+            _, job = await self.receive()
+            await asyncio.sleep(random.expovariate(100))
+            if job.visits_left > 1:
+                self.send(random.randrange(n), Job(job.visits_left - 1))
