@@ -93,19 +93,20 @@ std::vector<ExplanationStep> WaitObstacles::slow_message() const {
 }
 
 std::vector<ExplanationStep> WaitObstacles::unsettled_task() const {
-  if (!open() || wait_.stage->record != "task_started") return {};
-  std::map<std::string_view, std::size_t> started;  // by task: its last start
-  for (std::size_t i = wait_.from; i < rows_.size(); i++) {
+  if (!open() || progress_.unit().path->thing != "job") return {};
+  std::map<std::string_view, std::size_t> started;  // by task: its last start, or the lack of a worker
+  for (std::size_t i = progress_.reached().front().row; i < rows_.size(); i++) {
     if (rows_[i].kind != EventKind::emitted) continue;
     const std::string& name = trace_.subject(rows_[i]);
     const auto field = [&](std::string_view key) { return LineFields::find(trace_.text(rows_[i]), key); };
-    if (name == "task_started" && field("job") == progress_.unit().number) started[field("task")] = i;
+    if ((name == "task_started" || name == "task_unplaceable") && field("job") == progress_.unit().number)
+      started[field("task")] = i;
     if (name == "task_settled" && field("job") == progress_.unit().number) started.erase(field("task"));
   }
   if (started.empty()) return {};
   const std::size_t row = std::ranges::min_element(started, {}, [](const auto& task) { return task.second; })->second;
   const std::string others = started.size() > 1 ? fmt::format(", like {} more", started.size() - 1) : "";
-  return {{row, fmt::format("{}, which is never settled{}", in_words(trace_, rows_[row]), others), {}}};
+  return {{row, fmt::format("{}; that task is never settled{}", in_words(trace_, rows_[row]), others), {}}};
 }
 
 std::vector<ExplanationStep> WaitObstacles::last_activity() const {

@@ -1,5 +1,6 @@
 """Reports name the stuck work of every family, and stay readable with a thousand agents."""
 
+import collections
 import re
 import unittest
 from xml.etree import ElementTree
@@ -76,6 +77,11 @@ class Stalls(CliTest):
         self.assert_steps(jobs(1, "{ link: partition, between: [owner, member], from: 1s }", "7s"),
                           "waits for its result to reach the owner", r"does not reach owner\[0\]: blocked by a partition")
 
+    def test_a_job_waits_for_a_task_that_fits_no_worker(self):
+        text = jobs(1, "", "7s").replace("work: 1Gf", "work: 1Gf, memory: 8GB")
+        self.assert_steps(text.replace("[hierarchy_member]", "[hierarchy_member], hierarchy_member: { memory: 1GB }"),
+                          "that task is never settled, like 11 more")
+
     def test_a_message_waits_for_its_retransmission(self):
         self.assert_steps(
             scenario(["{ group: a, count: 1, stack: [at_least_once, traffic], traffic: { to: b }, "
@@ -137,6 +143,21 @@ class Page(Pages):
         self.assertIn("fails without any fault", self.text("[aria-label='cause test']"))
         self.assertIn("request 1 of client[0]", self.text("[aria-label='stuck work']"))
         self.assertNotIn("were down after a crash", self.text("main"))
+
+    def test_the_gantt_chart_has_a_bar_for_each_attempt_and_time_slice(self):
+        for name, record, label in (("review_loop", "attempt_failed", r", (failed|rejected|limit reached): "),
+                                    ("priorities", "task_preempted", ", preempted: ")):
+            with self.subTest(name):
+                self.expect(OK, self.conclave("run", PROJECT / f"scenarios/hierarchy/{name}.yaml", "--out", "out"))
+                trace = (self.folder / "out/trace.jsonl").read_text()
+                emitted = collections.Counter(re.findall(r'"record":\{"name":"(\w+)"', trace))
+                self.open(self.report("out"))
+                bars = self.browser.run("""[...document.querySelectorAll("[aria-label='Task execution'] .bar title")]
+                    .map(title => title.textContent)""")
+                self.assertEqual(emitted["task_started"] + emitted["task_resumed"], len(bars))
+                self.assertGreater(emitted[record], 0)
+                self.assertEqual(emitted[record], sum(bool(re.search(label, bar)) for bar in bars))
+                self.assertEqual(record == "attempt_failed", any(", attempt 2" in bar for bar in bars))
 
     def test_a_folder_without_a_test_says_so_and_runs_nothing(self):
         self.write("a.yaml", SMALL + 'faults: [{ behaviour: crash, agents: "replica[2..3]", at: 50ms }]\n')

@@ -15,6 +15,18 @@ def crash(replica, at="50ms"):
 
 JITTER = {"link": "jitter", "mean": "100us"}
 
+# Its answers depend on how often it has been started.
+COUNTING_NODE = """#!/usr/bin/python3 -S
+import json, sys
+with open(sys.argv[1], "a") as starts:
+    start = starts.tell() + starts.write("x")
+for line in sys.stdin:
+    message = json.loads(line)
+    number = message["body"]["msg_id"]
+    body = {"type": message["body"]["type"] + "_ok", "in_reply_to": number, "id": [start, number]}
+    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
+"""
+
 
 class Causes(CliTest):
     def scenario(self, faults, base=BASE, **sections):
@@ -81,6 +93,17 @@ class Causes(CliTest):
                 self.assertEqual([[1], [0], [], [1]], self.roles(result["cause_test"]), seed)
                 differing += self.conclave("run", self.scenario([loss], base), "--seed", seed, "--cause-runs", 0).returncode == OK
         self.assertGreater(differing, 0)  # or else no seed shows the difference
+
+    def test_a_run_that_cannot_be_reproduced_is_not_tested(self):
+        self.write("node", COUNTING_NODE).chmod(0o755)
+        self.write("starts", "")
+        base = ("seed: 1\nplatform: { star: { hosts: 2 } }\nstop_at: 9s\nchecks: [{ operations: { available: 100% } }]\n"
+                f"agents: [{{ group: n, count: 1, program: [./node, {self.folder}/starts], speaks: maelstrom }},\n"
+                "  { group: c, count: 1, stack: [maelstrom_client],\n"
+                "    maelstrom_client: { workload: unique-ids, time_limit: 3s } }]\n")
+        test = self.cause_test(self.scenario([{"link": "partition", "between": ["n", "c"], "from": "2s"}], base))
+        self.assertEqual("not_tested", test["status"])
+        self.assertIn("another fingerprint", test["reason"])
 
     def test_a_passing_run_has_no_test(self):
         self.assertNotIn("cause_test", self.run_json(self.scenario([crash(3)])))
