@@ -47,4 +47,12 @@ struct ElectionWon : RecordOf<ElectionWon> {
   static void fields(auto& self, auto& field) { field("epoch", self.epoch); }
 };
 
+/// To a member whose heartbeat is missing: send one now.
+struct HierarchyProbe : RecordOf<HierarchyProbe> {
+  static constexpr std::string_view kName = "hierarchy_probe";
+  RecordPtr body;  ///< a heartbeat of the sender
+  Meaning meaning() const { return body ? body->meaning() : Meaning(); }
+  static void fields(auto& self, auto& field) { field("body", self.body); }
+};
+
 }  // namespace conclave

@@ -46,22 +46,26 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
   set_beat(view, out);
 }
 
-void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
+HierarchyBeat HierarchyMember::heartbeat(const View& view, bool to_manager) const {
   HierarchyBeat beat;
-  beat.lag = lag;
+  beat.lag = heartbeats_.lag();
   beat.epoch = leads_ ? known_ : place_.epoch();
   beat.sent = view.now;
   beat.echo = root_said_;
   beat.under = place_.manager();
+  if (to_manager) beat.held = held();
+  return beat;
+}
+
+void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
+  heartbeats_.note_lag(lag);
   const std::vector<AgentId> reports = team_.reports();
   std::set<AgentId> to(reports.begin(), reports.end());
   if (leads_) to.insert(succession_.electors().begin(), succession_.electors().end());
   if (elector(view.self) && root_ != kNobody) to.insert(root_);
   to.erase(view.self), to.erase(place_.manager());
-  if (!to.empty()) out.multicast({to.begin(), to.end()}, share(HierarchyBeat(beat)));
-  if (place_.manager() == kNobody) return;
-  beat.held = held();
-  out.send(place_.manager(), share(std::move(beat)));
+  if (!to.empty()) out.multicast({to.begin(), to.end()}, share(heartbeat(view, false)));
+  if (place_.manager() != kNobody) out.send(place_.manager(), share(heartbeat(view, true)));
 }
 
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {

@@ -17,6 +17,10 @@ class HeartbeatLog {
   bool queued(Time now) const { return now < leaves_; }
   void on_send(const View& view) { leaves_ = view.now + view.backlog(); }
 
+  /// The lag that its latest periodic heartbeat has reported.
+  Duration lag() const { return lag_; }
+  void note_lag(Duration lag) { lag_ = lag; }
+
   void count() { beats_++; }
   /// Returns true, and counts from zero again, if this many have been counted.
   bool take_period(std::int64_t beats) {
@@ -40,6 +44,7 @@ class HeartbeatLog {
   static constexpr int kStraysTolerated = 1;
 
   Time leaves_;  ///< when the latest heartbeat starts to leave the link
+  Duration lag_{};
   std::int64_t beats_ = 0;
   std::map<AgentId, int> strays_;
   std::map<AgentId, PeerClock> clocks_;
@@ -49,6 +54,7 @@ class HeartbeatLog {
 class RootLease {
  public:
   bool expired(Time now) const { return now > end_; }
+  Time end() const { return end_; }
   void extend_to(Time end) { end_ = end; }
 
   /// The election counts as a confirmation by all.

@@ -85,7 +85,10 @@ void HierarchyMember::keep_lease(const View& view, Outbox& out) {
   if (succession_.kind() != ElectionKind::lease || !oversight_.on() || succession_.electors().size() < 2) return;
   const Time end = succession_.lease_end(lease_.echoes(), view.now);
   lease_.extend_to(end);
-  end > view.now ? out.set_timer({.name = kLease}, end - view.now) : out.set_timer({.name = kLease}, Duration(1));
+  // Without losses, a heartbeat is confirmed within a round trip and two intervals.
+  const Duration slack = options_.lease - oversight_.beat() * 9 / 4 - 2 * transit_;
+  const Duration left = end - view.now, early = std::max(left - slack, oversight_.probe_interval());
+  out.set_timer({.name = kLease}, std::max(std::min(left, early), Duration(1)));
 }
 
 void HierarchyMember::on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {

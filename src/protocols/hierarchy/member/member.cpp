@@ -19,6 +19,7 @@
 //   work.cpp         orders go down, results come up
 //   direct_data.cpp  large results go from worker to worker
 //   failure_handling.cpp   who is missed, and what becomes of the work of the lost
+//   probes.cpp       what is asked of a member before it is missed
 //   retransmission.cpp   what is sent again after a loss
 //   trust.cpp        who keeps, favours or blames, and has to go
 //   leadership.cpp   who stands at the root
@@ -70,7 +71,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       exchange_(options.data == DataPath::direct),
       labour_(labour_profile(profile_, deployment), needs_of(options),
               options.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, options.data == DataPath::direct),
-      oversight_({options.detector, options.heartbeat, options.timeout, options.phi}, kSilence),
+      oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
       discipline_({options.heartbeat, options.calm, options.probation}),
       send_queue_(options.pace && options.heartbeat > Duration() ? options.heartbeat / 4 : kLongestDuration),
@@ -184,9 +185,9 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
     case kRegister: return registration_over(view, out);
     case kJoin: return in_place(view, out);
     case kBeat: return beat(view, out);
-    case kSilence: return suspect(view, agent(key.id), out);
+    case kSilence: return on_silence(view, agent(key.id), out);
     case kOrphan: return leave_place(view, "its manager is gone", out);
-    case kLease: return step_down(view, "its lease has run out", out);
+    case kLease: return on_lease_timer(view, out);
     case kBackoff: return resume(view, key.id, out);
     case kRemoval: return apply_removals(view, out);
     case kRootSearch: return root_ == kNobody ? call_election(view, out) : void();
@@ -237,6 +238,8 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
                          [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
                          [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
                      });
+  if (const auto* probe = known ? nullptr : message.body->as<HierarchyProbe>())
+    return on_probe(view, from, *probe, out);
   if (!known && !hear_data(view, message, out) && elector(view.self)) hear_elector(view, message, out);
 }
 

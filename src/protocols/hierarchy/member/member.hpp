@@ -10,6 +10,7 @@
 #include "core/clock.hpp"
 #include "core/clock_tolerance.hpp"
 #include "core/derivation.hpp"
+#include "protocols/hierarchy/election_messages.hpp"
 #include "protocols/hierarchy/member/discipline.hpp"
 #include "protocols/hierarchy/member/heartbeats.hpp"
 #include "protocols/hierarchy/member/labour.hpp"
@@ -113,6 +114,7 @@ class HierarchyMember final : public Protocol {
   void beat(const View& view, Outbox& out);
   void on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
   void on_report_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
+  HierarchyBeat heartbeat(const View& view, bool to_manager) const;
   void send_beats(const View& view, Duration lag, Outbox& out);
   void on_stray(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
   void suspect(const View& view, AgentId agent, Outbox& out);
@@ -123,6 +125,12 @@ class HierarchyMember final : public Protocol {
   void on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
   void remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out);
   void apply_removals(const View& view, Outbox& out);
+
+  // probes.cpp
+  void on_silence(const View& view, AgentId agent, Outbox& out);
+  void on_lease_timer(const View& view, Outbox& out);
+  void probe(const View& view, AgentId agent, Outbox& out);
+  void on_probe(const View& view, AgentId from, const HierarchyProbe& probe, Outbox& out);
 
   // retransmission.cpp
   void retransmit(const View& view, Outbox& out);

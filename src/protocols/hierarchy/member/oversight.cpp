@@ -13,7 +13,7 @@ constexpr std::int64_t kLn10 = 2'302'585;
 
 void Oversight::watch(const View& view, AgentId agent, Outbox& out) {
   if (!on() || agent == view.self || !watches_.try_emplace(agent, Watch{view.now, rules_.beat}).second) return;
-  out.set_timer(key(agent), patience(agent));
+  out.set_timer(key(agent), first_wait(agent));
 }
 
 void Oversight::unwatch(AgentId agent, Outbox& out) {
@@ -32,8 +32,19 @@ bool Oversight::heard(const View& view, AgentId agent, Outbox& out) {
   Watch& watch = known->second;
   watch.mean += (view.now - watch.last - watch.mean) / kMemory;
   watch.last = view.now;
-  out.set_timer(key(agent), patience(agent));
+  out.set_timer(key(agent), first_wait(agent));
   return std::exchange(watch.suspected, false);
+}
+
+Duration Oversight::first_wait(AgentId agent) const {
+  return rules_.probes ? std::min(patience(agent), rules_.beat + probe_interval()) : patience(agent);
+}
+
+bool Oversight::wait_longer(const View& view, AgentId agent, Outbox& out) {
+  const Duration left = patience(agent) - (view.now - watches_.at(agent).last);
+  if (left <= Duration()) return false;
+  out.set_timer(key(agent), std::min(left, probe_interval()));
+  return true;
 }
 
 void Oversight::suspect(AgentId agent) {

@@ -8,6 +8,7 @@
 //              with exponential intervals of the mean that has been seen (as Cassandra has it): mean phi ln 10
 #pragma once
 
+#include <algorithm>
 #include <map>
 
 #include "core/params.hpp"
@@ -29,6 +30,7 @@ class Oversight {
     Duration beat{};  ///< 0: nobody is watched
     Duration timeout{};
     std::uint32_t phi = 8;
+    bool probes = false;  ///< the timer also fires before the end of the patience, from a missing heartbeat on
   };
   Oversight(Rules rules, std::uint32_t timer) : rules_(rules), timer_(timer) {}
 
@@ -43,6 +45,9 @@ class Oversight {
   bool heard(const View& view, AgentId agent, Outbox& out);
   /// When something last came from it, or when the watch began. Requires that it is watched.
   Time last_heard(AgentId agent) const { return watches_.at(agent).last; }
+  Duration probe_interval() const { return std::max(rules_.beat / 2, Duration(1)); }
+  /// Its timer has fired. Sets it again and returns true if the patience has not ended. Requires that it is watched.
+  bool wait_longer(const View& view, AgentId agent, Outbox& out);
   /// Its timer has fired: it has been silent too long.
   void suspect(AgentId agent);
   bool suspects(AgentId agent) const;
@@ -55,6 +60,7 @@ class Oversight {
     Duration mean;  ///< of the intervals so far, recent ones counting more
     bool suspected = false;
   };
+  Duration first_wait(AgentId agent) const;
   TimerKey key(AgentId agent) const { return {.name = timer_, .id = index(agent)}; }
 
   const Rules rules_;
