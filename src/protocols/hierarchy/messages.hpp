@@ -274,9 +274,11 @@ struct HierarchySteal : RecordOf<HierarchySteal> {
   static constexpr std::string_view kName = "hierarchy_steal";
   Epoch epoch;
   std::uint32_t skills = 0;  ///< kinds of tasks that it works at, as bits
+  std::vector<std::uint64_t> speeds{};  ///< of its workers together: of all, then of those for each kind of task
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("skills", self.skills);
+    field("speeds", self.speeds);
   }
 };
 

@@ -203,7 +203,10 @@ void HierarchyMember::on_work(const View& view, const WorkFinished& work, Outbox
     case kResultSent:
     case kDataSent: return outgoing_.finish(work.key.id);
     default:
-      if (const ResultPtr result = labour_.finish(view, work, out)) report(view, result, out);
+      if (const ResultPtr result = labour_.finish(view, work, out)) {
+        if (result->completed) team_.withdraw(result->name);  // it was a worker when it began
+        report(view, result, out);
+      }
   }
 }
 

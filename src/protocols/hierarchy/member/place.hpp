@@ -32,7 +32,7 @@ class MemberPlace {
 
   /// Returns the branches of the previous place.
   Branches take(AgentId manager, Epoch epoch, std::vector<OrgNode> nodes) {
-    new_term_ = epoch.term != epoch_.term;
+    new_term_ = epoch.term != epoch_.term || (new_term_ && manager == kNobody);
     epoch_ = epoch;
     manager_ = manager;
     nodes_ = std::move(nodes);

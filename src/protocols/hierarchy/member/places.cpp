@@ -76,11 +76,15 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   known_ = epoch;
   if (manager != place_.manager()) contact_.on_new_manager(view.now);
   out.cancel_timer({.name = kOrphan});
+  const bool new_root = epoch.term != place_.epoch().term;
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
   const std::set<AgentId> kept = unchanged_since(before);
   team_.reset(view, place_.nodes(), kept);
   // Above teams everything is shared out at once: what waits, waits with the leaders, who exchange it.
   team_.set_window(teams_ && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
+  // A new root gives out all that nobody has, and learns who has the rest. A former subordinate may be at these tasks.
+  if (new_root) team_.give_away_all(), exchange_.forget_loans();
+  if (!peers.empty()) exchange_.set_team(place_.nodes());
   std::sort(peers.begin(), peers.end());
   for (const OrderPtr& order : exchange_.reset(std::move(peers))) team_.enqueue(order);
   if (team_.empty() && manager != kNobody) keep_one_window();

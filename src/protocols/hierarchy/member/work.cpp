@@ -24,7 +24,7 @@ void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& o
   if ((from != place_.manager() && !peer) || !placed()) return;
   exchange_.busy();
   if (peer) {
-    if (outgoing_.has_report(order->name)) return;
+    if (outgoing_.has_report(order->name) || exchange_.just_returned(from, order->name)) return;
     if (exchange_.borrow(from, order->name)) {
       out.emit(WorkTaken{.from = from, .job = order->name.job, .task = order->name.task});
     } else if (const std::vector<TaskName> own = held(); std::binary_search(own.begin(), own.end(), order->name)) {
@@ -58,7 +58,8 @@ void HierarchyMember::give_out(const View& view, Outbox& out) {
 void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out) {
   if (!exchange_.has(from) || steal.epoch.term != place_.epoch().term) return;
   const auto has_not_come_back = [&](TaskName name) { return !exchange_.lent(name); };
-  const std::vector<OrderPtr> half = team_.give_away_half(steal.skills, has_not_come_back);
+  const auto share_of_kind = [&](std::uint32_t kind) { return exchange_.share_for(steal, kind); };
+  const std::vector<OrderPtr> half = team_.give_away_half(steal.skills, has_not_come_back, share_of_kind);
   for (const OrderPtr& order : half) exchange_.lend(view, from, order, place_.epoch(), out);
   if (!half.empty()) return;
   HierarchyNothing nothing;

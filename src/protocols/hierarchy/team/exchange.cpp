@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocols/hierarchy/team/workforce.hpp"
+
 namespace conclave {
 
 std::vector<OrderPtr> Exchange::reset(std::vector<AgentId> peers) {
@@ -17,6 +19,29 @@ std::vector<OrderPtr> Exchange::reset(std::vector<AgentId> peers) {
   return back;
 }
 
+void Exchange::set_team(const std::vector<OrgNode>& nodes) {
+  constexpr std::uint32_t kRoles = 31;  // the last bit of `skills` names none
+  speeds_.assign(1, 0);
+  for (const OrgNode& node : nodes) {
+    if (node.skills == 0) continue;
+    speeds_[0] += node.speed * node.cores;
+    for (std::uint32_t kind = 0; kind < kRoles; kind++) {
+      if (!(node.skills >> kind & 1)) continue;
+      speeds_.resize(std::max<std::size_t>(speeds_.size(), kind + 2));
+      speeds_[kind + 1] += Workforce::Kind{0, node.skills, node.speed, node.paces}.speed_at(kind) * node.cores;
+    }
+  }
+}
+
+double Exchange::share_for(const HierarchySteal& steal, std::uint32_t kind) const {
+  const auto speed_in = [](const std::vector<std::uint64_t>& speeds, std::size_t at) {
+    return at < speeds.size() ? static_cast<double>(speeds[at]) : 0;
+  };
+  const std::size_t role = std::size_t{kind} + 1, at = speed_in(steal.speeds, role) > 0 ? role : 0;
+  const double theirs = speed_in(steal.speeds, at);
+  return theirs > 0 ? theirs / (theirs + speed_in(speeds_, at)) : 1;
+}
+
 bool Exchange::has(AgentId peer) const {
   return std::binary_search(peers_.begin(), peers_.end(), peer);
 }
@@ -28,6 +53,7 @@ void Exchange::seek(Epoch epoch, std::uint32_t skills, Outbox& out) {
   HierarchySteal steal;
   steal.epoch = epoch;
   steal.skills = skills;
+  steal.speeds = speeds_;
   out.send(peers_[next_++ % peers_.size()], share(std::move(steal)));
 }
 
@@ -53,6 +79,9 @@ void Exchange::send(const View& view, Loan& loan, Epoch epoch, Outbox& out) {
 }
 
 void Exchange::repeat(const View& view, Duration after, Epoch epoch, Outbox& out) {
+  constexpr std::uint64_t kBeatsToCross = 5;  // more than a round trip, and less than the time between two repetitions
+  beats_++;
+  std::erase_if(returned_, [&](const auto& each) { return beats_ - each.second > kBeatsToCross; });
   for (auto& [name, loan] : lent_) {
     // A transfer gets there, or is known to have failed.
     if (loan.failed || (loan.transfer == 0 && view.now - loan.at >= after)) send(view, loan, epoch, out);
@@ -93,6 +122,7 @@ std::optional<AgentId> Exchange::creditor(TaskName name) {
   if (known == borrowed_.end()) return std::nullopt;
   const AgentId peer = known->second.back();
   known->second.pop_back();
+  if (beats_ > 0) returned_[{peer, name}] = beats_;  // without heartbeats no loan is repeated
   if (known->second.empty()) borrowed_.erase(known);
   return peer;
 }

@@ -95,10 +95,11 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
   if (known == reports_.end()) return false;
   const std::size_t waiting_before = queue_.size();
   Report& report = known->second;
-  report.joined = true;
+  // A second answer to one charter may have crossed the orders that followed the first.
+  const bool first = !std::exchange(report.joined, true);
   report.members_joined = members;
   // What it had been given and does not have never reached it, or went down with somebody: it waits again.
-  for (auto given = report.given.begin(); given != report.given.end();) {
+  for (auto given = report.given.begin(); first && given != report.given.end();) {
     if (given->second.waits || given->second.transfer > 0 ||
         std::binary_search(held.begin(), held.end(), given->first)) {
       ++given;
@@ -269,18 +270,27 @@ std::uint32_t Team::skills() const {
 }
 
 std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::function<bool(TaskName)>& may_go) {
+  return give_away_half(skills, may_go, [](std::uint32_t) { return 1.0; });
+}
+
+std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::function<bool(TaskName)>& may_go,
+                                           const std::function<double(std::uint32_t)>& share_of_kind) {
   std::vector<Rank> theirs;
+  std::map<std::uint32_t, double> quota;  // by kind
   for (const auto& [rank, order] : queue_) {
     const std::uint32_t kind = order->task.kind;
     const bool able = order->kind != OrderKind::by_role || kind == kNoSkill || (kind < kKinds && (skills >> kind & 1));
     // The other team may have no worker that it fits, and an author stays with its task.
     const TaskDetails& details = details_of(order->task);
     const bool bound = details.constrained() || details.author != kNobody || details.previous != kNoTask;
-    if (able && !bound && may_go(order->name)) theirs.push_back(rank);
+    if (!able || bound || !may_go(order->name)) continue;
+    theirs.push_back(rank);
+    quota[kind] += share_of_kind(kind);
   }
   std::vector<OrderPtr> orders;
-  for (std::size_t half = theirs.size() / 2; half > 0; half--, theirs.pop_back()) {
+  for (const std::size_t half = theirs.size() / 2; orders.size() < half && !theirs.empty(); theirs.pop_back()) {
     const auto waiting = queue_.find(theirs.back());
+    if (quota[waiting->second->task.kind]-- < 0.5) continue;
     orders.push_back(waiting->second);
     held_.erase(waiting->second->name);
     queue_.erase(waiting);

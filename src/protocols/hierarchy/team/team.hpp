@@ -131,6 +131,9 @@ class Team {
   /// All that waits, or the less urgent half of what others with such skills can do and may have; it is gone from here.
   std::vector<OrderPtr> give_away_all();
   std::vector<OrderPtr> give_away_half(std::uint32_t skills, const std::function<bool(TaskName)>& may_go);
+  /// No more than this share of the tasks of each kind, rounded.
+  std::vector<OrderPtr> give_away_half(std::uint32_t skills, const std::function<bool(TaskName)>& may_go,
+                                       const std::function<double(std::uint32_t)>& share_of_kind);
   /// Forgets a job.
   void forget(const View& view, std::uint64_t job);
 
@@ -178,8 +181,8 @@ class Team {
     bool joined = false;
     std::uint32_t members_joined = 0;
     std::map<TaskName, Given> overdue;  ///< that it still has, although they wait for others or are done
-    std::vector<TaskName> other_work;   ///< that it has, and that is neither given nor overdue; ascending
-    Time other_work_seen{};             ///< when it last got more of that
+    std::set<TaskName> recalled;        ///< that it has been told to drop, and may still list
+    Time other_work_seen{};             ///< when it last had a task that is not given, overdue or recalled
     double speed_ratio = 1;             ///< of its fastest worker to its slowest
 
     bool accepts(TaskName name) const {

@@ -104,7 +104,7 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   std::vector<TaskName> names = recall.names;
   for (const TaskName name : names) {
     report.overdue.erase(name);
-    report.other_work.insert(std::ranges::upper_bound(report.other_work, name), name);  // until the recall arrives
+    report.recalled.insert(name);
   }
   if (!names.empty()) out.send(agent, share(std::move(recall)));
   return names;
@@ -115,10 +115,11 @@ void Team::note_backlog(const View& view, AgentId agent, const std::vector<TaskN
   if (known == reports_.end()) return;
   Report& report = known->second;
   std::erase_if(report.overdue, [&](const auto& each) { return !std::ranges::binary_search(held, each.first); });
-  std::vector<TaskName> other = held;
-  std::erase_if(other, [&](TaskName name) { return report.given.contains(name) || report.overdue.contains(name); });
-  if (!std::ranges::includes(report.other_work, other)) report.other_work_seen = view.now;
-  report.other_work = std::move(other);
+  std::erase_if(report.recalled, [&](TaskName name) { return !std::ranges::binary_search(held, name); });
+  const auto other_work = [&](TaskName name) {
+    return !report.given.contains(name) && !report.overdue.contains(name) && !report.recalled.contains(name);
+  };
+  if (std::ranges::any_of(held, other_work)) report.other_work_seen = view.now;
 }
 
 }  // namespace conclave

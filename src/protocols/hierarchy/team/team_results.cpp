@@ -94,6 +94,7 @@ void Team::recall(const View& view, TaskName name, Outbox& out, Epoch epoch) {
     recall.epoch = given == report.given.end() ? epoch : given->second.order->epoch;
     recall.names = {name};
     if (given != report.given.end()) take(view, report, given);
+    if (!rules_.recalls) report.recalled.insert(name);
     out.send(agent, share(std::move(recall)));
   }
   held_.erase(name), doubled_.erase(name);
@@ -112,6 +113,7 @@ void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& o
     const std::uint32_t beats = listed == before.end() ? 1 : listed->second + 1;
     beats < kBeatsUntilRecall ? void(report.obsolete[name] = beats) : recall.names.push_back(name);
   }
+  if (!rules_.recalls) report.recalled.insert(recall.names.begin(), recall.names.end());
   if (!recall.names.empty()) out.send(agent, share(std::move(recall)));
 }
 
