@@ -39,6 +39,7 @@ class Case:
     oracle: Oracle
     bytes_limit: float
     report_oracle: Oracle = lambda report: ()  # takes the whole report instead of its `outcome`
+    files: dict[str, str] = dataclasses.field(default_factory=dict)  # by name: the text of those that the scenario reads
 
 
 class Draft:

@@ -58,6 +58,7 @@ def keep(folder: pathlib.Path, result: judge.Result) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     path = folder / f"{result.case.name.replace(':', '_')}.yaml"
     path.write_text(json.dumps(result.case.scenario, indent=1) + "\n", encoding="utf-8")
+    judge.write_files(folder, result.case)
 
 
 def main() -> int:

@@ -86,6 +86,21 @@ class GeneratorTest(unittest.TestCase):
         self.assertRegex(" ".join(result.problems), "^traffic: ")
         self.assertIsNone(known_defect(result))
 
+    def test_every_kind_of_job_is_generated(self) -> None:
+        features = frozenset().union(*(case.features for case in CASES if case.name.startswith("jobs:")))
+        wanted = {"two speeds", "many speeds", "several cores", "heavy tail", "wrong estimates", "stream", "priorities",
+                  "specialists", "able root", "enforce_deadlines", "created tasks", "root crash", "auctioned"}
+        self.assertEqual(wanted - features, set())
+
+    def test_a_job_on_hosts_that_are_slower_than_the_bound_assumes_fails(self) -> None:
+        case = next(case for case in CASES if case.name.startswith("jobs:") and not case.scenario["faults"]
+                    and {"lan", "even hosts", "bag"} <= case.features and "stream" not in case.features)
+        self.assertEqual([], judge.run(PROGRAM, case).problems)
+        slower = {name: text.replace('speed="1000Mf"', 'speed="250Mf"') for name, text in case.files.items()}
+        longer = {**case.scenario, "stop_at": "200s", "checks": ["tree"]}
+        result = judge.run(PROGRAM, dataclasses.replace(case, files=slower, scenario=longer))
+        self.assertRegex(result.problems[0], "^a job took .* limit")
+
     def test_a_growth_of_25_percent_fails(self) -> None:
         def differences(measured: int) -> list[str]:
             return list(totals.differences({"gossip": {"bytes, sum": 100}}, {"gossip": {"bytes, sum": measured}}))

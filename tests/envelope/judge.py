@@ -31,9 +31,15 @@ def problems_in(case: Case, report: Json) -> list[str]:
     return problems
 
 
+def write_files(folder: pathlib.Path, case: Case) -> None:
+    for name, text in case.files.items():
+        (folder / name).write_text(text, encoding="utf-8")
+
+
 def run(program: pathlib.Path, case: Case) -> Result:
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "scenario.yaml").write_text(json.dumps(case.scenario), encoding="utf-8")
+        write_files(pathlib.Path(folder), case)
         command = ["prlimit", f"--cpu={CPU_SECONDS}", str(program), "run", "scenario.yaml", "--json", "--no-trace",
                    "--threads", "1", "--out", "results"]
         finished = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)

@@ -3,7 +3,7 @@
 from typing import Callable
 
 from draft import Case, Draft
-from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, load, membership, pipeline, tcp
+from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, jobs, load, membership, pipeline, tcp
 
 FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "consensus": consensus.generate,
@@ -12,6 +12,7 @@ FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "auction": auction.generate,
     "bundles": bundles.generate,
     "hierarchy": hierarchy.generate,
+    "jobs": jobs.generate,
     "pipeline": pipeline.generate,
     "gossip": gossip.generate,
     "membership": membership.generate,

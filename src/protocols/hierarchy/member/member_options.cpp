@@ -109,8 +109,8 @@ void add_care(Params<MemberOptions>& table) {
            "root's longest burst")
       .only_if("task_timeout is 0s")
       .add("task_timeout", &O::task_timeout,
-           "time that a subordinate may keep a task, per level of its branch, or three times the expected work if "
-           "that is more. The second violation dismisses it. 0s: no limit")
+           "time that a subordinate may keep a task, per level of its branch, or three times its expected work if "
+           "that is more. The second violation that no wrong estimate explains dismisses it. 0s: no limit")
       .add("probation", &O::probation, "time for which a dismissed member gets no place");
 }
 

@@ -1,0 +1,184 @@
+"""Hierarchies with real jobs: uneven hosts, heavy tails, wrong estimates, skills, deadlines, streams and created tasks.
+
+Each task is done and paid once, no member is accused or left out, and each job ends within FACTOR times a lower bound
+that job_graphs.py computes.
+"""
+
+import dataclasses
+from typing import Iterator, Sequence
+
+from draft import Case, Draft, Json, duration, expect
+from job_graphs import SKILLS, Job, Member, chain_time, draw_job, least_makespan, platform_file
+
+# Graham's bound for list scheduling is 2. The rest is for roles, teams and windows, which keep a worker from some tasks.
+FACTOR = 3
+START = 3  # seconds until the first job
+CONTRACTORS = 8
+
+
+def draw_members(draft: Draft, count: int, skills: Sequence[str], options: Json) -> list[Member]:
+    hosts = draft.random.choice(["even hosts", "two speeds", "two speeds", "many speeds", "several cores"])
+    staff = draft.random.choice(["generalists", "specialists", "specialists", "able root"]) if skills else "no skills"
+    draft.features |= {hosts, staff}
+
+    def skills_of(rank: int) -> frozenset[str]:
+        if staff == "specialists":  # at least three members have each skill
+            return frozenset({skills[rank % len(skills)], *draft.random.sample(list(skills), draft.random.randint(0, 1))})
+        return frozenset(skills[:-1] if staff == "able root" and rank > 0 else skills)
+
+    def speed() -> float:
+        if hosts == "two speeds":
+            return draft.random.choice([1, 1, 8])
+        return round(draft.random.uniform(1, 4), 1) if hosts == "many speeds" else 1
+
+    members = [Member(speed(), draft.random.choice([1, 4]) if hosts == "several cores" else 1, skills_of(rank))
+               for rank in range(count)]
+    if hosts == "several cores":
+        options["all_cores"] = True
+    if skills:
+        options["roles"] = [{"skill": skill} for skill in skills]
+        options["profiles"] = [{"first": rank, "abilities": [80, *(90 * (skill in member.skills) for skill in skills)]}
+                               for rank, member in enumerate(members)]
+    return members
+
+
+def working_members(members: Sequence[Member], managers: int, crashed: Sequence[int]) -> list[Member]:
+    """All but the root, the crashed and as many of the weakest as there are other managers. The last one with a skill stays."""
+    staff = [member for rank, member in enumerate(members) if rank > 0 and rank not in crashed]
+    lacking = members[0].skills.difference(*(member.skills for member in staff))
+    spare = managers - 1 + (0 in crashed)
+    for member in sorted(staff, key=lambda each: each.speed * each.cores):
+        others = list(staff)
+        others.remove(member)
+        if spare > 0 and others and member.skills <= frozenset().union(*(other.skills for other in others)):
+            staff, spare = others, spare - 1
+    return staff + [dataclasses.replace(members[0], skills=lacking)] * bool(lacking)
+
+
+def allowed_time(draft: Draft, job: Job, staff: Sequence[Member]) -> float:
+    """No scheduler can keep a task of unknown size from a slow host, so such a chain counts at the slowest speed."""
+    unknown = any(task.work != task.estimate for task in job.tasks)
+    bound = max(least_makespan(job, staff), chain_time(job, staff, slowest=True) * unknown)
+    return FACTOR * bound + 40 * draft.network.delay + 0.1
+
+
+def latest_ends(arrivals: Sequence[float], times: Sequence[float]) -> list[float]:
+    """Later jobs may overtake, so each job must end with its busy period in a queue with these service times."""
+    periods: list[tuple[int, float]] = []  # the number of jobs, and the end
+    for arrival, time in zip(arrivals, times):
+        count, end = periods.pop() if periods and arrival < periods[-1][1] else (0, arrival)
+        periods.append((count + 1, end + time))
+    return [end for count, end in periods for _ in range(count)]
+
+
+def losses(result: Json, repeats: int) -> Iterator[str]:
+    waste = result["waste"]
+    if result["accusations"] or result["observed_abilities"]:
+        yield f"honest members are accused: {result['accusations'] or result['observed_abilities']}"
+    if waste["unplaced_members"] or waste["fallbacks"]:
+        yield f"{result['unassigned_agents']} have no place, and {waste['fallbacks']} tasks ran as fallbacks"
+    if waste["repeated_executions"] > repeats:
+        yield f"{waste['repeated_executions']} repeated executions, limit {repeats}"
+    for job in result["jobs"]:
+        makespan = job.get("measured", {}).get("makespan_ns")
+        if makespan and not job["measured"].get("lower_bound_ns", 0) <= makespan <= job["predicted"].get("upper", makespan):
+            yield f"a makespan of {makespan} ns is outside the reported bounds"
+
+
+def add_fault(draft: Draft, count: int, busy_for: float) -> list[int]:
+    """Returns the ranks that crash."""
+    fault = draft.random.choice(["none", "none", "none", "root crash", "root crash", "crash", "jitter"])
+    if fault == "jitter":
+        draft.faults.append({"link": "jitter", "mean": duration(draft.network.delay / 5)})
+    if "crash" not in fault or "able root" in draft.features:
+        return []
+    rank = 0 if fault == "root crash" else draft.random.randrange(1, count)
+    draft.features.add(fault)
+    draft.faults.append({"behaviour": "crash", "agents": f"member[{rank}]",
+                         "at": duration(START + draft.random.uniform(0, busy_for))})
+    return [rank]
+
+
+def add_stream(draft: Draft, jobs: Sequence[Job], gap: float) -> list[float]:
+    """Gives each job an owner of its own, and returns the times of arrival."""
+    arrivals = [float(START)]
+    for _ in jobs[1:]:
+        arrivals.append(arrivals[-1] + draft.random.expovariate(1 / gap))
+    priorities = len(jobs) > 1 and draft.random.random() < 0.5
+    draft.features |= {*["stream"] * (len(jobs) > 1), *["priorities"] * priorities}
+    for number, (job, arrival) in enumerate(zip(jobs, arrivals)):
+        written = job.written() | ({"priority": draft.random.randrange(3)} if priorities else {})
+        draft.add_group(f"owner{number}", 1, ["job_owner"], workload={"requests": 1, "start": duration(arrival)},
+                        job_owner={"job": written})
+    return arrivals
+
+
+def own_workers(draft: Draft) -> Case:
+    skills = SKILLS[:draft.random.choice([0, 0, 2, 3])]
+    count = draft.random.choice([10, 16] if skills else [4, 10, 16])
+    options: Json = {"structure": draft.random.choice(["tree", "tree", "flat", "teams", "deep", "best"]),
+                     "speculate": draft.random.random() < 0.5, "enforce_deadlines": draft.random.random() < 0.5}
+    draft.features |= {name for name in ("speculate", "enforce_deadlines") if options[name]}
+    members = draw_members(draft, count, skills, options)
+    draft.add_group("member", count, ["hierarchy_member"], hierarchy_member=options)
+    median = round(max(0.3, 20 * draft.network.delay), 2)
+    jobs = [draw_job(draft, count * draft.random.choice([1, 4]), median, skills) for _ in range(draft.random.choice([1, 1, 4]))]
+    least = [least_makespan(job, members) for job in jobs]
+    arrivals = add_stream(draft, jobs, max(least) * draft.random.choice([1, 10]))
+    crashed = add_fault(draft, count, arrivals[-1] - START + least[-1])
+    tasks = sum(len(job.executed()) for job in jobs)
+    recovery = (2 + 40 * draft.network.delay) * len(crashed)
+
+    def due(managers: int) -> list[float]:
+        staff = working_members(members, managers, crashed)
+        return [end + recovery for end in latest_ends(arrivals, [allowed_time(draft, job, staff) for job in jobs])]
+
+    def oracle(outcome: Json) -> Iterator[str]:
+        result = outcome["hierarchy"]
+        yield from expect(sum(job["completed"] for job in result["jobs"]), tasks, "tasks done")
+        # A late task may get a copy, and a crashed member below the root takes those of its branch with it.
+        copies = options["speculate"] or (options["enforce_deadlines"] and "wrong estimates" in draft.features)
+        yield from losses(result, tasks if copies or any(crashed) else 0)
+        for job, arrival, end, bound in zip(result["jobs"], arrivals, due(result["structure"]["managers"]), least):
+            if job["latency_ns"] > (end - arrival) * 1e9:
+                yield f"a job took {job['latency_ns'] / 1e9:.1f} s, limit {end - arrival:.1f} s"
+            if job["measured"]["makespan_ns"] < bound * 0.999e9:
+                yield f"a job took less than the lower bound of {bound:.2f} s"
+
+    stop_at = due(count // 2)[-1] + 1
+    completion = {"completion": {"failed_most": 0, "within": duration(stop_at)}}
+    case = draft.finish(f"{len(jobs)} jobs, {options['structure']} of {count} members", stop_at,
+                        ["tree", "role_holder", "capacity", "assignment_certificate", completion],
+                        oracle, 2 * stop_at * 20 * count * 400 + tasks * 20_000)
+    file = f"jobs_{draft.seed}.xml"
+    case.scenario["platform"] = {"file": file}
+    return dataclasses.replace(case, files={file: platform_file(draft, members)})
+
+
+def contractors(draft: Draft) -> Case:
+    """The members sell each task, and pay for it once even if the root crashes."""
+    count = draft.random.choice([4, 7])
+    options = {"structure": draft.random.choice(["flat", "deep"])}
+    draft.add_group("member", count, ["auctioned", "hierarchy_member"], hierarchy_member=options,
+                    auctioned={"auctioneer": {"bidders": "contractor"}})
+    draft.add_group("contractor", CONTRACTORS, ["bidder"], bidder={"capacity": count})
+    job = draw_job(draft, 3 * count, round(max(0.3, 20 * draft.network.delay), 2), ())
+    add_stream(draft, [job], 1)
+    tasks, serial = len(job.executed()), least_makespan(job, [Member(1, 1, frozenset())])
+    draft.features.add("root crash")
+    draft.faults.append({"behaviour": "crash", "agents": "member[0]",
+                         "at": duration(START + draft.random.uniform(0, serial / count))})
+
+    def oracle(outcome: Json) -> Iterator[str]:
+        yield from expect(outcome["hierarchy"]["jobs"][0]["completed"], tasks, "tasks done")
+        yield from expect(outcome["auction"]["done"], tasks, "tasks paid")
+        yield from losses(outcome["hierarchy"], 0)
+
+    stop_at = START + 5 + 2 * serial + tasks * (0.3 + 12 * draft.network.delay)
+    return draft.finish(f"contractors of a {options['structure']} of {count} members", stop_at,
+                        ["role_holder", "auction_payments"], oracle, 2 * stop_at * 20 * count * 400 + tasks * 100_000)
+
+
+def generate(draft: Draft) -> Case:
+    draft.network = dataclasses.replace(draft.network, file=None)
+    return contractors(draft) if draft.random.random() < 0.15 else own_workers(draft)
