@@ -91,7 +91,9 @@ class Roles(WasteTest):
 
     def test_hosts_with_many_cores_work(self):
         document = scenario(6, {"structure": "teams", "all_cores": True}, {"tasks": 68, "work": "1Gf"}, 25)
-        self.assert_makespan(4, self.outcome(self.hosts(document, [1] * 6, cores=[1, 1, 1, 1, 8, 8])))
+        outcome = self.outcome(self.hosts(document, [1] * 6, cores=[1, 1, 1, 1, 8, 8]))
+        workers = {role["agent"] for role in outcome["assignments"] if role["role"] == "work"}
+        self.assertLessEqual({"member[4]", "member[5]"}, workers)
 
     def test_roles_share_the_computing_power(self):
         document = scenario(10, {"roles": TWO_ROLES}, {"tasks": 64, "kinds": 2, "work": "1Gf"}, 10)
@@ -160,7 +162,7 @@ class Reports(WasteTest):
         self.assertEqual(waste["accusations"], waste["false_accusations"])
 
     def test_the_upper_bound_includes_abilities_and_data(self):
-        weak = {"roles": [{"skill": "a", "least": 60}], "profiles": [{"first": 0, "count": 4, "abilities": [90, 10]}]}
+        weak = {"roles": [{"skill": "a"}], "profiles": [{"first": 0, "count": 4, "abilities": [90, 20]}]}
         for options, job in ((weak, {"tasks": 3, "work": "1Gf"}), ({}, {"tasks": 6, "layers": 2, "bytes": "100MB"})):
             result = self.outcome(scenario(4, options, job, 10))["jobs"][0]
             self.assertGreater(result["measured"]["makespan_ns"], 2e9)

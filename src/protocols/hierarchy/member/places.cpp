@@ -164,7 +164,10 @@ void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJ
   if (!team_.has(from)) return;
   if (joined.epoch < charter_epoch()) return refuse(from, joined.epoch, HierarchyJoined::kName, out);
   // It may have given them back because nobody holds their role any more, and its answer has overtaken that.
-  if (team_.note_joined(view, from, joined.members, joined.held)) give_back(view, team_.take_hopeless(), out);
+  if (team_.note_joined(view, from, joined.members, joined.held)) {
+    if (place_.new_term() && !leads_) team_.give_away_all();  // as in take_place()
+    give_back(view, team_.take_hopeless(), out);
+  }
   if (!place_.ready() && team_.all_joined()) in_place(view, out);
   give_out(view, out);
 }
