@@ -54,6 +54,9 @@ class Deadlines(WasteTest):
                 outcome = self.outcome(scenario(7, {"enforce_deadlines": True, "structure": structure}, job, 25))
                 self.assertEqual(([], []), (outcome["accusations"], outcome["observed_abilities"]))
 
+    def test_deadlines_in_a_group_that_is_smaller_than_the_default_electorate(self):
+        self.assert_makespan(2, self.outcome(scenario(2, {"enforce_deadlines": True}, {"tasks": 2, "work": "1Gf"}, 3)))
+
     def test_an_idle_worker_is_found_although_estimates_are_wrong(self):
         job = {"tasks": 40, "work": "200Mf", "variation": {"distribution": "exponential"}}
         idle = {"behaviour": "claim_and_idle", "agents": "member[4]"}
@@ -115,6 +118,14 @@ class Roles(WasteTest):
             self.assert_makespan(outcome["jobs"][0]["predicted"]["makespan"] / 1e9, outcome, delta=0.01)
             self.assertLess(outcome["jobs"][0]["measured"]["makespan_ns"], 4.1e9)
 
+    def test_a_large_result_of_the_root_reaches_the_workers(self):
+        profiles = [{"first": 0, "abilities": [50, 100, 0]}, {"first": 1, "count": 3, "abilities": [100, 0, 100]}]
+        job = {"graph": [{"work": "1Gf", "skill": "a", "bytes": "1MB"},
+                         {"work": "1Gf", "skill": "b", "after": [0], "bytes": "1MB"},
+                         {"work": "1Gf", "skill": "a", "after": [1]}]}
+        for data in ("root", "direct"):
+            self.assert_makespan(3, self.outcome(scenario(4, {"roles": TWO_ROLES, "profiles": profiles, "data": data}, job, 5)))
+
 
 class DirectData(WasteTest):
     def test_a_result_leaves_when_its_task_ends(self):
@@ -135,7 +146,7 @@ class DirectData(WasteTest):
         graph = [{"name": f"n{task + 1}", "times": [f"{time}s" for time in times[task]], "after": list(edges),
                   "takes": [f"{size}MB" for size in edges.values()], "bytes": "27MB" if task < 9 else "1B"}
                  for task, edges in enumerate(inputs)]
-        job = {"hosts": ["member[1]", "member[2]", "member[3]"], "graph": graph}
+        job = {"workers": ["member[1]", "member[2]", "member[3]"], "graph": graph}
         document = scenario(4, {"structure": "heft", "data": "direct"}, job, 90)
         outcome = self.outcome(self.hosts(document, [1] * 4, bandwidth="8Mbps", latency="10us", sharing="FATPIPE"))
         self.assert_makespan(80, outcome)

@@ -162,19 +162,20 @@ def contractors(draft: Draft) -> Case:
     draft.add_group("member", count, ["auctioned", "hierarchy_member"], hierarchy_member=options,
                     auctioned={"auctioneer": {"bidders": "contractor"}})
     draft.add_group("contractor", CONTRACTORS, ["bidder"], bidder={"capacity": count})
-    job = draw_job(draft, 3 * count, round(max(0.3, 20 * draft.network.delay), 2), ())
+    job = draw_job(draft, 3 * count, 0.1, ())
     add_stream(draft, [job], 1)
     tasks, serial = len(job.executed()), least_makespan(job, [Member(1, 1, frozenset())])
+    selling = tasks * (0.3 + 12 * draft.network.delay)
     draft.features.add("root crash")
     draft.faults.append({"behaviour": "crash", "agents": "member[0]",
-                         "at": duration(START + draft.random.uniform(0, serial / count))})
+                         "at": duration(START + draft.random.uniform(0, (serial + selling) / count))})
 
     def oracle(outcome: Json) -> Iterator[str]:
         yield from expect(outcome["hierarchy"]["jobs"][0]["completed"], tasks, "tasks done")
         yield from expect(outcome["auction"]["done"], tasks, "tasks paid")
         yield from losses(outcome["hierarchy"], 0)
 
-    stop_at = START + 5 + 2 * serial + tasks * (0.3 + 12 * draft.network.delay)
+    stop_at = START + 5 + 2 * serial + selling
     return draft.finish(f"contractors of a {options['structure']} of {count} members", stop_at,
                         ["role_holder", "auction_payments"], oracle, 2 * stop_at * 20 * count * 400 + tasks * 100_000)
 

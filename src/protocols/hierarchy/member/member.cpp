@@ -97,6 +97,7 @@ void HierarchyMember::check(const Options& options, const Deployment& deployment
 
 void HierarchyMember::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   derive_timers(options, deployment, derivation);
+  options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
   // A sale cannot be cancelled, and the root's estimates do not include the auction.
   if (!derivation.given("speculate") && deployment.estimate.options(deployment.group.name, "auctioned"))
     options.speculate = false;

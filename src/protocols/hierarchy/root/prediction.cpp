@@ -170,6 +170,7 @@ class Forecast {
       std::set<std::uint32_t> holders;
       for (const std::uint32_t before : tasks_[task].after)
         if (tasks_[before].bytes > kBulkBytes) holders.insert(holders_[before].begin(), holders_[before].end());
+      if (root_ != kNobody) holders.erase(0);  // the root has made that result, and is no branch
       near.assign(holders.begin(), holders.end());
       there = arrival_of(depths_.begin()->second, bytes_to(task, UINT32_MAX));
     }

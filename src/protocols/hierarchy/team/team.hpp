@@ -250,7 +250,7 @@ class Team {
   void call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out);
   bool forgive(TaskName name);
   void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
-  void note_size(const JobTask& task);
+  void note_size(const Given& given);
   void adopt(const View& view, AgentId agent, const OrderPtr& order);
   static Duration work_around(const Report& report, const Given& given);
   Duration data_around(const Report& report, const Given& given) const;

@@ -29,10 +29,12 @@ bool has_bounded_work(const JobTask& task) {
 
 }  // namespace
 
-void Team::note_size(const JobTask& task) {
+void Team::note_size(const Given& given) {
+  const JobTask& task = given.order->task;
   const auto actual = static_cast<double>(task.actual_flops), estimate = static_cast<double>(task.flops);
   if (estimate == 0) return;
   overrun_.most = std::max(overrun_.most, actual / estimate);
+  longest_ = std::max(longest_, stretched(given.takes, actual / estimate));
   overrun_.actual += actual, overrun_.estimated += estimate;
 }
 
@@ -93,12 +95,11 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   // A manager may have given the task to its slowest worker, behind the longest other one. If that worker keeps it too
   // long, the manager needs as much time again, on each level.
   const Duration longest = stretched(longest_, report.speed_ratio);
-  const double factor = kTimesExpected * overrun_.most * levels;
   HierarchyRecall recall;
   recall.epoch = epoch;
   for (const auto& [name, late] : report.overdue) {
-    const Duration allowed =
-        std::max(most, stretched(std::max(work_around(report, late), longest), factor)) + data_around(report, late);
+    const Duration work = std::max(stretched(work_around(report, late), overrun_.most), longest);
+    const Duration allowed = std::max(most, stretched(work, kTimesExpected * levels)) + data_around(report, late);
     if (until - std::max(late.at, report.other_work_seen) > allowed) recall.names.push_back(name);
   }
   std::vector<TaskName> names = recall.names;

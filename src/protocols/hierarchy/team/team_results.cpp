@@ -27,8 +27,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return true;
   Report& report = known->second;
-  if (const auto late = report.overdue.extract(result.name); late && result.completed)
-    note_size(late.mapped().order->task);
+  if (const auto late = report.overdue.extract(result.name); late && result.completed) note_size(late.mapped());
   if (result.completed) unsized_.erase(result.name), longest_ = std::max(longest_, result.elapsed);
   std::erase(report.inherited, result.name);
   if (result.completed) results_[result.name].there.insert(agent);
@@ -44,7 +43,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   }
   const bool over = given->second.over;
   if (result.completed) {
-    note_size(given->second.order->task);
+    note_size(given->second);
     learn(result.worker, *given->second.order, result.elapsed);
   }
   const auto last = finished_.find(result.worker);
@@ -67,7 +66,7 @@ void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox&
     const auto same = theirs.given.find(name);
     if (same == theirs.given.end()) continue;
     const Given& late = same->second;
-    note_size(late.order->task);
+    note_size(late);
     const bool works = theirs.members == 1 && !late.waits && late.transfer == 0 && !late.finished;
     // It has not finished, so its time so far can only show that it is slow.
     const bool underestimated = late.order->task.actual_flops > late.order->task.flops;
