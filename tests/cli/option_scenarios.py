@@ -127,7 +127,7 @@ UNFILLED = {"roles": [{"skill": "a"}, {"skill": "b", "least": 100, "needs": 100}
 def changing(place, distribution="lognormal", **more):
     """A job with all options that let it change, at the job itself, in its `graph` or in its `types`, behind another job."""
     rules = {"variation": {"distribution": distribution}, "fails": "30%", "review": {"accept": "60%"}, "memory": "1B",
-             "creates": [{"type": "other", "probability": "30%"}], **more}
+             "creates": [{"type": "other", "count": 3, "probability": "25%"}], **more}
     job = {"graph": [{"creates": [{"type": "a", "count": 4}]} for _ in range(2)], "types": [{"name": "other"}, {"name": "a"}],
            **({"workers": ["member[1]", "member[2]"]} if "times" in more else {})}
     (job if place == "job" else job[place][-1]).update(rules)
@@ -399,6 +399,7 @@ VALUES = {
     "job.types.skill": ["b"],
     "job.workers": [["member[2]", "member[1]"]],
     **{f"job.{place}review.skill": ["b"] for place in ("", "graph.", "types.")},
+    **{f"job.{place}variation.most": [1] for place in ("", "graph.", "types.")},
     **{f"job.{place}creates.type": ["a", ""] for place in ("", "graph.", "types.")},
     **{f"job.{place}.times": [["30ms", "1ms"]] for place in ("graph", "types")},
     "capacity.exclusive": [[["a", "b"]]],

@@ -69,6 +69,8 @@ struct TaskDetails {
 
   /// True if some workers may be unable to run it.
   bool constrained() const { return cores > 1 || memory > 0 || !times.empty(); }
+  /// True if a manager has no free choice of its worker: it is constrained, a review, or returns to its author.
+  bool restricted() const { return constrained() || author != kNobody || previous != kNoTask; }
   /// Its time on that worker, if the table has one.
   std::optional<Duration> time_on(AgentId worker) const;
   /// A worker without a `worker_memory` has no limit.

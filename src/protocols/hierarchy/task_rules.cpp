@@ -10,7 +10,7 @@ namespace conclave {
 const ParamTable& VariationSection::params() {
   static const auto table =
       Params<VariationSection>()
-          .add("distribution", &VariationSection::distribution, "distribution of the ratio, whose mean is 1")
+          .require("distribution", &VariationSection::distribution, "distribution of the ratio, whose mean is 1")
           .add("sigma", &VariationSection::sigma, "standard deviation of the ratio's logarithm",
                {.most = Factor::of(10)})
           .only_if("distribution is lognormal")

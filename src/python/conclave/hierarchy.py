@@ -22,9 +22,12 @@ class Task(NamedTuple):
     result_bytes: int
     after: tuple[int, ...]  # its predecessors, which have lower numbers
     takes: tuple[int, ...]  # the bytes that it needs from each of them
-    priority: int = 0  # from the scenario; it takes precedence over Schedule.priorities
-    cores: int = 1
-    memory: int = 0  # in bytes
+
+
+class Needs(NamedTuple):
+    priority: int  # from the scenario; it takes precedence over Schedule.priorities
+    cores: int
+    memory: int  # in bytes
 
 
 class Worker(NamedTuple):
@@ -33,7 +36,6 @@ class Worker(NamedTuple):
     speed: int  # of one core, in flops per second
     cores: int
     machine: int  # workers with the same number share a host, unless it is 0
-    memory: int | None = None  # in bytes; None if it is unlimited
 
 
 class Problem(NamedTuple):
@@ -50,6 +52,14 @@ class Problem(NamedTuple):
 
     def duration(self, task: Task, worker: Worker) -> float:
         return float(native.task_duration(task.number, worker.number))
+
+    def needs(self, task: Task) -> Needs:
+        return Needs(*native.task_needs(task.number))
+
+    def memory(self, worker: Worker) -> int | None:
+        """In bytes, or None if it is unlimited."""
+        size: int | None = native.worker_memory(worker.number)
+        return size
 
     def communication(self, size_bytes: int) -> float:
         """The estimated time from the end of a task until a successor on another host has this much of its result."""

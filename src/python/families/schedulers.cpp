@@ -23,6 +23,18 @@ Result of_task_and_worker(Result (SchedulingProblem::*function)(std::size_t, std
                              unsigned_from_python(given[1], problem.workers.size() - 1));
 }
 
+/// The priority, the cores and the memory of the task with this index.
+std::vector<std::uint64_t> needs_of_task(Arguments given) {
+  const std::vector<SchedulingTask>& tasks = current_problem().tasks;
+  const SchedulingTask& task = tasks[unsigned_from_python(given[0], tasks.size() - 1)];
+  return {task.priority, task.cores, task.memory};
+}
+
+std::optional<std::uint64_t> memory_of_worker(Arguments given) {
+  const std::vector<SchedulingWorker>& workers = current_problem().workers;
+  return workers[unsigned_from_python(given[0], workers.size() - 1)].memory;
+}
+
 /// The classes are those of `conclave.hierarchy`.
 Object problem_to_python(const Object& entry, const SchedulingProblem& problem) {
   const Object new_task = entry["task"], new_worker = entry["worker"];
@@ -30,11 +42,10 @@ Object problem_to_python(const Object& entry, const SchedulingProblem& problem) 
   tasks.reserve(problem.tasks.size());
   workers.reserve(problem.workers.size());
   for (const SchedulingTask& task : problem.tasks)
-    tasks.push_back(new_task(tasks.size(), task.name, task.flops, task.uncertainty / 1000.0, task.bytes, task.after,
-                             task.takes, task.priority, task.cores, task.memory));
+    tasks.push_back(
+        new_task(tasks.size(), task.name, task.flops, task.uncertainty / 1000.0, task.bytes, task.after, task.takes));
   for (const SchedulingWorker& worker : problem.workers)
-    workers.push_back(
-        new_worker(workers.size(), worker.agent, worker.speed, worker.cores, worker.machine, worker.memory));
+    workers.push_back(new_worker(workers.size(), worker.agent, worker.speed, worker.cores, worker.machine));
   return entry["problem"](problem.job, tasks, workers, problem.latency, problem.bandwidth.bits_per_second);
 }
 
@@ -99,6 +110,8 @@ const bool registered =
                   [](Arguments given) { return of_task_and_worker(&SchedulingProblem::qualified, given); }) &&
     add_native<2>("task_duration",
                   [](Arguments given) { return of_task_and_worker(&SchedulingProblem::duration, given); }) &&
+    add_native<1>("task_needs", [](Arguments given) { return needs_of_task(given); }) &&
+    add_native<1>("worker_memory", [](Arguments given) { return memory_of_worker(given); }) &&
     add_native<1>("task_communication",
                   [](Arguments given) { return current_problem().communication(as<std::uint64_t>(given[0])); });
 

@@ -10,7 +10,8 @@ from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 ALL_DONE = {"completion": {"failed_most": 0, "within": "1000h"}}
 QUIET = {"heartbeat": "0s", "electors": 1, "structure": "flat"}
-CHANGING = {"tasks": 6, "layers": 2, "work": "200Mf", "fails": "25%", "attempts": 30, "variation": {"sigma": 0.7},
+CHANGING = {"tasks": 6, "layers": 2, "work": "200Mf", "fails": "25%", "attempts": 30,
+            "variation": {"distribution": "lognormal", "sigma": 0.7},
             "review": {"work": "50Mf", "accept": "60%"}, "creates": [{"count": 2, "probability": "30%"}], "bytes": "20kB"}
 
 
@@ -84,7 +85,8 @@ class KnownAnswers(JobsTest):
         self.assertIn(f"{failed} tasks failed in their last attempt (`fails`, `attempts`)", report["causes"])
 
     def test_variation_keeps_the_mean_and_has_the_right_median(self):
-        cases = (({"distribution": "exponential"}, math.log(2), 1), ({"sigma": 0.8}, math.exp(-0.32), 0.95),
+        cases = (({"distribution": "exponential"}, math.log(2), 1),
+                 ({"distribution": "lognormal", "sigma": 0.8}, math.exp(-0.32), 0.95),
                  ({"distribution": "pareto", "alpha": 3}, 2**(1 / 3) * 2 / 3, 0.58))
         for variation, median, deviation in cases:
             job = {"graph": [{"name": "t", "work": "10Mf"}] * 1000, "variation": variation}
@@ -200,6 +202,12 @@ class Changes(JobsTest):
         self.assertEqual([], outcome["accusations"])
         self.assertGreater(outcome["jobs"][0]["measured"]["makespan_ns"], 8e9)
 
+    def test_the_resolved_scenario_gives_the_same_run(self):
+        job = {**CHANGING, "workers": ["member[1]"], "graph": [{"times": ["1ms"], "creates": [{"type": "a"}]}],
+               "types": [{"name": "a", "priority": 1}]}
+        report, _ = self.traced(scenario(3, {"profiles": [{"first": 1, "memory": "1GB"}]}, owner(job)))
+        self.assertEqual(report["fingerprint"], self.run_json(self.folder / "run/scenario.yaml", "--no-trace")["fingerprint"])
+
     def test_the_options_of_a_job_apply_to_the_tasks_of_its_file(self):
         job = {"file": str(PROJECT / "tests/traits/two_tasks.dot"), "review": {"work": "1Mf"}}
         self.assertEqual(2, self.report(scenario(3, {}, owner(job)))["outcome"]["hierarchy"]["changes"]["reviews"])
@@ -266,6 +274,12 @@ class Resources(JobsTest):
             tasks = self.jobs(scenario(7, options, owner(job)))[0]["tasks"]
             self.assertEqual({f"member[{rank}]"}, {task["worker"] for task in tasks})
 
+    def test_a_manager_is_not_accused_of_favouring_the_only_worker_that_fits(self):
+        options = {"span": 4, "memory": "1GB", "profiles": [{"first": 9, "memory": "8GB"}]}
+        outcome = self.report(scenario(13, options, owner({"tasks": 40, "work": "20Mf", "memory": "8GB"})))["outcome"]["hierarchy"]
+        self.assertEqual([], outcome["accusations"])
+        self.assertAlmostEqual(0.8, outcome["waste"]["makespan_lower_bound_ns"] / 1e9, delta=0.001)
+
     def test_a_manager_becomes_a_worker_if_the_only_other_member_with_the_memory_crashes(self):
         options = {"span": 2, "memory": "1GB", "electors": 1,
                    "profiles": [{"first": 0, "count": 7, "abilities": [60, 100]},
@@ -331,6 +345,17 @@ class Research(JobModel):
         return AttemptResult(flops=task.flops * (2 + self.random.random()), failed=task.attempt == 1)
 """
 
+NEEDS = """\
+from conclave.hierarchy import Schedule, Scheduler, scheduler
+
+
+@scheduler("by_memory")
+class ByMemory(Scheduler):
+    def plan(self, problem):
+        assert problem.needs(problem.tasks[0]) == (4, 1, 2_000_000_000)
+        return Schedule(workers=[max(problem.workers, key=problem.memory)] * len(problem.tasks))
+"""
+
 
 class Python(JobsTest):
     def with_model(self, text, members=4, **rest):
@@ -349,6 +374,13 @@ class Python(JobsTest):
         self.assertEqual(courses[0], courses[1])
         self.assertEqual(["plan", "read", "read", *["write", "review of write"] * 3], [name for name, _ in courses[0]])
         self.assertTrue(2000 <= courses[0][1][1] != courses[0][2][1] <= 3000)
+
+    def test_a_scheduler_sees_the_needs_of_tasks(self):
+        self.write("needs.py", NEEDS)
+        options = {"scheduler": "by_memory", "memory": "2GB", "profiles": [{"first": 2, "memory": "3GB"}]}
+        job = {"graph": [{"name": "a", "memory": "2GB", "priority": 4}] * 3}
+        tasks = self.jobs(scenario(4, options, owner(job), python=["needs.py"]))[0]["tasks"]
+        self.assertEqual({"member[2]"}, {task["worker"] for task in tasks})
 
     def test_a_wrong_answer_fails_the_run(self):
         report = self.report(self.with_model(MODEL.replace("after=[0]", "after=[1]")), CHECK_FAILED)

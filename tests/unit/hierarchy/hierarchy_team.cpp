@@ -34,7 +34,7 @@ class Desk {
     HierarchyDelegate order;
     order.name = {1, task};
     order.urgency = 100 - task;
-    order.task.flops = mflops * 1'000'000;
+    order.task.flops = order.task.actual_flops = mflops * 1'000'000;
     order.task.after = std::move(after);
     order.task.takes = std::move(takes);
     team_.enqueue(share(std::move(order)));

@@ -74,6 +74,24 @@ std::pair<double, double> least_by_table(const JobTask& task, const Profiles& pr
   return least;
 }
 
+/// The longest time that the members with enough cores and memory need for all tasks with the same such needs.
+double least_by_needs(const std::vector<JobTask>& tasks, const std::function<bool(std::uint32_t)>& counted,
+                      const Profiles& profiles, const PredictionFacts& facts) {
+  std::map<std::pair<std::uint32_t, std::uint64_t>, double> work;  // by cores and memory
+  for (std::uint32_t task = 0; task < tasks.size(); task++)
+    if (const TaskDetails& needs = details_of(tasks[task]); needs.constrained() && needs.times.empty() && counted(task))
+      work[{needs.cores, needs.memory}] += static_cast<double>(tasks[task].actual_flops);
+  double least = 0;
+  for (const auto& [needs, flops] : work) {
+    Profiles able = profiles;
+    std::erase_if(able, [cores = needs.first, memory = needs.second](const auto& each) {
+      return each.second.machine.cores < cores || each.second.machine.memory.value_or(UINT64_MAX) < memory;
+    });
+    if (!able.empty()) least = std::max(least, flops / power_of_all(able, {}, kNoSkill, facts).total);
+  }
+  return least;
+}
+
 /// Graham's argument, for workers that differ. Follow the chain of tasks that ends last. Each of its tasks is
 /// computed, travels, waits in the window of a worker, or waits at a manager. In the last case the fastest qualified
 /// workers of some pool are busy, and that cannot last longer than their work. A pool is the workers of one manager if
@@ -207,7 +225,7 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
     if (kind != kNoSkill) work[kind] += flops;
     times[task] = flops / powers[kind].fastest_core / details_of(tasks[task]).cores;
   }
-  double least = critical_path(times);
+  double least = std::max(critical_path(times), least_by_needs(tasks, counted, profiles, facts));
   for (const auto& [kind, flops] : work) least = std::max(least, flops / powers[kind].total);
   return whole_nanoseconds(least);
 }

@@ -48,7 +48,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   }
   const auto last = finished_.find(result.worker);
   if (last != finished_.end() && given->second.at < last->second && workforce_.cores(result.worker) == 1 &&
-      missing_bytes(*given->second.order, kNobody) <= kBulkBytes)
+      missing_bytes(*given->second.order, kNobody) <= kBulkBytes && !details_of(given->second.order->task).restricted())
     queued_[result.worker]++;
   finished_[result.worker] = view.now;
   take(view, report, given);
