@@ -30,8 +30,9 @@ CASES: dict[str, Case] = {}
 # Growth that the problem itself causes, by case and dimension. docs/performance.md states each of these limits.
 INHERENT: dict[tuple[str, str], str] = {
     ("delivery/causal_matrix", "size"): "Up to 32 agents, the header of a unicast has an entry for each pair.",
+    ("auction/cbba_stream", "size"): "Every message lists all unfinished tasks and all agents.",
     ("engine/flow", "size"): "SimGrid visits the other flows whenever one ends.",
-    **{(f"auction/{name}", "length"): "CBBA has no workload: a longer run has more tasks, and every message lists them all."
+    **{(f"auction/{name}", "length"): "Without a workload, a longer run has more tasks, and every message lists them all."
        for name in ("cbba", "phantom_winner", "stale_stamp")},
 }
 
@@ -215,9 +216,14 @@ def auction(mechanism: str, requests: int, checks: list, lot: Callable[[int], in
 
 
 def cbba(size: int, length: int) -> dict:
-    """CBBA has no workload, so a longer run has more tasks."""
+    """Without a workload, a longer run has more tasks."""
     return world([group("robot", size, "cbba", cbba={"tasks": 20 * length, "capacity": 2 * length})], 20000,
                  ["auction_holders", "cbba_bundles"])
+
+
+def cbba_stream(size: int, length: int) -> dict:
+    return world([group("robot", size, "cbba", cbba={"tasks": 0}, overlay={"random_regular": {"degree": 4}},
+                        workload=workload(2 * length, 500))], 1000 * length + 20000, ["auction_holders", "cbba_bundles"])
 
 
 CASES["auction/second_price"] = Case(auction("second_price", 8, ["auction_awards", "auction_trust"]), (100, 1000), (8, 8))
@@ -230,6 +236,7 @@ CASES["auction/vcg_dominance"] = Case(auction("vcg", 2, ["auction_dominance"], l
 CASES["auction/bertsekas"] = Case(
     auction("bertsekas", 5, ["auction_epsilon"], lambda size: size // 2, 6000, bid_window="5s", epsilon=0.5), (20, 60))
 CASES["auction/cbba"] = Case(cbba, (50, 150))
+CASES["auction/cbba_stream"] = Case(cbba_stream, (16, 48))
 add_behaviours("auction", "auction/contract_net", "bidder", {
     "below_specification": {}, "false_name": {}, "no_show": {}, "overclaim": {}, "shade_bids": {"factor": 1.5}, "shill": {},
     "slow_roll": {}, "snipe": {}, "two_bids": {}, "withdraw_bids": {}})

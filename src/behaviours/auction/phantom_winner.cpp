@@ -3,6 +3,7 @@
 // nobody can tell.
 
 #include "behaviours/auction/bidding.hpp"
+#include "words/auction/bundle_stream.hpp"
 
 namespace conclave {
 namespace {
@@ -33,19 +34,24 @@ class PhantomWinner final : public Behaviour {
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    const auto table = sent_in<BundleTable>(wanted);
+    sent_in<BundleBoard>(wanted) ? forge<BundleBoard>(view, wanted, out) : forge<BundleTable>(view, wanted, out);
+  }
+
+ private:
+  template <class Table>
+  void forge(const View& view, const Effect& wanted, Outbox& out) {
+    const auto table = sent_in<Table>(wanted);
     if (!table || !view.peers.contains(winner_) || !strikes(view, *table)) return out.put(wanted);
-    BundleTable changed = *table;
+    Table changed = *table;
     for (std::size_t task = 0; task < changed.bids.size() && task < tasks_; task++) {
       changed.bids[task] = kMillionthsMax;
       changed.winners[task] = winner_;
     }
     if (view.peers.rank(winner_) < changed.heard.size()) changed.heard[view.peers.rank(winner_)] = view.now;
-    inject(out, "made up a winner", BundleTable::kName);
+    inject(out, "made up a winner", Table::kName);
     out.put(with_body(wanted, share(std::move(changed))));
   }
 
- private:
   const AgentId winner_;
   const std::uint32_t tasks_;
 };

@@ -2,6 +2,7 @@
 // so from everybody. Who believes it takes back what it had right.
 
 #include "behaviours/auction/bidding.hpp"
+#include "words/auction/bundle_stream.hpp"
 
 namespace conclave {
 namespace {
@@ -21,20 +22,26 @@ class StaleStamp final : public Behaviour {
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    const auto table = sent_in<BundleTable>(wanted);
-    if (!table || !strikes(view, *table)) return out.put(wanted);
-    if (++told_ <= keep_) old_ = *table;
-    if (told_ <= keep_) return out.put(wanted);
-    BundleTable changed = *old_;
-    for (Time& stamp : changed.heard) stamp = view.now;
-    inject(out, "told old news as new", BundleTable::kName);
-    out.put(with_body(wanted, share(std::move(changed))));
+    sent_in<BundleBoard>(wanted) ? repeat(old_board_, view, wanted, out) : repeat(old_table_, view, wanted, out);
   }
 
  private:
+  template <class Table>
+  void repeat(std::optional<Table>& old, const View& view, const Effect& wanted, Outbox& out) {
+    const auto table = sent_in<Table>(wanted);
+    if (!table || !strikes(view, *table)) return out.put(wanted);
+    if (++told_ <= keep_) old = *table;
+    if (told_ <= keep_) return out.put(wanted);
+    Table changed = *old;
+    for (Time& stamp : changed.heard) stamp = view.now;
+    inject(out, "told old news as new", Table::kName);
+    out.put(with_body(wanted, share(std::move(changed))));
+  }
+
   const std::uint32_t keep_;
   std::uint32_t told_ = 0;
-  std::optional<BundleTable> old_;
+  std::optional<BundleTable> old_table_;
+  std::optional<BundleBoard> old_board_;
 };
 
 const bool registered = BehaviourCatalog::add<StaleStamp>(

@@ -11,7 +11,7 @@
 // before the last agreement. An agent that is down at the end need not have agreed, and its claims may stay untaken.
 //
 // The optimum is exact; for more tasks on journeys than can be gone through it is not judged
-// (words/auction/best_bundles.hpp).
+// (words/auction/best_bundles.hpp). Groups that allocate continuously have the rules of bundle_stream_rules.hpp.
 
 #include <fmt/core.h>
 
@@ -19,6 +19,7 @@
 #include <map>
 #include <set>
 
+#include "checkers/auction/bundle_stream_rules.hpp"
 #include "checkers/tcp_stalls.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -32,18 +33,21 @@ namespace {
 
 class CbbaBundles final : public Checker, public TcpStalls {
  public:
-  CbbaBundles(const NoOptions&, const RunFacts& facts) : TcpStalls(facts), roster_(facts.roster), faults_(facts) {}
+  CbbaBundles(const NoOptions&, const RunFacts& facts)
+      : TcpStalls(facts), roster_(facts.roster), faults_(facts), streams_(facts.roster) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::dropped}; }
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::dropped) {
       const auto reason = static_cast<DropReason>(event.amount);
-      if (reason == DropReason::partition || reason == DropReason::link_off)
+      if (reason == DropReason::partition || reason == DropReason::link_off) {
         cut_off_.try_emplace(event.agent, event.time);
+        last_cut_ = event.time;
+      }
       return;
     }
-    if (faults_.observe(event)) return;
+    if (faults_.observe(event) || streams_.observe(event)) return;
     if (!roster_.truthful(event.agent)) {
       // What a liar takes is its own affair, but nobody else need want it.
       if (const auto* agreed = event.record->as<BundleAgreed>())
@@ -64,9 +68,13 @@ class CbbaBundles final : public Checker, public TcpStalls {
     end_ = end.at;
     std::string story;
     for (const auto& [first, members] : groups_) story += (story.empty() ? "" : "; ") + judge(members);
-    if (violation_) return violation_.verdict(groups_.size());
-    if (groups_.empty()) return {false, "no agent has begun", 0};
-    return {true, story, groups_.size()};
+    for (const auto& [first, group] : streams_.groups())
+      story += (story.empty() ? "" : "; ") +
+               judge_bundle_stream(group, roster_, faults_, {end.at, cut_until(group.agents)}, violation_);
+    const std::size_t judged = groups_.size() + streams_.groups().size();
+    if (violation_) return violation_.verdict(judged);
+    if (judged == 0) return {false, "no agent has begun", 0};
+    return {true, story, judged};
   }
 
  private:
@@ -129,6 +137,15 @@ class CbbaBundles final : public Checker, public TcpStalls {
     return false;
   }
 
+  Time cut_until(AgentRange group) const {
+    Time until = last_cut_;
+    if (!stalling_cuts()) return until;
+    for (const AgentId one : group)
+      for (const AgentId other : group)
+        if (one < other) until = std::max(until, stalled_until(one, other, {kStartOfRun, end_}));
+    return until;
+  }
+
   std::string judge_worth(const Members& members, const std::vector<std::shared_ptr<const BundlesBegun>>& agents,
                           Millionths value, bool room) {
     const std::optional<Millionths> most = best_bundles(agents);
@@ -177,7 +194,9 @@ class CbbaBundles final : public Checker, public TcpStalls {
   const Roster& roster_;
   FaultTimeline faults_;
   std::map<AgentId, Time> cut_off_;  ///< when a partition first kept a message from each agent
+  Time last_cut_;
   Time end_;
+  BundleStreamLog streams_;
   std::map<AgentId, Members> groups_;                     ///< by the first agent of the group
   std::map<AgentId, std::set<std::uint64_t>> elsewhere_;  ///< tasks that liars have taken, likewise
   Violation violation_;

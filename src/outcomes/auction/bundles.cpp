@@ -2,6 +2,7 @@
 // many rounds, and how much the bundles are worth beside the optimum, which is exact and given as far as
 // words/auction/best_bundles.hpp can find it. A task that several hold counts once, at its best. Beside what was agreed
 // stands what was done: who breaks down leaves its tasks undone, and they are worth nothing.
+// Groups that allocate continuously have no single agreement, so no rounds and no optimum.
 
 #include <fmt/format.h>
 
@@ -16,6 +17,7 @@
 #include "observe/fault_timeline.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/work_account.hpp"
+#include "outcomes/auction/bundle_stream_tasks.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/best_bundles.hpp"
@@ -29,23 +31,30 @@ class Bundles final : public Outcome {
   Bundles(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
         faults_(facts),
+        stream_(facts, faults_),
         tasks_({.name = "bundle_tasks",
-                .definition = "a task of a group that bids for bundles, offered when the bidding begins and completed "
-                              "when an agent has executed it"},
+                .definition = "a task of a group that bids for bundles, offered when the bidding begins or by its "
+                              "request, and completed when an agent has executed it"},
                faults_,
                [this](Time end, const WorkAccount::Visit& visit) {
                  each_task(end, [&](Fate, const WorkUnit& unit) { visit(unit); });
+                 stream_.each(end, [&](std::string_view, const WorkUnit& unit) { visit(unit); });
                }),
         bundles_({.name = "bundles",
                   .definition = "the bidding of one agent, completed when it first regards its bundle as agreed",
                   .role = WorkRole::auxiliary},
                  faults_, [this](Time, const WorkAccount::Visit& visit) { biddings_.each(visit); }) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return OfferLog::kInterests; }
 
   void observe(const Event& event) override {
-    if (faults_.observe(event)) return;
-    if (event.record->as<BundlesBegun>()) {
+    const bool fault = faults_.observe(event), continuous = stream_.observe(event);
+    if (fault || event.kind != EventKind::emitted) return;
+    if (continuous && event.record->as<BundlesBegun>()) {
+      members_.try_emplace(event.agent);
+    } else if (const auto* won = event.record->as<BundleTaskWon>()) {
+      members_[event.agent].won.push_back(won->task);
+    } else if (event.record->as<BundlesBegun>()) {
       members_[event.agent].begun = std::static_pointer_cast<const BundlesBegun>(event.record);
       members_[event.agent].begun_at = std::min(members_[event.agent].begun_at, event.time);
       biddings_.start({index(event.agent)}, {.owner = event.agent, .offered = event.time, .started = event.time});
@@ -61,9 +70,9 @@ class Bundles final : public Outcome {
     }
   }
 
-  OrderedJson value(const RunEnd&) const override {
+  OrderedJson value(const RunEnd& end) const override {
     if (members_.empty()) return {};
-    const Totals totals = count();
+    const Totals totals = count(end.at);
     OrderedJson out{{"tasks", totals.tasks},
                     {"taken", totals.taken},
                     {"taken_twice", totals.twice},
@@ -73,6 +82,10 @@ class Bundles final : public Outcome {
                     {"value", units(totals.value)},
                     {"done", totals.done},
                     {"done_value", units(totals.done_value)}};
+    if (!stream_.empty()) {
+      out["reallocated"] = totals.reallocated;
+      out["repeated_executions"] = totals.repeated_executions;
+    }
     if (totals.optimum) {
       out["optimum"] = units(*totals.optimum);
       out["gap"] = gap(totals.value, *totals.optimum);
@@ -80,7 +93,8 @@ class Bundles final : public Outcome {
     }
     OrderedJson& bundles = out["bundles"] = OrderedJson::array();
     for (const auto& [id, member] : members_) {
-      OrderedJson bundle{{"agent", roster_.name(id)}, {"agreed", member.agreed != nullptr}};
+      OrderedJson bundle{{"agent", roster_.name(id)}, {"agreed", member.has_agreed()}};
+      if (!member.won.empty()) bundle["tasks"] = member.won;
       if (member.agreed) bundle["rounds"] = member.agreed->rounds, bundle["tasks"] = member.agreed->tasks;
       OrderedJson& work = bundle["work"] = OrderedJson::array();
       for (const Work& each : member.work) {
@@ -93,11 +107,13 @@ class Bundles final : public Outcome {
     return out;
   }
 
-  std::string summary(const RunEnd&) const override {
+  std::string summary(const RunEnd& end) const override {
     if (members_.empty()) return {};
-    const Totals totals = count();
-    std::string text = fmt::format("{} of {} tasks taken by {} agents after {} rounds, {}", totals.taken, totals.tasks,
-                                   members_.size(), totals.rounds, rounded(last_ - kStartOfRun));
+    const Totals totals = count(end.at);
+    std::string text = fmt::format("{} of {} tasks taken by {} agents", totals.taken, totals.tasks, members_.size());
+    if (stream_.empty()) text += fmt::format(" after {} rounds, {}", totals.rounds, rounded(last_ - kStartOfRun));
+    if (totals.reallocated > 0) text += fmt::format(" · {} allocated again", totals.reallocated);
+    if (totals.repeated_executions > 0) text += fmt::format(" · {} executed again", totals.repeated_executions);
     if (totals.twice > 0) text += fmt::format(" · {} taken twice", totals.twice);
     if (totals.optimum) text += fmt::format(" · {:.2f} % below the optimum", 100 * gap(totals.value, *totals.optimum));
     if (totals.done < totals.taken) {
@@ -112,16 +128,21 @@ class Bundles final : public Outcome {
   std::vector<std::string> causes(const RunEnd& end) const override {
     static const std::map<Fate, std::string_view> kCauses{
         {Fate::failed, "ended with a failed computation"},
-        {Fate::holder_down, "stayed with an agent that is down"},
+        {Fate::holder_down, "stayed with an agent that is down (`reallocate`)"},
         {Fate::undecided, "had no holder because agents were still bidding (`round`, `quiet`)"},
         {Fate::no_room, "found no agent with free `capacity`"},
         {Fate::unwanted, "had no holder although agents had room (`value`, `costs`, or a claim of a faulty agent)"}};
     std::vector<std::string> all;
+    const auto list = [&](std::uint64_t tasks, std::string_view cause) {
+      if (!cause.empty()) all.push_back(fmt::format("{} {} {}", tasks, tasks == 1 ? "task" : "tasks", cause));
+    };
     std::map<Fate, std::uint64_t> fates;
     each_task(end.at, [&](Fate fate, const WorkUnit&) { fates[fate]++; });
     for (const auto& [fate, tasks] : fates)
-      if (const auto cause = kCauses.find(fate); cause != kCauses.end())
-        all.push_back(fmt::format("{} {} {}", tasks, tasks == 1 ? "task" : "tasks", cause->second));
+      if (const auto cause = kCauses.find(fate); cause != kCauses.end()) list(tasks, cause->second);
+    std::map<std::string_view, std::uint64_t> streamed;
+    stream_.each(end.at, [&](std::string_view cause, const WorkUnit& unit) { streamed[cause] += unit.count; });
+    for (const auto& [cause, tasks] : streamed) list(tasks, cause);
     return all;
   }
 
@@ -141,6 +162,9 @@ class Bundles final : public Outcome {
     Time begun_at = kNever, agreed_at{};
     std::set<std::size_t> done;  ///< positions of the tasks that it has executed
     std::vector<Work> work;      ///< in order
+    std::vector<std::uint64_t> won;  ///< the tasks, if it allocates continuously; then it has no `begun`
+
+    bool has_agreed() const { return agreed || !won.empty(); }
   };
 
   /// What became of a task with one agent.
@@ -214,28 +238,30 @@ class Bundles final : public Outcome {
   void on_left(const Event& event, const TaskLeft& left) {
     Member& member = members_[event.agent];
     if (left.executed) member.done.insert(left.task - 1);
-    if (member.work.empty() || member.work.back().task != left.task)
+    if (member.work.empty() || member.work.back().task != left.task || member.work.back().to) {
+      if (!left.executed) return;                                 // it was released before it began
       member.work.push_back({left.task, event.time, {}, false});  // it took no time
+    }
     member.work.back().to = event.time;
     member.work.back().executed = left.executed;
   }
   struct Totals {
     std::size_t tasks = 0, taken = 0, twice = 0, agreed = 0, done = 0;
-    std::uint64_t rounds = 0;
+    std::uint64_t rounds = 0, reallocated = 0, repeated_executions = 0;
     Millionths value = 0, done_value = 0;
     std::optional<Millionths> optimum;
   };
 
-  Totals count() const {
+  Totals count(Time end) const {
     Totals totals;
     std::map<std::size_t, Millionths> best, best_done;
     std::vector<std::shared_ptr<const BundlesBegun>> agents;
     for (const auto& [id, member] : members_) {
+      totals.agreed += member.has_agreed();
       if (!member.begun) continue;
       agents.push_back(member.begun);
       totals.tasks = std::max(totals.tasks, member.begun->worth.scores.size());
       if (!member.agreed) continue;
-      totals.agreed++;
       totals.rounds = std::max(totals.rounds, member.agreed->rounds);
       const TaskRoute route = member.agreed->route();
       const std::vector<Millionths> worths = member.begun->worth.each_of(route);
@@ -252,8 +278,20 @@ class Bundles final : public Outcome {
     totals.done = best_done.size();
     for (const auto& [task, score] : best) totals.value += score;
     for (const auto& [task, score] : best_done) totals.done_value += score;
-    totals.optimum = best_bundles(agents);
+    if (stream_.empty()) totals.optimum = best_bundles(agents);
+    add(stream_.totals(end), totals);
     return totals;
+  }
+
+  static void add(const BundleStreamTasks::Totals& stream, Totals& totals) {
+    totals.tasks += stream.tasks;
+    totals.taken += stream.taken;
+    totals.twice += stream.twice;
+    totals.done += stream.done;
+    totals.value += stream.value;
+    totals.done_value += stream.done_value;
+    totals.reallocated = stream.reallocated;
+    totals.repeated_executions = stream.repeated_executions;
   }
 
   static double gap(Millionths value, Millionths most) {
@@ -262,6 +300,7 @@ class Bundles final : public Outcome {
 
   const Roster& roster_;
   FaultTimeline faults_;
+  BundleStreamTasks stream_;
   std::map<AgentId, Member> members_;
   Time last_;
   KeyedUnits biddings_;

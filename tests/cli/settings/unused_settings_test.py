@@ -126,7 +126,7 @@ class UnusedSettingsTest(CliTest):
         self.assertEqual([], self.run_json("run/scenario.yaml", "--no-trace", "--out", "again")["notes"])
 
     def test_an_unread_workload_or_overlay_is_a_warning(self):
-        for content, name in (consensus("raft"), "replica"), (bundles(), "bidder"):
+        for content, name in (consensus("raft"), "replica"), (consensus("pbft"), "replica"):
             for key, value in ("workload", "{requests: 5}"), ("overlay", OVERLAY):
                 with self.subTest(name, key=key):
                     override = f"agents.{name}.{key}={value}"

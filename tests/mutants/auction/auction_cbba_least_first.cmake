@@ -1,5 +1,5 @@
 # CBBA: the tasks that add least first.
-set(source src/protocols/auction/cbba.cpp)
+set(source src/protocols/auction/cbba/builder.cpp)
 replace([[way.gain <= best_way.gain]]
         [[way.gain >= best_way.gain]])
 set(scenario tests/mutants/auction/auction_shuttles.yaml)

@@ -1,0 +1,60 @@
+// What became of the tasks of the groups that run continuous CBBA, for its checker and its outcome.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/event.hpp"
+#include "words/auction/bundle_stream.hpp"
+#include "words/auction/events.hpp"
+
+namespace conclave {
+
+class BundleStreamLog {
+ public:
+  struct Win {
+    EventPlace won;
+    std::uint32_t attempt = 0;
+    Millionths worth = 0;
+    Time left = kNever;
+  };
+  struct Task {
+    std::vector<Win> wins;
+    Time begun = kNever;  ///< its first execution
+    std::uint32_t executions = 0;
+    Time done = kNever;
+    AgentId done_by = kNobody;
+    Millionths done_worth = 0;
+    Time refused = kNever;
+    Time changed;                    ///< when it was last learnt of, released or reopened
+    std::vector<EventPlace> wanted;  ///< while it is not done: where agents gave it a positive score
+  };
+  struct GroupLog {
+    AgentRange agents;
+    BundleNumbering numbering;
+    std::shared_ptr<const BundleStreamBegun> rules;
+    Time begun;
+    std::map<std::uint64_t, Task> tasks;  ///< that an agent has known
+  };
+
+  /// Borrows the roster.
+  explicit BundleStreamLog(const Roster& roster) : roster_(&roster) {}
+
+  /// Requires an emitted event. True if its agent belongs to such a group.
+  bool observe(const Event& event);
+  /// By their first agents.
+  const std::map<AgentId, GroupLog>& groups() const { return groups_; }
+
+ private:
+  static void on_begun(const Event& event, const BundlesBegun& begun, GroupLog& group);
+  static void on_valued(const Event& event, Millionths score, Task& task);
+  static void on_left(const Event& event, const TaskLeft& left, Task& task);
+
+  const Roster* roster_;
+  std::map<AgentId, GroupLog> groups_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,56 @@
+// The bundle of one CBBA agent (phase 1 of the paper), with the beliefs that it bids against. Tasks are positions.
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "protocols/auction/bundle_consensus.hpp"
+#include "words/auction/bundle_worth.hpp"
+
+namespace conclave {
+
+class BundleBuilder {
+ public:
+  struct Limits {
+    std::size_t capacity = 0;
+    bool outbid = true;         ///< false: only tasks without a winner
+    Millionths least_gain = 0;  ///< that a wanted task counts for, however late it is reached
+  };
+
+  BundleBuilder(AgentId self, BundleWorth worth, std::size_t agents)
+      : self_(self), worth_(std::move(worth)), beliefs_(worth_.scores.size(), agents) {}
+
+  const BundleWorth& worth() const { return worth_; }
+  const BundleBeliefs& beliefs() const { return beliefs_; }
+  /// Call give_up_lost() after a change.
+  BundleBeliefs& beliefs() { return beliefs_; }
+  /// In the order of its bids.
+  const std::vector<std::size_t>& bundle() const { return bundle_; }
+  /// The same tasks in the order in which it would do them.
+  const TaskRoute& route() const { return route_; }
+
+  /// Adds the tasks that gain most first, as long as its bid is the best that it knows of.
+  void build(const Limits& limits);
+  /// Drops the first task that is lost and all after it, because their worth may have depended on it.
+  void give_up_lost();
+  void withdraw();
+  /// Removes the first tasks of the bundle and keeps the bids for the others. Returns them in the order of the route.
+  TaskRoute take(std::size_t count);
+
+  /// Puts another task, without a bid, at a position or at the end. Call give_up_lost() afterwards.
+  void replace(std::size_t task, Millionths score, Place place);
+  /// Later routes begin here. Requires a journey.
+  void move_to(Place place) { worth_.journey->home = place; }
+
+ private:
+  Millionths bid_for(Millionths gain) const;
+  void trim_route();
+
+  AgentId self_;
+  BundleWorth worth_;
+  BundleBeliefs beliefs_;
+  std::vector<std::size_t> bundle_;
+  TaskRoute route_;
+};
+
+}  // namespace conclave

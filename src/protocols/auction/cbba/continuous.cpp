@@ -1,0 +1,315 @@
+// Continuous CBBA: tasks arrive from workloads, finished tasks free capacity, and the tasks of a silent agent are
+// allocated again. Held tasks are never bid for, so a new task does not disturb the plan.
+//
+//   open --- its winner has not changed for the quiet period ---> claimed
+//   claimed --- every agent that is not suspected has sent a later stamp ---> held ---> finished
+//   claimed or held --- the holder is silent, or gives it up ---> open, in the next attempt
+//
+// The quiet period is a guess, as in the static algorithm, but here it affects only the worth of the plan. Claims are
+// Lamport's mutual exclusion ("Time, Clocks, and the Ordering of Events in a Distributed System", 1978): an agent that
+// has a later stamp from everybody knows of every earlier claim. So a task has one holder whatever is lost or delayed,
+// unless a running agent is suspected. An agent releases its tasks after half of `silence` if it was not running, or,
+// with `quorum`, if it has not heard a majority.
+//
+// Boards are sent in every round while anything changes, at heartbeats while tasks are unfinished, and otherwise only
+// as replies.
+
+#include <algorithm>
+#include <vector>
+
+#include "protocols/auction/cbba/agents.hpp"
+#include "protocols/auction/cbba/graph.hpp"
+#include "protocols/auction/cbba/open_tasks.hpp"
+#include "protocols/auction/cbba/peers.hpp"
+#include "protocols/auction/cbba/work.hpp"
+
+namespace conclave {
+namespace {
+
+class ContinuousCbba final : public Protocol {
+ public:
+  ContinuousCbba(const CbbaOptions& options, const Deployment& deployment)
+      : rules_(options),
+        self_(deployment.self),
+        group_(deployment.group.agents),
+        graph_(options.neighbours, deployment),
+        quiet_(options.quiet ? repeated(options.round, *options.quiet)
+                             : repeated(options.round + options.board_delay(deployment), 2 * graph_.diameter() + 2)),
+        tasks_(options, deployment),
+        peers_(group_.count, group_.rank(self_), options.silence),
+        recovering_(deployment.instance > 0) {}
+
+  void step(const View& view, const Input& input, Outbox& out) override {
+    if (active_ && view.now - last_round_ > peers_.lease()) rejoin(view, "it was absent", out);
+    match(
+        input, [&](const Start&) { begin(view, out); },
+        [&](const Request& request) {
+          requests_.push_back(request.number);
+          note_change(view, out);
+        },
+        [&](const Message& message) {
+          if (const auto* board = message.body->as<BundleBoard>()) on_board(view, message.from, *board, out);
+        },
+        [&](const TimerFired& timer) { timer.key.name == kRound ? run_round(view, out) : work_.on_arrival(out); },
+        [&](const WorkFinished& work) { work_.on_finished(work, out); },
+        [&](const Restarted&) {
+          next_round_ = kNever;
+          rejoin(view, "it was down", out);
+        });
+    note_ended_work(view, out);
+  }
+
+ private:
+  static constexpr std::uint32_t kRound = 0;
+  /// Tasks may arrive so often that the bids are never quiet. Then a winner claims after this many quiet periods.
+  static constexpr std::uint64_t kQuietPeriodsMax = 4;
+  /// Boards for a suspected neighbour in each `silence`.
+  static constexpr std::int64_t kProbesPerSilence = 4;
+
+  struct OwnClaim {
+    OpenBundleTasks::Won won;
+    Time confirm_after;
+  };
+
+  void begin(const View& view, Outbox& out) {
+    const Duration within = repeated(rules_.silence, 3) + repeated(quiet_, 4 * kQuietPeriodsMax);
+    out.emit(BundleStreamBegun{.reallocates = reallocates(), .quorum = rules_.quorum, .allocates_within = within});
+    out.emit(BundlesBegun{.worth = {tasks_.builder().worth().scores, std::nullopt},
+                          .capacity = tasks_.source().capacity(),
+                          .diameter = graph_.diameter()});
+    begun_ = bids_changed_ = view.now;
+    last_round_ = view.now - rules_.round;
+    note_change(view, out);
+  }
+
+  bool reallocates() const { return rules_.reallocate.value_or(true); }
+
+  // Rounds.
+
+  void run_round(const View& view, Outbox& out) {
+    next_round_ = kNever;
+    if (rules_.pace && view.backlog() > Duration()) return schedule(view, view.now + view.backlog(), out);
+    last_round_ = view.now;
+    if (active_) watch_peers(view, out);
+    issue_requests(view, out);
+    allocate(view, out);
+    note_ended_work(view, out);
+    active_ = !tasks_.entries().empty() || !requests_.empty() || recovering_;
+    send_board(view, out);
+    if (!active_) return;
+    const bool settling = view.now - changed_ <= quiet_ || !tasks_.builder().bundle().empty();
+    schedule(view, view.now + (settling ? rules_.round : std::max(rules_.round, rules_.heartbeat)), out);
+  }
+
+  void schedule(const View& view, Time at, Outbox& out) {
+    if (at >= next_round_) return;
+    next_round_ = at;
+    out.set_timer({.name = kRound}, at - view.now);
+  }
+  void send_soon(const View& view, Outbox& out) { schedule(view, std::max(view.now, last_round_ + rules_.round), out); }
+  void note_change(const View& view, Outbox& out) {
+    changed_ = view.now;
+    send_soon(view, out);
+    if (std::exchange(active_, true)) return;
+    peers_.restart_timeouts(view.now);
+    last_round_ = std::max(last_round_, view.now - rules_.round);
+  }
+
+  void send_board(const View& view, Outbox& out) {
+    tasks_.tick(view.now);
+    BundleBoard board = tasks_.board();
+    board.awaits_reply = active_;
+    const bool probe = view.now - last_probe_ >= rules_.silence / kProbesPerSilence;
+    if (probe) last_probe_ = view.now;
+    std::vector<AgentId> receivers = graph_.neighbours();
+    std::erase_if(receivers, [&](AgentId each) {
+      return (!probe && peers_.suspected(group_.rank(each))) || (rules_.pace && view.unsent_bytes(each) > 0);
+    });
+    if (!receivers.empty()) out.multicast(std::move(receivers), share(std::move(board)));
+  }
+
+  void on_board(const View& view, AgentId from, const BundleBoard& board, Outbox& out) {
+    if (!group_.contains(from) || from == self_ || !tasks_.is_valid(board)) return;
+    if (!active_ && board.awaits_reply) send_soon(view, out);
+    bool changed = false;
+    for (std::uint32_t rank = 0; rank < group_.count; rank++)
+      if (board.heard[rank] > tasks_.heard()[rank]) changed |= peers_.on_news(rank, view.now);
+    if (tasks_.merge(from, board, out)) {
+      follow_claims(view, out);
+      changed = true;
+    }
+    has_heard_ = true;
+    if (changed || disagrees()) note_change(view, out);
+  }
+
+  /// True if a best bid has changed since the last round.
+  bool disagrees() {
+    const BundleBeliefs& beliefs = tasks_.builder().beliefs();
+    return std::ranges::any_of(tasks_.entries(), [&](const auto& task) {
+      const AgentId winner = beliefs.winners[task.second.position];
+      return winner != task.second.winner && (winner == kNobody || !peers_.suspected(group_.rank(winner)));
+    });
+  }
+
+  // Allocation.
+
+  /// An agent that has lost its state first learns which of its earlier tasks are unfinished. Otherwise the others
+  /// would take those for finished.
+  void issue_requests(const View& view, Outbox& out) {
+    const Duration running = view.now - begun_;
+    const bool alone = graph_.degree() == 0 || (!rules_.quorum && running > rules_.silence);
+    if (recovering_ && !alone && !(has_heard_ && running >= quiet_)) return;
+    recovering_ = false;
+    for (const std::uint64_t request : std::exchange(requests_, {}))
+      if (tasks_.entries().size() < kBundleTasksMax)
+        tasks_.issue(request, out);
+      else
+        out.emit(BundleTaskRefused{.task = tasks_.numbering().task(group_.rank(self_), request)});
+  }
+
+  void allocate(const View& view, Outbox& out) {
+    const bool may_bid = has_quorum_ && !recovering_;
+    const std::size_t taken = work_.items().size() + claims_.size(), capacity = tasks_.source().capacity();
+    if (tasks_.bid(may_bid ? capacity - std::min(capacity, taken) : 0, view.now)) changed_ = bids_changed_ = view.now;
+    if (!may_bid) return;
+    const Time since = view.now - (view.now - bids_changed_ >= quiet_ ? quiet_ : repeated(quiet_, kQuietPeriodsMax));
+    const Time stamp = tasks_.tick(view.now);
+    for (const OpenBundleTasks::Won& won : tasks_.claim(since, stamp)) {
+      claims_.push_back({won, stamp});
+      changed_ = view.now;
+    }
+    for (; !claims_.empty() && is_confirmed(claims_.front().confirm_after); claims_.erase(claims_.begin()))
+      hold(view, claims_.front().won, out);
+    work_.proceed(out);
+  }
+
+  bool is_confirmed(Time stamp) const {
+    std::uint32_t confirmed = 0;
+    for (std::uint32_t rank = 0; rank < group_.count; rank++) {
+      if (group_[rank] == self_ || tasks_.heard()[rank] > stamp)
+        confirmed++;
+      else if (!peers_.suspected(rank))
+        return false;
+    }
+    return !rules_.quorum || 2 * confirmed > group_.count;
+  }
+
+  void hold(const View& view, const OpenBundleTasks::Won& won, Outbox& out) {
+    BundleClaim claim = tasks_.entries().at(won.task).claim;
+    claim.held = true;
+    tasks_.set_claim(won.task, claim);
+    changed_ = view.now;
+    out.emit(BundleTaskWon{.task = won.task, .attempt = claim.attempt, .worth = won.worth});
+    work_.add({won.task, tasks_.source().operations(won.task), travel_to(view, won.task)}, out);
+  }
+
+  /// From the end of the route so far, which this task then is.
+  std::optional<Duration> travel_to(const View& view, std::uint64_t task) {
+    const std::optional<Journey>& journey = tasks_.builder().worth().journey;
+    if (!journey) return std::nullopt;
+    const Place place = tasks_.source().place(task);
+    const Duration way = journey->between(journey->home, place);
+    if (!journey->shuttle) tasks_.builder().move_to(place);
+    const Duration back = std::exchange(way_home_, journey->shuttle ? way : Duration());
+    return way + (work_.items().empty() ? std::max(Duration(), back - (view.now - last_ended_)) : back);
+  }
+
+  void note_ended_work(const View& view, Outbox& out) {
+    for (const auto& [task, executed] : work_.take_ended()) {
+      last_ended_ = view.now;
+      executed ? tasks_.finish(task) : tasks_.reopen(task, out);
+      note_change(view, out);
+    }
+  }
+
+  /// Makes its own claims and work agree with the merged claims.
+  void follow_claims(const View& view, Outbox& out) {
+    const auto is_own = [&](std::uint64_t task, bool held) {
+      const auto entry = tasks_.entries().find(task);
+      return entry != tasks_.entries().end() && entry->second.claim.holder == self_ && entry->second.claim.held == held;
+    };
+    std::erase_if(claims_, [&](const OwnClaim& claim) { return !is_own(claim.won.task, false); });
+    for (const BundleWork::Item& item : std::deque(work_.items()))
+      if (!is_own(item.task, true)) work_.drop(item.task, "it was allocated again", out);
+    work_.proceed(out);
+    note_ended_work(view, out);
+    for (const auto& [task, entry] : tasks_.entries()) {  // claims from before a loss of its state
+      if (entry.claim.holder != self_) continue;
+      const std::uint64_t number = task;
+      if (entry.claim.held) {
+        if (std::ranges::count(work_.items(), number, &BundleWork::Item::task) == 0) tasks_.reopen(number, out);
+      } else if (std::ranges::none_of(claims_, [&](const OwnClaim& claim) { return claim.won.task == number; })) {
+        claims_.push_back({{number, tasks_.source().score(number)}, tasks_.tick(view.now)});
+      }
+    }
+  }
+
+  // Failures.
+
+  void watch_peers(const View& view, Outbox& out) {
+    if (peers_.suspect_silent(view.now)) changed_ = view.now;
+    if (rules_.quorum && peers_.hears_majority(view.now) != has_quorum_) {
+      has_quorum_ = !has_quorum_;
+      has_quorum_ ? rejoin(view, {}, out) : release("it hears no majority", out);
+    }
+    for (std::uint32_t rank = 0; rank < group_.count; rank++)
+      if (peers_.suspected(rank)) tasks_.forget_bids_of(group_[rank]);
+    if (!has_quorum_ || !reallocates()) return;
+    for (const auto& [task, entry] : tasks_.entries())
+      if (entry.claim.holder != kNobody && peers_.suspected(group_.rank(entry.claim.holder))) {
+        tasks_.reopen(task, out);
+        changed_ = view.now;
+      }
+  }
+
+  void release(std::string_view reason, Outbox& out) {
+    while (!work_.items().empty()) {
+      const std::uint64_t task = work_.items().back().task;
+      work_.drop(task, reason, out);
+      tasks_.reopen(task, out);
+    }
+    tasks_.builder().withdraw();
+  }
+
+  /// The others may have suspected this agent, and its own suspicions may be due to its absence.
+  void rejoin(const View& view, std::string_view reason, Outbox& out) {
+    release(reason, out);
+    peers_.trust_all(view.now);
+    // Until the others have heard of its return, they would not wait for it before they hold a task.
+    for (OwnClaim& claim : claims_) claim.confirm_after = tasks_.tick(view.now) + quiet_;
+    tasks_.bid(0, view.now);
+    last_round_ = bids_changed_ = view.now;
+    note_change(view, out);
+  }
+
+  const CbbaRules rules_;
+  const AgentId self_;
+  const AgentRange group_;
+  const BundleGraph graph_;
+  const Duration quiet_;
+  OpenBundleTasks tasks_;
+  BundlePeers peers_;
+  BundleWork work_;
+  std::vector<OwnClaim> claims_;         ///< that are not confirmed, in the order of the route
+  std::vector<std::uint64_t> requests_;  ///< for the next round
+  bool recovering_;                      ///< it has lost its state and not caught up
+  bool has_heard_ = false;
+  bool active_ = false;  ///< it runs rounds
+  bool has_quorum_ = true;
+  Time begun_;
+  Time last_round_;
+  Time next_round_ = kNever;
+  Time last_probe_;
+  Time changed_;         ///< a task, a claim or a bid
+  Time bids_changed_;    ///< a best bid
+  Time last_ended_;      ///< of its work
+  Duration way_home_{};  ///< from the last task that a shuttle has won
+};
+
+}  // namespace
+
+std::unique_ptr<Protocol> make_continuous_cbba(const CbbaOptions& options, const Deployment& deployment) {
+  return std::make_unique<ContinuousCbba>(options, deployment);
+}
+
+}  // namespace conclave

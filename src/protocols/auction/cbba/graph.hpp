@@ -1,0 +1,40 @@
+// The communication graph of a CBBA group, as one agent sees it.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "core/outbox.hpp"
+#include "protocols/auction/cbba/options.hpp"
+
+namespace conclave {
+
+class BundleGraph {
+ public:
+  /// The group's overlay if it has one, otherwise the graph of the option.
+  BundleGraph(Neighbours kind, const Deployment& deployment);
+
+  AgentRange group() const { return group_; }
+  std::uint32_t degree() const { return complete_ ? group_.count - 1 : static_cast<std::uint32_t>(listed_.size()); }
+  /// Exact, or an upper bound for an overlay whose distances are sampled or that includes other groups.
+  std::uint32_t diameter() const { return diameter_; }
+  /// Ascending.
+  std::vector<AgentId> neighbours() const;
+  void send(RecordPtr body, Outbox& out) const;
+
+ private:
+  AgentRange group_;
+  AgentId self_;
+  bool complete_ = false;
+  std::vector<AgentId> listed_;  ///< the neighbours, unless the graph is complete
+  std::uint32_t diameter_ = 1;
+};
+
+/// The largest degree and the diameter, independent of the run's seed. Timers are derived from them.
+struct BundleGraphSize {
+  std::uint32_t degree = 0;
+  std::uint32_t diameter = 1;
+};
+BundleGraphSize estimated_graph(Neighbours kind, const Deployment& deployment);
+
+}  // namespace conclave

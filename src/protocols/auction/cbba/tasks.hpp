@@ -1,0 +1,38 @@
+// The properties of CBBA's tasks for one agent. They follow from a task's number, so messages carry only the number.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+
+#include "protocols/auction/cbba/options.hpp"
+#include "words/auction/events.hpp"
+
+namespace conclave {
+
+class BundleTaskSource {
+ public:
+  BundleTaskSource(const CbbaOptions& options, const Deployment& deployment);
+
+  std::uint32_t capacity() const { return capacity_; }
+  /// Of the initial tasks.
+  BundleWorth worth() const;
+
+  // Tasks are numbered from 1. Those of a workload use the rows of the list in turn.
+  /// The task's value less this agent's cost; 0 if it cannot do the task.
+  Millionths score(std::uint64_t task) const;
+  Place place(std::uint64_t task) const;
+  std::uint64_t operations(std::uint64_t task) const;
+
+ private:
+  const BundleTask& row(std::uint64_t task) const;
+
+  CbbaRules rules_;
+  BundleTasks tasks_;
+  std::uint32_t capacity_;
+  KnownCosts known_;
+  Stream cost_draws_;
+  Stream place_draws_;
+  Place home_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,56 @@
+// The tasks that a CBBA agent holds. It travels to one after the other and computes it.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/protocol.hpp"
+
+namespace conclave {
+
+class BundleWork {
+ public:
+  /// The name of its timer, which the agent passes to on_arrival().
+  static constexpr std::uint32_t kArrival = 1;
+
+  struct Item {
+    std::uint64_t task = 0;
+    std::uint64_t operations = 0;
+    std::optional<Duration> travel;  ///< from the item before
+  };
+  struct Ended {
+    std::uint64_t task = 0;
+    bool executed = false;
+  };
+
+  /// Holds the task from now on. Call proceed() afterwards.
+  void add(const Item& item, Outbox& out);
+  /// Releases a task. Requires that it is held. Call proceed() afterwards.
+  void drop(std::uint64_t task, std::string_view reason, Outbox& out);
+  /// Sets out for the first task, unless it has already.
+  void proceed(Outbox& out);
+
+  void on_arrival(Outbox& out);
+  void on_finished(const WorkFinished& work, Outbox& out);
+  /// After a restart, which has ended the journey or the computation.
+  void begin_again(Outbox& out);
+
+  const std::deque<Item>& items() const { return items_; }
+  /// The tasks whose work has ended since the last call.
+  std::vector<Ended> take_ended() { return std::exchange(ended_, {}); }
+
+ private:
+  void work(Outbox& out);
+  void end_first(bool executed, Outbox& out);
+
+  std::deque<Item> items_;
+  bool under_way_ = false;  ///< to the first item, or at work on it
+  std::uint64_t left_ = 0;  ///< the first items so far, which names the timer and the computation
+  std::vector<Ended> ended_;
+};
+
+}  // namespace conclave
