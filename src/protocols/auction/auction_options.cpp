@@ -13,6 +13,8 @@ namespace conclave {
 namespace {
 /// Bidding in rounds ends here unless the scenario says otherwise.
 constexpr Duration kWindowMost = std::chrono::hours(1);
+/// Bidding in rounds for a lot takes at most this part of the time until a task is due.
+constexpr double kBiddingsUntilDue = 4;
 /// An auction that may last longer is a mistake, and the end of time is near.
 constexpr Duration kAuctionMost = std::chrono::hours(24 * 365 * 100);
 
@@ -110,7 +112,9 @@ const ParamTable& TaskOptions::params() {
           .add("result", &TaskOptions::result, "data that the winner sends back")
           .add("reserve", &TaskOptions::reserve, "the maximum payment")
           .add("quality_least", &TaskOptions::quality_least, "minimum quality that a bid must promise")
-          .add("within", &TaskOptions::within, "maximum duration that a bid may promise, without data transfers",
+          .add("within", &TaskOptions::given_within,
+               "maximum duration that a bid may promise, without data transfers. By default 10s, or twice the promise "
+               "of the slowest bidder if that promise is longer",
                {.least = Duration(1)})
           .add("earliest", &TaskOptions::earliest, "delay from the request to the first call for bids")
           .add("due", &TaskOptions::due,
@@ -174,6 +178,9 @@ const ParamTable& AuctioneerOptions::params() {
                "further auctions for a task that has used up `reawards`. By default 16, or 0 if `reawards` is set")
           .add("busy_retries", &Self::busy_retries,
                "further auctions for a task that bidders declined because other auctions had reserved their capacity")
+          .add("busy_wait", &Self::busy_wait,
+               "time for which a task waits for busy bidders in any case, also for those that work. In `auctioned` by "
+               "default 24h, unless `busy_retries` is set")
           .add("data_within", &Self::data_within,
                "timeout for the transfer of a task's input, and for that of its result. By default at least twice the "
                "time for the data of a whole lot",
@@ -294,20 +301,17 @@ void check_rules(const AuctioneerOptions& options, const Value& written, Diagnos
 }
 
 void check_times(const AuctioneerOptions& options, const Value& written, Diagnostics& diagnostics) {
-  for (const Duration part : {options.bidding_most(), options.grace, options.answer_within, options.data_within})
+  for (const Duration part :
+       {options.bidding_most(), options.grace, options.answer_within, options.data_within, options.busy_wait})
     if (part > kAuctionMost) return diagnostics.error(written.at, "an auction may last longer than 100 years");
   for (const TaskOptions& task : options.tasks)
-    if (std::max({task.within, task.earliest, task.due.value_or(Duration())}) > kAuctionMost)
+    if (std::max({task.plain_within(), task.earliest, task.due.value_or(Duration())}) > kAuctionMost)
       return diagnostics.error(place(written, "tasks"), fmt::format("`{}` may last longer than 100 years", task.name));
-  for (const TaskOptions& task : options.tasks) {
+  for (const TaskOptions& task : options.tasks)
     if (task.due && *task.due <= task.earliest + options.bidding_most() + options.answer_within)
       return diagnostics.error(
           place(written, "tasks"),
           fmt::format("`{}` is due {} after its request, before anybody could begin", task.name, text(*task.due)));
-    if (options.lot > 1 && (task.due || task.earliest > Duration::zero()))
-      return diagnostics.error(place(written, "lot"), fmt::format("`{}` has a time of its own", task.name),
-                               "expected `lot: 1`, or neither `earliest` nor `due`");
-  }
   if (options.contract_most() > kAuctionMost / (std::int64_t{options.reawards} + 1))
     diagnostics.error(place(written, "reawards"),
                       fmt::format("with {} further awards of up to {} each a task may last longer than 100 years",
@@ -333,7 +337,12 @@ Duration AuctioneerOptions::bidding_most() const {
   std::uint64_t reserves = 0;
   for (std::uint32_t i = 0; i < lot; i++) reserves += tasks[i % tasks.size()].reserve.millionths / kOne + 1;
   const double rounds = static_cast<double>(reserves) / epsilon.value() + PriceRounds::kQuietRounds + 1;
-  const double most = static_cast<double>(kWindowMost / round);
+  double most = static_cast<double>(kWindowMost / round);
+  // The prices of a lot can fall for so long that no time would be left for the work, or for another call.
+  for (const TaskOptions& task : tasks)
+    if (lot > 1 && task.due)
+      most = std::min(most, std::max(static_cast<double>((*task.due - task.earliest) / round) / kBiddingsUntilDue,
+                                     PriceRounds::kQuietRounds + 2.0));
   return round * static_cast<std::int64_t>(std::clamp(rounds, 1.0, std::max(1.0, most)));
 }
 
@@ -377,7 +386,7 @@ AuctionTask AuctioneerOptions::task(std::uint64_t number, const Stream& draws) c
           .result_bytes = plan.result.bytes,
           .reserve = millionths(plan.reserve),
           .quality_least = millionths(plan.quality_least),
-          .within = plan.within,
+          .within = plan.plain_within(),
           .place = place_at(plan.x, plan.y)};
 }
 
@@ -385,9 +394,14 @@ Duration AuctioneerOptions::contract_most() const {
   Duration longest{};
   for (const TaskOptions& task : tasks) {
     const int ways = (task.input.bytes > 0) + (task.result.bytes > 0);
-    longest = std::max(longest, task.within + data_within * ways);
+    longest = std::max(longest, task.plain_within() + data_within * ways);
   }
   return longest + grace + (acknowledge ? answer_within : Duration::zero());
+}
+
+Duration AuctioneerOptions::contract_most(const AuctionTask& task) const {
+  const int ways = (task.input_bytes > 0) + (task.result_bytes > 0);
+  return task.within + data_within * ways + grace + (acknowledge ? answer_within : Duration::zero());
 }
 
 Duration AuctioneerOptions::ends_within() const {

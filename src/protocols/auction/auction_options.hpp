@@ -76,11 +76,13 @@ struct TaskOptions {
   ByteCount result;
   Factor reserve = Factor::of(100);
   Factor quality_least;
-  Duration within = std::chrono::seconds(10);
+  Duration within = std::chrono::seconds(10);  ///< the plain default, which task_limits.hpp may raise
   Duration earliest{};
   std::optional<Duration> due;
   std::optional<Coordinate> x, y;
+  std::optional<Duration> given_within{};  ///< the option `within`
   static const ParamTable& params();
+  Duration plain_within() const { return given_within.value_or(within); }
 };
 
 /// One group, or several that compete with each other.
@@ -123,6 +125,7 @@ struct AuctioneerOptions {
   bool pace = true;
   std::optional<std::uint32_t> recalls;  ///< derived if absent
   std::uint32_t busy_retries = 16;
+  Duration busy_wait{};
 
   static const ParamTable& params();
   /// What one option alone cannot tell.
@@ -143,6 +146,8 @@ struct AuctioneerOptions {
   const TaskOptions& plan(std::uint64_t number) const { return tasks[(number - 1) % tasks.size()]; }
   /// From an award to the end of its contract.
   Duration contract_most() const;
+  /// The same for one task, whose limit may exceed that of its plan.
+  Duration contract_most(const AuctionTask& task) const;
   /// From the deadline of an auction to the end of its last task.
   Duration ends_within() const;
 };

@@ -59,6 +59,9 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       task_draws_(deployment.seed, "tasks"),
       lots_(Stream(deployment.seed, "auction lots").child(deployment.roster.random_key(deployment.self))),
       deadlines_(deployment.estimate),
+      bidding_most_(options.bidding_most()),
+      contract_most_(options.contract_most()),
+      limits_(options, deployment),
       history_(options.learning()) {}
 
 void Auctioneer::check(const Options& options, const Deployment& deployment, const Value& written,
@@ -69,6 +72,10 @@ void Auctioneer::check(const Options& options, const Deployment& deployment, con
 void Auctioneer::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   constexpr std::uint32_t kRecalls = 16;
   if (!derivation.given("reawards") && !options.recalls) options.recalls = kRecalls;
+  // A sale has no `due`, and its failure costs the protocol inside a retry.
+  constexpr Duration kWaitOfSale = std::chrono::hours(24);
+  if (deployment.group.protocol != "auctioneer" && !derivation.given("busy_retries"))
+    derivation.at_least("busy_wait", options.busy_wait, kWaitOfSale);
   derive_timers(options, deployment, derivation);
 }
 
@@ -170,47 +177,80 @@ void Auctioneer::tell_bidders(const Session& session, const RecordPtr& body, Out
 
 void Auctioneer::on_request(const View& view, std::optional<std::uint64_t> operations, Outbox& out) {
   std::vector<AuctionTask> tasks;
+  bool timed = false;
   for (std::uint32_t i = 0; i < options_.lot; i++) {
-    tasks.push_back(options_.task(requests_ * options_.lot + i + 1, task_draws_));
-    if (operations) tasks.back().operations = *operations;
+    AuctionTask& task = tasks.emplace_back(options_.task(requests_ * options_.lot + i + 1, task_draws_));
+    const TaskOptions& plan = options_.plan(task.number);
+    task.operations = operations.value_or(task.operations);
+    task.within = limits_.within(plan, task.operations);
+    timed = timed || plan.due || plan.earliest > Duration::zero();
   }
   requests_++;
-  const std::uint64_t first = tasks.front().number;
-  const TaskOptions& plan = options_.plan(first);
-  if (!plan.due && plan.earliest == Duration::zero()) return open(view, std::move(tasks), std::nullopt, out);
-  errands_[first] = {.task = tasks.front(),
-                     .due = plan.due ? std::optional(view.now + *plan.due) : std::nullopt,
-                     .call_at = view.now + plan.earliest};
-  if (plan.earliest == Duration::zero()) return run_errand(view, first, out);
-  out.set_timer({.name = kCall, .id = first}, plan.earliest);
+  if (!timed) return open(view, std::move(tasks), out);
+  for (const AuctionTask& task : tasks) {
+    const TaskOptions& plan = options_.plan(task.number);
+    errands_[task.number] = {.task = task,
+                             .due = plan.due ? std::optional(view.now + *plan.due) : std::nullopt,
+                             .call_at = view.now + plan.earliest};
+    if (plan.earliest > Duration::zero()) out.set_timer({.name = kCall, .id = task.number}, plan.earliest);
+  }
+  for (const AuctionTask& task : tasks)
+    if (options_.plan(task.number).earliest == Duration::zero()) run_errand(view, task.number, out);
 }
 
 /// Calls for a task whose time has come, or come again. What time is left until it is due, bidders may take.
 void Auctioneer::run_errand(const View& view, std::uint64_t task, Outbox& out) {
   const auto found = errands_.find(task);
-  if (found == errands_.end()) return;
-  Errand& errand = found->second;
-  errand.calls++;
-  AuctionTask wanted = errand.task;
-  if (errand.due)
-    wanted.within = std::min(wanted.within, *errand.due - view.now - options_.bidding_most() - options_.answer_within);
-  std::vector<AuctionTask> tasks{std::move(wanted)};
+  if (found == errands_.end() || auctions_.contains(task)) return;
+  std::vector<AuctionTask> tasks{found->second.task};
+  add_rest_of_lot(tasks, out);
   take_from_queue(tasks, out);
-  open(view, std::move(tasks), errand.due, out);
+  for (AuctionTask& wanted : tasks) {
+    Errand& errand = errands_.at(wanted.number);
+    errand.calls++;
+    wanted.within = limits_.within(options_.plan(wanted.number), wanted.operations);
+    if (errand.due)
+      wanted.within = std::min(wanted.within, *errand.due - view.now - bidding_most_ - options_.answer_within);
+  }
+  open(view, std::move(tasks), out);
 }
 
-void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, std::optional<Time> due, Outbox& out) {
+/// Adds the adjacent tasks of the same request whose calls are scheduled for the same time. Tasks without `due` stay
+/// together only for their first call, because their retries leave out different bidders.
+void Auctioneer::add_rest_of_lot(std::vector<AuctionTask>& tasks, Outbox& out) {
+  const std::uint64_t own = tasks.front().number;
+  const Time call_at = errands_.at(own).call_at;
+  const auto joins = [&](std::uint64_t task) {
+    const auto errand = errands_.find(task);
+    return errand != errands_.end() && (task - 1) / options_.lot == (own - 1) / options_.lot &&
+           !auctions_.contains(task) && errand->second.call_at == call_at &&
+           (errand->second.due || errand->second.calls == 0);
+  };
+  if (!joins(own)) return;
+  std::uint64_t task = own;
+  while (joins(task - 1)) task--;
+  for (tasks.clear(); joins(task); task++) {
+    tasks.push_back(errands_.at(task).task);
+    if (task != own) out.cancel_timer({.name = kCall, .id = task});
+  }
+}
+
+void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, Outbox& out) {
   Session& session = sessions_[++opened_];
   session.number = opened_;
   session.tasks = std::move(tasks);
-  session.due = due;
   session.overlapped = !reserving_.empty();
   reserving_.insert(opened_);
   for (const AuctionTask& task : session.tasks) auctions_[task.number] = opened_;
   if (const auto errand = errands_.find(session.tasks.front().number); errand != errands_.end())
     session.excluded = errand->second.excluded;
   session.states.resize(session.tasks.size());
-  session.deadline = view.now + options_.bidding_most();
+  for (std::size_t at = 0; at < session.tasks.size(); at++)
+    if (const auto errand = errands_.find(session.tasks[at].number); errand != errands_.end()) {
+      session.states[at].due = errand->second.due;
+      session.due = std::max(session.due, errand->second.due);
+    }
+  session.deadline = view.now + bidding_most_;
   AuctionOpened event;
   event.auction = session.number;
   event.terms = terms_;
@@ -218,19 +258,20 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, std::opt
   event.asked = asked() - static_cast<std::uint32_t>(session.excluded.size());
   for (const AgentRange group : bidders_) event.bidders.push_back({group.first, group.count});
   event.deadline = true_time_at(view, session.deadline);
-  const Duration until_due = due ? std::max(Duration::zero(), *due - session.deadline) : Duration::zero();
+  const Duration until_due = std::max(session.due.value_or(session.deadline), session.deadline) - session.deadline;
   event.ends_within = true_time_at(view, latest_end(view, session) + until_due) - event.deadline;
   out.emit(std::move(event));
   call(view, session, out);
-  out.set_timer({.name = kDeadline, .id = session.number}, options_.bidding_most());
+  out.set_timer({.name = kDeadline, .id = session.number}, bidding_most_);
   if (!mechanism_->in_rounds()) return;
   session.rounds = PriceRounds(session.tasks, terms_.epsilon, lots_.child(session.number));
   quote(session, out);
 }
 
 Time Auctioneer::latest_end(const View& view, const Session& session) const {
-  if (deadlines_.perfect()) return session.deadline + options_.ends_within();
-  const Duration contract = options_.contract_most();
+  Duration contract = contract_most_;
+  for (const AuctionTask& task : session.tasks) contract = std::max(contract, options_.contract_most(task));
+  if (deadlines_.perfect()) return session.deadline + repeated(contract, std::uint64_t{options_.reawards} + 1);
   Time end = session.deadline;
   for (std::uint64_t attempt = 0; attempt <= options_.reawards && end - session.deadline < kLongestDuration;
        attempt++) {
@@ -302,7 +343,7 @@ std::string Auctioneer::why_refused(const View& view, AgentId from, const Bid& b
     return "for no round that was held";
   std::set<std::uint64_t> seen;
   for (const TaskOffer& offer : bid.offers)
-    if (!seen.insert(offer.task).second || offer.task < session->tasks.front().number ||
+    if ((bid.offers.size() > 1 && !seen.insert(offer.task).second) || offer.task < session->tasks.front().number ||
         offer.task > session->tasks.back().number)
       return "offers what was not asked for";
   return {};
@@ -335,6 +376,7 @@ void Auctioneer::close_bidding(const View& view, Session& session, Outbox& out) 
   }
   const std::map<AgentId, Assessment> assessments = assess_bidders(session, out);
   const std::vector<TaskOffers> offers = mechanism_->in_rounds() ? session.rounds.held() : session.offers();
+  session.evaluated.reserve(offers.front().size());
   for (std::size_t at = 0; at < session.tasks.size(); at++)
     for (Evaluated& each : evaluate(terms_, *scoring_, session.tasks[at], offers[at], assessments, history_.archive(),
                                     lots_.child(session.number), measures_)) {
@@ -353,8 +395,9 @@ void Auctioneer::close_bidding(const View& view, Session& session, Outbox& out) 
 std::map<AgentId, Assessment> Auctioneer::assess_bidders(Session& session, Outbox& out) const {
   std::map<AgentId, Assessment> assessments;
   for (const auto& [bidder, bid] : session.bids) {
-    session.waiting.insert(bidder);
-    announce(session.number, bidder, assessments.emplace(bidder, history_.assess(bidder)).first->second, out);
+    session.waiting.insert(session.waiting.end(), bidder);
+    announce(session.number, bidder,
+             assessments.emplace_hint(assessments.end(), bidder, history_.assess(bidder))->second, out);
   }
   return assessments;
 }
@@ -362,9 +405,9 @@ std::map<AgentId, Assessment> Auctioneer::assess_bidders(Session& session, Outbo
 // Offering a task again, in an auction of its own, after an auction has ended without the task being done.
 //
 // A task with `due` is offered every `call_again` while there is time. Any other task is offered again only if a lost
-// message or a failed bidder can explain the failure, with exponential backoff, and within the same budget as the
-// awards of one auction: `reawards` further attempts. Retries with the same delay run one after the other, because a
-// bidder keeps room for each auction in which it bids.
+// message or a failed or busy bidder can explain the failure, with exponential backoff, and within the same budget as
+// the awards of one auction: `reawards` further attempts. Retries with the same delay run one after the other, because
+// a bidder keeps room for each auction in which it bids.
 //
 // When that budget is used up, the task gets `recalls` further auctions. If the ranking still had bidders, the next
 // auction starts at once and leaves out those that have failed.
@@ -372,8 +415,10 @@ std::map<AgentId, Assessment> Auctioneer::assess_bidders(Session& session, Outbo
 /// Schedules another auction for the task. False if there is to be none.
 bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, const std::string& reason, Outbox& out) {
   const std::uint64_t task = session.tasks[at].number;
-  std::optional<Time> again = session.due ? next_call_until_due(view.now, task) : wait_for_bidders(view, session, at);
-  if (!again && !session.due) again = next_call_after_failure(view.now, session, at);
+  const bool due = session.states[at].due.has_value();
+  std::optional<Time> again = next_call_with_longer_limit(view.now, session, at);
+  if (!again) again = due ? next_call_until_due(view.now, task) : wait_for_bidders(view, session, at);
+  if (!again && !due) again = next_call_after_failure(view.now, session, at);
   if (!again) return false;
   errands_.at(task).call_at = *again;
   out.set_timer({.name = kCall, .id = task}, *again - view.now);
@@ -390,8 +435,29 @@ bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, con
 
 std::optional<Time> Auctioneer::next_call_until_due(Time now, std::uint64_t task) const {
   const Time again = now + options_.call_again;
-  const bool in_time = again + options_.bidding_most() + options_.answer_within < errands_.at(task).due;
+  const bool in_time = again + bidding_most_ + options_.answer_within < errands_.at(task).due;
   return in_time ? std::optional(again) : std::nullopt;
+}
+
+/// If every bid needs longer than a default `within`, the estimate of the bidders' speed was too high. A few slow
+/// bidders do not show that while more are busy.
+std::optional<Time> Auctioneer::next_call_with_longer_limit(Time now, const Session& session, std::size_t at) {
+  const AuctionTask& task = session.tasks[at];
+  const TaskOptions& plan = options_.plan(task.number);
+  if (plan.given_within || session.states[at].attempts > 0 || session.busy_bidders() > session.bids.size())
+    return std::nullopt;
+  std::optional<Duration> shortest;
+  for (const auto& [bidder, bid] : session.bids)
+    if (const auto offer = std::ranges::lower_bound(bid->offers, task.number, {}, &TaskOffer::task);
+        offer != bid->offers.end() && offer->task == task.number)
+      shortest = std::min(shortest.value_or(offer->duration), offer->duration);
+  if (!shortest || *shortest <= task.within) return std::nullopt;
+  const std::optional<Time> due = session.states[at].due;
+  const Time again = now + options_.answer_within;  // the bidders must have been released
+  if (due && *shortest >= *due - again - bidding_most_ - options_.answer_within) return std::nullopt;
+  if (!limits_.relax(plan, task.operations, *shortest)) return std::nullopt;
+  errand_of(task);
+  return again;
 }
 
 /// If there is to be another auction, also records the failed attempts and the bidders to leave out.
@@ -410,7 +476,8 @@ std::optional<Time> Auctioneer::next_call_after_failure(Time now, const Session&
   errand.attempts = recall ? 0 : attempts;
   errand.recalls += recall;
   // Rounds leave no ranking, and a failed bidder would win again. It is asked again only if no other bidder bids.
-  const bool exclude = ranking_left || (mechanism_->in_rounds() && state.attempts > 0);
+  // A bidder that has failed by its own fault would also win again, if it is the only one with room.
+  const bool exclude = ranking_left || (state.attempts > 0 && (mechanism_->in_rounds() || !state.maybe_lost));
   if (exclude) errand.excluded.insert(state.tried.begin(), state.tried.end());
   if (!exclude || errand.excluded.size() == asked()) errand.excluded.clear();
   if (ranking_left) return now;
@@ -423,7 +490,9 @@ std::optional<Time> Auctioneer::next_call_after_failure(Time now, const Session&
 
 bool Auctioneer::another_call_may_help(const Session& session, std::size_t at) const {
   const TaskState& state = session.states[at];
-  if (state.attempts > 0) return state.maybe_lost || mechanism_->in_rounds();
+  if (state.attempts > 0)
+    return state.maybe_lost || mechanism_->in_rounds() || session.busy_bidders() > 0 ||
+           session.bids.size() + session.declined.size() + session.excluded.size() < asked();
   const auto errand = errands_.find(session.tasks[at].number);
   const bool is_retry = errand != errands_.end() && errand->second.attempts + errand->second.recalls > 0;
   // Each bidder gets one task of a lot, so the bids that were lost may be the ones that this task needed.
@@ -436,7 +505,7 @@ bool Auctioneer::another_call_may_help(const Session& session, std::size_t at) c
 Duration Auctioneer::usual_bidding() const {
   // The first round settles the price of a single task. Two more allow for lost bids.
   constexpr std::int64_t kRoundsOfOneTask = PriceRounds::kQuietRounds + 3;
-  return mechanism_->in_rounds() ? options_.round * kRoundsOfOneTask : options_.bidding_most();
+  return mechanism_->in_rounds() ? options_.round * kRoundsOfOneTask : bidding_most_;
 }
 
 Auctioneer::Errand& Auctioneer::errand_of(const AuctionTask& task) {
@@ -453,7 +522,8 @@ std::uint32_t Auctioneer::earlier_attempts(std::uint64_t task) const {
 // first task of the queue is offered again. Auctions of other auctioneers are not visible, so there is randomised
 // exponential backoff between calls that they may have blocked.
 //
-// A task does not wait if the auctioneer knows that the busy bidders are working: it has `due` for that.
+// If the auctioneer knows that the busy bidders work on its own contracts, a task waits only for `busy_wait`. The end
+// of a contract then calls the oldest task of the queue.
 
 namespace {
 constexpr std::uint32_t kBlockedDoublingsMax = 5;
@@ -477,15 +547,21 @@ std::optional<Time> Auctioneer::wait_for_bidders(const View& view, const Session
   const AuctionTask& task = session.tasks[at];
   const auto known = errands_.find(task.number);
   const std::uint32_t retries = known == errands_.end() ? 0 : known->second.busy_retries;
-  if (session.states[at].attempts > 0 || retries >= options_.busy_retries || !bidders_were_reserved(view, session))
-    return std::nullopt;
+  if (session.states[at].attempts > 0 || session.busy_bidders() == 0) return std::nullopt;
+  const Time since = known == errands_.end() ? view.now : std::min(view.now, known->second.waits_since);
+  const bool reserved = bidders_were_reserved(view, session);
+  if (view.now - since >= options_.busy_wait && (retries >= options_.busy_retries || !reserved)) return std::nullopt;
   Errand& errand = errand_of(task);
   errand.busy_retries++;
   errand.queued_from = session.number;
-  queue_.push_back(task.number);
-  const Duration turn = backed_off(usual_bidding(), kBlockedDoublingsMax + 1) + options_.bidding_most() +
+  errand.waits_since = since;
+  const auto younger = [&](std::uint64_t other) { return other > task.number; };
+  const bool is_last = reserved || queue_.empty() || queue_.back() < task.number;
+  queue_.insert(is_last ? queue_.end() : std::find_if(queue_.begin(), queue_.end(), younger), task.number);
+  const Duration turn = backed_off(usual_bidding(), kBlockedDoublingsMax + 1) + bidding_most_ +
                         repeated(options_.answer_within, std::uint64_t{options_.reawards} + 1);
-  return view.now + repeated(turn, queue_.size() + reserving_.size());
+  const Time latest = view.now + repeated(turn, queue_.size() + reserving_.size());
+  return view.now - since < options_.busy_wait ? std::min(latest, since + options_.busy_wait) : latest;
 }
 
 /// Schedules the first task of the queue after `ended` has released its bidders.
@@ -493,6 +569,8 @@ void Auctioneer::call_next_waiting(const View& view, const Session& ended, Outbo
   const bool had_bids = !ended.bids.empty();
   if (had_bids) blocked_calls_ = 0;
   if (queue_.empty() || (!had_bids && !reserving_.empty())) return;
+  if (!had_bids && options_.busy_wait > Duration() && ended.busy_bidders() > 0 && !bidders_were_reserved(view, ended))
+    return;
   const bool blocked = !had_bids && !ended.overlapped;
   if (blocked) blocked_calls_ = std::min(blocked_calls_ + 1, kBlockedDoublingsMax);
   Duration delay{};
@@ -501,6 +579,11 @@ void Auctioneer::call_next_waiting(const View& view, const Session& ended, Outbo
     delay =
         Duration(static_cast<std::int64_t>(draw_below(view.random.next(), static_cast<std::uint64_t>(window.count()))));
   }
+  call_first_waiting(view, delay, out);
+}
+
+void Auctioneer::call_first_waiting(const View& view, Duration delay, Outbox& out) {
+  if (queue_.empty()) return;
   const std::uint64_t task = queue_.front();
   queue_.pop_front();
   Errand& errand = errands_.at(task);
@@ -517,7 +600,6 @@ void Auctioneer::take_from_queue(std::vector<AuctionTask>& tasks, Outbox& out) {
     Errand& next = errands_.at(queue_.front());
     if (next.queued_from != lot) return;
     next.queued_from = 0;
-    next.calls++;
     tasks.push_back(next.task);
     out.cancel_timer({.name = kCall, .id = queue_.front()});
     queue_.pop_front();

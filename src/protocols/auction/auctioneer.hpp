@@ -15,6 +15,7 @@
 #include "protocols/auction/auction_options.hpp"
 #include "protocols/auction/deadlines.hpp"
 #include "protocols/auction/session.hpp"
+#include "protocols/auction/task_limits.hpp"
 #include "protocols/auction/testimony.hpp"
 #include "words/auction/follow_up.hpp"
 
@@ -51,7 +52,8 @@ class Auctioneer final : public Protocol {
   /// `operations` are given when it is asked for some, otherwise by the options.
   void on_request(const View& view, std::optional<std::uint64_t> operations, Outbox& out);
   void run_errand(const View& view, std::uint64_t task, Outbox& out);
-  void open(const View& view, std::vector<AuctionTask> tasks, std::optional<Time> due, Outbox& out);
+  void add_rest_of_lot(std::vector<AuctionTask>& tasks, Outbox& out);
+  void open(const View& view, std::vector<AuctionTask> tasks, Outbox& out);
   void call(const View& view, const Session& session, Outbox& out) const;
   /// When all contracts of the auction are over at the latest.
   Time latest_end(const View& view, const Session& session) const;
@@ -91,6 +93,7 @@ class Auctioneer final : public Protocol {
   bool put_off(const View& view, Session& session, std::size_t at, const std::string& reason, Outbox& out);
   std::optional<Time> next_call_until_due(Time now, std::uint64_t task) const;
   std::optional<Time> next_call_after_failure(Time now, const Session& session, std::size_t at);
+  std::optional<Time> next_call_with_longer_limit(Time now, const Session& session, std::size_t at);
   bool another_call_may_help(const Session& session, std::size_t at) const;
   std::uint32_t earlier_attempts(std::uint64_t task) const;
   Duration usual_bidding() const;
@@ -99,6 +102,7 @@ class Auctioneer final : public Protocol {
   bool bidders_were_reserved(const View& view, const Session& session) const;
   std::optional<Time> wait_for_bidders(const View& view, const Session& session, std::size_t at);
   void call_next_waiting(const View& view, const Session& ended, Outbox& out);
+  void call_first_waiting(const View& view, Duration delay, Outbox& out);
   void take_from_queue(std::vector<AuctionTask>& tasks, Outbox& out);
 
   /// A task with a time of its own, or one that is offered again, until it is closed.
@@ -112,6 +116,7 @@ class Auctioneer final : public Protocol {
     std::uint32_t recalls = 0;
     std::uint32_t busy_retries = 0;
     std::uint64_t queued_from = 0;  ///< the auction whose bidders it waits for; 0 if it does not wait
+    Time waits_since = kNever;      ///< when it first waited for bidders
   };
   Errand& errand_of(const AuctionTask& task);
 
@@ -125,6 +130,9 @@ class Auctioneer final : public Protocol {
   const Stream task_draws_;
   const Stream lots_;
   const AuctionDeadlines deadlines_;
+  const Duration bidding_most_;
+  const Duration contract_most_;  ///< of the plans
+  TaskLimits limits_;
   History history_;
   Testimony testimony_;
   std::uint64_t requests_ = 0;

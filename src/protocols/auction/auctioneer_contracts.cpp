@@ -54,8 +54,11 @@ void finish(Session& session, std::size_t at, AgentId bidder, std::string reason
 }
 
 /// Whether who is awarded the task now, and takes as long as allowed to answer and to work, is done when it is due.
+/// The call has allowed for the first award, which a busy auctioneer makes a little after the deadline.
 bool in_time(const Session& session, std::size_t at, Time now, Duration answer_within) {
-  return !session.due || now + answer_within + session.tasks[at].within <= *session.due;
+  const TaskState& state = session.states[at];
+  const Time begin = state.attempts == 0 ? std::max(session.deadline, now - answer_within) : now;
+  return !state.due || begin + answer_within + session.tasks[at].within <= *state.due;
 }
 
 /// Those who wait in vain are free to bid elsewhere.
@@ -173,13 +176,14 @@ void Auctioneer::on_data_through(const View& view, const WorkFinished& transfer,
 
 void Auctioneer::start(const View& view, Session& session, std::size_t at, Outbox& out) {
   AuctionContract& contract = *session.states[at].contract;
-  if (session.due && view.now >= *session.due)
+  const std::optional<Time> due = session.states[at].due;
+  if (due && view.now >= *due)
     return end_contract(view, session, session.tasks[at].number, ContractEnd::called_off, 0, out);
   contract.started = true;
   contract.begun = view.now;
   contract.until = view.now + contract.offer.duration;
-  contract.cut_short = session.due && contract.until > *session.due;
-  if (contract.cut_short) contract.until = *session.due;
+  contract.cut_short = due && contract.until > *due;
+  if (contract.cut_short) contract.until = *due;
   contract.vacated = deadlines_.passed_by(view, contract.bidder, contract.until);
   if (options_.acknowledge || session.tasks[at].input_bytes > 0) {
     ContractStart start;
@@ -244,6 +248,7 @@ void Auctioneer::end_contract(const View& view, Session& session, std::uint64_t 
   out.cancel_timer({.name = contract.ready ? kData : kResult, .id = task});
   state.maybe_lost |= end == ContractEnd::unanswered || end == ContractEnd::late || end == ContractEnd::declined;
   learn(view, session, at, contract, end, quality, out);
+  if (options_.busy_wait > Duration() && reserving_.empty()) call_first_waiting(view, Duration(), out);
   if (end == ContractEnd::fulfilled) {
     pay(session.number, task, contract, out);
     return close(view, session, at, contract.bidder, {}, out);

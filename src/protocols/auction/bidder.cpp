@@ -27,6 +27,8 @@
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/auction/commitments.hpp"
 #include "protocols/auction/deadlines.hpp"
+#include "protocols/auction/open_bids.hpp"
+#include "protocols/auction/signed_auctions.hpp"
 #include "protocols/auction/strategy_driver.hpp"
 #include "protocols/auction/timers.hpp"
 #include "words/auction/events.hpp"
@@ -77,20 +79,7 @@ class Bidder final : public Protocol {
  private:
   enum Timer : std::uint32_t { kBid, kFree, kForget, kPatience, kLease, kOverdue };
   enum Work : std::uint32_t { kExecute, kDeliver };
-  using AuctionName = std::pair<AgentId, std::uint64_t>;
 
-  /// An auction that it takes part in.
-  struct Part {
-    std::uint64_t number = 0;  ///< its own, for timers
-    std::uint32_t round = 0;   ///< that it has bid in last: who signs two bids for one round contradicts itself
-    std::shared_ptr<const CallForBids> call;
-    std::shared_ptr<const Mechanism> mechanism;
-    std::vector<TaskOffer> offers;                  ///< as bid
-    std::vector<Millionths> costs;                  ///< of the same tasks
-    std::vector<std::optional<Duration>> promised;  ///< for each task of the call; nothing if it is too busy for it
-    std::optional<Time> quoted_at;                  ///< when the last price quote arrived
-    Duration round_time{};                          ///< the longest time between two price quotes
-  };
   /// A task that it was awarded. It holds it once it may begin.
   struct Job {
     AgentId auctioneer;
@@ -118,7 +107,8 @@ class Bidder final : public Protocol {
             [&](const Award& award) { on_award(view, from, award, out); },
             [&](const ContractStart& start) { on_start(view, from, start, out); },
             [&](const BidRejected& rejected) {
-              release({from, rejected.auction});  // the offer stands: whoever won may yet fail
+              // The offer stands: whoever won may yet fail.
+              if (const OpenBid* part = parts_.find(from, rejected.auction)) release(part->number);
               strategy_.on_rejected(from, rejected.auction);
             },
             [&](const AuctionResults& results) { strategy_.on_results(view.self, from, results); },
@@ -127,13 +117,10 @@ class Bidder final : public Protocol {
   }
 
   void on_timer(const View& view, TimerKey key, Outbox& out) {
-    if (key.name == kBid || key.name == kFree || key.name == kForget) {
-      const auto named = numbered_.find(key.id);
-      if (named == numbered_.end()) return;
-      const AuctionName name = named->second;
-      if (key.name == kBid) return bid(view, name.first, parts_.at(name), out);
-      if (key.name == kFree) return release(name);
-      return forget(name);
+    if (key.name == kFree) return release(key.id);
+    if (key.name == kBid || key.name == kForget) {
+      if (OpenBid* part = parts_.find(key.id)) key.name == kBid ? bid(view, *part, out) : forget(*part);
+      return;
     }
     const auto job = jobs_.find(key.id);
     if (job == jobs_.end()) return;
@@ -145,21 +132,22 @@ class Bidder final : public Protocol {
   // Bidding.
 
   void consider(const View& view, AgentId auctioneer, std::shared_ptr<const CallForBids> call, Outbox& out) {
-    const AuctionName name{auctioneer, call->auction};
     if (!deadlines_.perfect()) call = on_own_clock(view, auctioneer, *call);
-    if (parts_.contains(name) || call->deadline <= view.now) return;
+    if (parts_.find(auctioneer, call->auction) || call->deadline <= view.now) return;
     if (!mechanism_ || call->terms.mechanism != mechanism_name_) {
       mechanism_name_ = call->terms.mechanism;
       mechanism_ = make_by_name<MechanismCatalog>(mechanism_name_);
     }
     if (!mechanism_) return;
-    if (signed_.contains(name)) return;
+    if (signed_.contains(auctioneer, call->auction)) return;
     if (!numbered_in_turn(call->tasks)) return;
     if (used() >= options_.capacity) release_finished_rounds(view.now);
     const bool promises = !mechanism_->confirms();
     const bool earliest = std::any_of(call->terms.criteria.begin(), call->terms.criteria.end(),
                                       [](const Criterion& each) { return each.of == Measure::completion; });
-    Part part;
+    OpenBid part;
+    part.auctioneer = auctioneer;
+    part.auction = call->auction;
     part.mechanism = mechanism_;
     for (const AuctionTask& task : call->tasks) part.promised.push_back(promise(view, task, earliest));
     part.call = std::move(call);
@@ -167,12 +155,11 @@ class Bidder final : public Protocol {
     if (promises && (used() >= options_.capacity || !spare || !commitments_.bears(view.now, work)))
       return decline(auctioneer, part.call->auction, "busy", out);
     part.number = ++numbers_;
-    numbered_.emplace(part.number, name);
     if (promises) {
-      reserved_.insert(name);
+      reserved_.push_back(part.number);
       commitments_.promise(part.number, work, *spare);
     }
-    take_part(view, parts_.emplace(name, std::move(part)).first, out);
+    take_part(view, parts_.add(std::move(part)), out);
   }
 
   std::shared_ptr<const CallForBids> on_own_clock(const View& view, AgentId auctioneer, CallForBids call) const {
@@ -185,20 +172,19 @@ class Bidder final : public Protocol {
   /// the end only from the absence of price quotes.
   void release_finished_rounds(Time now) {
     constexpr std::int64_t kSilentRounds = 4;
-    std::vector<AuctionName> finished;
-    for (const AuctionName& name : reserved_) {
-      const Part& part = parts_.at(name);
+    std::vector<std::uint64_t> finished;
+    for (const std::uint64_t number : reserved_) {
+      const OpenBid& part = *parts_.find(number);
       if (part.quoted_at && now - *part.quoted_at > part.round_time * kSilentRounds + options_.patience)
-        finished.push_back(name);
+        finished.push_back(number);
     }
-    for (const AuctionName& name : finished) release(name);
+    for (const std::uint64_t number : finished) release(number);
   }
 
-  void take_part(const View& view, std::map<AuctionName, Part>::iterator at, Outbox& out) {
-    Part& part = at->second;
+  void take_part(const View& view, OpenBid& part, Outbox& out) {
     out.set_timer({.name = kFree, .id = part.number}, part.call->answer_by - view.now + options_.patience);
     out.set_timer({.name = kForget, .id = part.number}, part.call->valid_until - view.now);
-    if (options_.thinking == Duration::zero()) return bid(view, at->first.first, part, out);
+    if (options_.thinking == Duration::zero()) return bid(view, part, out);
     const std::uint64_t word = view.random.next();
     const Duration after(
         static_cast<std::int64_t>(draw_below(word, static_cast<std::uint64_t>(options_.thinking.count()))));
@@ -212,7 +198,8 @@ class Bidder final : public Protocol {
     return !tasks.empty();
   }
 
-  void bid(const View& view, AgentId auctioneer, Part& part, Outbox& out) {
+  void bid(const View& view, OpenBid& part, Outbox& out) {
+    const AgentId auctioneer = part.auctioneer;
     const CallForBids& call = *part.call;
     bool able = false;
     for (std::size_t i = 0; i < call.tasks.size(); i++) {
@@ -220,21 +207,22 @@ class Bidder final : public Protocol {
       able = able || cost;
       if (cost && part.promised[i]) offer(view, auctioneer, part, i, *cost, out);
     }
+    part.promised = decltype(part.promised)();
     if (part.offers.empty()) {
       const std::uint64_t auction = call.auction;
-      forget({auctioneer, auction});
+      forget(part);
       return decline(auctioneer, auction, able ? "want more than the reserve" : "cannot do it", out);
     }
     if (part.mechanism->in_rounds()) return;  // prices will be quoted
-    send_bid(view, auctioneer, call.auction, 0, part.offers, out);
+    send_bid(view, auctioneer, call, 0, part.offers, out);
   }
 
-  void send_bid(const View& view, AgentId auctioneer, std::uint64_t auction, std::uint32_t round,
+  void send_bid(const View& view, AgentId auctioneer, const CallForBids& call, std::uint32_t round,
                 std::vector<TaskOffer> offers, Outbox& out) {
-    signed_.insert({auctioneer, auction});
+    signed_.add(auctioneer, call.auction, call.deadline, view.now);
     Bid bid;
     bid.auctioneer = auctioneer;
-    bid.auction = auction;
+    bid.auction = call.auction;
     bid.round = round;
     bid.bidder = view.self;
     bid.offers = std::move(offers);
@@ -242,7 +230,7 @@ class Bidder final : public Protocol {
   }
 
   /// Adds its offer for the task at this position, unless the strategy skips it. Requires a promised time.
-  void offer(const View& view, AgentId auctioneer, Part& part, std::size_t at, Millionths drawn_cost, Outbox& out) {
+  void offer(const View& view, AgentId auctioneer, OpenBid& part, std::size_t at, Millionths drawn_cost, Outbox& out) {
     const DoneSo done = best_done(part.call->terms, drawn_cost, ability_.quality);
     const BidRequest request{.auctioneer = auctioneer,
                              .auction = part.call->auction,
@@ -266,7 +254,7 @@ class Bidder final : public Protocol {
     offer.performance = ability_.performance;
     say_placed(auctioneer, part.call->auction, offer, done.cost, out);
     part.offers.push_back(offer);
-    part.costs.push_back(done.cost);
+    if (part.mechanism->in_rounds()) part.costs.push_back(done.cost);
   }
 
   /// Tells the observers of the run, and nobody else, what the task costs it.
@@ -286,16 +274,16 @@ class Bidder final : public Protocol {
   /// Bertsekas' bid of one who holds nothing: for the best task, as low as to be indifferent to the second best, and
   /// epsilon lower, but never below its cost.
   void undercut(const View& view, AgentId auctioneer, const PriceQuote& quote, Outbox& out) {
-    const auto part = parts_.find({auctioneer, quote.auction});
-    if (part == parts_.end() || quote.prices.size() != part->second.call->tasks.size()) return;
-    part->second.round_time = std::max(part->second.round_time, view.now - part->second.quoted_at.value_or(view.now));
-    part->second.quoted_at = view.now;
-    if (quote.round <= part->second.round) return;
+    OpenBid* part = parts_.find(auctioneer, quote.auction);
+    if (!part || !part->mechanism->in_rounds() || quote.prices.size() != part->call->tasks.size()) return;
+    part->round_time = std::max(part->round_time, view.now - part->quoted_at.value_or(view.now));
+    part->quoted_at = view.now;
+    if (quote.round <= part->round) return;
     if (std::find(quote.holders.begin(), quote.holders.end(), view.self) != quote.holders.end()) return;
-    const CallForBids& call = *part->second.call;
+    const CallForBids& call = *part->call;
     const std::uint64_t first = call.tasks.front().number;
-    std::vector<TaskOffer>& offers = part->second.offers;
-    const std::vector<Millionths>& costs = part->second.costs;
+    std::vector<TaskOffer>& offers = part->offers;
+    const std::vector<Millionths>& costs = part->costs;
     std::size_t chosen = 0;
     Millionths best = -1, second = 0;
     for (std::size_t i = 0; i < offers.size(); i++) {
@@ -312,8 +300,8 @@ class Bidder final : public Protocol {
     offers[chosen].price =
         quote.prices[offers[chosen].task - first] - std::min(best, best - second + call.terms.epsilon);
     say_placed(auctioneer, call.auction, offers[chosen], costs[chosen], out);
-    part->second.round = quote.round;
-    send_bid(view, auctioneer, quote.auction, quote.round, {offers[chosen]}, out);
+    part->round = quote.round;
+    send_bid(view, auctioneer, call, quote.round, {offers[chosen]}, out);
   }
 
   static void decline(AgentId auctioneer, std::uint64_t auction, std::string reason, Outbox& out) {
@@ -347,7 +335,7 @@ class Bidder final : public Protocol {
   }
   /// The most work that an auction can bring it, and how long that may have to wait; nothing if it is too busy for any
   /// of the tasks.
-  std::pair<Duration, std::optional<Duration>> needs(const Part& part) const {
+  std::pair<Duration, std::optional<Duration>> needs(const OpenBid& part) const {
     Duration most{};
     std::optional<Duration> spare;
     for (std::size_t i = 0; i < part.promised.size(); i++) {
@@ -363,33 +351,36 @@ class Bidder final : public Protocol {
   /// Auctions in which room is kept, and jobs.
   std::size_t used() const { return jobs_.size() + reserved_.size(); }
   /// Keeps no room for an auction any more.
-  void release(const AuctionName& name) {
-    if (reserved_.erase(name) > 0) commitments_.end(parts_.at(name).number);
+  void release(std::uint64_t number) {
+    const auto kept = std::ranges::lower_bound(reserved_, number);
+    if (kept == reserved_.end() || *kept != number) return;
+    reserved_.erase(kept);
+    commitments_.end(number);
   }
-  void forget(const AuctionName& name) {
-    const auto part = parts_.find(name);
-    if (part == parts_.end()) return;
-    release(name);
-    numbered_.erase(part->second.number);
+  void forget(const OpenBid& part) {
+    release(part.number);
     parts_.erase(part);
   }
 
   // Awards.
 
   void on_award(const View& view, AgentId from, const Award& award, Outbox& out) {
-    const auto part = parts_.find({from, award.auction});
-    const AuctionTask* task = part == parts_.end() ? nullptr : task_of(part->second, award.task);
+    const OpenBid* part = parts_.find(from, award.auction);
+    const AuctionTask* task = part ? task_of(*part, award.task) : nullptr;
     strategy_.on_award(view.self, from, award);
     if (const std::optional<std::uint64_t> known = job_of(from, award.task)) {
       if (jobs_.at(*known).auction >= award.auction) return;  // the same award once more
       leave(*known, "cancelled", out);                        // the cancellation was lost
     }
-    if (award.acknowledged && view.now > deadlines_.received(view, from, award.answer_by))
-      return release({from, award.auction});
+    if (award.acknowledged && view.now > deadlines_.received(view, from, award.answer_by)) {
+      if (part) release(part->number);
+      return;
+    }
     std::string refusal;
     if (!task) {
       refusal = "no such bid";
-    } else if (!reserved_.contains(part->first) && !has_room(view, *task, duration_offered(part->second, *task))) {
+    } else if (!std::ranges::binary_search(reserved_, part->number) &&
+               !has_room(view, *task, duration_offered(*part, *task))) {
       refusal = "busy";
     }
     if (award.acknowledged || !refusal.empty()) {
@@ -407,12 +398,12 @@ class Bidder final : public Protocol {
                      .auction = award.auction,
                      .attempt = award.attempt,
                      .task = *task,
-                     .quality = quality_offered(part->second, award.task)};
-    const Duration work = work_on(*task), offered = duration_offered(part->second, *task);
+                     .quality = quality_offered(*part, award.task)};
+    const Duration work = work_on(*task), offered = duration_offered(*part, *task);
     const Duration patience =  // its data may take as long as the offer stands
-        task->input_bytes > 0 ? part->second.call->valid_until - view.now : options_.patience;
+        task->input_bytes > 0 ? part->call->valid_until - view.now : options_.patience;
     const std::uint64_t input_bytes = task->input_bytes;
-    forget({from, award.auction});
+    forget(*part);
     commitments_.promise(number, work, offered - work - options_.margin);
     if (award.until > Time()) return begin(view, number, deadlines_.received(view, from, award.until), out);
     out.set_timer({.name = kPatience, .id = number}, patience);
@@ -434,7 +425,7 @@ class Bidder final : public Protocol {
   }
 
   /// The task among those that it has bid for, or nullptr.
-  static const AuctionTask* task_of(const Part& part, std::uint64_t number) {
+  static const AuctionTask* task_of(const OpenBid& part, std::uint64_t number) {
     const bool offered = std::any_of(part.offers.begin(), part.offers.end(),
                                      [&](const TaskOffer& offer) { return offer.task == number; });
     if (!offered) return nullptr;
@@ -450,13 +441,13 @@ class Bidder final : public Protocol {
            commitments_.bears(view.now, work);
   }
 
-  static Duration duration_offered(const Part& part, const AuctionTask& task) {
+  static Duration duration_offered(const OpenBid& part, const AuctionTask& task) {
     for (const TaskOffer& offer : part.offers)
       if (offer.task == task.number) return offer.duration;
     return {};
   }
 
-  static Millionths quality_offered(const Part& part, std::uint64_t task) {
+  static Millionths quality_offered(const OpenBid& part, std::uint64_t task) {
     for (const TaskOffer& offer : part.offers)
       if (offer.task == task) return offer.quality.value_or(0);
     return 0;
@@ -551,9 +542,8 @@ class Bidder final : public Protocol {
   }
 
   void on_restarted(Outbox& out) {
-    parts_.clear();
+    parts_ = OpenBids();
     reserved_.clear();
-    numbered_.clear();
     waiting_.clear();
     running_.clear();
     while (!jobs_.empty()) leave(jobs_.begin()->first, "its host was off", out);
@@ -602,12 +592,10 @@ class Bidder final : public Protocol {
   std::deque<std::uint64_t> waiting_;  ///< jobs that have begun, in turn
   std::set<std::uint64_t> running_;    ///< those that it works on, and computations of contracts that are over
   std::uint64_t numbers_ = 0;
-  std::map<AuctionName, Part> parts_;
-  std::set<AuctionName> reserved_;                 ///< of these, where room is kept
-  std::map<std::uint64_t, AuctionName> numbered_;  ///< by the numbers of parts
+  OpenBids parts_;
+  std::vector<std::uint64_t> reserved_;  ///< the numbers of those in which room is kept, ascending
   std::map<std::uint64_t, Job> jobs_;
-  /// Where it has bid, ever: another bid under the same name would be held against it.
-  std::set<AuctionName> signed_;
+  SignedAuctions signed_;
 };
 
 const bool registered = ProtocolCatalog::add<Bidder>({.name = "bidder",

@@ -119,6 +119,7 @@ void score(const AuctionTerms& terms, const ScoringRule& rule, std::vector<Evalu
   const Scores scores = checked_scores(terms, rule, measured);
   for (Eigen::Index i = 0; i < measured.rows(); i++) {
     Evaluated& bid = *considered[static_cast<std::size_t>(i)];
+    bid.parts.reserve(terms.criteria.size());
     for (Eigen::Index j = 0; j < columns; j++) bid.parts.push_back(scores.parts(i, j));
     bid.score = scores.total(i) - scaled(terms.risk_aversion, bid.risk, kOne);
   }
@@ -148,6 +149,7 @@ std::vector<Evaluated> evaluate(const AuctionTerms& terms, const ScoringRule& ru
     bid.risk = assessment.risk;
     bid.infeasible = why_infeasible(terms, task, offer, assessment);
     if (!bid.infeasible.empty()) continue;
+    bid.measured.reserve(terms.criteria.size());
     for (const Criterion& criterion : terms.criteria)
       bid.measured.push_back(expected(terms, criterion, offer, assessment, archive));
     measure_custom(terms, task, assessment, custom, bid);

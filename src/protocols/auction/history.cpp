@@ -16,9 +16,14 @@ Millionths shortfall(Millionths promised, Millionths delivered) {
 
 Assessment History::assess(AgentId bidder) const {
   const auto known = tracks_.find(bidder);
-  Track track = known == tracks_.end() ? Track() : known->second;
-  Millionths unknown = kOne;  // share of what others have shown that still stands in for its own
-  for (std::uint64_t i = 0; i < track.contracts && unknown > 0; i++) unknown = scaled(unknown, learning_.memory, kOne);
+  const Track& track = known == tracks_.end() ? stranger_ : known->second;
+  if (!track.assessment) track.assessment = assess(track);
+  return *track.assessment;
+}
+
+Assessment History::assess(const Track& own) const {
+  Track track = own;
+  const Millionths unknown = own.unknown;
   track.reputation.add(newcomers_.reputation, unknown);
   track.quality.add(newcomers_.quality, unknown);
   track.performance.add(newcomers_.performance, unknown);
@@ -35,7 +40,12 @@ void History::learn(const ContractEnded& contract) {
   if (contract.end == ContractEnd::declined || contract.end == ContractEnd::called_off) return;
   Track& track = tracks_[contract.bidder];
   record(contract, track);
-  if (track.contracts++ < kNewUntil) record(contract, newcomers_);
+  track.unknown = scaled(track.unknown, learning_.memory, kOne);
+  track.assessment.reset();
+  if (track.contracts++ >= kNewUntil) return;
+  record(contract, newcomers_);
+  stranger_.assessment.reset();
+  for (auto& [bidder, other] : tracks_) other.assessment.reset();
 }
 
 void History::record(const ContractEnded& contract, Track& track) const {

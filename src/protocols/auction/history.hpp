@@ -6,6 +6,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 
 #include "protocols/auction/innovation.hpp"
 #include "protocols/auction/predictor.hpp"
@@ -52,11 +53,15 @@ class History {
     Calibration quality;
     Calibration performance;
     LossHistory losses;
+    Millionths unknown = kOne;                       ///< share of the newcomers' record that still replaces its own
+    mutable std::optional<Assessment> assessment{};  ///< until its record or that of the newcomers changes
   };
+  Assessment assess(const Track& own) const;
   void record(const ContractEnded& contract, Track& track) const;
 
   Learning learning_;
   std::map<AgentId, Track> tracks_;
+  Track stranger_;   ///< of every bidder without a contract
   Track newcomers_;  ///< the first kNewUntil contracts of each bidder
   InnovationArchive archive_;
 };

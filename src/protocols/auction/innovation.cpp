@@ -20,9 +20,17 @@ double squared_distance(const InnovationArchive::Features& a, const InnovationAr
 }  // namespace
 
 void InnovationArchive::add(const Features& completed) {
+  const auto entry_of = [&](const Features& features) {
+    return std::find_if(distinct_.begin(), distinct_.end(), [&](const auto& each) { return each.first == features; });
+  };
+  if (const auto known = entry_of(completed); known != distinct_.end())
+    known->second++;
+  else
+    distinct_.emplace_back(completed, 1);
   if (past_.size() < kArchiveMax) {
     past_.push_back(completed);
   } else {
+    if (const auto oldest = entry_of(past_[oldest_]); --oldest->second == 0) distinct_.erase(oldest);
     past_[oldest_] = completed;
     oldest_ = (oldest_ + 1) % kArchiveMax;
   }
@@ -32,7 +40,9 @@ void InnovationArchive::add(const Features& completed) {
 Millionths InnovationArchive::median() const {
   if (median_) return *median_;
   std::vector<Millionths> own;
-  for (std::size_t i = 0; i < past_.size(); i++) own.push_back(sparseness(past_[i], i));
+  own.reserve(past_.size());
+  for (std::size_t i = 0; i < distinct_.size(); i++)
+    own.insert(own.end(), distinct_[i].second, sparseness(distinct_[i].first, i));
   const auto middle = own.begin() + static_cast<std::ptrdiff_t>(own.size() / 2);
   std::nth_element(own.begin(), middle, own.end());
   return median_.emplace(*middle);
@@ -40,7 +50,7 @@ Millionths InnovationArchive::median() const {
 
 Millionths InnovationArchive::novelty(const Features& offered) const {
   if (past_.size() <= kNearest) return 0;
-  const Millionths far = sparseness(offered, past_.size());
+  const Millionths far = sparseness(offered, distinct_.size());
   if (median() == 0) return far > 0 ? kOne : 0;
   return std::min(kOne, scaled(far, kOne, median()));
 }
@@ -48,12 +58,13 @@ Millionths InnovationArchive::novelty(const Features& offered) const {
 Millionths InnovationArchive::sparseness(const Features& at, std::size_t except) const {
   std::array<double, kNearest> nearest;  // squared, ascending
   nearest.fill(std::numeric_limits<double>::max());
-  for (std::size_t i = 0; i < past_.size(); i++) {
-    if (i == except) continue;
-    double far = squared_distance(at, past_[i]);
-    if (far >= nearest.back()) continue;
-    for (double& place : nearest)
-      if (far < place) std::swap(far, place);
+  for (std::size_t i = 0; i < distinct_.size(); i++) {
+    const double distance = squared_distance(at, distinct_[i].first);
+    for (std::size_t copy = i == except ? 1 : 0; copy < distinct_[i].second && distance < nearest.back(); copy++) {
+      double far = distance;
+      for (double& place : nearest)
+        if (far < place) std::swap(far, place);
+    }
   }
   Millionths sum = 0;
   for (const double each : nearest) sum += static_cast<Millionths>(std::sqrt(each));

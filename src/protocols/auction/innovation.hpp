@@ -7,6 +7,7 @@
 #include <array>
 #include <cstddef>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "words/auction/terms.hpp"
@@ -27,12 +28,14 @@ class InnovationArchive {
   std::size_t size() const { return past_.size(); }
 
  private:
-  /// Mean distance to the kNearest of the archive, leaving out entry `except`. Requires as many.
+  /// Mean distance to the kNearest of the archive, leaving out one copy of `distinct_[except]`. Requires as many.
   Millionths sparseness(const Features& at, std::size_t except) const;
   Millionths median() const;
 
   std::vector<Features> past_;  ///< a ring once it is full
   std::size_t oldest_ = 0;
+  /// The entries of `past_` with their counts. Most bidders always promise the same, so there are few.
+  std::vector<std::pair<Features, std::size_t>> distinct_;
   mutable std::optional<Millionths> median_;  ///< of the sparseness of its own entries; computed on demand
 };
 

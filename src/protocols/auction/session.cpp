@@ -29,6 +29,11 @@ std::string Session::why_no_bids(std::size_t asked) const {
   return fmt::format("no bids of {} bidders: {}", asked, text);
 }
 
+std::size_t Session::busy_bidders() const {
+  const auto is_busy = [](const auto& each) { return each.second == "busy"; };
+  return static_cast<std::size_t>(std::ranges::count_if(declined, is_busy));
+}
+
 bool Session::holds_contract(AgentId bidder) const {
   return std::any_of(states.begin(), states.end(),
                      [&](const TaskState& state) { return state.contract && state.contract->bidder == bidder; });

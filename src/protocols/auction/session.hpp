@@ -35,6 +35,7 @@ struct TaskState {
   std::optional<AuctionContract> contract;
   bool closed = false;
   bool maybe_lost = false;  ///< a contract has ended in a way that a lost message or a restart can explain
+  std::optional<Time> due{};
 };
 
 struct Session {
@@ -42,7 +43,7 @@ struct Session {
   std::vector<AuctionTask> tasks;
   std::vector<TaskState> states;  ///< as tasks
   Time deadline;
-  std::optional<Time> due;         ///< of its task
+  std::optional<Time> due;         ///< the latest of its tasks
   std::map<AgentId, BidPtr> bids;  ///< that count; in rounds the last to arrive of each bidder
   PriceRounds rounds;              ///< where bidding goes on in rounds
   std::map<std::pair<AgentId, std::uint32_t>, BidPtr> said;  ///< then all bids, by bidder and round: one for each
@@ -61,6 +62,8 @@ struct Session {
   bool over() const;
   /// Why nobody of those `asked` has bid: the reasons that they gave, with how many gave each.
   std::string why_no_bids(std::size_t asked) const;
+  /// That have declined for lack of room.
+  std::size_t busy_bidders() const;
   bool holds_contract(AgentId bidder) const;
   /// Whether every task is under way or over: then the losers need wait no longer.
   bool nothing_to_award() const;

@@ -38,5 +38,98 @@ class Waste(AuctionTest):
         self.assertEqual(1, self.waste(text)["unpaid_executions"])
 
 
+class BusyBidders(AuctionTest):
+    def test_a_task_outlasts_the_failure_of_the_only_bidder_with_room(self):
+        members = "members: [{}, {}, {}, {}, {}, { capacity: 2, cost: 90 }]"
+        report = self.simulate(auction(faults='{ behaviour: below_specification, agents: "bidder[5]" }', bidder=members,
+                                       workload="requests: 2, every: 10ms", checks="auction_progress"))
+        self.assert_work(report, 2, 2)
+
+    def test_busy_wait_serves_tasks_in_order_without_idle_time(self):
+        def run(options):
+            return self.simulate(auction(options, workload="requests: 8, every: 1s", bidders=2, task="operations: 20Gf"))
+        self.assert_work(run(""), 8, 2, 6)
+        self.assert_work(run("busy_wait: 30s"), 8, 4, 4)
+        report = run("busy_wait: 2min")
+        self.assert_work(report, 8, 8)
+        result = report["outcome"]["auction"]
+        awarded = [task["task"] for each in result["auctions"] for task in each["tasks"] if task["awards"]]
+        self.assertEqual(list(range(1, 9)), awarded)
+        self.assertLess(result["waste"]["makespan_ns"], 1.03 * result["waste"]["makespan_lower_bound_ns"])
+
+
+class Limits(AuctionTest):
+    def limits(self, text):
+        auctions = self.simulate(text)["outcome"]["auction"]["auctions"]
+        return [(task["requirements"]["within_ns"] / 1e9, task["status"]) for each in auctions for task in each["tasks"]]
+
+    def test_within_follows_the_task_and_the_bidders(self):
+        for task, bidder, expected in (("operations: 6Gf", "", (10, "done")), ("operations: 20Gf", "", (61, "done")),
+                                       ("operations: 20Gf", "slack: 3, speed: 500Mf", (250, "done"))):
+            self.assertEqual([expected], self.limits(auction(workload="requests: 1", task=task, bidder=bidder)))
+
+    def test_a_given_limit_stays(self):
+        text = auction(workload="requests: 1", task="operations: 20Gf, within: 10s", checks="auction_progress")
+        self.assertEqual([(10, "failed")], self.limits(text))
+
+    def test_bidders_that_share_a_host_cost_one_further_call(self):
+        text = auction(workload="requests: 2, every: 50s", bidders=4, task="operations: 4Gf")
+        text = text.replace("group: bidder,", "group: bidder, hosts: [host-1],")
+        self.assertEqual([(10, "put off"), (25, "done"), (25, "done")], self.limits(text))
+
+    def test_a_recorded_scenario_has_the_same_limits(self):
+        first = self.run_json(self.write("long.yaml", auction(workload="requests: 1", task="operations: 20Gf")), "--out", "first")
+        self.assertEqual(first["fingerprint"], self.run_json("first/scenario.yaml", "--out", "second")["fingerprint"])
+
+    def test_a_pipeline_waits_for_scarce_contractors(self):
+        for members in 1, 5:
+            report = self.simulate(f"""
+seed: 1
+platform: {{ star: {{ hosts: 7, cores: 2 }} }}
+agents:
+  - group: member
+    count: {members}
+    stack: [auctioned, hierarchy_member]
+    auctioned: {{ auctioneer: {{ bidders: contractor }} }}
+    hierarchy_member: {{ speculate: false, heartbeat: 1s }}
+  - {{ group: owner, count: 1, stack: [job_owner], job_owner: {{ job: {{ tasks: 4, work: 200Gf }} }}, workload: {{ requests: 1 }} }}
+  - {{ group: contractor, count: 1, stack: [bidder] }}
+stop_at: 820s
+checks: [auction_payments]
+""")
+            self.assert_work(report, 4, 4)
+            self.assert_work(report, 4, 4, kind="job_tasks")
+
+
+class TimedLots(AuctionTest):
+    def lots(self, mechanism, tasks, lot, bidders, checks="auction_optimum, auction_payments, auction_progress"):
+        text = auction(f"mechanism: {mechanism}, lot: {lot}", workload="requests: 1", bidders=bidders, task=" }, { ".join(tasks),
+                       checks=checks)
+        return self.simulate(text)["outcome"]["auction"]["auctions"]
+
+    def test_a_lot_waits_for_working_bidders_until_it_is_due(self):
+        for mechanism in "vcg", "bertsekas":
+            with self.subTest(mechanism):
+                auctions = self.lots(mechanism, ["operations: 3Gf, due: 30s"], 6, 2)
+                self.assertEqual(6, len(auctions[0]["tasks"]))
+                self.assertEqual(6, sum(task["status"] == "done" for each in auctions for task in each["tasks"]))
+
+    def test_each_task_keeps_its_own_due_time(self):
+        auctions = self.lots("vcg", ["operations: 3Gf, due: 2s", "operations: 3Gf, due: 20s"], 2, 3)
+        closed = {task["task"]: task for each in auctions for task in each["tasks"] if "closed_at_ns" in task}
+        self.assertEqual(["failed", "done"], [closed[1]["status"], closed[2]["status"]])
+        self.assertLess(closed[1]["closed_at_ns"], 2e9)
+
+    def test_tasks_with_the_same_earliest_time_are_sold_together(self):
+        auctions = self.lots("vcg", ["name: a", "name: b", "earliest: 5s", "earliest: 5s, due: 9s"], 4, 3)
+        self.assertEqual([(0, [1, 2]), (5e9, [3, 4])],
+                         [(each["opened_at_ns"], [task["task"] for task in each["tasks"]]) for each in auctions])
+
+    def test_an_auctioneer_that_is_busy_at_the_deadline_still_awards(self):
+        text = auction("mechanism: vcg, lot: 2", workload="requests: 2, every: 99ms", task="due: 1s", bidder="capacity: 2",
+                       checks="auction_progress")
+        self.assert_work(self.simulate(text.replace("count: 1\n", "count: 1\n    handling: 2ms\n")), 4, 4)
+
+
 if __name__ == "__main__":
     unittest.main()

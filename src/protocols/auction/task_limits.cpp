@@ -1,0 +1,57 @@
+#include "protocols/auction/task_limits.hpp"
+
+#include <algorithm>
+
+#include "core/derivation.hpp"
+#include "protocols/auction/bidder_options.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Bidders that are slower than their hosts by more than 2 to this power need a given `within`.
+constexpr std::uint32_t kLimitDoublingsMax = 8;
+constexpr Duration kDefaultLimitMax = std::chrono::hours(24 * 365);
+
+template <class Type>
+std::optional<Type> bidder_option(const Value* options, std::string_view key) {
+  const Value* value = options && options->is_map() ? options->find(key) : nullptr;
+  Diagnostics already_checked;
+  return value && value->is_scalar() ? ParamType<Type>::read(*value, already_checked) : std::nullopt;
+}
+
+}  // namespace
+
+TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deployment) {
+  constexpr ComputeSpeed kUnknownHost{1'000'000'000};
+  const BidderTraits plain;
+  for (const std::string& group : options.bidders.names) {
+    const Value* bidder = deployment.estimate.options(group, "bidder");
+    const ComputeSpeed host = deployment.estimate.of(deployment.roster.find(group)->agents).speed;
+    ComputeSpeed speed = bidder_option<ComputeSpeed>(bidder, "speed").value_or(host.flops > 0 ? host : kUnknownHost);
+    if (const Value* members = bidder ? bidder->find("members") : nullptr)
+      for (const Value& member : members->items)
+        speed = std::min(speed, bidder_option<ComputeSpeed>(&member, "speed").value_or(speed));
+    const Factor slack = bidder_option<Factor>(bidder, "slack").value_or(plain.slack);
+    seconds_per_operation_ = std::max(seconds_per_operation_, slack.value() / static_cast<double>(speed.flops));
+    margin_ = std::max(margin_, bidder_option<Duration>(bidder, "margin").value_or(plain.margin));
+  }
+}
+
+Duration TaskLimits::within(const TaskOptions& plan, std::uint64_t operations) const {
+  if (plan.given_within) return *plan.given_within;
+  const double work = static_cast<double>(operations) * seconds_per_operation_ * (1U << doublings_);
+  const Duration promise =
+      Duration(static_cast<std::int64_t>(std::min(work, seconds(kDefaultLimitMax)) * 1e9)) + margin_;
+  return promise <= plan.within ? plan.within : rounded_up(2 * std::min(promise, kDefaultLimitMax / 2));
+}
+
+bool TaskLimits::relax(const TaskOptions& plan, std::uint64_t operations, Duration needed) {
+  TaskLimits slower = *this;
+  while (slower.within(plan, operations) < needed)
+    if (slower.doublings_++ == kLimitDoublingsMax) return false;
+  *this = slower;
+  return true;
+}
+
+}  // namespace conclave

@@ -1,0 +1,28 @@
+// The default of a task's `within`, which follows its operations and the slowest bidder.
+#pragma once
+
+#include <cstdint>
+
+#include "protocols/auction/auction_options.hpp"
+
+namespace conclave {
+
+class TaskLimits {
+ public:
+  /// Requires that the groups of bidders exist.
+  TaskLimits(const AuctioneerOptions& options, const Deployment& deployment);
+
+  /// The plan's own limit, if it has one. Otherwise its plain default, or twice the promise of the slowest bidder if
+  /// that promise would exceed it.
+  Duration within(const TaskOptions& plan, std::uint64_t operations) const;
+  /// Assumes slower bidders from now on, until the default limit of these operations is at least `needed`. They may
+  /// share their hosts or follow a speed profile. False, without a change, if they would be implausibly slow.
+  bool relax(const TaskOptions& plan, std::uint64_t operations, Duration needed);
+
+ private:
+  double seconds_per_operation_ = 0;  ///< with the bidder's slack
+  Duration margin_{};
+  std::uint32_t doublings_ = 0;
+};
+
+}  // namespace conclave
