@@ -48,6 +48,12 @@ class GeneratorTest(unittest.TestCase):
         self.assertEqual(wanted - FEATURES, set())
         self.assertTrue(any({"gossip_peer", "80% load"} <= case.features for case in CASES))
 
+    def test_every_kind_of_auctioned_task_is_generated(self) -> None:
+        for family, more in (("auction", {"due", "busy_wait", "shared hosts"}), ("pipeline", {"shared hosts"}),
+                             ("bundles", {"bundle stream", "reallocation", "bundle overlay", "crash"})):
+            features = frozenset().union(*(case.features for case in CASES if case.name.startswith(f"{family}:")))
+            self.assertEqual({"long tasks", "heavy-tailed tasks", "uneven hosts", *more} - features, set(), family)
+
     def test_the_bottleneck_reaches_its_load(self) -> None:
         """On a LAN, because over longer distances requests share the votes of a batch."""
         for protocol, bottleneck, use in (("raft", "busy link", "sending"), ("pbft", "busy processor", "handling"),
@@ -66,6 +72,7 @@ class GeneratorTest(unittest.TestCase):
                 # The durations of `gossip_peer` are its workload.
                 options = json.dumps([group.get(component) for component in group["stack"] if component != "gossip_peer"])
                 options = re.sub(r'"tick": "\w+"', "", options)  # it selects etcd's timers, whose lengths are still derived
+                options = re.sub(r'"(due|earliest|busy_wait)": "\w+"', "", options)  # requirements of the tasks
                 self.assertIsNone(re.search(r'"[0-9.]+ ?(ns|us|ms|s|min|h)"', options), case.name)
 
     def test_a_name_reproduces_its_scenario(self) -> None:

@@ -19,7 +19,7 @@ FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "load": load.generate,
 }
 OVER_TCP = [FAMILIES[name] for name in
-            ("consensus", "broadcast", "delivery", "auction", "hierarchy", "pipeline", "gossip", "membership")]
+            ("consensus", "broadcast", "delivery", "auction", "bundles", "hierarchy", "pipeline", "gossip", "membership")]
 FAMILIES["tcp"] = lambda draft: tcp.generate(draft, OVER_TCP)
 
 # Components of `conclave list` that no family generates, and why.
