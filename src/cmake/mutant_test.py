@@ -14,7 +14,7 @@ TIME_LIMIT_S = 120
 def run(program, scenario):
     """The exit code, the failed checks, and whether any honest agent decided or delivered anything."""
     with tempfile.TemporaryDirectory() as folder:
-        command = [program, "run", scenario, "--json", "--no-trace", "--out", folder + "/run"]
+        command = [program, "run", scenario, "--json", "--no-trace", "--cause-runs=0", "--out", folder + "/run"]
         result = subprocess.run(command, capture_output=True, text=True, timeout=TIME_LIMIT_S)
     if result.returncode not in (0, 1):
         sys.exit(f"{' '.join(command)} ended with {result.returncode}:\n{result.stderr}")

@@ -13,15 +13,18 @@ namespace conclave {
 
 namespace {
 
+std::string plain_text(const Value& value, std::string_view separator) {
+  if (!value.is_list()) return value.is_scalar() ? value.text : flow_text(value);
+  std::vector<std::string> items;
+  items.reserve(value.items.size());
+  for (const Value& item : value.items) items.push_back(plain_text(item, ", "));
+  return fmt::format("{}", fmt::join(items, separator));
+}
+
 /// Empty if the key is missing or has an empty value.
 std::string entry_text(const Value& entry, std::string_view key, std::string_view separator = ", ") {
   const Value* value = entry.is_map() ? entry.find(key) : nullptr;
-  if (!value || value->kind == Value::Kind::null) return {};
-  if (!value->is_list()) return value->is_scalar() ? value->text : flow_text(*value);
-  std::vector<std::string> items;
-  items.reserve(value->items.size());
-  for (const Value& item : value->items) items.push_back(item.is_scalar() ? item.text : flow_text(item));
-  return fmt::format("{}", fmt::join(items, separator));
+  return !value || value->kind == Value::Kind::null ? std::string() : plain_text(*value, separator);
 }
 
 std::optional<Time> entry_time(const Value& entry, std::string_view key) {

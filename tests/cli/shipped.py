@@ -33,8 +33,8 @@ def results(scenario):
     folder = FOLDER / scenario.relative_to(PROJECT).with_suffix("")
     if not (folder / "report.json").exists():
         folder.mkdir(parents=True, exist_ok=True)
-        finished = subprocess.run([PROGRAM, "run", scenario, "--json", "--no-trace", "--out", "run"], cwd=folder,
-                                  capture_output=True, text=True, env=clean_environment(), timeout=TIME_LIMIT_S)
+        finished = subprocess.run([PROGRAM, "run", scenario, "--json", "--no-trace", "--cause-runs=0", "--out", "run"],
+                                  cwd=folder, capture_output=True, text=True, env=clean_environment(), timeout=TIME_LIMIT_S)
         if finished.returncode not in (OK, CHECK_FAILED):
             raise AssertionError(f"{scenario} ended with {finished.returncode}:\n{finished.stderr}")
         (folder / "report.json").write_text(finished.stdout)

@@ -41,7 +41,7 @@ def run(program: pathlib.Path, case: Case) -> Result:
         pathlib.Path(folder, "scenario.yaml").write_text(json.dumps(case.scenario), encoding="utf-8")
         write_files(pathlib.Path(folder), case)
         command = ["prlimit", f"--cpu={CPU_SECONDS}", str(program), "run", "scenario.yaml", "--json", "--no-trace",
-                   "--threads", "1", "--out", "results"]
+                   "--cause-runs=0", "--threads", "1", "--out", "results"]
         finished = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
     if finished.returncode == -signal.SIGKILL:
         return Result(case, [f"killed; the limit is {CPU_SECONDS} CPU seconds"], {})

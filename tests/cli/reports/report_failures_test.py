@@ -90,6 +90,17 @@ class Stalls(CliTest):
             r"message 2 of a\[0\] waits for its arrival", "blocked by a partition", r"a timer of a\[0\] fires",
             "delivers message 2")
 
+    def test_a_message_waits_in_the_queue_of_a_link(self):
+        self.assert_steps(
+            scenario(["{ group: a, count: 1, stack: [at_most_once, traffic], traffic: { to: b }, "
+                      "workload: { requests: 20, every: 1ms, payload: 10MB } }",
+                      "{ group: b, count: 1, stack: [at_most_once, traffic] }"], "", "{ conservation: { within: 1s } }"),
+            "waits for its arrival", "the rest is queueing and transmission")
+
+    def test_a_bundle_waits_for_agreement(self):
+        self.assert_steps(scenario(["{ group: robot, count: 4, stack: [cbba], cbba: { tasks: 8, capacity: 2 } }"], "",
+                                   "cbba_bundles", stop_at="3ms"), r"the bundle of robot\[0\] waits for agreement")
+
     def test_a_missed_peer_is_shown_with_what_its_neighbours_did(self):
         told = self.explained(scenario(
             ["{ group: peer, count: 30, overlay: { random_regular: { degree: 4 } }, stack: [forward_once, gossip_peer], "
