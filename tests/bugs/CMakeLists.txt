@@ -11,8 +11,15 @@ target_include_directories(conclave_bug_protocols PRIVATE ${PROJECT_SOURCE_DIR}/
 target_link_libraries(conclave_bug_protocols PUBLIC conclave_options)
 target_compile_options(conclave_bug_protocols PRIVATE $<$<CONFIG:Release>:-O1>)
 
+# Ordinary protocols with planted bugs. The Python ones beside them need no build.
+file(GLOB PLANTED CONFIGURE_DEPENDS planted/*.cpp)
+add_library(conclave_planted_protocols OBJECT ${PLANTED})
+target_link_libraries(conclave_planted_protocols PUBLIC conclave_options)
+target_compile_options(conclave_planted_protocols PRIVATE $<$<CONFIG:Release>:-O1>)
+conclave_unity_build(conclave_planted_protocols)
+
 add_executable(conclave_bugs $<TARGET_OBJECTS:conclave>)
-target_link_libraries(conclave_bugs PRIVATE conclave_bug_protocols ${CONCLAVE_PARTS})
+target_link_libraries(conclave_bugs PRIVATE conclave_bug_protocols conclave_planted_protocols ${CONCLAVE_PARTS})
 conclave_finds_files(conclave_bugs ${PROJECT_SOURCE_DIR})
 
 # The published runs, played by hand: they break the original, and not what is repaired.
