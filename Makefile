@@ -177,6 +177,10 @@ explore: build ## search for schedules that break the protocols (SCHEDULES=10000
 	echo "== $$file"; \
 	$(BUILD)/conclave explore scenarios/consensus/$$file.yaml --schedules $(SCHEDULES) --jobs $(JOBS) --out $(BUILD)/found_$$file.yaml "$$@" || exit 1; done
 
+bugs: MUTANTS := ON
+bugs: build ## the benchmark of `explore`: known bugs beside `swarm`; rewrites its tables in docs/validation.md (hours; ARGS=--help)
+	@/usr/bin/python3 analysis/search_times.py --build $(BUILD) --write docs/validation.md $(ARGS)
+
 RUNS ?= 20000
 chaos: TARGET := --target conclave_unit
 chaos: build ## random adversaries against each consensus protocol and the delivery layers (RUNS=20000 of each): no violation

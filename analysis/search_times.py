@@ -1,42 +1,68 @@
-"""How long searches need for the first violation of published bugs, by bug and by method: a table in Markdown.
+"""The benchmark of `conclave explore`: the schedules that it needs for each known bug, beside the seeds that `swarm` needs.
 
-    python3 analysis/search_times.py --program build/tests/bugs/conclave_bugs tests/bugs/*.yaml
+    python3 analysis/search_times.py --build build --write docs/validation.md
 
-Times are of processors, so it matters little what else the machine does. A method that finds nothing within the bounds is shown
-with the schedules that it has played.
+Each part is a table in Markdown. Times are CPU times and include shrinking and the confirming run. The exit code is 1 if a
+repaired protocol raises an alarm.
 """
 
 import argparse
+import dataclasses
 import json
-import os
 import pathlib
+import re
 import resource
+import statistics
 import subprocess
+import sys
 import tempfile
+from collections.abc import Iterator
+from typing import Any
 
-METHODS = ("all", "single", "varied", "by_view", "twins", "swarm")
+PROJECT = pathlib.Path(__file__).resolve().parent.parent
+BUGS = PROJECT / "tests/bugs"
+PARTS = ("published", "compiled", "python", "mutants", "repaired")
+SAFETY_CHECKS = ("agreement", "belief", "certificates", "durability", "integrity", "total_order", "validity")
+SLOW_FACTOR = 100
 
-# What `conclave swarm` may draw of: the same kinds of faults as the search has, at times that it guesses.
-SWARM = """
-heal_at: 200ms
-swarm:
-  of: replica
-  victims: 1..1
-  faults: 1..5
-  draw:
-    - { behaviour: twins, split: drawn }
-    - { behaviour: equivocate, share: 10%..90% }
-    - { behaviour: silent, from: 0s..100ms, until: 100ms..1s }
-    - { behaviour: omit, sends: 1%..60%, receives: 1%..60% }
-    - { behaviour: delay, by: 1ms..100ms, spread: 1ms..100ms }
-    - { link: loss, probability: 1%..60%, until: 200ms }
-    - { link: jitter, mean: 1ms..50ms, until: 200ms }
-    - { link: partition, between: ["replica[0..1]", "replica[2..3]"], from: 0s..100ms, until: 100ms..200ms }
-    - { link: partition, between: ["replica[0]", "replica[1..3]"], from: 0s..100ms, until: 100ms..200ms }
-"""
-# The same time for everything as the search gives.
-LONGER = (("stop_at: 1s", "stop_at: 10s"), ("within: 100ms", "within: 8820ms"), ("every: 100ms", "every: 1us"))
-SEEDS_A_CALL = 500
+PUBLISHED = {
+    "chained_hotstuff": "chained HotStuff commits across a gap between views",
+    "dbft": "dBFT 2.0 stalls when some replicas have committed and others change view",
+    "fab": "parameterised FaB Paxos can never prove a value safe",
+    "fast_hotstuff": "Fast-HotStuff commits across a gap between views",
+    "hbft": "hBFT executes a request that the others drop",
+    "zyzzyva": "Zyzzyva lets an old certificate override a completed request",
+}
+# By protocol: its name in the table, its timeout in milliseconds, and its bugs. A bug that needs five nodes ends in `@5`.
+PLANTED = {
+    "planted_paxos": ("Paxos, C++", 100, "own_value stale_promise mixed_ballots accept_not_synced restart_forgets_promise"),
+    "synod": ("Paxos, Python", 100, "first_value stale_accepted promise_not_raised counts_copies@5 promise_not_synced"),
+    "planted_commit": ("2PC, C++", 1000, "late_vote votes_after_abort timeout_commits restart_aborts vote_not_stored"),
+    "commit": ("2PC, Python", 100, "prepared_aborts counts_copies commit_not_synced stale_vote inquiry_presumes_abort"),
+    "planted_raft": ("Raft, C++", 150, "figure_8 longest_log stale_acknowledgement@5 counts_copies@5 restart_clears_vote"),
+    "replicated_log": ("Raft, Python", 150, "figure_8 vote_not_stored stale_grant always_truncates commits_unmatched"),
+}
+
+
+@dataclasses.dataclass(frozen=True)
+class Case:
+    title: str
+    program: pathlib.Path
+    file: pathlib.Path
+    settings: tuple[str, ...] = ()
+    swarm: tuple[str, ...] = ()  # further settings for `swarm`
+    slow: tuple[str, ...] = ()  # further settings that multiply its timers
+
+    def command(self, name: str, *more: str) -> list[str]:
+        changes = [f"--set={each}" for each in self.settings + more]
+        return [str(self.program), name, str(self.file), "--json", "--jobs", "1", *changes]
+
+
+@dataclasses.dataclass(frozen=True)
+class Result:
+    found: bool
+    executions: int
+    cpu_s: float
 
 
 def cpu_s() -> float:
@@ -44,58 +70,184 @@ def cpu_s() -> float:
     return usage.ru_utime + usage.ru_stime
 
 
-def explored(program: str, file: pathlib.Path, method: str, seconds: int, folder: pathlib.Path) -> str:
-    started = cpu_s()
-    result = subprocess.run([program, "explore", str(file), "--method", method, "--seconds", str(seconds), "--json",
-                             "--schedules", str(2 ** 40), "--jobs", "1", "--out", str(folder / "found.yaml")],
-                            stdout=subprocess.PIPE, text=True)
+def call(command: list[str]) -> Any:
+    result = subprocess.run(command, capture_output=True, text=True)
     if result.returncode not in (0, 1):
-        return "failed"
-    report = json.loads(result.stdout)
-    if "found" not in report:
-        return f"– ({report['schedules']} schedules)"
-    return f"{cpu_s() - started:.1f} s, {report['found']['deviations']} deviations"
+        raise RuntimeError(f"{' '.join(command)}\n{result.stderr}")
+    return json.loads(result.stdout)
 
 
-def swarmed(program: str, file: pathlib.Path, seconds: int, folder: pathlib.Path) -> str:
-    scenario = folder / file.name
-    text = file.read_text()
-    for short, long in LONGER:
-        text = text.replace(short, long)
-    scenario.write_text(text.rstrip() + SWARM)
-    started, seeds = cpu_s(), 0
-    while cpu_s() - started < seconds:
-        result = subprocess.run([program, "swarm", str(scenario), "--first", str(seeds + 1), "--seeds", str(SEEDS_A_CALL),
-                                 "--jobs", "1", "--json"], stdout=subprocess.PIPE, text=True)
-        if result.returncode not in (0, 1):
-            return "failed"
-        findings = json.loads(result.stdout)["findings"]
+def explore(case: Case, seed: int, bounds: list[str], more: tuple[str, ...] = ()) -> Result:
+    started = cpu_s()
+    with tempfile.TemporaryDirectory() as folder:
+        report = call([*case.command("explore", *more), f"--seed={seed}", *bounds, f"--out={folder}/found.yaml"])
+    return Result("found" in report, report["schedules"], cpu_s() - started)
+
+
+def swarm(case: Case, seeds: int) -> str:
+    done, batch = 0, 10
+    while done < seeds:
+        batch = min(batch, seeds - done)
+        findings = call([*case.command("swarm", *case.swarm), f"--first={done + 1}", f"--seeds={batch}"])["findings"]
         if findings:
-            return f"{cpu_s() - started:.0f} s, seed {findings[0]['seed']}"
-        seeds += SEEDS_A_CALL
-    return f"– ({seeds} seeds)"
+            return f"{min(finding['seed'] for finding in findings):,}"
+        done, batch = done + batch, min(2 * batch, 200)
+    return f"none in {seeds:,}"
 
 
-def main() -> None:
+def random_faults(group: str, timeout_ms: int, *, byzantine: bool, disks: bool) -> tuple[str, ...]:
+    """The kinds of faults that the search has, with times that suit the protocol's timeout."""
+    def times(least: float, most: float) -> str:
+        return f"{max(1, round(least * timeout_ms))}ms..{round(most * timeout_ms)}ms"
+
+    heal = f"{20 * timeout_ms}ms"
+    draw = [f"{{link: loss, probability: 10%..60%, until: {heal}}}",
+            f"{{link: reorder, probability: 10%..60%, spread: {times(1, 6)}, until: {heal}}}",
+            f"{{link: duplicate, probability: 30%..80%, copies: 2, within: {times(0, 2)}, until: {heal}}}",
+            *(f"{{link: partition, agents: '{group}[{rank}]', from: {times(0, 10)}, lasts: {times(1, 10)}}}" for rank in range(3))]
+    if byzantine:
+        draw += ["{behaviour: twins, split: drawn}", "{behaviour: equivocate, share: 10%..90%}"]
+    else:
+        draw.append(f"{{behaviour: crash_recover, at: {times(0, 5)}, lasts: {times(0, 2)}}}")
+    if disks:
+        draw.append(f"{{behaviour: power_failure, at: {times(0, 5)}, lasts: {times(0, 2)}}}")
+    victims = 1 if byzantine else 3
+    return (f"heal_at={heal}", f"swarm={{of: {group}, victims: 1..{victims}, faults: 2..5, draw: [{', '.join(draw)}]}}")
+
+
+def published(build: pathlib.Path, rule: str) -> Iterator[Case]:
+    for name, title in PUBLISHED.items():
+        file = BUGS / f"{name}.yaml"
+        checks = re.findall(r"^checks: (.*)", file.read_text(), re.M)[0].replace("100ms", "4s")
+        faults = (*random_faults("replica", 40, byzantine=True, disks=False), "stop_at=5s", f"checks={checks}",
+                  "crypto={signatures: modelled}")
+        yield Case(title if rule == "original" else f"`{name}`", build / "tests/bugs/conclave_bugs", file,
+                   (f"agents.replica.{name}.rule={rule}",), faults)
+
+
+def planted(build: pathlib.Path, repaired: bool) -> Iterator[Case]:
+    for name, (title, timeout_ms, bugs) in PLANTED.items():
+        file = BUGS / f"planted/{name}.yaml"
+        faults = (*random_faults("node", timeout_ms, byzantine=False, disks="disk:" in file.read_text()),
+                  f"stop_at={30 * timeout_ms}ms")
+        for entry in ["none"] if repaired else bugs.split():
+            bug, _, nodes = entry.partition("@")
+            yield Case(title if repaired else f"{title}: `{bug}`", build / "tests/bugs/conclave_bugs", file,
+                       (f"agents.node.{name}.bug={bug}", f"agents.node.count={nodes or 3}"), faults,
+                       (f"agents.node.{name}.timeout={SLOW_FACTOR * timeout_ms}ms",))
+
+
+def mutants(build: pathlib.Path) -> Iterator[Case]:
+    """The mutants of consensus that violate safety, each in the scenario of its card without the faults."""
+    for card in sorted((PROJECT / "tests/mutants/consensus").glob("*.cmake")):
+        values = dict(re.findall(r"^set\((\w+) (.*)\)", card.read_text(), re.M))
+        file, checker = values.get("explored", f"{values['scenario']} {values['checker']}").split()
+        if checker in SAFETY_CHECKS:
+            yield Case(f"`{card.stem}`", build / f"tests/mutants/conclave_mutant_{card.stem}", PROJECT / file,
+                       ("faults=[]", "outages=[]", "heal_at=0s", f"checks=[{checker}]"))
+
+
+def summary(results: list[Result]) -> str:
+    found = [result.executions for result in results if result.found]
+    if not found:
+        return f"none in {min(result.executions for result in results):,}"
+    return f"{round(statistics.median(found)):,}" + ("" if len(found) == len(results) else f" ({len(found)} of {len(results)})")
+
+
+def table(titles: list[str], rows: Iterator[list[str]]) -> Iterator[str]:
+    yield f"| {' | '.join(titles)} |"
+    yield "|---" * len(titles) + "|"
+    yield from (f"| {' | '.join(row)} |" for row in rows)
+
+
+class Benchmark:
+    def __init__(self, options: argparse.Namespace) -> None:
+        self.options, self.alarms = options, 0
+        self.bounds = [f"--seconds={options.seconds}", f"--schedules={options.schedules}", f"--method={options.method}"]
+
+    def chosen(self, cases: Iterator[Case]) -> list[Case]:
+        return [case for case in cases if re.search(self.options.only, case.title)]
+
+    def searches(self, case: Case) -> list[Result]:
+        return [explore(case, seed, self.bounds) for seed in range(1, self.options.seeds + 1)]
+
+    def row(self, case: Case) -> list[str]:
+        results = self.searches(case)
+        repeats = self.options.slow and any(result.found for result in results)
+        slow = [summary([explore(case, 1, self.bounds, case.slow)]) if repeats else "–"] if case.slow else []
+        seeds = swarm(case, self.options.swarm) if self.options.swarm else "–"
+        return [case.title, summary(results), f"{max(result.cpu_s for result in results):.1f} s", *slow, seeds]
+
+    def published(self) -> Iterator[str]:
+        cases = self.chosen(published(self.options.build, "original"))
+        yield from table(["bug", "schedules", "longest time", "`swarm` seeds"], map(self.row, cases))
+
+    def compiled(self) -> Iterator[str]:
+        return self.planted("C++")
+
+    def python(self) -> Iterator[str]:
+        return self.planted("Python")
+
+    def planted(self, language: str) -> Iterator[str]:
+        cases = [case for case in self.chosen(planted(self.options.build, repaired=False)) if language in case.title]
+        yield from table(["bug", "schedules", "longest time", f"timers × {SLOW_FACTOR}", "`swarm` seeds"], map(self.row, cases))
+
+    def mutants(self) -> Iterator[str]:
+        results = {case.title: self.searches(case) for case in self.chosen(mutants(self.options.build))}
+        found = {title: each for title, each in results.items() if any(result.found for result in each)}
+        rows = [[f"found: {len(found)}", ", ".join(f"{title} {summary(each)}" for title, each in found.items())],
+                [f"not found: {len(results) - len(found)}", ", ".join(title for title in results if title not in found)]]
+        yield from table(["result", "mutants, with the schedules needed"], iter(rows))
+
+    def repaired(self) -> Iterator[str]:
+        def row(case: Case) -> list[str]:
+            results = self.searches(case)
+            alarms = sum(result.found for result in results)
+            self.alarms += alarms
+            return [case.title, f"{sum(result.executions for result in results):,}", str(alarms)]
+
+        build = self.options.build
+        cases = self.chosen(published(build, "repaired")) + self.chosen(planted(build, repaired=True))
+        yield from table(["repaired protocol", "schedules", "alarms"], map(row, cases))
+
+    def measure(self, part: str) -> str:
+        options = self.options
+        only = f" Only the names that match `{options.only}`." if options.only else ""
+        lines = [f"Seeds: {options.seeds}. Limit: {options.schedules:,} schedules or {options.seconds} s.{only}", ""]
+        for line in getattr(self, part)():
+            print(line, flush=True)
+            lines.append(line)
+        return "\n".join(lines)
+
+
+def write_part(page: pathlib.Path, part: str, text: str) -> None:
+    begin, end = f"<!-- bugs: {part} -->\n", "\n<!-- bugs: end -->"
+    before, marker, rest = page.read_text().partition(begin)
+    if not marker or end not in rest:
+        sys.exit(f"{page}: expected the lines {begin.strip()} and {end.strip()}")
+    page.write_text(before + begin + text + rest[rest.index(end):])
+
+
+def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n", maxsplit=1)[0] if __doc__ else None)
-    parser.add_argument("files", nargs="+", type=pathlib.Path, help="scenarios of protocols that are wrong")
-    parser.add_argument("--program", default="build/tests/bugs/conclave_bugs")
-    parser.add_argument("--seconds", type=int, default=600, help="bound of each search")
-    parser.add_argument("--methods", nargs="+", choices=METHODS, default=METHODS)
+    parser.add_argument("--build", type=pathlib.Path, default=PROJECT / "build", help="the build folder")
+    parser.add_argument("--parts", nargs="+", choices=PARTS, default=PARTS)
+    parser.add_argument("--only", default="", metavar="REGEX", help="only the rows whose titles match")
+    parser.add_argument("--seeds", type=int, default=3, help="searches for each bug")
+    parser.add_argument("--seconds", type=int, default=120, help="time limit of each search")
+    parser.add_argument("--schedules", type=int, default=1_000_000, help="limit of each search")
+    parser.add_argument("--method", default="all", help="as for `conclave explore`")
+    parser.add_argument("--swarm", type=int, default=5000, metavar="SEEDS", help="limit of `swarm`; 0 leaves it out")
+    parser.add_argument("--no-slow", dest="slow", action="store_false", help="leave out the searches with longer timers")
+    parser.add_argument("--write", type=pathlib.Path, metavar="PAGE", help="replace the marked tables of this page")
     options = parser.parse_args()
-    program = os.path.abspath(options.program)
-    print("| bug | " + " | ".join(options.methods) + " |")
-    print("|---" * (len(options.methods) + 1) + "|", flush=True)
-    for file in options.files:
-        print(f"| {file.stem} ", end="", flush=True)
-        for method in options.methods:
-            with tempfile.TemporaryDirectory() as scratch:
-                folder = pathlib.Path(scratch)
-                cell = (swarmed(program, file, options.seconds, folder) if method == "swarm" else
-                        explored(program, file, method, options.seconds, folder))
-            print(f"| {cell} ", end="", flush=True)
-        print("|", flush=True)
+    benchmark = Benchmark(options)
+    for part in options.parts:
+        text = benchmark.measure(part)
+        if options.write:
+            write_part(options.write, part, text)
+    return 1 if benchmark.alarms else 0
 
 
 if __name__ == "__main__":
-    main()
+    sys.exit(main())

@@ -55,21 +55,44 @@ std::string model_text(const Json& report) {
   return model["links"] == "lossy" ? text : fmt::format("{}; {} links", text, model["links"].get<std::string>());
 }
 
+/// "not tried: restarts, pauses (reliable links); byzantine (--byzantine is 0)"
+std::string not_tried_text(const Json& report) {
+  Json by_reason = Json::object();
+  for (const auto& [fault, reason] : report["not_tried"].items()) by_reason[reason.get<std::string>()].push_back(fault);
+  std::vector<std::string> parts;
+  for (const auto& [reason, faults] : by_reason.items())
+    parts.push_back(fmt::format("{} ({})", fmt::join(faults.get<std::vector<std::string>>(), ", "), reason));
+  return fmt::format("not tried: {}", fmt::join(parts, "; "));
+}
+
+/// "faults until 2 s; timers from 0.05 s to 0.3 s"
+std::string time_text(const Json& model) {
+  const auto timers = model["timers_s"].get<std::vector<double>>();
+  std::string text = fmt::format("faults until {:.4g} s", model["heal_at_s"].get<double>());
+  if (timers.size() == 1) text += fmt::format("; timers of {:.3g} s", timers.front());
+  if (timers.size() > 1) text += fmt::format("; timers from {:.3g} s to {:.3g} s", timers.front(), timers.back());
+  return text;
+}
+
 void print(const Json& report) {
   const Style style(colour_allowed(stdout));
   fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n",
              report["schedules"].get<std::uint64_t>(), report["search_s"].get<double>(),
              report["all_single"] ? "all " : "", report["single"].get<std::uint64_t>(), kDeviationsMax);
   fmt::print("{} distinct executions; {}\n", report["kinds"].get<std::uint64_t>(), model_text(report));
+  fmt::print("{}\n", time_text(report["fault_model"]));
+  if (!report.contains("found")) fmt::print("{}\n", not_tried_text(report));
   std::size_t goal = 0;
-  for (const Json& count : report["situations"])
-    fmt::print("  {:>10}  {}\n", count.get<std::uint64_t>(), kGoalLabels.at(goal++));
+  if (!report["fault_model"]["f"].is_null())  // the situations are those of consensus
+    for (const Json& count : report["situations"])
+      fmt::print("  {:>10}  {}\n", count.get<std::uint64_t>(), kGoalLabels.at(goal++));
   for (const Json& warning : report["warnings"])
     fmt::print("{} warning: {}\n", style.red("!"), warning.get<std::string>());
   if (!report.contains("found")) return fmt::print("{} nothing found within these bounds\n", style.green("✔"));
   const Json& found = report["found"];
   fmt::print("\n{} {}: {}\n", style.red("✘"), found["check"].get<std::string>(), found["detail"].get<std::string>());
   for (const Json& fault : found["faults"]) fmt::print("    {}\n", fault.get<std::string>());
+  if (found.contains("seed")) fmt::print("    with seed {}\n", found["seed"].get<std::uint64_t>());
   if (found.contains("no_return_s"))
     fmt::print("    point of no return at {:.6f} s: all {} fault-free continuations fail\n",
                found["no_return_s"].get<double>(), found["continuations"].get<std::uint64_t>());
@@ -115,7 +138,7 @@ void add_explore(const Command& app) {
       .between(1, std::uint64_t{1} << 40);
   explore.option("--seconds", command->seconds, "stop after N seconds; use --schedules for a reproducible search")
       .between(1, std::uint64_t{1} << 30);
-  explore.option("--requests", command->requests, "maximum number of requests per client (default: 2)")
+  explore.option("--requests", command->requests, "maximum number of concurrent requests per client (default: 2)")
       .between(1, 1000);
   explore
       .option("--byzantine,--liars", command->byzantine,
@@ -131,6 +154,9 @@ void add_explore(const Command& app) {
   explore.flag("--reliable", command->reliable,
                "delay messages instead of dropping them, for protocols that need reliable links");
   explore.flag("--lossy", command->lossy, "drop messages even if the protocol assumes reliable or timely links");
+  explore.changes("--without", command->faults.without, "leave out a kind of fault that the protocol need not tolerate")
+      .one_of({kSearchedFaults.begin(), kSearchedFaults.end()})
+      .of("KIND");
   explore.option("--state", command->state, "save progress to FILE, and resume from it if it exists").of("FILE");
   explore.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   explore.option("-o,--out,--output", command->out, "write the counterexample here (default: found.yaml)").of("FILE");

@@ -88,7 +88,32 @@ AgentSet without_behaviours(const Scenario& scenario) {
   return agents;
 }
 
+/// Sets `excluded`, except for the workload.
+void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, Adversary& adversary) {
+  using enum SearchedFault;
+  const auto exclude = [&](std::initializer_list<SearchedFault> faults, bool applies, const char* reason) {
+    for (const SearchedFault fault : faults)
+      if (applies && adversary.allows(fault)) adversary.excluded[index(fault)] = reason;
+  };
+  for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
+    exclude({static_cast<SearchedFault>(i)}, options.leaves_out(static_cast<SearchedFault>(i)), "--without");
+  const bool timely = adversary.links == LinkAssumption::timely;
+  exclude({disk_faults}, agents_with_disks(scenario) == 0, "no group has a `disk`");
+  exclude({losses, duplicates, partitions, one_way_partitions, restarts, disk_faults},
+          adversary.links != LinkAssumption::lossy, timely ? "timely links" : "reliable links");
+  exclude({pauses}, timely, "timely links");
+  exclude({duplicates}, scenario.network.tcp(), "TCP discards them");
+  exclude({restarts, pauses}, adversary.restartable == 0, "every agent has a behaviour");
+  exclude({byzantine}, adversary.byzantine == 0, "--byzantine is 0");
+  if (!adversary.allows(byzantine)) adversary.byzantine = 0;
+  adversary.with_disk = adversary.allows(disk_faults) ? agents_with_disks(scenario) : 0;
+}
+
 }  // namespace
+
+bool AdversaryOptions::leaves_out(SearchedFault fault) const {
+  return std::ranges::find(without, kSearchedFaults[index(fault)]) != without.end();
+}
 
 AgentSet agents_with_disks(const Scenario& scenario) {
   AgentSet agents = 0;
@@ -134,8 +159,39 @@ bool Adversary::is_candidate(AgentId id) const {
   return std::ranges::find(candidates, id) != candidates.end();
 }
 
+bool Adversary::confine_link_fault(Deviation& deviation, Duration hop) const {
+  if (deviation.at >= heal_at || deviation.others == 0) return false;
+  const bool doubles = deviation.act == Deviation::Act::duplicate;
+  Time end = heal_at;
+  if (links == LinkAssumption::timely) {
+    deviation.by = std::max(hop / 2, Duration(1));
+  } else if (deviation.loses() && links == LinkAssumption::reliable && deviation.by == Duration::zero()) {
+    deviation.by = (heal_at - kStartOfRun) / static_cast<std::int64_t>(kDeviationsMax);  // several add up
+  } else if (deviation.by > Duration::zero()) {  // the messages arrive by `heal_at`
+    const std::int64_t gaps = doubles ? 2 : 1;
+    deviation.by = std::min(deviation.by, (heal_at - deviation.at) / 8 * 7 / gaps);
+    if (deviation.by == Duration::zero()) return false;
+    end -= deviation.by * gaps;
+  }
+  deviation.until = std::min(deviation.until, end);
+  if (deviation.by == Duration::zero() && deviation.until == heal_at)
+    deviation.until = kNever;  // it goes without saying
+  return deviation.until > deviation.at;
+}
+
+/// A scenario cannot restart or pause an agent twice at the same time.
+bool Adversary::confine_timed_fault(Deviation& deviation, const Schedule& earlier) const {
+  if (deviation.at >= heal_at) return false;
+  deviation.by = std::min(deviation.by, heal_at - deviation.at);
+  if (deviation.of_disk()) return (deviation.others &= with_disk) != 0;
+  const auto overlaps = [&](const Deviation& other) {
+    return other.timed() && other.agent == deviation.agent && other.at <= deviation.at + deviation.by &&
+           deviation.at <= other.at + other.by;
+  };
+  return (restartable & only(deviation.agent)) != 0 && std::ranges::none_of(earlier, overlaps);
+}
+
 void Adversary::confine(Schedule& schedule, Duration hop) const {
-  const Duration longest = heal_at - kStartOfRun;
   AgentSet liars = 0;
   Schedule kept;
   for (Deviation deviation : schedule) {
@@ -143,18 +199,11 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
       const AgentSet with = liars | only(deviation.agent);
       if (!is_candidate(deviation.agent) || static_cast<std::uint32_t>(std::popcount(with)) > byzantine) continue;
       liars = with;
-    } else if (deviation.timed()) {
-      const AgentSet allowed = deviation.of_disk() ? with_disk & deviation.others : restartable & only(deviation.agent);
-      if (allowed == 0 || deviation.at >= heal_at) continue;
-      deviation.by = std::min(deviation.by, heal_at - deviation.at);
-    } else if (links == LinkAssumption::timely) {
-      deviation.by = std::max(hop / 2, Duration(1));
-    } else if (deviation.loses() && links == LinkAssumption::reliable) {
-      deviation.by = longest / static_cast<std::int64_t>(kDeviationsMax);  // several add up
-    } else {
-      deviation.by = std::min(deviation.by, longest);
     }
-    kept.push_back(deviation);
+    if (deviation.timed() && !confine_timed_fault(deviation, kept)) continue;
+    if (deviation.of_link() && !confine_link_fault(deviation, hop)) continue;
+    const std::optional<SearchedFault> fault = fault_of(deviation);
+    if ((!fault || allows(*fault)) && kept.size() < kDeviationsMax) kept.push_back(deviation);
   }
   schedule = std::move(kept);
 }
@@ -183,14 +232,16 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
   adversary.heal_at = Time(scenario.heal_at);
   adversary.layered = !group.layers.empty();
   adversary.links = options.links.value_or(assumed_links(scenario));
-  if (adversary.links == LinkAssumption::lossy) {  // an agent that is down loses messages
-    adversary.restartable = without_behaviours(scenario);
-    adversary.with_disk = agents_with_disks(scenario);
-  }
+  adversary.restartable = without_behaviours(scenario);
+  // Another seed would generate another overlay. Over timely links, it would only test the protocol's luck.
+  adversary.reseeds =
+      adversary.links != LinkAssumption::timely &&
+      std::ranges::none_of(scenario.groups, [](const GroupSection& each) { return each.overlay != nullptr; });
   count_faulty(scenario, hosts_down, adversary);
   const std::uint32_t tolerated = protocol_info(group).crash_faults_only ? 0 : adversary.f.value_or(0);
   adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),
                                  static_cast<std::uint32_t>(adversary.candidates.size()));
+  exclude_faults(scenario, options, adversary);
   return adversary;
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "explorer/deviation.hpp"
+#include "explorer/fault_kind.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -16,6 +17,9 @@ struct AdversaryOptions {
   std::string group;
   std::optional<std::uint32_t> byzantine;
   std::optional<LinkAssumption> links;
+  std::vector<std::string> without;  ///< names of kSearchedFaults
+
+  bool leaves_out(SearchedFault fault) const;
 };
 
 struct Adversary {
@@ -29,10 +33,18 @@ struct Adversary {
   LinkAssumption links = LinkAssumption::lossy;
   Time heal_at;
   bool layered = false;  ///< the group's protocol runs inside layers
+  bool reseeds = false;  ///< a schedule may change the seed
+  std::vector<Duration> timeouts;         ///< see TimerSurvey
+  BySearchedFault<std::string> excluded;  ///< the reason why a kind is not searched; empty if it is
 
+  bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
   bool is_candidate(AgentId id) const;
   /// Shortens or removes the deviations that are outside the fault model. `hop` is the longest latency.
   void confine(Schedule& schedule, Duration hop) const;
+
+ private:
+  bool confine_link_fault(Deviation& deviation, Duration hop) const;
+  bool confine_timed_fault(Deviation& deviation, const Schedule& earlier) const;
 };
 
 AgentSet agents_with_disks(const Scenario& scenario);

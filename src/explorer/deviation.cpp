@@ -59,19 +59,20 @@ void name_messages(const Deviation& deviation, Value& entry) {
 
 Value link_fault(const Deviation& deviation, const Roster& roster) {
   Value entry = Value::map();
-  const bool late = deviation.by > Duration::zero();
-  entry.set("link", Value::scalar(late ? "slow" : "partition"));
-  if (late) entry.set("by", Value::scalar(text(deviation.by)));
+  const auto [rule, options] = link_rule_of(deviation);
+  entry.set("link", Value::scalar(std::string(rule)));
+  for (const Value::Entry& option : options.entries) entry.set(option.key, option.value);
+  if (deviation.percent < 100) entry.set("probability", Value::scalar(fmt::format("{}%", deviation.percent)));
   if (deviation.act == Deviation::Act::part) {
     const AgentSet rest = everybody(roster) & ~deviation.others;
     entry.set("between", Value::list({selection(deviation.others, roster), selection(rest, roster)}));
-    name_messages(deviation, entry);
-    return entry;
+  } else {
+    if (deviation.agent != kNobody) entry.set("senders", selection(only(deviation.agent), roster));
+    if (deviation.others != everybody(roster)) entry.set("receivers", selection(deviation.others, roster));
   }
-  if (deviation.agent != kNobody) entry.set("senders", selection(only(deviation.agent), roster));
-  if (deviation.others != everybody(roster) || deviation.agent == kNobody)
-    entry.set("receivers", selection(deviation.others, roster));
   name_messages(deviation, entry);
+  if (deviation.at != kStartOfRun) entry.set("from", Value::scalar(text(deviation.at - kStartOfRun)));
+  if (deviation.until != kNever) entry.set("until", Value::scalar(text(deviation.until - kStartOfRun)));
   return entry;
 }
 
@@ -80,6 +81,7 @@ const char* timed_behaviour(Deviation::Act act) {
     case Deviation::Act::power_failure: return "power_failure";
     case Deviation::Act::process_kill: return "process_kill";
     case Deviation::Act::disk_stall: return "disk_stall";
+    case Deviation::Act::pause: return "pause";
     default: return "crash_recover";
   }
 }
@@ -88,9 +90,9 @@ Value timed_fault(const Deviation& deviation, const Roster& roster) {
   Value entry = Value::map();
   entry.set("behaviour", Value::scalar(timed_behaviour(deviation.act)));
   entry.set("agents", selection(deviation.of_disk() ? deviation.others : only(deviation.agent), roster));
-  entry.set("at", Value::scalar(text(deviation.at - kStartOfRun)));
+  entry.set(deviation.act == Deviation::Act::pause ? "from" : "at", Value::scalar(text(deviation.at - kStartOfRun)));
   entry.set("until", Value::scalar(text(deviation.at + deviation.by - kStartOfRun)));
-  if (!deviation.of_disk()) entry.set("state", Value::scalar("kept"));
+  if (deviation.act == Deviation::Act::restart) entry.set("state", Value::scalar("kept"));
   if (deviation.act == Deviation::Act::power_failure)
     entry.set("keeps", Value::scalar(deviation.nth.any() ? "all" : std::to_string(deviation.nth.number)));
   return entry;
@@ -136,10 +138,29 @@ AgentSet liars_of(const Schedule& schedule) {
   return liars;
 }
 
+std::optional<std::uint64_t> seed_of(const Schedule& schedule) {
+  const auto found = std::ranges::find(schedule, Deviation::Act::reseed, &Deviation::act);
+  return found == schedule.end() ? std::nullopt : std::optional(found->nth.number);
+}
+
+std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation) {
+  Value options = Value::map();
+  if (deviation.by == Duration::zero()) return {deviation.percent < 100 ? "loss" : "partition", options};
+  const auto with = [&](std::string_view rule, const char* key) {
+    options.set(key, Value::scalar(text(deviation.by)));
+    return std::pair(rule, options);
+  };
+  if (deviation.act == Deviation::Act::reorder) return with("reorder", "spread");
+  if (deviation.act != Deviation::Act::duplicate) return with("slow", "by");
+  options.set("copies", Value::scalar("2"));
+  return with("duplicate", "within");
+}
+
 Value as_faults(const Schedule& schedule, const Roster& roster, bool layered) {
   Value faults = Value::list();
   std::map<AgentId, Value> liars;
   for (const Deviation& deviation : schedule) {
+    if (deviation.act == Deviation::Act::reseed) continue;
     if (!deviation.lies()) {
       faults.items.push_back(deviation.timed() ? timed_fault(deviation, roster) : link_fault(deviation, roster));
       continue;

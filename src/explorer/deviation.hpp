@@ -1,9 +1,11 @@
-// A schedule is a list of deviations from the fault-free execution. Each selects messages by their meaning, never by
-// number or time. So it stays valid when others are added or removed, and can be written as a fault of a scenario.
+// A schedule is a list of deviations from the fault-free execution. Each selects messages by their meaning or by a
+// period of time, never by their number, and can be written as a fault of a scenario.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/ids.hpp"
@@ -47,6 +49,10 @@ struct Deviation {
     power_failure,  ///< `others` restart from their disks, which keep `nth` of the unsynced writes
     process_kill,   ///< `others` restart from all that they wrote
     disk_stall,     ///< the disks of `others` finish no sync
+    duplicate,      ///< copies to `others` arrive twice more, each up to `by` after the one before
+    reorder,        ///< they arrive later by a random time up to `by`
+    pause,          ///< the agent handles no input for a time
+    reseed,         ///< the run has the seed `nth`
   };
   Act act{};
   AgentId agent = kNobody;           ///< the sender; kNobody for all senders and for `part`
@@ -57,17 +63,20 @@ struct Deviation {
   static constexpr std::uint64_t kAllFurther = ~std::uint64_t{0} >> 1;
   NumberFilter slot;
   NumberFilter nth;  ///< of such messages of a sender; not of `tell`
-  Time at{};         ///< of `restart` and of the faults of a disk
+  Time at{};         ///< when it begins; not of Byzantine behaviour
   Duration by{};     ///< of those how long it is off; of `delay`; of `lose` and `part` after what time it arrives
                      ///< after all, if not zero
   std::string_view field{};  ///< of `alter`; the name outlives the program's catalogs
   std::string_view says{};   ///< likewise: `nothing`, `one`, `earlier`
+  Time until = kNever;       ///< of a link fault; `heal_at` ends it at the latest
+  std::uint8_t percent = 100;  ///< of the selected messages, at random
 
   bool loses() const { return act == Act::lose || act == Act::part; }
   bool lies() const { return act >= Act::miss && act <= Act::withhold; }
-  bool of_disk() const { return act >= Act::power_failure; }
-  /// It begins at a time, and does not select messages.
-  bool timed() const { return act == Act::restart || of_disk(); }
+  bool of_disk() const { return act >= Act::power_failure && act <= Act::disk_stall; }
+  bool of_link() const { return act <= Act::part || act == Act::duplicate || act == Act::reorder; }
+  /// It affects agents from `at` on for the time `by`, and does not select messages.
+  bool timed() const { return act == Act::restart || act == Act::pause || of_disk(); }
   bool operator==(const Deviation&) const = default;
 };
 
@@ -80,6 +89,12 @@ AgentSet everybody(const Roster& roster);
 
 /// The agents that are Byzantine in it.
 AgentSet liars_of(const Schedule& schedule);
+
+/// The seed that it gives the run, if any.
+std::optional<std::uint64_t> seed_of(const Schedule& schedule);
+
+/// The name of a link fault's rule, and the rule's options.
+std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation);
 
 /// The schedule as entries of a scenario's `faults`. With `layered`, Byzantine behaviour goes inside the layers.
 Value as_faults(const Schedule& schedule, const Roster& roster, bool layered);

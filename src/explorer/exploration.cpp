@@ -13,6 +13,7 @@
 #include "explorer/search.hpp"
 #include "explorer/shrink.hpp"
 #include "explorer/survey.hpp"
+#include "explorer/timer_survey.hpp"
 #include "process/interrupt.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
@@ -47,9 +48,10 @@ struct Exploration {
 
 /// The scenario as it was searched, with these faults besides its own.
 /// An execution that would not terminate ends where the search stopped it.
-Value with_faults(const Exploration& exploration, Value added, std::optional<Time> cut_at = std::nullopt) {
+Value with_faults(const Exploration& exploration, SearchWorkload workload, Value added,
+                  std::optional<Time> cut_at = std::nullopt) {
   const ExplorationOptions& request = exploration.request;
-  const SearchScenario& searched = exploration.searched;
+  const SearchVariant& searched = exploration.searched.of(workload);
   std::vector<std::string> set = searched.set;
   if (cut_at) {
     const Duration end = *cut_at - kStartOfRun;
@@ -72,8 +74,9 @@ std::string page(const ExplorationOptions& request, const Value& document) {
 }
 
 SearchName name_of_search(const ExplorationOptions& request, const Scenario& scenario, const Adversary& adversary) {
-  const std::string settings = fmt::format("{} {} {} {}", write_yaml(scenario.resolved),
-                                           static_cast<int>(adversary.links), request.method, adversary.group.name);
+  const std::string settings =
+      fmt::format("{} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method,
+                  adversary.group.name, fmt::join(adversary.excluded, ","));
   return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash128(settings + scenario.python_hash).text()};
 }
 
@@ -84,7 +87,7 @@ std::optional<SearchState> saved_state(const ExplorationOptions& request, const 
   if (request.state.empty() || !fs::exists(request.state)) return std::nullopt;
   try {
     SavedSearch saved = read_state(*read_input(request.state).text, search, agents);
-    if (saved.version != search.version) {
+    if (!saved.verified) {
       const std::string copy = request.state + ".before-" + search.version;
       fs::copy_file(request.state, copy, fs::copy_options::skip_existing);
       fmt::print(
@@ -104,11 +107,18 @@ std::string good_file(const std::string& out) {
   return std::filesystem::path(out).replace_extension().string() + "_good.yaml";
 }
 
+std::size_t count_faults(const Schedule& schedule) {
+  return schedule.size() - (seed_of(schedule) ? 1 : 0);
+}
+
 /// Shrinks the counterexample and finds its point of no return, as far as time allows.
-Json describe(const Exploration& exploration, ScheduleRunner& runner, Counterexample found) {
+Json describe(const Exploration& exploration, Counterexample found) {
   const ExplorationOptions& request = exploration.request;
-  const Scenario& scenario = exploration.searched.quick;
-  const std::size_t before = found.schedule.size();
+  const SearchVariant& variant = exploration.searched.of(found.workload);
+  const Scenario& scenario = variant.quick;
+  const Run run(scenario);
+  ScheduleRunner runner(scenario, variant.extended, run, exploration.adversary.layered);
+  const std::size_t before = count_faults(found.schedule);
   const Schedule& schedule = found.schedule;
   bool shrunk = false;
   std::optional<NoReturn> no_return;
@@ -122,10 +132,19 @@ Json describe(const Exploration& exploration, ScheduleRunner& runner, Counterexa
   }
   const std::string& check = scenario.checks[found.check].name;
   const Value faults = as_faults(schedule, scenario.roster, exploration.adversary.layered);
-  Json out{{"check", check},   {"detail", found.detail}, {"deviations", schedule.size()}, {"before_shrinking", before},
-           {"shrunk", shrunk}, {"faults", Json::array()}};
+  Json out{{"check", check},
+           {"detail", found.detail},
+           {"deviations", count_faults(schedule)},
+           {"before_shrinking", before},
+           {"shrunk", shrunk},
+           {"faults", Json::array()}};
   for (const Value& fault : faults.items) out["faults"].push_back(flow_text(fault));
-  Value document = with_faults(exploration, faults, found.cut_at);
+  Value document = with_faults(exploration, found.workload, faults, found.cut_at);
+  if (const auto seed = seed_of(schedule)) {
+    document.set("seed", Value::scalar(fmt::format("{}", *seed)));
+    out["seed"] = *seed;
+  }
+  out["workload"] = found.workload == SearchWorkload::paced ? "paced" : "concurrent";
   expect_failure(document, check, found.detail);
   if (no_return) {
     Value& expect = *document.find("expect");
@@ -135,7 +154,7 @@ Json describe(const Exploration& exploration, ScheduleRunner& runner, Counterexa
     out["continuations"] = no_return->continuations;
     if (no_return->last_good) {
       const Time end = *no_return->last_good + Duration(1);
-      Value good = with_faults(exploration, runner.faults_until(schedule, end, no_return->good_number));
+      Value good = with_faults(exploration, found.workload, runner.faults_until(schedule, end, no_return->good_number));
       good.set("seed", Value::scalar(fmt::format("{}", runner.seed_until(schedule, no_return->good_number))));
       out["last_good_s"] = seconds(*no_return->last_good);
       out["good_scenario"] = page(request, good);
@@ -148,12 +167,15 @@ Json describe(const Exploration& exploration, ScheduleRunner& runner, Counterexa
 
 Json fault_model_json(const Adversary& adversary) {
   constexpr const char* kLinks[] = {"lossy", "reliable", "timely"};  // by LinkAssumption
+  Json timers = Json::array();
+  for (const Duration timeout : adversary.timeouts) timers.push_back(seconds(timeout));
   return {{"group", adversary.group.name},
           {"f", adversary.f ? Json(*adversary.f) : Json()},
           {"faulty", adversary.faulty},
           {"links", kLinks[static_cast<int>(adversary.links)]},
           {"disks", std::popcount(adversary.with_disk)},
-          {"heal_at_s", seconds(adversary.heal_at)}};
+          {"heal_at_s", seconds(adversary.heal_at)},
+          {"timers_s", std::move(timers)}};
 }
 
 /// Runs in a child process, because the run that confirms a counterexample needs another SimGrid engine. Returns the
@@ -161,15 +183,18 @@ Json fault_model_json(const Adversary& adversary) {
 std::string run_search(const Exploration& exploration, const SearchOptions& options) {
   const auto& [request, inputs, searched, control, survey, adversary] = exploration;
   hear_interrupts();
-  const Run run(searched.quick);
-  ScheduleRunner runner(searched.quick, searched.extended, run, adversary.layered);
-  const SearchResult result = search(runner, adversary, options, control);
+  const Scenario& scenario = searched.concurrent.quick;
+  const SearchResult result = search({searched, adversary, control}, options);
   const double seconds_taken = control.elapsed_s();
   if (!result.crashes.empty()) throw std::runtime_error("an execution crashed: " + result.crashes.front());
 
   Json situations = Json::object();
   for (std::size_t i = 0; i < kSituations; i++)
     situations[std::string(describe(static_cast<CoverageGoal>(i)))] = result.state.situations[i];
+  Json tried = Json::object(), not_tried = Json::object();
+  for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
+    tried[std::string(kSearchedFaults[i])] = result.state.tried[i];
+  for (const auto& [fault, reason] : faults_not_tried(adversary, result.state)) not_tried[fault] = reason;
   Json report{{"file", request.file},
               {"schedules", result.state.schedules},
               {"single", result.state.single},
@@ -178,14 +203,16 @@ std::string run_search(const Exploration& exploration, const SearchOptions& opti
               {"liars", adversary.byzantine},
               {"fault_model", fault_model_json(adversary)},
               {"situations", std::move(situations)},
+              {"tried", std::move(tried)},
+              {"not_tried", std::move(not_tried)},
               {"search_s", seconds_taken},
-              {"warnings", search_warnings(searched.quick, survey, adversary, result)},
+              {"warnings", search_warnings(scenario, survey, adversary, result)},
               {"interrupted", interrupt_asked.load()}};
   if (searched.losses_removed)
     report["warnings"].push_back(
         fmt::format("the scenario's `loss` and `partition` faults were left out, because {}; --lossy keeps them",
-                    needs_timely_gossip(searched.quick).value_or(needs_reliable_links(searched.quick).value_or(""))));
-  if (result.found) report["found"] = describe(exploration, runner, *result.found);
+                    needs_timely_gossip(scenario).value_or(needs_reliable_links(scenario).value_or(""))));
+  if (result.found) report["found"] = describe(exploration, *result.found);
   return json_line(report);
 }
 
@@ -253,23 +280,44 @@ bool publish(const ExplorationOptions& request, const SearchControl& control, Js
   return true;
 }
 
+/// Loads the scenario again with both workloads, and with time for its timers. Returns nothing after an interrupt.
+std::optional<SearchScenario> load_with_timers(const ExplorationOptions& request, const SearchControl& control,
+                                               const InputRecord& inputs, std::vector<Duration>& timeouts) {
+  SearchScenarioOptions loading{request.set, request.requests, request.faults.links == LinkAssumption::lossy};
+  const Scenario scenario = load_for_search(request.file, loading).concurrent.quick;
+  check_outputs(request, scenario, inputs);
+  const std::string group = attacked_group(scenario, request.faults.group).name;
+  hear_interrupts();
+  const std::optional<TimerSurvey> timers = survey_timers(scenario, group, control);
+  if (interrupt_asked) return std::nullopt;
+  if (!timers)
+    throw UserError(request.file + ": one execution takes longer than --seconds allows for the whole search");
+  timeouts = timers->timeouts;
+  // Over timely links no fault outlasts a timer anyway.
+  if (adversary_of(scenario, request.faults, 0).links != LinkAssumption::timely)
+    loading.least_heal_at = timers->heal_at;
+  loading.paced = !request.faults.leaves_out(SearchedFault::late_requests);
+  return load_for_search(request.file, loading);
+}
+
 }  // namespace
 
 std::optional<Json> explore(const ExplorationOptions& request, const ExplorationMonitor& monitor) {
   const InputRecord inputs;
   require_scenario(request.file);
-  const SearchScenario searched =
-      load_for_search(request.file, request.set, request.requests, request.faults.links == LinkAssumption::lossy);
-  const Scenario& scenario = searched.quick;
-  check_outputs(request, scenario, inputs);
-  attacked_group(scenario, request.faults.group);  // rejects an unknown name before anything runs
-  hear_interrupts();
   const SearchControl control(monitor, request.seconds);
-  const std::optional<Survey> survey = survey_scenario(searched, request.set, control);
+  std::vector<Duration> timeouts;
+  const std::optional<SearchScenario> searched = load_with_timers(request, control, inputs, timeouts);
+  if (!searched) return std::nullopt;
+  const Scenario& scenario = searched->concurrent.quick;
+  const std::optional<Survey> survey = survey_scenario(searched->concurrent, request.set, control);
   if (!survey) return std::nullopt;
-  const Adversary adversary = adversary_of(scenario, request.faults, survey->hosts_down);
+  Adversary adversary = adversary_of(scenario, request.faults, survey->hosts_down);
+  adversary.timeouts = std::move(timeouts);
+  if (!searched->paced && adversary.allows(SearchedFault::late_requests))
+    adversary.excluded[index(SearchedFault::late_requests)] = "no workload has several requests";
 
-  SearchOptions options{.seed = request.seed, .jobs = request.jobs};
+  SearchOptions options{.has_views = survey->has_views, .seed = request.seed, .jobs = request.jobs};
   options.method =
       static_cast<SearchMethod>(std::ranges::find(kSearchMethods, request.method) - kSearchMethods.begin());
   if (request.schedules > 0) options.schedules = request.schedules;
@@ -278,7 +326,7 @@ std::optional<Json> explore(const ExplorationOptions& request, const Exploration
   if (known) options.known = &*known;
   if (!request.state.empty())
     options.remember = [&](const SearchState& state) { write_file(request.state, write_state(state, name)); };
-  const Exploration exploration{request, inputs, searched, control, *survey, adversary};
+  const Exploration exploration{request, inputs, *searched, control, *survey, adversary};
   const auto search_or_output_error = [&] {
     try {
       return run_search(exploration, options);

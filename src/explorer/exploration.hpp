@@ -15,13 +15,13 @@
 namespace conclave {
 
 /// In the order of SearchMethod.
-inline const std::vector<std::string> kSearchMethods{"all", "single", "varied", "by_view", "twins"};
+inline const std::vector<std::string> kSearchMethods{"all", "single", "varied", "by_view", "twins", "timed", "random"};
 
 struct ExplorationOptions {
   std::string file;
   std::uint64_t schedules = 0;  ///< 0 for the default of SearchOptions
   std::uint64_t seconds = 0;    ///< of wall-clock time; 0 for no limit
-  std::uint64_t requests = 2;   ///< per client, at most
+  std::uint64_t requests = 2;   ///< per client in the concurrent workload, at most
   AdversaryOptions faults;
   std::uint64_t seed = 1;
   unsigned jobs = 1;

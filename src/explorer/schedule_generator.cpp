@@ -11,8 +11,8 @@ namespace conclave {
 
 namespace {
 
-/// How late messages come, in half hops: just behind the next, a phase later, a view or several later.
-constexpr std::int64_t kDelays[] = {3, 6, 20, 100, 400};
+/// How late messages come, in half hops: just behind the next, a phase later, or a few phases.
+constexpr std::int64_t kDelays[] = {3, 6, 20};
 
 /// Fields of a kind of message, and of the statements that travel in it.
 std::vector<std::string_view> fields_of(const InjectionPoint& injection_point) {
@@ -21,6 +21,48 @@ std::vector<std::string_view> fields_of(const InjectionPoint& injection_point) {
   for (const std::string_view name : field_names(*injection_point.statement))
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
   return names;
+}
+
+/// Losses and delays for each choice of receivers, and duplicates for all.
+void add_single_fates(const InjectionPoint& point, const Execution& execution, const Roster& roster, Duration hop,
+                      std::vector<Deviation>& all) {
+  const AgentSet others = everybody(roster) & ~only(point.from);
+  const auto add = [&](Deviation::Act act, AgentSet receivers, Duration by) {
+    all.push_back({.act = act,
+                   .agent = point.from,
+                   .others = receivers,
+                   .kind = point.kind,
+                   .view = point.view,
+                   .slot = point.slot,
+                   .by = by});
+  };
+  std::vector<AgentSet> choices{others};
+  for (std::uint32_t i = 0; i < roster.size(); i++)
+    for (const AgentSet chosen : {others & only(agent(i)), others & ~only(agent(i))})
+      if (chosen != 0 && std::ranges::find(choices, chosen) == choices.end()) choices.push_back(chosen);
+  const std::vector<Duration> late = deadline_delays(execution.timers, point.first, hop, false);
+  for (const AgentSet chosen : choices) {
+    add(Deviation::Act::lose, chosen, {});
+    for (const std::int64_t half_hops : kDelays)
+      if (chosen == others || half_hops != kDelays[1]) add(Deviation::Act::delay, chosen, hop * half_hops / 2);
+    for (const Duration by : late) add(Deviation::Act::delay, chosen, by);
+  }
+  for (const Duration by : deadline_delays(execution.timers, point.first, hop, true))
+    if (std::ranges::find(late, by) == late.end()) add(Deviation::Act::delay, others, by);
+  for (const Duration by : {hop, late.back()}) add(Deviation::Act::duplicate, others, by);
+}
+
+void add_single_alterations(const InjectionPoint& point, const Roster& roster, std::vector<Deviation>& all) {
+  for (const std::string_view field : fields_of(point))
+    for (const std::string_view says : kFalseWords)
+      all.push_back({.act = Deviation::Act::alter,
+                     .agent = point.from,
+                     .others = everybody(roster) & ~only(point.from),
+                     .kind = point.kind,
+                     .view = point.view,
+                     .slot = point.slot,
+                     .field = field,
+                     .says = says});
 }
 
 }  // namespace
@@ -41,53 +83,33 @@ AgentSet draw_some(AgentSet among, Random& random) {
   return some;
 }
 
-std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
-                                         const Adversary& adversary, Duration hop) {
-  std::vector<Deviation> all;
-  const AgentSet everyone = everybody(roster);
-  for (const InjectionPoint& injection_point : injection_points) {
-    const AgentSet others = everyone & ~only(injection_point.from);
-    std::vector<AgentSet> choices{others};
-    for (std::uint32_t i = 0; i < roster.size(); i++)
-      if (const AgentSet one = only(agent(i)); others & one) choices.insert(choices.end(), {one, others & ~one});
-    for (const AgentSet chosen : choices) {
-      Deviation deviation{.act = Deviation::Act::lose,
-                          .agent = injection_point.from,
-                          .others = chosen,
-                          .kind = injection_point.kind,
-                          .view = injection_point.view,
-                          .slot = injection_point.slot};
-      all.push_back(deviation);
-      deviation.act = Deviation::Act::delay;
-      for (const std::int64_t half_hops : kDelays) {
-        deviation.by = hop * half_hops / 2;
-        all.push_back(deviation);
-      }
-    }
-    if (adversary.byzantine == 0 || !adversary.is_candidate(injection_point.from) || injection_point.of_layer) continue;
-    for (const std::string_view field : fields_of(injection_point))
-      for (const std::string_view says : kFalseWords)
-        all.push_back({.act = Deviation::Act::alter,
-                       .agent = injection_point.from,
-                       .others = others,
-                       .kind = injection_point.kind,
-                       .view = injection_point.view,
-                       .slot = injection_point.slot,
-                       .field = field,
-                       .says = says});
+std::vector<Deviation> single_deviations(const Execution& execution, const Roster& roster, const Adversary& adversary,
+                                         Duration hop) {
+  std::vector<Deviation> all = single_power_failures(execution.crash_points, roster, adversary, hop);
+  for (const InjectionPoint& point : execution.injection_points) {
+    add_single_fates(point, execution, roster, std::max(hop, Duration(1)), all);
+    if (adversary.byzantine > 0 && adversary.is_candidate(point.from) && !point.of_layer)
+      add_single_alterations(point, roster, all);
   }
-  return all;
+  std::ranges::copy(single_timed_faults(execution, adversary, hop), std::back_inserter(all));
+  std::vector<Deviation> allowed;
+  for (const Deviation& deviation : all) {
+    Schedule alone{deviation};
+    adversary.confine(alone, hop);
+    if (!alone.empty() && (allowed.empty() || allowed.back() != alone.front())) allowed.push_back(alone.front());
+  }
+  return allowed;
 }
 
 ScheduleGenerator::ScheduleGenerator(const Execution& execution, const Roster& roster, const Adversary& adversary,
                                      Duration hop, Random random)
     : injection_points_(execution.injection_points),
       crash_points_(execution.crash_points),
-      moments_(execution.moments.begin(), std::ranges::lower_bound(execution.moments, adversary.heal_at)),
       roster_(roster),
       adversary_(adversary),
       hop_(hop),
-      random_(random) {}
+      random_(random),
+      timed_(execution, roster, adversary, hop, random_) {}
 
 Schedule ScheduleGenerator::vary(const Schedule& schedule) {
   Schedule varied = schedule;
@@ -111,7 +133,7 @@ void ScheduleGenerator::add(Schedule& schedule) {
   if (injection_points_.empty()) return;
   if (adversary_.with_disk != 0 && chance(50))
     return add_disk_fault(schedule, crash_points_, roster_, adversary_, hop_, random_);
-  if (chance(8)) return add_restart(schedule);
+  if (chance(12)) return timed_.add(schedule);
   if (adversary_.byzantine == 0 || !chance(50)) return schedule.push_back(draw_fate());
   if (chance(30)) {
     if (const auto alteration = draw_alteration(draw_liar(known))) schedule.push_back(*alteration);
@@ -126,22 +148,6 @@ void ScheduleGenerator::add(Schedule& schedule) {
     if (const auto miss = draw_miss(liar)) schedule.push_back(*miss);
   if (both || !misses)
     if (const auto tell = draw_tell(liar)) schedule.push_back(*tell);
-}
-
-/// Once an agent at most: a scenario does not have it twice.
-void ScheduleGenerator::add_restart(Schedule& schedule) {
-  AgentSet free = adversary_.restartable & ~liars_of(schedule);
-  for (const Deviation& deviation : schedule)
-    if (deviation.act == Deviation::Act::restart) free &= ~only(deviation.agent);
-  if (free == 0 || moments_.empty()) return;
-  std::vector<AgentId> each;
-  for (std::uint32_t i = 0; i < roster_.size(); i++)
-    if (free & only(agent(i))) each.push_back(agent(i));
-  constexpr std::int64_t kHopsOff[] = {3, 30, 300, 3000};
-  schedule.push_back({.act = Deviation::Act::restart,
-                      .agent = each[random_.below(each.size())],
-                      .at = moments_[random_.below(moments_.size())] + Duration(1),
-                      .by = hop_ * kHopsOff[random_.below(std::size(kHopsOff))]});
 }
 
 /// Each instance deals with some of the others, for good: twins.
@@ -202,7 +208,10 @@ Deviation ScheduleGenerator::draw_fate() {
   if (chance(85)) fate.view = injection_point.view;
   if (chance(30)) fate.slot = injection_point.slot;
   if (injection_point.count > 1 && chance(30)) fate.nth.number = 1 + random_.below(injection_point.count);
-  if (fate.act == Deviation::Act::delay) fate.by = hop_ * kDelays[random_.below(std::size(kDelays))] / 2;
+  if (fate.act == Deviation::Act::lose) return fate;
+  fate.by = chance(40) ? std::max(hop_, Duration(1)) * kDelays[random_.below(std::size(kDelays))] / 2
+                       : timed_.draw_wait(injection_point.first);
+  if (adversary_.allows(SearchedFault::duplicates) && chance(20)) fate.act = Deviation::Act::duplicate;
   return fate;
 }
 

@@ -10,6 +10,7 @@
 #include "core/random.hpp"
 #include "explorer/adversary.hpp"
 #include "explorer/schedule_runner.hpp"
+#include "explorer/timed_faults.hpp"
 #include "explorer/view_by_view.hpp"
 
 namespace conclave {
@@ -20,11 +21,12 @@ inline constexpr std::array<std::string_view, 3> kFalseWords{"nothing", "one", "
 /// One of them, all but one, all, or any.
 AgentSet draw_some(AgentSet among, Random& random);
 
-/// Every fate of the messages of every occasion: they are lost, or late, for one receiver, for all but one or for all;
-/// and, if somebody may lie, every field that says something else. A second instance alone makes no difference: it has
-/// heard the same.
-std::vector<Deviation> single_deviations(const std::vector<InjectionPoint>& injection_points, const Roster& roster,
-                                         const Adversary& adversary, Duration hop);
+/// Every deviation of the fault model that is worth trying alone. The messages of each injection point are lost, or
+/// late, for one receiver, for all but one or for all, or they are duplicated; and, if somebody may lie, every field
+/// says something else. A second instance alone makes no difference: it has heard the same. Requires the execution's
+/// timers.
+std::vector<Deviation> single_deviations(const Execution& execution, const Roster& roster, const Adversary& adversary,
+                                         Duration hop);
 
 /// Draws variations of a schedule that was played so. Borrows all.
 class ScheduleGenerator {
@@ -38,10 +40,10 @@ class ScheduleGenerator {
   Schedule go_on(const Schedule& schedule);
   /// One that owes nothing to it.
   Schedule draw(Vocabulary vocabulary);
+  TimedFaults& timed() { return timed_; }
 
  private:
   void add(Schedule& schedule);
-  void add_restart(Schedule& schedule);
   void add_double_life(Schedule& schedule, AgentId liar);
   Deviation draw_fate();
   AgentId draw_liar(AgentSet known);
@@ -54,11 +56,11 @@ class ScheduleGenerator {
 
   const std::vector<InjectionPoint>& injection_points_;
   const std::span<const CrashPoint> crash_points_;
-  const std::span<const Time> moments_;  ///< before `heal_at`
   const Roster& roster_;
   const Adversary& adversary_;
   const Duration hop_;
   Random random_;
+  TimedFaults timed_;
 };
 
 }  // namespace conclave

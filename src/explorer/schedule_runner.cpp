@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <map>
 
 #include "core/hash.hpp"
 #include "core/overlay.hpp"
@@ -87,6 +88,7 @@ class CoverageObserver final : public Observer {
     if (known == injection_points_.rend()) {
       injection_points_.push_back(injection_point);
       injection_points_.back().count = 1;
+      injection_points_.back().first = event.time;
       crash_points_.note_sent(event, *message.type, injection_point.view);
       const bool plain = meaning.role == MessageRole::none || meaning.role == MessageRole::acknowledgement;
       injection_points_.back().of_layer = (layered_ & only(event.agent)) != 0 && plain && !event.record->enclosed();
@@ -171,10 +173,20 @@ LinkSide side(AgentSet agents, std::uint32_t count) {
   return all;
 }
 
-/// A power failure is tied to the time of one step. Another seed would move that step, so the continuations of such a
-/// schedule differ in the size of their jitter instead.
+/// Such faults are tied to the time of one step, or drawn at random. Another seed would move them, so the continuations
+/// of the schedule differ in the size of their jitter instead.
 bool needs_its_seed(const Schedule& schedule) {
-  return std::ranges::any_of(schedule, &Deviation::of_disk);
+  return std::ranges::any_of(schedule, [](const Deviation& deviation) {
+    return deviation.at != kStartOfRun || deviation.percent < 100 || deviation.act >= Deviation::Act::power_failure;
+  });
+}
+
+/// Without the faults that begin at or after this time. Link faults end there.
+Schedule ended_at(Schedule schedule, Time end) {
+  if (end == kNever) return schedule;
+  std::erase_if(schedule, [end](const Deviation& deviation) { return deviation.at >= end; });
+  for (Deviation& deviation : schedule) deviation.until = std::min(deviation.until, end);
+  return schedule;
 }
 
 AgentSet agents_with_layers(const Scenario& scenario) {
@@ -209,12 +221,7 @@ bool Failure::same_as(const Failure& other) const {
 }
 
 ScheduleRunner::ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run, bool layered)
-    : scenario_(scenario),
-      extended_(extended),
-      run_(run),
-      layered_(layered),
-      variant_(scenario),
-      lose_(rule("partition", {})) {
+    : scenario_(scenario), extended_(extended), run_(run), layered_(layered), variant_(scenario) {
   variant_.crypto.signatures = SignatureScheme::modelled;  // as large, as slow and as safe, and quicker to compute
   for (std::uint32_t from = 0; from < scenario.roster.size(); from++)
     for (std::uint32_t to = 0; to < from; to++) hop_ = std::max(hop_, run.latency(agent(from), agent(to)));
@@ -230,6 +237,36 @@ Execution ScheduleRunner::run(const Schedule& schedule) {
   return execute();
 }
 
+Execution ScheduleRunner::run_with_timers(const Schedule& schedule) {
+  change(schedule, kNever);
+  TimerProbe probe;
+  probe.attach(variant_);
+  Execution execution = execute(scenario_);
+  execution.timers = probe.take();
+  return execution;
+}
+
+Execution ScheduleRunner::timers_until(Duration end, AgentSet cut_off) {
+  change({}, kNever);
+  variant_.stop_at = end;
+  if (cut_off != 0) {
+    variant_.link_faults.push_back(link_fault({.act = Deviation::Act::lose, .others = cut_off}));
+    variant_.link_faults.back().until = kNever;
+  }
+  TimerProbe probe;
+  probe.attach(variant_);
+  const CheckerSet checkers(
+      scenario_, {variant_.roster, variant_.seed, Time(variant_.heal_at), Time(scenario_.stop_at),
+                  variant_.crypto.signatures, run_.estimate()});  // making them begins an execution of Python modules
+  constexpr std::uint32_t kPolls = 2;
+  std::uint32_t polls = 0;
+  const RunEnd ended = run_.rehearse(variant_, {.observers = {}, .poll = [&polls](Time) { return ++polls >= kPolls; }});
+  Execution execution;
+  execution.timers = probe.take();
+  if (ended.interrupted) execution.cut_at = ended.at;
+  return execution;
+}
+
 Execution ScheduleRunner::run_until(const Schedule& schedule, Time faults_end, std::uint64_t number) {
   change(schedule, faults_end);
   variant_.link_faults.push_back({.rule = rule("jitter", jitter(schedule, number)),
@@ -241,11 +278,11 @@ Execution ScheduleRunner::run_until(const Schedule& schedule, Time faults_end, s
                                   .probability = Probability::of(1)});
   variant_.seed = seed_until(schedule, number);
   reseed_overlays(variant_.roster, variant_.seed);
-  return execute();
+  return execute(number);
 }
 
 std::uint64_t ScheduleRunner::seed_until(const Schedule& schedule, std::uint64_t number) const {
-  return scenario_.seed + (needs_its_seed(schedule) ? 0 : number);
+  return seed_of(schedule).value_or(scenario_.seed) + (needs_its_seed(schedule) ? 0 : number);
 }
 
 Value ScheduleRunner::jitter(const Schedule& schedule, std::uint64_t number) const {
@@ -259,11 +296,10 @@ Value ScheduleRunner::jitter(const Schedule& schedule, std::uint64_t number) con
 
 Value ScheduleRunner::faults_until(const Schedule& schedule, Time faults_end, std::uint64_t number) const {
   const Value end = Value::scalar(text(faults_end - kStartOfRun));
-  Schedule before = schedule;
-  std::erase_if(before, [&](const Deviation& deviation) { return deviation.at >= faults_end; });
-  Value faults = as_faults(before, scenario_.roster, layered_);
+  const Time heal = std::min(faults_end, Time(scenario_.heal_at));
+  Value faults = as_faults(ended_at(schedule, heal), scenario_.roster, layered_);
   for (Value& fault : faults.items)
-    if (!fault.find("at")) fault.set("until", end);
+    if (!fault.find("until")) fault.set("until", end);
   Value calm = Value::map();
   calm.set("link", Value::scalar("jitter"));
   const Value delays = jitter(schedule, number);
@@ -274,16 +310,13 @@ Value ScheduleRunner::faults_until(const Schedule& schedule, Time faults_end, st
 }
 
 void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
-  variant_.seed = scenario_.seed;
+  variant_.seed = seed_of(schedule).value_or(scenario_.seed);
   variant_.link_faults = scenario_.link_faults;
   variant_.faults = scenario_.faults;
   variant_.roster = scenario_.roster;
-  for (const Deviation& deviation : schedule) {
-    if (deviation.timed()) {
-      if (deviation.at < faults_end) restart(deviation);
-    } else if (!deviation.lies()) {
-      variant_.link_faults.push_back(link_fault(deviation, faults_end));
-    }
+  for (const Deviation& deviation : ended_at(schedule, faults_end)) {
+    if (deviation.timed()) add_timed_fault(deviation);
+    if (deviation.of_link()) variant_.link_faults.push_back(link_fault(deviation));
   }
   const AgentSet liars = liars_of(schedule);
   if (liars == 0) return;
@@ -303,11 +336,11 @@ void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
   }
 }
 
-void ScheduleRunner::restart(const Deviation& deviation) {
+void ScheduleRunner::add_timed_fault(const Deviation& deviation) {
   const Value written = as_faults({deviation}, scenario_.roster, layered_);
   const Value& entry = written.items.front();
   Value options = Value::map();
-  for (const char* key : {"at", "until", "state", "keeps"})
+  for (const char* key : {"at", "from", "until", "state", "keeps"})
     if (const Value* option = entry.find(key)) options.set(key, *option);
   Diagnostics none;
   BehaviourFault fault{BehaviourCatalog::configure(entry.find("behaviour")->text, options, none), {}, {}};
@@ -321,19 +354,10 @@ void ScheduleRunner::restart(const Deviation& deviation) {
   variant_.faults.push_back(std::move(fault));
 }
 
-LinkFault ScheduleRunner::link_fault(const Deviation& deviation, Time faults_end) {
+LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
   LinkFault fault;
-  if (deviation.by == Duration::zero()) {
-    fault.rule = lose_;
-  } else {
-    const auto [known, fresh] = delays_.try_emplace(deviation.by);
-    if (fresh) {
-      Value options = Value::map();
-      options.set("by", Value::scalar(text(deviation.by)));
-      known->second = rule("slow", options);
-    }
-    fault.rule = known->second;
-  }
+  const auto [name, options] = link_rule_of(deviation);
+  fault.rule = rule(name, options);
   const std::uint32_t count = scenario_.roster.size();
   if (deviation.act == Deviation::Act::part) {
     const LinkSide island = side(deviation.others, count), rest = side(~deviation.others, count);
@@ -353,16 +377,20 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation, Time faults_end
   when.slot = exactly(deviation.slot);
   when.nth = exactly(deviation.nth);
   if (when.view || when.slot || when.nth) fault.when = std::move(when);
-  fault.from = kStartOfRun;
-  const Time heal = scenario_.heal_at > Duration::zero() ? Time(scenario_.heal_at) : kNever;
-  fault.until = std::min(heal, faults_end);
-  fault.probability = Probability::of(1);
+  fault.from = deviation.at;
+  fault.until = std::min(Time(scenario_.heal_at), deviation.until);
+  fault.probability = Probability::of(deviation.percent / 100.0);
   return fault;
 }
 
-Execution ScheduleRunner::execute() {
+/// Extensions would be most of the cost of continuations. So only some are extended, and none that violates safety.
+Execution ScheduleRunner::execute(std::optional<std::uint64_t> continuation) {
+  constexpr std::uint64_t kExtendedEvery = 25;
   Execution execution = execute(scenario_);
   if (!execution.failure) return execution;
+  const std::string& check = scenario_.checks[execution.failure->check].name;
+  const bool safety = traits_of(CheckerKind::kName, check).checker.property == PropertyKind::safety;
+  if (continuation && (safety || *continuation % kExtendedEvery != 0)) return execution;
   const Execution extended = execute(extended_);
   execution.failure = extended.failure;
   execution.cut_at = extended.cut_at;
@@ -386,7 +414,8 @@ Execution ScheduleRunner::execute(const Scenario& timed, Observer* observer) {
       roster,          variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
       run_.estimate(), &recorder};
   CoverageObserver coverage(roster, agents_with_layers(scenario_), agents_with_disks(scenario_));
-  options.observers.push_back(&coverage);
+  StateCoverage states(roster);
+  options.observers.insert(options.observers.end(), {&coverage, &states});
   if (observer) options.observers.push_back(observer);
   CheckerSet checkers(timed, facts);
   checkers.subscribe(options.observers);
@@ -400,6 +429,7 @@ Execution ScheduleRunner::execute(const Scenario& timed, Observer* observer) {
   if (stopped) throw ExecutionStopped();
   Execution execution;
   coverage.conclude(execution);
+  execution.states = states.conclude();
   if (end.interrupted) execution.cut_at = end.at;
   std::vector<CheckResult> results = checkers.conclude(end);
   for (std::uint32_t i = 0; i < results.size(); i++) {

@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <exception>
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,6 +13,9 @@
 #include "engine/run.hpp"
 #include "explorer/deviation.hpp"
 #include "explorer/power_failures.hpp"
+#include "explorer/search_scenario.hpp"
+#include "explorer/state_coverage.hpp"
+#include "explorer/timer_probe.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -27,6 +29,7 @@ struct InjectionPoint {
   std::uint64_t count = 0;                ///< of such messages
   const RecordType* statement = nullptr;  ///< what the sender has signed in it, if that is not the message itself
   bool of_layer = false;                  ///< a layer's own message, which the protocol never sees
+  Time first{};                           ///< when the first of them was sent
 };
 
 /// The innermost record of a message that declares a role, or the innermost one if none does.
@@ -60,6 +63,7 @@ struct Counterexample {
   std::uint32_t check = 0;  ///< index into the scenario's checks
   std::string detail;
   std::optional<Time> cut_at;  ///< see Execution
+  SearchWorkload workload = SearchWorkload::concurrent;
 };
 
 struct Execution {
@@ -75,6 +79,8 @@ struct Execution {
   std::uint64_t coverage_hash = 0;
   std::vector<Time> moments;   ///< at which something was said, ascending
   std::optional<Time> cut_at;  ///< it had kExecutionEventsMax events by then, and was stopped
+  ReachedStates states;
+  std::vector<TimerSetting> timers;  ///< only of ScheduleRunner::run_with_timers()
 };
 
 /// What can go wrong within a view or a few can go wrong in the first ones: a search looks no further.
@@ -98,6 +104,11 @@ class ScheduleRunner {
   /// One execution without deviations, which is not extended.
   Execution observe(Observer& observer);
   Execution run(const Schedule& schedule);
+  /// One execution that is not extended, and records the timers.
+  Execution run_with_timers(const Schedule& schedule);
+  /// The timers of an execution without checks or deviations, in which the agents of `cut_off` hear nothing. It
+  /// ends at `end`, or is cut after a few thousand events. Sets only `timers` and `cut_at`.
+  Execution timers_until(Duration end, AgentSet cut_off);
   /// The schedule up to a time; from there on no faults, and every message takes up to half a hop longer, as drawn from
   /// this number.
   Execution run_until(const Schedule& schedule, Time faults_end, std::uint64_t number);
@@ -111,10 +122,10 @@ class ScheduleRunner {
 
  private:
   void change(const Schedule& schedule, Time faults_end);
-  void restart(const Deviation& deviation);
-  LinkFault link_fault(const Deviation& deviation, Time faults_end);
+  void add_timed_fault(const Deviation& deviation);
+  LinkFault link_fault(const Deviation& deviation) const;
   Value jitter(const Schedule& schedule, std::uint64_t number) const;
-  Execution execute();
+  Execution execute(std::optional<std::uint64_t> continuation = std::nullopt);
   Execution execute(const Scenario& timed, Observer* observer = nullptr);
 
   const Scenario& scenario_;
@@ -124,8 +135,6 @@ class ScheduleRunner {
   std::function<bool()> stop_ = [] { return false; };
   Scenario variant_;
   Duration hop_{};  ///< the longest latency between two agents
-  LinkCatalog::Chosen lose_;
-  std::map<Duration, LinkCatalog::Chosen> delays_;
   std::uint64_t executed_ = 0;
 };
 

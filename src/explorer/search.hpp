@@ -1,5 +1,5 @@
-// Searches for a schedule under which a check fails: first all schedules with one deviation, then, in generations, ones
-// that add to those which came to a situation that nobody had seen before.
+// Searches for a schedule under which a check fails, in generations. Each shares its schedules among several methods:
+// single deviations, random faults, and variations of the schedules that reached something new.
 //
 // Deterministic: a generation is drawn from what is known when it begins, so neither the number of processes nor who
 // is quicker changes what is found.
@@ -12,18 +12,15 @@
 #include <string>
 #include <vector>
 
-#include "explorer/adversary.hpp"
-#include "explorer/search_control.hpp"
+#include "explorer/search_job.hpp"
 #include "explorer/search_state.hpp"
 
 namespace conclave {
 
-/// How schedules are chosen: as described above, or one way alone, to compare them.
-enum class SearchMethod { all, single, varied, by_view, twins };
-
 struct SearchOptions {
   SearchMethod method = SearchMethod::all;
   std::uint64_t schedules = 1'000'000;
+  bool has_views = false;  ///< see Survey
   std::uint64_t seed = 1;
   unsigned jobs = 1;
   const SearchState* known = nullptr;  ///< to go on with
@@ -38,8 +35,7 @@ struct SearchResult {
   std::vector<std::string> crashes;  ///< how processes ended that should not have
 };
 
-/// Ends within about a second once `control` says so. Sets the stop condition of the runner.
-SearchResult search(ScheduleRunner& runner, const Adversary& adversary, const SearchOptions& options,
-                    const SearchControl& control);
+/// Ends within about a second once the context's control says so. Requires that this process has no SimGrid engine.
+SearchResult search(const SearchContext& context, const SearchOptions& options);
 
 }  // namespace conclave

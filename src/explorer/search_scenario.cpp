@@ -21,6 +21,9 @@ constexpr std::int64_t kExtension = 10;
 /// How many times more requests a client with reads has. Each is a read at random, and one must follow a write.
 constexpr std::uint64_t kReaderRequestsFactor = 4;
 
+/// How many times more requests the paced workload has.
+constexpr std::uint64_t kPacedRequestsFactor = 4;
+
 /// Options of checks that bound a time. The search only asks whether the work completes.
 constexpr std::string_view kTimeBounds[] = {"within", "orphaned"};
 
@@ -116,13 +119,33 @@ void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector
   }
 }
 
-/// Sets the options of a text such as "done: 0%, least: 0". Returns whether there are any.
+/// Returns whether any request is later than in the concurrent workload.
+bool pace_workloads(const Scenario& scenario, std::uint64_t most, Duration heal, std::vector<std::string>& set) {
+  bool later = false;
+  for (const GroupSection& group : scenario.groups) {
+    if (!group.workload || group.workload->requests == 0) continue;
+    const auto requests = std::min<std::uint64_t>(group.workload->requests, most * kPacedRequestsFactor);
+    const Duration start = group.workload->start;
+    const Duration every =
+        std::chrono::floor<std::chrono::microseconds>(heal - start) / static_cast<std::int64_t>(requests);
+    later = later || (requests > 1 && start < heal);
+    set.push_back(fmt::format("agents.{}.workload={{requests: {}, every: {}, start: {}, payload: {}}}", group.name,
+                              requests, text(std::max<Duration>(every, std::chrono::microseconds(1))), text(start),
+                              text(group.workload->payload)));
+  }
+  return later;
+}
+
+/// Sets the options of a text such as "done: 0%, least: 0". `null` removes one. Returns whether there are any.
 bool replace_options(Value& options, std::string_view replacements) {
   Diagnostics errors;
   const std::optional<Value> given = parse_yaml(fmt::format("{{{}}}", replacements), errors);
   if (!given || !errors.empty())
     throw UserError(fmt::format("found the search options `{}`, expected a text such as `least: 0`", replacements));
   for (const Value::Entry& option : given->entries) options.set(option.key, option.value);
+  std::erase_if(options.entries, [&](const Value::Entry& option) {
+    return option.value.kind == Value::Kind::null && given->find(option.key);
+  });
   return !given->entries.empty();
 }
 
@@ -149,11 +172,21 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
   return set;
 }
 
+SearchVariant load_variant(const std::string& file, const Scenario& given, Duration heal,
+                           const std::vector<std::string>& set) {
+  const auto is_safety = [](const CheckerCatalog::Chosen& check) {
+    return traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::safety;
+  };
+  const Duration least = std::ranges::all_of(given.checks, is_safety) ? heal / 2 * 3 : 5 * heal;  // time to recover
+  const Duration stop_at = std::min(std::max(given.stop_at, least), kLongestDuration);
+  std::vector<std::string> extended = ending_at(given, heal, std::min(stop_at * kExtension, kLongestDuration), set);
+  return {extended, loaded_with(file, ending_at(given, heal, stop_at, set)), loaded_with(file, extended)};
+}
+
 }  // namespace
 
-SearchScenario load_for_search(const std::string& file, const std::vector<std::string>& set, std::uint64_t requests,
-                               bool lossy) {
-  std::vector<std::string> common = set;
+SearchScenario load_for_search(const std::string& file, const SearchScenarioOptions& options) {
+  std::vector<std::string> common = options.set;
   Scenario given = loaded_with(file, common);
   require_searchable(given, file);
   if (leave_out_unsearched(given, common)) given = loaded_with(file, common);
@@ -161,14 +194,16 @@ SearchScenario load_for_search(const std::string& file, const std::vector<std::s
   // Gossip is checked from the start, so it must not meet losses that the scenario's `heal_at` excuses.
   const bool excused_losses = needs_timely_gossip(given) && given.heal_at > Duration::zero();
   const bool losses_removed =
-      !lossy && (needs_reliable_links(given) || excused_losses) && leave_out_losses(given, common);
-  shorten_workloads(given, requests, common);
-  const Duration heal = given.heal_at > Duration::zero() ? given.heal_at : default_heal_at(given);
+      !options.lossy && (needs_reliable_links(given) || excused_losses) && leave_out_losses(given, common);
+  const bool derives = given.heal_at == Duration::zero();
+  const Duration heal = derives ? std::max(default_heal_at(given), options.least_heal_at) : given.heal_at;
   common.push_back(fmt::format("heal_at={}", text(heal)));
-  const Duration stop_at = std::min(std::max(given.stop_at, 5 * heal), kLongestDuration);
-  std::vector<std::string> extended = ending_at(given, heal, std::min(stop_at * kExtension, kLongestDuration), common);
-  return {extended, loaded_with(file, ending_at(given, heal, stop_at, common)), loaded_with(file, extended),
-          losses_removed};
+  std::vector<std::string> concurrent = common, paced = common;
+  shorten_workloads(given, options.requests, concurrent);
+  SearchScenario searched{load_variant(file, given, heal, concurrent), std::nullopt, losses_removed};
+  if (options.paced && pace_workloads(given, options.requests, heal, paced))
+    searched.paced = load_variant(file, given, heal, paced);
+  return searched;
 }
 
 }  // namespace conclave

@@ -1,8 +1,9 @@
-// A scenario as it is searched: a few concurrent requests, a time from which there are no more network faults, and time
+// A scenario as it is searched: a few requests, a time from which there are no more network faults, and time
 // to recover.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,16 +17,42 @@ struct InvalidScenario : UserError {
   using UserError::UserError;
 };
 
-struct SearchScenario {
+enum class SearchWorkload : std::uint8_t {
+  concurrent,  ///< all requests at the start, so that they compete
+  paced,       ///< more requests, evenly until `heal_at`, so that some come during and after a failover
+};
+inline constexpr std::size_t kSearchWorkloads = 2;
+
+constexpr std::size_t index(SearchWorkload workload) {
+  return static_cast<std::size_t>(workload);
+}
+
+/// The scenario with one of the workloads.
+struct SearchVariant {
   std::vector<std::string> set;  ///< the overrides that give `extended`
   Scenario quick;                ///< for most executions
   Scenario extended;             ///< for those that fail, because timeouts back off
-  bool losses_removed = false;   ///< the scenario's own faults that lose messages are outside its fault model
 };
 
-/// `set` are the user's overrides, and `requests` is the maximum per client. With `lossy`, the scenario keeps its
-/// losses even if it needs reliable links. Throws UserError if the scenario is invalid or cannot be searched.
-SearchScenario load_for_search(const std::string& file, const std::vector<std::string>& set, std::uint64_t requests,
-                               bool lossy);
+struct SearchScenario {
+  SearchVariant concurrent;
+  std::optional<SearchVariant> paced;  ///< if some client has several requests before `heal_at`
+  bool losses_removed = false;         ///< the scenario's own faults that lose messages are outside its fault model
+
+  const SearchVariant& of(SearchWorkload workload) const {
+    return workload == SearchWorkload::paced ? paced.value() : concurrent;
+  }
+};
+
+struct SearchScenarioOptions {
+  std::vector<std::string> set;  ///< the user's overrides
+  std::uint64_t requests = 0;    ///< the maximum per client in the concurrent workload
+  bool lossy = false;            ///< the scenario keeps its losses even if it needs reliable links
+  bool paced = false;            ///< load that variant too
+  Duration least_heal_at{};      ///< unless the scenario sets `heal_at`
+};
+
+/// Throws UserError if the scenario is invalid or cannot be searched.
+SearchScenario load_for_search(const std::string& file, const SearchScenarioOptions& options);
 
 }  // namespace conclave

@@ -16,6 +16,8 @@ namespace {
 
 using StateJson = nlohmann::json;
 
+constexpr int kStateFormat = 2;
+
 StateJson written(const Deviation& deviation) {
   return {static_cast<int>(deviation.act),
           index(deviation.agent),
@@ -28,7 +30,9 @@ StateJson written(const Deviation& deviation) {
           deviation.by.count(),
           (deviation.at - kStartOfRun).count(),
           std::string(deviation.field),
-          std::string(deviation.says)};
+          std::string(deviation.says),
+          deviation.until.time_since_epoch().count(),
+          deviation.percent};
 }
 
 /// The same words with a life as long as the program's: a schedule borrows them.
@@ -59,7 +63,27 @@ Deviation read_deviation(const StateJson& json) {
   if (!kind.empty() && !deviation.kind) throw std::runtime_error("unknown kind of message `" + kind + "`");
   if (!field.empty()) deviation.field = lasting_field(field);
   if (!says.empty()) deviation.says = lasting_word(says);
+  if (json.size() > 12) {  // from format 2 on
+    deviation.until = Time(Duration(json.at(12).get<Duration::rep>()));
+    deviation.percent = json.at(13);
+  }
+  if (deviation.act > Deviation::Act::reseed || deviation.percent > 100) throw std::runtime_error("unknown deviation");
   return deviation;
+}
+
+SearchState::Entry read_entry(const StateJson& json, std::uint32_t agents) {
+  SearchState::Entry entry{.schedule = {}, .kind = json.at(0), .fitness = json.at(1), .chosen = json.at(2)};
+  for (const StateJson& deviation : json.at(3)) entry.schedule.push_back(read_deviation(deviation));
+  if (json.size() > 4) {  // from format 2 on
+    entry.workload = json.at(4).get<bool>() ? SearchWorkload::paced : SearchWorkload::concurrent;
+    entry.conflict = json.at(5);
+    json.at(6).get_to(entry.features);
+  }
+  const auto outside = [agents](const Deviation& each) { return each.agent != kNobody && index(each.agent) >= agents; };
+  if (std::max(entry.fitness, entry.conflict) > kFitnessMax || std::ranges::any_of(entry.schedule, outside) ||
+      std::ranges::any_of(entry.features, [](StateFeature feature) { return feature >= kStateFeatures; }))
+    throw std::runtime_error("it belongs to another search");
+  return entry;
 }
 
 std::string full_name(const SearchName& search) {
@@ -73,13 +97,17 @@ std::string write_state(const SearchState& state, const SearchName& search) {
   for (const SearchState::Entry& entry : state.entries) {
     StateJson schedule = StateJson::array();
     for (const Deviation& deviation : entry.schedule) schedule.push_back(written(deviation));
-    entries.push_back({entry.kind, entry.fitness, entry.chosen, std::move(schedule)});
+    entries.push_back({entry.kind, entry.fitness, entry.chosen, std::move(schedule),
+                       entry.workload == SearchWorkload::paced, entry.conflict, entry.features});
   }
-  return json_line(StateJson{{"conclave_search", 1},
+  return json_line(StateJson{{"conclave_search", kStateFormat},
                              {"search", full_name(search)},
                              {"schedules", state.schedules},
                              {"single", state.single},
+                             {"next_single", state.next_single},
                              {"all_single", state.all_single},
+                             {"tried", state.tried},
+                             {"hits", state.hits},
                              {"generation", state.generation},
                              {"situations", state.situations},
                              {"entries", std::move(entries)}});
@@ -87,27 +115,27 @@ std::string write_state(const SearchState& state, const SearchName& search) {
 
 SavedSearch read_state(const std::string& text, const SearchName& search, std::uint32_t agents) try {
   const StateJson json = parse_json<StateJson>(text);
+  const int format = json.at("conclave_search");
+  if (format > kStateFormat)
+    throw std::runtime_error(fmt::format("it has format {}, and this version reads up to {}", format, kStateFormat));
   const std::string name = json.at("search"), version = name.substr(0, name.find(' '));
-  if (version == search.version ? name != full_name(search)
-                                : name.find(fmt::format(" liars, seed {}, ", search.seed)) == std::string::npos)
+  const bool comparable = version == search.version && format == kStateFormat;
+  if (comparable ? name != full_name(search)
+                 : name.find(fmt::format(" liars, seed {}, ", search.seed)) == std::string::npos)
     throw std::runtime_error("it belongs to another search");
   SearchState state{.schedules = json.at("schedules"),
                     .single = json.at("single"),
-                    .all_single = json.at("all_single"),
                     .generation = json.at("generation"),
                     .situations = json.at("situations"),
                     .entries = {}};
-  for (const StateJson& entry : json.at("entries")) {
-    SearchState::Entry read{.schedule = {}, .kind = entry.at(0), .fitness = entry.at(1), .chosen = entry.at(2)};
-    for (const StateJson& deviation : entry.at(3)) read.schedule.push_back(read_deviation(deviation));
-    const auto outside = [agents](const Deviation& each) {
-      return each.agent != kNobody && index(each.agent) >= agents;
-    };
-    if (read.fitness > kFitnessMax || std::any_of(read.schedule.begin(), read.schedule.end(), outside))
-      throw std::runtime_error("it belongs to another search");
-    state.entries.push_back(std::move(read));
+  for (const StateJson& entry : json.at("entries")) state.entries.push_back(read_entry(entry, agents));
+  if (format >= 2) {
+    state.next_single = json.at("next_single");
+    state.all_single = json.at("all_single");
+    json.at("tried").get_to(state.tried);
+    json.at("hits").get_to(state.hits);
   }
-  return {std::move(state), version};
+  return {std::move(state), version, comparable};
 } catch (const StateJson::exception&) {
   throw std::runtime_error("it is not what `conclave explore --state` writes");
 }

@@ -3,9 +3,11 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
+#include "explorer/fault_kind.hpp"
 #include "explorer/schedule_runner.hpp"
 
 namespace conclave {
@@ -17,14 +19,20 @@ struct SearchState {
     std::uint64_t kind = 0;     ///< of play
     std::uint32_t fitness = 0;  ///< of the execution
     std::uint64_t chosen = 0;   ///< times that something was added to it
+    SearchWorkload workload = SearchWorkload::concurrent;
+    std::uint32_t conflict = 0;            ///< see ReachedStates
+    std::vector<StateFeature> features{};  ///< that it was the first to reach
   };
 
   std::uint64_t schedules = 0;  ///< that were played
   std::uint64_t single = 0;     ///< those of them with one deviation
+  std::uint64_t next_single = 0;  ///< the position in the list of those
   bool all_single = false;
   std::uint64_t generation = 0;
   std::array<std::uint64_t, kSituations> situations{};  ///< plays that came to each
   std::vector<Entry> entries;                           ///< in the order in which they were found
+  BySearchedFault<std::uint64_t> tried{};               ///< schedules with each kind of fault
+  std::map<StateFeature, std::uint64_t> hits{};         ///< executions that reached each feature
 };
 
 /// Identifies the search that a saved state belongs to.
@@ -38,12 +46,14 @@ struct SearchName {
 struct SavedSearch {
   SearchState state;
   std::string version;  ///< that wrote it
+  bool verified = false;  ///< it is known to belong to this scenario
 };
 
 std::string write_state(const SearchState& state, const SearchName& search);
-/// Throws std::runtime_error if the text is not a state, or belongs to another search. Each version resolves a scenario
-/// with its own options, and derives its own fault model. So a state of another version is only checked against the
-/// seed and the number of agents.
+/// Reads formats 1 and 2. Format 1 had another list of single deviations, so the search tries the present one from its
+/// start. Throws std::runtime_error if the text is not a state, or belongs to another search. Each version resolves a
+/// scenario with its own options, and derives its own fault model. So a state of another version is only checked
+/// against the seed and the number of agents.
 SavedSearch read_state(const std::string& text, const SearchName& search, std::uint32_t agents);
 
 }  // namespace conclave

@@ -1,10 +1,23 @@
 #include "explorer/shrink.hpp"
 
+#include <algorithm>
+
 namespace conclave {
 
 namespace {
 
 constexpr std::uint32_t kContinuations = 100;
+constexpr std::uint32_t kHalvings = 6;
+
+/// Halves the period of a fault that only time limits. Returns whether it is one.
+bool halve(Deviation& deviation, Time heal_at) {
+  const bool of_link = deviation.of_link() && deviation.view.any() && (deviation.at != kStartOfRun || !deviation.kind);
+  const Duration length = of_link ? std::min(deviation.until, heal_at) - deviation.at : deviation.by;
+  if ((!of_link && !deviation.timed()) || length < std::chrono::milliseconds(2)) return false;
+  const Duration half = std::chrono::floor<std::chrono::milliseconds>(length / 2);
+  of_link ? static_cast<void>(deviation.until = deviation.at + half) : static_cast<void>(deviation.by = half);
+  return true;
+}
 
 }  // namespace
 
@@ -14,7 +27,7 @@ void shrink(ScheduleRunner& runner, Counterexample& found) {
   const auto accept = [&](const Schedule& smaller) {
     const Execution execution = runner.run(smaller);
     if (!execution.failure || !execution.failure->same_as(*failure)) return false;
-    found = {smaller, failure->check, execution.failure->verdict.detail, execution.cut_at};
+    found = {smaller, failure->check, execution.failure->verdict.detail, execution.cut_at, found.workload};
     return true;
   };
   for (bool smaller = true; smaller;) {
@@ -32,6 +45,10 @@ void shrink(ScheduleRunner& runner, Counterexample& found) {
       if ((others & only(agent(i))) == 0 || others == only(agent(i))) continue;
       others &= ~only(agent(i));
       accept(narrower);
+    }
+    for (std::uint32_t i = 0; i < kHalvings; i++) {
+      Schedule shorter = found.schedule;
+      if (!halve(shorter[position], Time(runner.scenario().heal_at)) || !accept(shorter)) break;
     }
   }
 }

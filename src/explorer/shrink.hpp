@@ -8,8 +8,8 @@
 
 namespace conclave {
 
-/// Removes deviations, and receivers of those that are left, as long as the same check fails on the same subject.
-/// If the runner throws ExecutionStopped, `found` is the smallest counterexample so far.
+/// Removes deviations, then receivers and time from those that are left, as long as the same check fails on the same
+/// subject. If the runner throws ExecutionStopped, `found` is the smallest counterexample so far.
 void shrink(ScheduleRunner& runner, Counterexample& found);
 
 /// From `at` on all continuations without further faults fail.

@@ -60,7 +60,7 @@ class SurveyObserver final : public Observer {
 };
 
 /// Runs in a child process.
-std::string observe_baseline(const SearchScenario& searched) {
+std::string observe_baseline(const SearchVariant& searched) {
   const Scenario& scenario = searched.quick;
   const Run run(scenario);
   SurveyObserver observer(scenario.roster);
@@ -89,9 +89,19 @@ std::string fail_as_vacuous(const std::string& file, const std::vector<std::stri
   return names;
 }
 
+/// Runs in a child process. Returns a JSON list.
+std::string loading_warnings(const std::string& file, const std::vector<std::string>& set) {
+  const Loaded loaded = load_scenario(file, {.set = set});
+  if (!loaded.scenario) throw std::runtime_error(loaded.errors);
+  Json warnings = loaded.scenario->warnings;
+  const Run run(*loaded.scenario);
+  for (const std::string& warning : run.option_warnings()) warnings.push_back(warning);
+  return json_line(warnings);
+}
+
 }  // namespace
 
-std::optional<Survey> survey_scenario(const SearchScenario& scenario, const std::vector<std::string>& set,
+std::optional<Survey> survey_scenario(const SearchVariant& scenario, const std::vector<std::string>& set,
                                       const SearchControl& control) {
   const std::string file = scenario.quick.file.string();
   const auto answer = control.in_child([&] { return observe_baseline(scenario); }, kSurveyGraceSeconds);
@@ -99,7 +109,9 @@ std::optional<Survey> survey_scenario(const SearchScenario& scenario, const std:
   if (!answer) throw UserError(file + ": one execution takes longer than --seconds allows for the whole search");
   const Json seen = parse_json<Json>(*answer);
   if (seen["sends"] == false) throw UserError(file + ": no agent sends a message, so there is nothing to explore");
-  Survey survey{seen["roles"], seen["views"], seen["rotates"], seen["down"], seen["vacuous"]};
+  Survey survey{seen["roles"], seen["views"], seen["rotates"], seen["down"], seen["vacuous"], {}};
+  if (const auto warnings = control.in_child([&] { return loading_warnings(file, set); }, kSurveyGraceSeconds))
+    parse_json<Json>(*warnings).get_to(survey.warnings);
   if (seen["fails"] == true) return survey;  // the search reports that
   if (survey.vacuous.size() == scenario.quick.checks.size())
     throw UserError(file + ": every check is vacuous without faults, so a search could find nothing");
@@ -115,9 +127,20 @@ std::optional<Survey> survey_scenario(const SearchScenario& scenario, const std:
   return survey;
 }
 
+std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversary& adversary,
+                                                                  const SearchState& state) {
+  std::vector<std::pair<std::string, std::string>> all;
+  for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
+    if (state.tried[i] == 0)
+      all.emplace_back(kSearchedFaults[i], adversary.excluded[i].empty() ? "too few schedules" : adversary.excluded[i]);
+  for (const char* fault : {"clock_faults", "lost_state", "corrupted_messages"})
+    all.emplace_back(fault, "only from `faults` or `swarm`");
+  return all;
+}
+
 std::vector<std::string> search_warnings(const Scenario& scenario, const Survey& survey, const Adversary& adversary,
                                          const SearchResult& result) {
-  std::vector<std::string> warnings;
+  std::vector<std::string> warnings = survey.warnings;
   const bool byzantine = !result.found || liars_of(result.found->schedule) != 0;
   if (adversary.f && adversary.faulty + (byzantine ? adversary.byzantine : 0) > *adversary.f)
     warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
@@ -127,8 +150,12 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
     if (!result.examined.contains(check))
       warnings.push_back(
           fmt::format("`{}` is vacuous in every execution: it examined nothing", scenario.checks[check].name));
+  if (adversary.links != LinkAssumption::timely && !adversary.timeouts.empty() &&
+      Time(adversary.timeouts.back()) >= adversary.heal_at)
+    warnings.push_back(fmt::format("no fault outlasts a timer of {}, because faults end at {}; set a later `heal_at`",
+                                   text(adversary.timeouts.back()), text(scenario.heal_at)));
   const auto reached = [&](CoverageGoal goal) { return result.state.situations[static_cast<std::size_t>(goal)] > 0; };
-  if (!survey.declares_meaning) {
+  if (adversary.f && !survey.declares_meaning) {
     warnings.emplace_back("no message declares its `Meaning`, so the search cannot aim at views, slots or phases");
   } else if (adversary.f && survey.has_views && !reached(CoverageGoal::view_change) &&
              (survey.rotates_views || !reached(CoverageGoal::later_view))) {

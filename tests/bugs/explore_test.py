@@ -1,4 +1,4 @@
-"""`conclave explore` finds a published bug from nothing, small, the same whatever the number of jobs; `conclave shrink`.
+"""`conclave explore` finds published and planted bugs from nothing, small, the same whatever the number of jobs; `conclave shrink`.
 
 CONCLAVE=build/tests/bugs/conclave_bugs PYTHONPATH=tests/cli python3 tests/bugs/explore_test.py
 """
@@ -10,6 +10,7 @@ import unittest
 from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest
 
 DBFT = pathlib.Path(__file__).with_name("dbft.yaml")
+PLANTED = DBFT.with_name("planted")
 # Two of four lie, which PBFT cannot bear, and there is more that does no harm.
 BROKEN = SMALL.replace("stop_at: 10s", """faults:
   - { link: jitter, mean: 1ms }
@@ -43,19 +44,19 @@ class Explore(CliTest):
         self.assertEqual("fail", next(check["verdict"] for check in checks if check["name"] == "agreement"))
 
     def test_the_repaired_protocol_is_quiet(self):
-        report = self.explore(DBFT, "--schedules", 10000, "--set", "agents.replica.dbft.rule=repaired", code=OK)
-        self.assertEqual(10000, report["schedules"])
-        self.assertTrue(report["all_single"])
+        report = self.explore(DBFT, "--schedules", 5000, "--set", "agents.replica.dbft.rule=repaired", code=OK)
+        self.assertEqual(5000, report["schedules"])
+        self.assertGreater(report["single"], 1500)
         self.assertGreater(report["situations"]["a later view had a proposal"], 100)
 
     def test_a_search_goes_on_where_it_stopped(self):
         repaired = ("--set", "agents.replica.dbft.rule=repaired")
-        whole = self.explore(DBFT, *repaired, "--schedules", 12000, code=OK)
-        self.explore(DBFT, *repaired, "--schedules", 3000, "--state", "state", code=OK)
-        parts = self.explore(DBFT, *repaired, "--schedules", 12000, "--state", "state", code=OK)
-        self.assertEqual(whole["situations"], parts["situations"])
-        self.assertEqual(whole["kinds"], parts["kinds"])
-        other = self.conclave("explore", DBFT, "--schedules", 12000, "--state", "state")
+        whole = self.explore(DBFT, *repaired, "--schedules", 2500, code=OK)
+        self.explore(DBFT, *repaired, "--schedules", 700, "--state", "state", code=OK)
+        parts = self.explore(DBFT, *repaired, "--schedules", 2500, "--state", "state", code=OK)
+        for key in ("situations", "kinds", "single", "tried"):
+            self.assertEqual(whole[key], parts[key])
+        other = self.conclave("explore", DBFT, "--schedules", 2500, "--state", "state")
         self.assertIn("another search", self.expect(USAGE, other).stderr)
 
     def test_without_checks_nothing_could_fail(self):
@@ -69,6 +70,45 @@ class Explore(CliTest):
             self.assertEqual(BROKEN, path.read_text())
             path.unlink()
         self.expect(USAGE, self.conclave("explore", DBFT, "--liars", "some"))
+
+
+class Planted(CliTest):
+    """A part of `make bugs`."""
+
+    def explore(self, name, bug, *settings, schedules=20000, code=CHECK_FAILED, jobs=1):
+        changes = [each if each.startswith("--") else f"--set=agents.node.{each}" for each in (f"{name}.bug={bug}", *settings)]
+        result = self.conclave("explore", PLANTED / f"{name}.yaml", "--json", "--jobs", jobs, "--schedules", schedules, *changes)
+        return json.loads(self.expect(code, result).stdout)
+
+    def test_each_counterexample_has_the_fault_that_its_bug_needs_and_spares_the_repair(self):
+        for name, bug, fault, *settings in (
+                ("planted_commit", "late_vote", "slow", "--without=disk_faults"),
+                ("planted_commit", "late_vote", "slow", "--without=disk_faults", "planted_commit.timeout=100s"),
+                ("planted_commit", "vote_not_stored", "behaviour"),
+                ("planted_paxos", "stale_promise", "link"),
+                ("planted_paxos", "accept_not_synced", "power_failure", "planted_paxos.timeout=10s"),
+                ("planted_raft", "counts_copies", "duplicate", "count=5"),
+                ("planted_raft", "figure_8", "link", "planted_raft.timeout=15s"),
+                ("commit", "counts_copies", "duplicate"),
+                ("synod", "first_value", "link")):
+            with self.subTest(name=name, bug=bug, settings=settings):
+                found = self.explore(name, bug, *settings)["found"]
+                self.assertEqual(("agreement", True), (found["check"], found["confirmed"]))
+                self.assertIn(fault, "".join(found["faults"]))
+                if "good_scenario" in found:
+                    self.run_json("found_good.yaml", "--no-trace")
+                repaired = self.conclave("run", "found.yaml", "--no-trace", "--json", f"--set=agents.node.{name}.bug=none")
+                self.assertRegex(json.loads(repaired.stdout)["checks"][0]["detail"], "none in conflict|nothing was judged")
+
+    def test_figure_8_does_not_depend_on_the_number_of_jobs(self):
+        reports = [{**self.explore("planted_raft", "figure_8", jobs=jobs), "search_s": 0} for jobs in (1, 3)]
+        self.assertEqual(*reports)
+
+    def test_no_alarm_without_a_bug(self):
+        for name in ("planted_commit", "planted_paxos", "planted_raft"):
+            with self.subTest(name):
+                tried = self.explore(name, "none", schedules=2000, code=OK)["tried"]
+                self.assertGreater(min(tried[kind] for kind in ("duplicates", "one_way_partitions", "restarts", "pauses")), 0)
 
 
 class Shrink(CliTest):

@@ -191,7 +191,7 @@ const bool registered = CheckerCatalog::add<AuctionProgress>(
     {.name = "auction_progress",
      .family = "auction",
      .summary = "every task is done or reported failed in time",
-     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "done: 0%"}}});
+     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "done: 0%, within: null"}}});
 
 }  // namespace
 }  // namespace conclave

@@ -202,7 +202,7 @@ class Search(DiskTest):
         first = self.explore(OK, "--schedules", 300, "--state", "state.json")
         self.assertEqual(3, first["fault_model"]["disks"])
         resumed = self.explore(OK, "--schedules", 1600, "--state", "state.json")
-        self.assertTrue(resumed["all_single"])
+        self.assertGreater(resumed["single"], first["single"])
         self.assertEqual(resumed["kinds"], self.explore(OK, "--schedules", 1600)["kinds"])
 
     def test_reliable_links_rule_out_power_failures(self):

@@ -73,6 +73,42 @@ class FaultModel(ExploreTest):
         self.explore(bracha, "--schedules", 50, "--lossy", code=CHECK_FAILED)
 
 
+class Faults(ExploreTest):
+    LEASE = """seed: 1
+platform: { star: { hosts: 5 } }
+agents:
+  - { group: replica, count: 3, stack: [raft], raft: { reads: lease, election_timeout: 150ms, lease: 1min } }
+  - { group: readers, count: 1, stack: [consensus_client], consensus_client: { read_only: 100% }, workload: { requests: 8 } }
+  - { group: writers, count: 1, stack: [consensus_client], workload: { requests: 8 } }
+stop_at: 20s
+checks: [belief]
+"""
+
+    def test_those_not_tried_are_named_with_the_reason(self):
+        report = self.explore(SMALL, "--schedules", 200, "--without", "pauses", "--set", "network.transport=tcp")
+        self.assertEqual(("--without", "TCP discards them", "no group has a `disk`"),
+                         tuple(report["not_tried"][kind] for kind in ("pauses", "duplicates", "disk_faults")))
+        self.assertEqual({"pauses", "duplicates", "disk_faults"}, {kind for kind, count in report["tried"].items() if count == 0})
+        printed = self.expect(OK, self.conclave("explore", "s.yaml", "--schedules", 2, "--reliable")).stdout
+        self.assertRegex(printed, r"not tried: .*duplicates.* \(reliable links\)")
+        self.assertIn("too few schedules", printed)
+        self.assertIn("duplicates", self.expect(USAGE, self.conclave("explore", "s.yaml", "--without", "duplicate")).stderr)
+
+    def test_they_last_longer_if_the_timers_do(self):
+        report = self.explore(SMALL, "--schedules", 200, "--set", "agents.replica.pbft.view_timeout=5min")
+        self.assertGreater(report["fault_model"]["heal_at_s"], 60)
+        report = self.explore(SMALL + "heal_at: 2s\n", "--schedules", 2, "--set", "agents.replica.pbft.view_timeout=5min")
+        self.assertEqual(2, report["fault_model"]["heal_at_s"])
+        self.assertIn("no fault outlasts a timer", "".join(report["warnings"]))
+
+    def test_a_read_after_a_failover_shows_a_lease_that_is_too_long(self):
+        report = self.explore(self.LEASE, "--schedules", 3000, code=CHECK_FAILED)
+        self.assertIn("stale read", report["found"]["detail"])
+        self.assertEqual("paced", report["found"]["workload"])
+        self.assertIn("`agents.replica.raft.lease` is", report["warnings"][0])
+        self.expect(CHECK_FAILED, self.conclave("run", "found.yaml", "--no-trace"))
+
+
 class Warnings(ExploreTest):
     def test_of_a_search_without_a_view_change(self):
         self.assertIn("never reached a view change", self.explore(SMALL, "--schedules", 2)["warnings"][0])
@@ -88,9 +124,9 @@ class Warnings(ExploreTest):
     def test_of_more_byzantine_agents_than_f_when_nothing_is_found(self):
         self.assertIn("tolerates only f = 1", self.explore(SMALL, "--schedules", 2, "--byzantine", 2)["warnings"][0])
 
-    def test_of_messages_without_meaning(self):
+    def test_none_of_messages_without_meaning_outside_consensus(self):
         report = self.explore(PROJECT / "scenarios/delivery/exactly_once.yaml", "--schedules", 2)
-        self.assertIn("no message declares its `Meaning`", report["warnings"][-1])
+        self.assertNotIn("`Meaning`", "".join(report["warnings"]))
 
     def test_a_vacuous_check_fails_as_in_a_run(self):
         scenario = SMALL.replace("checks: [", "checks: [reliable_broadcast, ")

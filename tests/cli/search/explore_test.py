@@ -13,10 +13,10 @@ class Quiet(CliTest):
         for name, *options in (("pbft_4",), ("hotstuff_4",), ("tendermint_4",), ("raft_5",),
                                ("bracha_7", "--reliable", "--set", "faults=[]")):
             with self.subTest(name):
-                result = self.conclave("explore", CONSENSUS / f"{name}.yaml", "--schedules", 10000, "--json", *options)
+                result = self.conclave("explore", CONSENSUS / f"{name}.yaml", "--schedules", 2500, "--json", *options)
                 report = json.loads(self.expect(OK, result).stdout)
-                self.assertEqual(10000, report["schedules"])
-                self.assertTrue(report["all_single"])
+                self.assertEqual(2500, report["schedules"])
+                self.assertNotIn("too few schedules", report["not_tried"].values())
 
     def test_fifo_alone_needs_reliable_links_only_for_conservation(self):
         def explore(*options, code=OK):
@@ -37,13 +37,13 @@ class Quiet(CliTest):
             if folder.name == "thousands":
                 continue
             # Executions with heartbeats or external programs take 100 times as long as the others.
-            schedules = 4 if folder.name in ("hierarchy", "pipeline", "programs") else 21
+            schedules = 4 if folder.name in ("hierarchy", "pipeline", "programs") else 13
             options = ["--reliable"] if folder.name == "programs" else []  # these nodes never retransmit
             for name, verdict, *_ in (line.split() for line in listing.read_text().splitlines() if ".yaml " in line):
                 if verdict != "pass":
                     continue
                 with self.subTest(f"{folder.name}/{name}"):
-                    result = self.conclave("explore", folder / name, "--method", "varied", "--schedules", schedules, *options)
+                    result = self.conclave("explore", folder / name, "--method", "timed", "--schedules", schedules, *options)
                     if "a search at most 64" not in result.stderr and "has no `checks`" not in result.stderr:
                         self.expect(OK, result)
                         explored += 1

@@ -1,0 +1,19 @@
+#include "explorer/fault_kind.hpp"
+
+namespace conclave {
+
+std::optional<SearchedFault> fault_of(const Deviation& deviation) {
+  using Act = Deviation::Act;
+  if (deviation.act == Act::reseed) return std::nullopt;
+  if (deviation.lies()) return SearchedFault::byzantine;
+  if (deviation.of_disk()) return SearchedFault::disk_faults;
+  if (deviation.act == Act::restart) return SearchedFault::restarts;
+  if (deviation.act == Act::pause) return SearchedFault::pauses;
+  if (deviation.act == Act::duplicate) return SearchedFault::duplicates;
+  if (deviation.by > Duration::zero()) return SearchedFault::delays;
+  if (deviation.act == Act::part) return SearchedFault::partitions;
+  const bool complete = !deviation.kind && deviation.slot.any() && deviation.nth.any() && deviation.percent == 100;
+  return complete ? SearchedFault::one_way_partitions : SearchedFault::losses;
+}
+
+}  // namespace conclave

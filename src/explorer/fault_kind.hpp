@@ -1,0 +1,41 @@
+// The kinds of faults that a search reports as tried or not, and that `--without` leaves out.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "explorer/deviation.hpp"
+
+namespace conclave {
+
+/// Saved states count schedules in this order, so new kinds go last.
+enum class SearchedFault : std::uint8_t {
+  losses,
+  delays,
+  duplicates,
+  partitions,
+  one_way_partitions,
+  restarts,
+  pauses,
+  disk_faults,
+  byzantine,
+  late_requests,  ///< the paced workload
+};
+inline constexpr std::array<std::string_view, 10> kSearchedFaults{
+    "losses",   "delays", "duplicates",  "partitions", "one_way_partitions",
+    "restarts", "pauses", "disk_faults", "byzantine",  "late_requests"};
+
+/// Indexed by SearchedFault.
+template <class T>
+using BySearchedFault = std::array<T, kSearchedFaults.size()>;
+
+constexpr std::size_t index(SearchedFault fault) {
+  return static_cast<std::size_t>(fault);
+}
+
+/// Nothing for a change of the seed.
+std::optional<SearchedFault> fault_of(const Deviation& deviation);
+
+}  // namespace conclave

@@ -1,0 +1,215 @@
+#include "explorer/search_job.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <type_traits>
+#include <utility>
+
+#include "explorer/schedule_generator.hpp"
+#include "explorer/timed_faults.hpp"
+
+namespace conclave {
+
+namespace {
+
+struct ByteWriter {
+  std::string bytes;
+
+  template <class T>
+  void value(const T& item) {
+    static_assert(std::is_trivially_copyable_v<T>);
+    bytes.append(reinterpret_cast<const char*>(&item), sizeof item);
+  }
+  template <class List>
+  void list(const List& items) {
+    value(items.size());
+    for (const auto& item : items) value(item);
+  }
+};
+
+struct ByteReader {
+  const std::string& bytes;
+  std::size_t at = 0;
+
+  template <class T>
+  T take() {
+    T item;
+    value(item);
+    return item;
+  }
+  template <class T>
+  void value(T& item) {
+    std::memcpy(static_cast<void*>(&item), bytes.data() + at, sizeof item);
+    at += sizeof item;
+  }
+  template <class List>
+  void list(List& items) {
+    for (auto left = take<std::size_t>(); left > 0; left--)
+      items.insert(items.end(), take<typename List::value_type>());
+  }
+};
+
+void transfer_counts(auto& result, auto& stream) {
+  stream.value(result.executions);
+  stream.value(result.singles);
+  stream.value(result.situations);
+  stream.value(result.tried);
+  stream.value(result.stopped);
+  stream.list(result.examined);
+}
+
+void transfer_counterexample(auto& found, auto& stream) {
+  stream.list(found.schedule);
+  stream.value(found.check);
+  stream.list(found.detail);
+  stream.value(found.cut_at);
+  stream.value(found.workload);
+}
+
+void transfer_entry(auto& entry, auto& stream) {
+  stream.list(entry.schedule);
+  stream.value(entry.kind);
+  stream.value(entry.fitness);
+  stream.value(entry.workload);
+  stream.value(entry.conflict);
+  stream.list(entry.features);
+}
+
+class JobRun {
+ public:
+  JobRun(const SearchJob& job, const SearchContext& context, const SearchState& state, const Corpus& corpus)
+      : job_(job),
+        context_(context),
+        state_(state),
+        corpus_(corpus),
+        variant_(context.scenario.of(job.workload)),
+        run_(variant_.quick),
+        runner_(variant_.quick, variant_.extended, run_, context.adversary.layered) {
+    runner_.stop_when([&control = context.control] { return control.should_stop(); });
+  }
+
+  SearchJobResult run() {
+    try {
+      job_.method == SearchMethod::single ? try_singles() : try_children();
+    } catch (const ExecutionStopped&) {
+      result_.stopped = true;
+    }
+    return std::move(result_);
+  }
+
+ private:
+  bool done() const { return result_.failing || result_.executions == job_.schedules; }
+
+  void try_singles() {
+    const Execution baseline = runner_.run_with_timers({});
+    const std::vector<Deviation> all =
+        single_deviations(baseline, variant_.quick.roster, context_.adversary, runner_.hop());
+    result_.singles = all.size();
+    if (job_.schedules == 0) return note({}, baseline.failure ? runner_.run({}) : baseline);
+    for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) try_out({all[i]});
+  }
+
+  void try_children() {
+    const Schedule empty;
+    for (std::size_t i = 0; !done(); i++) {
+      const Schedule& parent = job_.parents.empty() ? empty : state_.entries[job_.parents[i]].schedule;
+      const Execution execution = runner_.run_with_timers(parent);
+      ScheduleGenerator drawing(execution, variant_.quick.roster, context_.adversary, runner_.hop(),
+                                Random(job_.draws.child(i)));
+      for (std::size_t child = 0; (child < kChildren || job_.parents.empty()) && !done(); child++)
+        try_out(child_of(parent, drawing, child));
+    }
+  }
+
+  Schedule child_of(const Schedule& parent, ScheduleGenerator& drawing, std::size_t child) const {
+    switch (job_.method) {
+      case SearchMethod::varied: return drawing.vary(parent);
+      case SearchMethod::by_view: return child % 2 == 0 ? drawing.go_on(parent) : drawing.draw(Vocabulary::all);
+      case SearchMethod::twins: return drawing.draw(Vocabulary::twins);
+      case SearchMethod::random: return drawing.timed().draw();
+      case SearchMethod::timed:
+        return context_.adversary.byzantine > 0 && child % 3 == 2 ? drawing.vary(parent)
+                                                                  : drawing.timed().extend(parent);
+      default:
+        if (child % 3 == 0) return drawing.vary(parent);
+        return child % 3 == 1 ? drawing.go_on(parent) : drawing.draw(Vocabulary::all);
+    }
+  }
+
+  void try_out(Schedule schedule) {
+    context_.adversary.confine(schedule, runner_.hop());
+    const Execution execution = runner_.run(schedule);
+    context_.control.schedules()++;
+    for (std::size_t i = 0; i < kSituations; i++) result_.situations[i] += execution.situations >> i & 1u;
+    note(std::move(schedule), execution);
+  }
+
+  void note(Schedule schedule, const Execution& execution) {
+    result_.executions++;
+    BySearchedFault<bool> tried{};
+    tried[index(SearchedFault::late_requests)] = job_.workload == SearchWorkload::paced;
+    for (const Deviation& deviation : schedule)
+      if (const auto fault = fault_of(deviation)) tried[index(*fault)] = true;
+    for (std::size_t i = 0; i < tried.size(); i++) result_.tried[i] += tried[i];
+    for (std::uint32_t check = 0; check < variant_.quick.checks.size(); check++)
+      if (std::ranges::find(execution.vacuous, check) == execution.vacuous.end()) result_.examined.insert(check);
+    if (const auto& failure = execution.failure) {
+      result_.failing = {std::move(schedule), failure->check, failure->verdict.detail, execution.cut_at, job_.workload};
+      return;
+    }
+    SearchState::Entry entry{.schedule = std::move(schedule),
+                             .kind = execution.coverage_hash,
+                             .fitness = execution.fitness(),
+                             .workload = job_.workload,
+                             .conflict = execution.states.conflict};
+    for (const StateFeature feature : execution.states.features)
+      if (result_.hits[feature]++ == 0 && !state_.hits.contains(feature)) entry.features.push_back(feature);
+    const bool new_kind = keeps_kinds(job_.method) && !corpus_.knows(entry.kind) && kinds_.insert(entry.kind).second;
+    if (new_kind || !entry.features.empty()) result_.novel.push_back(std::move(entry));
+  }
+
+  const SearchJob& job_;
+  const SearchContext& context_;
+  const SearchState& state_;
+  const Corpus& corpus_;
+  const SearchVariant& variant_;
+  const Run run_;
+  ScheduleRunner runner_;
+  std::set<std::uint64_t> kinds_;  ///< that this job has found
+  SearchJobResult result_;
+};
+
+}  // namespace
+
+std::string SearchJobResult::bytes() const {
+  ByteWriter out;
+  transfer_counts(*this, out);
+  out.value(failing.has_value());
+  if (failing) transfer_counterexample(*failing, out);
+  out.value(novel.size());
+  for (const SearchState::Entry& entry : novel) transfer_entry(entry, out);
+  out.value(hits.size());
+  for (const auto& [feature, count] : hits) {
+    out.value(feature);
+    out.value(count);
+  }
+  return std::move(out.bytes);
+}
+
+SearchJobResult SearchJobResult::from_bytes(const std::string& bytes) {
+  ByteReader in{bytes};
+  SearchJobResult result;
+  transfer_counts(result, in);
+  if (in.take<bool>()) transfer_counterexample(result.failing.emplace(), in);
+  result.novel.resize(in.take<std::size_t>());
+  for (SearchState::Entry& entry : result.novel) transfer_entry(entry, in);
+  for (auto left = in.take<std::size_t>(); left > 0; left--) in.value(result.hits[in.take<StateFeature>()]);
+  return result;
+}
+
+SearchJobResult run_search_job(const SearchJob& job, const SearchContext& context, const SearchState& state,
+                               const Corpus& corpus) {
+  return JobRun(job, context, state, corpus).run();
+}
+
+}  // namespace conclave

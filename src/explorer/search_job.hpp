@@ -1,0 +1,69 @@
+// One job of a search: a share of a generation, which a process of its own executes. SimGrid allows one engine in a
+// process, so a job has a single workload.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/random.hpp"
+#include "explorer/adversary.hpp"
+#include "explorer/corpus.hpp"
+#include "explorer/search_control.hpp"
+#include "explorer/search_scenario.hpp"
+
+namespace conclave {
+
+/// How schedules are chosen. `all` shares the budget among the others.
+enum class SearchMethod { all, single, varied, by_view, twins, timed, random };
+
+/// The schedules that a job derives from one parent.
+inline constexpr std::size_t kChildren = 12;
+
+struct SearchJob {
+  /// `all` stands for `varied` and `by_view` together. A `single` job with no schedules executes the empty one.
+  SearchMethod method = SearchMethod::single;
+  SearchWorkload workload = SearchWorkload::concurrent;
+  std::uint64_t schedules = 0;
+  std::uint64_t first_single = 0;
+  std::vector<std::size_t> parents{};  ///< positions in the state; without any, the parent is the empty schedule
+  Stream draws{};
+};
+
+struct SearchJobResult {
+  std::uint64_t executions = 0;
+  std::uint64_t singles = 0;  ///< the number of all schedules with one deviation; set by a `single` job
+  std::array<std::uint64_t, kSituations> situations{};
+  BySearchedFault<std::uint64_t> tried{};
+  bool stopped = false;  ///< before the job was complete
+  std::set<std::uint32_t> examined;
+  std::optional<Counterexample> failing;
+  std::vector<SearchState::Entry> novel;
+  std::map<StateFeature, std::uint64_t> hits;
+
+  /// For another process of this program, forked from the same parent.
+  std::string bytes() const;
+  static SearchJobResult from_bytes(const std::string& bytes);
+};
+
+/// What all jobs read.
+struct SearchContext {
+  const SearchScenario& scenario;
+  const Adversary& adversary;
+  const SearchControl& control;
+};
+
+/// Creates the process's SimGrid engine. Ends at the first counterexample.
+SearchJobResult run_search_job(const SearchJob& job, const SearchContext& context, const SearchState& state,
+                               const Corpus& corpus);
+
+/// Whether executions of the method are also kept for a new coverage hash. Faults in time would yield too many.
+constexpr bool keeps_kinds(SearchMethod method) {
+  return method != SearchMethod::timed && method != SearchMethod::random;
+}
+
+}  // namespace conclave

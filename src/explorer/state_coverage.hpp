@@ -1,0 +1,103 @@
+// The abstract states that an execution reaches, as a set of features. None of them needs a message's meaning:
+//
+//   - a step: the group, the kind of input, whether a message is a duplicate or was overtaken, and the kinds of output
+//   - two different steps in a row at one agent
+//   - the number of agents that have emitted each of the first few distinct events of a kind
+//
+// If messages have views, a step also tells whether its message is older or newer than the receiver's view. If agents
+// emit the events of consensus, the standing of the rival values of each slot is a feature too. Executions in
+// which values conflict are told apart more finely: by who had sent what by then, and by the steps that follow.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "core/event.hpp"
+#include "explorer/deviation.hpp"
+
+namespace conclave {
+
+using StateFeature = std::uint32_t;
+/// Features are hashes below this number.
+inline constexpr StateFeature kStateFeatures = 1u << 18;
+
+/// A step in which an agent sent or emitted something, and that differs from its earlier steps: no mere heartbeat.
+struct NotableStep {
+  Time at;
+  AgentId agent{};
+  const RecordType* sent = nullptr;  ///< the kind of its first message, if it sent any
+  std::uint64_t kind = 0;            ///< a hash of its input and outputs, equal for all agents of a group
+};
+
+struct ReachedStates {
+  std::vector<StateFeature> features;  ///< ascending
+  std::vector<NotableStep> steps;      ///< ascending by time
+  /// 1 if a slot had rival values; 2 if one was final while an agent held a rival of a later view; 3 if an agent
+  /// supported a rival after that.
+  std::uint32_t conflict = 0;
+  Time conflict_at{};  ///< when it reached that degree
+};
+
+class StateCoverage final : public Observer {
+ public:
+  /// Borrows the roster.
+  explicit StateCoverage(const Roster& roster);
+
+  EventKinds interests() const override;
+  void observe(const Event& event) override;
+  ReachedStates conclude();
+
+ private:
+  struct Sent {
+    std::uint32_t tag = 0;
+    std::optional<std::uint64_t> view;
+  };
+  struct AgentState {
+    NotableStep step;            ///< in progress; `kind` is its input so far
+    std::uint64_t outputs = 0;   ///< a set of kinds, as bits
+    std::uint64_t subjects = 0;  ///< a hash of the views, slots and events of the outputs
+    std::uint64_t previous = 0;  ///< the kind of the last different step
+    std::uint64_t view = 0;      ///< the highest in a message that it has sent
+    std::vector<std::uint64_t> notable;
+    std::vector<Sent> sent;  ///< by the number of the message, because a delivery has no body
+  };
+  struct EventContent {
+    std::uint64_t hash;
+    AgentSet agents;
+  };
+  struct Rival {
+    Digest digest;
+    AgentSet holders = 0;    ///< whose latest proposal or vote in the slot is for it
+    std::uint64_t view = 0;  ///< the highest of those
+    std::uint64_t first_view = 0;
+    bool certified = false;
+    bool decided = false;
+  };
+  struct Senders {
+    AgentSet agents = 0;
+    std::uint64_t first_view = 0;
+    bool later_view = false;
+  };
+  enum class Support { held, certified, decided };
+
+  void begin_step(const Event& event, std::uint64_t input);
+  void end_step(AgentState& state);
+  std::uint64_t message_input(const Event& event);
+  void note_output(const Event& event, const RecordType& kind, std::uint64_t subject);
+  void note_emitted(const Event& event);
+  void note_support(const Event& event, std::uint64_t slot, std::uint64_t view, const Digest& digest, Support support);
+  void raise_conflict(std::uint32_t degree, Time at);
+  void reach(std::uint64_t hash);
+
+  const Roster& roster_;
+  std::vector<AgentState> agents_;
+  std::vector<std::uint64_t> next_numbers_;  ///< by receiver and sender: one more than the highest message delivered
+  std::map<std::uint32_t, std::vector<EventContent>> contents_;  ///< by the tag of the event
+  std::map<std::uint64_t, std::vector<Rival>> slots_;
+  std::map<std::uint32_t, Senders> senders_;  ///< by the tag of the message
+  ReachedStates reached_;
+};
+
+}  // namespace conclave

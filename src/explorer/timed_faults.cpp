@@ -1,0 +1,298 @@
+#include "explorer/timed_faults.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <iterator>
+#include <tuple>
+
+#include "explorer/schedule_generator.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Long after a deadline is this many times as long as until the deadline.
+constexpr std::int64_t kLongAfter = 4;
+/// Single faults are tried after this many steps.
+constexpr std::size_t kSingleStepsMax = 128;
+/// A search draws its seeds below this number.
+constexpr std::uint64_t kSeeds = 1'000'000;
+
+/// A whole message takes longer than the latency, and a step of length zero would not advance.
+Duration positive_hop(Duration hop) {
+  return std::max<Duration>(hop, std::chrono::microseconds(1));
+}
+
+/// The messages of a step have left by then, and none has arrived.
+Time after_sending(Time step, Duration hop) {
+  return step + hop / 4;
+}
+
+/// Ends the faults that last beyond this time.
+void end_faults(Schedule& schedule, Time at) {
+  for (Deviation& deviation : schedule) {
+    if (deviation.at >= at) continue;
+    if (deviation.timed()) deviation.by = std::min(deviation.by, at - deviation.at);
+    if (deviation.of_link()) deviation.until = std::min(deviation.until, at);
+  }
+}
+
+}  // namespace
+
+std::vector<Duration> deadline_delays(std::span<const TimerSetting> timers, Time at, Duration hop, bool early) {
+  hop = positive_hop(hop);
+  std::vector<Time> deadlines = deadlines_at(timers, at, 2 * hop);
+  if (deadlines.empty()) return {50 * hop, 200 * hop};
+  if (deadlines.size() > 3) deadlines.erase(deadlines.begin() + 2, deadlines.end() - 1);
+  std::vector<Duration> delays;
+  for (const Time deadline : deadlines) {
+    if (early) delays.push_back(deadline - at - hop * 3 / 2);
+    delays.push_back(deadline - at - hop / 2 + (early ? Duration::zero() : hop));
+  }
+  delays.push_back((deadlines.back() - at) * kLongAfter);
+  return delays;
+}
+
+std::vector<Deviation> single_timed_faults(const Execution& execution, const Adversary& adversary, Duration hop) {
+  hop = positive_hop(hop);
+  std::vector<Deviation> all;
+  const std::vector<NotableStep>& steps = execution.states.steps;
+  for (const NotableStep& step : std::span(steps).first(std::min(steps.size(), kSingleStepsMax))) {
+    if (step.at >= adversary.heal_at) break;
+    const Time at = after_sending(step.at, hop);
+    const Duration outlasts = deadline_delays(execution.timers, at, hop, false).back();
+    all.push_back({.act = Deviation::Act::restart, .agent = step.agent, .at = at, .by = 3 * hop});
+    all.push_back({.act = Deviation::Act::pause, .agent = step.agent, .at = at, .by = outlasts});
+    all.push_back({.act = Deviation::Act::part, .others = only(step.agent), .at = at, .until = at + outlasts});
+  }
+  return all;
+}
+
+TimedFaults::TimedFaults(const Execution& execution, const Roster& roster, const Adversary& adversary, Duration hop,
+                         Random& random)
+    : steps_(execution.states.steps.begin(),
+             std::ranges::lower_bound(execution.states.steps, adversary.heal_at, {}, &NotableStep::at)),
+      timers_(execution.timers),
+      conflict_at_(execution.states.conflict_at),
+      roster_(roster),
+      adversary_(adversary),
+      hop_(positive_hop(hop)),
+      random_(random) {
+  // Over reliable links, a loss or a partition becomes a delay.
+  const bool lossy = adversary.links == LinkAssumption::lossy;
+  const auto link = [lossy](SearchedFault fault) { return lossy ? fault : SearchedFault::delays; };
+  for (const auto& [shape, fault, weight] : {std::tuple(Shape::isolate, link(SearchedFault::partitions), 5u),
+                                             {Shape::split, link(SearchedFault::partitions), 2u},
+                                             {Shape::mute, link(SearchedFault::one_way_partitions), 2u},
+                                             {Shape::deafen, link(SearchedFault::one_way_partitions), 1u},
+                                             {Shape::drop, link(SearchedFault::losses), 3u},
+                                             {Shape::hold, SearchedFault::delays, 4u},
+                                             {Shape::duplicate, SearchedFault::duplicates, 2u},
+                                             {Shape::restart, SearchedFault::restarts, 2u},
+                                             {Shape::pause, SearchedFault::pauses, 1u},
+                                             {Shape::power, SearchedFault::disk_faults, 4u}})
+    if (adversary.allows(fault)) shapes_.insert(shapes_.end(), weight, shape);
+}
+
+Schedule TimedFaults::draw() {
+  Schedule schedule;
+  if (adversary_.reseeds) schedule.push_back({.act = Deviation::Act::reseed, .nth = {random_.below(kSeeds)}});
+  const Time start = steps_.empty() || chance(70) ? kStartOfRun : draw_step(kStartOfRun).at;
+  const bool noise = chance(70);
+  if (noise) add_noise(schedule, start);
+  if (!noise || chance(30)) add_sequence(schedule, start);
+  return schedule;
+}
+
+/// Each kind is left out of some schedules, because one fault can hide the effect of another (Groce et al., "Swarm
+/// Testing", 2012).
+void TimedFaults::add_noise(Schedule& schedule, Time start) {
+  const Time until = chance(75) ? kNever : start + draw_timeout() * 8;
+  const auto add_random = [&](Deviation::Act act, std::uint64_t least_percent, Duration by) {
+    schedule.push_back({.act = act,
+                        .others = everybody(roster_),
+                        .kind = !steps_.empty() && chance(10) ? draw_step(kStartOfRun).sent : nullptr,
+                        .at = start,
+                        .by = by,
+                        .until = until,
+                        .percent = static_cast<std::uint8_t>(least_percent + random_.below(50))});
+  };
+  if (chance(80)) add_random(Deviation::Act::lose, 10, {});
+  if (chance(80)) add_random(Deviation::Act::reorder, 5, draw_timeout() * 2);
+  if (chance(40)) add_random(Deviation::Act::duplicate, 30, chance(50) ? hop_ : draw_timeout());
+}
+
+void TimedFaults::add_sequence(Schedule& schedule, Time start) {
+  if (shapes_.empty()) return;
+  const Shape palette[] = {draw_shape(), draw_shape(), draw_shape()};
+  const std::uint64_t shapes = 1 + random_.below(std::size(palette));
+  Time at = start;
+  for (std::uint64_t left = 1 + random_.below(8); left > 0 && at < adversary_.heal_at; left--) {
+    NotableStep step = steps_.empty() ? NotableStep{} : draw_step(kStartOfRun);
+    step.at = at;
+    const AgentRange agents = chance(75) ? adversary_.group.agents : AgentRange{agent(0), roster_.size()};
+    step.agent = agents[random_.below(agents.count)];
+    const Duration length = draw_timeout() * (chance(30) ? 3 : 1);
+    add_fault(schedule, palette[random_.below(shapes)], step, length);
+    at += chance(60) ? length : draw_timeout();
+  }
+}
+
+Schedule TimedFaults::extend(const Schedule& schedule) {
+  Schedule varied = schedule;
+  const auto any = [&] { return varied.begin() + static_cast<std::ptrdiff_t>(random_.below(varied.size())); };
+  if (!varied.empty() && (steps_.empty() || chance(15))) {
+    chance(50) ? change_length(*any()) : static_cast<void>(varied.erase(any()));
+    return varied;
+  }
+  if (steps_.empty()) return draw();
+  Time latest = kStartOfRun;
+  for (const Deviation& deviation : varied) latest = std::max(latest, deviation.at);
+  const NotableStep& step = draw_step(chance(35) ? conflict_at_ : chance(55) ? latest : kStartOfRun);
+  // Later faults were aimed at steps that will not happen now.
+  if (varied.size() >= kDeviationsMax || chance(60))
+    std::erase_if(varied, [&](const Deviation& deviation) { return deviation.at > step.at; });
+  if (chance(40)) end_faults(varied, step.at);
+  if (varied.size() >= kDeviationsMax) varied.erase(any());
+  if (chance(10)) {
+    add_noise(varied, step.at);
+    return varied;
+  }
+  add_at(varied, step);
+  if (chance(25)) add_at(varied, step);
+  if (chance(15)) add_sequence(varied, step.at + draw_timeout());
+  return varied;
+}
+
+void TimedFaults::add(Schedule& schedule) {
+  if (!steps_.empty()) add_at(schedule, draw_step(kStartOfRun));
+}
+
+void TimedFaults::add_at(Schedule& schedule, const NotableStep& step) {
+  if (shapes_.empty()) return;
+  const Shape shape = draw_shape();
+  NotableStep aimed = step;
+  const bool of_messages = shape == Shape::drop || shape == Shape::hold || shape == Shape::duplicate;
+  if (shape >= Shape::restart || (!of_messages && chance(50))) aimed.at = after_sending(step.at, hop_);
+  if (!of_messages && chance(20)) {  // another agent, which may be about to receive the step's messages
+    const AgentRange agents = adversary_.group.agents;
+    aimed.agent = agents[random_.below(agents.count)];
+  }
+  Duration length = draw_wait(aimed.at);
+  if (!of_messages && chance(10)) {  // the step, such as a request, then happens during the fault
+    const Duration earlier = std::min(draw_timeout(), aimed.at - kStartOfRun);
+    aimed.at -= earlier;
+    length += earlier;
+  }
+  add_fault(schedule, shape, aimed, length);
+}
+
+void TimedFaults::add_fault(Schedule& schedule, Shape shape, const NotableStep& step, Duration length) {
+  using Act = Deviation::Act;
+  const AgentSet self = only(step.agent), rest = everybody(roster_) & ~self;
+  Deviation fault{.act = Act::lose, .agent = step.agent, .others = rest, .at = step.at, .until = step.at + length};
+  const auto of_agent = [&](Act act, Duration by) -> Deviation {
+    return {.act = act, .agent = step.agent, .at = step.at, .by = by};
+  };
+  if (shape == Shape::isolate || shape == Shape::split) {
+    fault.act = Act::part;
+    fault.agent = kNobody;
+    fault.others = draw_side(step.agent, shape == Shape::split);
+    if (chance(15)) fault.by = length;  // the messages arrive after all, as over a connection that recovers
+  } else if (shape == Shape::mute) {
+    if (chance(50)) fault.others = draw_some(rest, random_);
+  } else if (shape == Shape::deafen) {
+    fault.agent = kNobody;
+    fault.others = self;
+  } else if (shape == Shape::restart) {
+    fault = of_agent(Act::restart, chance(40) ? hop_ / 2 : length);
+  } else if (shape == Shape::pause) {
+    fault = of_agent(Act::pause, length);
+  } else if (shape == Shape::power) {
+    fault = {
+        .act = Act::power_failure, .others = self, .nth = {0}, .at = step.at, .by = chance(60) ? hop_ / 2 : length};
+    if (chance(25)) fault.others |= draw_some(adversary_.with_disk, random_);
+  } else {
+    fault.others = draw_some(rest, random_);
+    if (chance(80)) fault.kind = step.sent;
+    if (fault.kind && chance(25)) {  // whoever sends such a message
+      fault.agent = kNobody;
+      fault.others = draw_some(everybody(roster_), random_);
+    }
+    if (shape != Shape::drop) {
+      fault.act = shape == Shape::hold ? Act::delay : Act::duplicate;
+      fault.by = shape == Shape::duplicate && chance(40) ? hop_ : length;
+      fault.until = step.at + (chance(60) ? hop_ / 2 : draw_wait(step.at));
+    }
+  }
+  schedule.push_back(fault);
+}
+
+void TimedFaults::change_length(Deviation& deviation) {
+  if (deviation.by > Duration::zero()) {
+    deviation.by = draw_wait(deviation.at);
+  } else if (deviation.of_link()) {
+    deviation.until = deviation.at + draw_wait(deviation.at);
+  }
+}
+
+TimedFaults::Shape TimedFaults::draw_shape() {
+  return shapes_[random_.below(shapes_.size())];
+}
+
+/// An even choice among kinds, then among the steps of that kind, so that a rare step counts as much as a common one.
+const NotableStep& TimedFaults::draw_step(Time from) {
+  std::span<const NotableStep> later(std::ranges::lower_bound(steps_, from, {}, &NotableStep::at), steps_.end());
+  if (later.empty()) later = steps_;
+  std::vector<std::uint64_t> kinds;
+  for (const NotableStep& step : later)
+    if (std::ranges::find(kinds, step.kind) == kinds.end()) kinds.push_back(step.kind);
+  const std::uint64_t kind = kinds[random_.below(kinds.size())];
+  std::vector<const NotableStep*> alike;
+  for (const NotableStep& step : later)
+    if (step.kind == kind) alike.push_back(&step);
+  return *alike[random_.below(alike.size())];
+}
+
+/// Half of the sides take some agents of other groups with them, such as the clients of a leader.
+AgentSet TimedFaults::draw_side(AgentId member, bool with_peers) {
+  const AgentSet peers = set_of(roster_.group_of(member).agents), all = everybody(roster_);
+  AgentSet side = only(member);
+  if (with_peers) side |= random_.next() & peers;
+  if (chance(50)) side |= random_.next() & all & ~peers;
+  return side == all ? only(member) : side;
+}
+
+Duration TimedFaults::draw_wait(Time at) {
+  if (chance(10)) return draw_between(hop_, 16 * hop_);
+  if (chance(15)) return std::max(adversary_.heal_at - at, hop_);
+  if (chance(40)) {
+    const std::vector<Time> deadlines = deadlines_at(timers_, at, 2 * hop_);
+    // What the deadline sets off takes a few hops, and a late message can arrive between any two of them.
+    const auto half_hops = static_cast<std::int64_t>(random_.below(12)) - 3;
+    if (!deadlines.empty()) return deadlines[random_.below(deadlines.size())] - at + hop_ * half_hops / 2;
+  }
+  return draw_timeout() * (chance(30) ? kLongAfter : 1);
+}
+
+/// From half a timer to four times as long. Some have any length, because not every time limit is a timer.
+Duration TimedFaults::draw_timeout() {
+  const std::vector<Duration>& timeouts = adversary_.timeouts;
+  const Duration longest = std::max(adversary_.heal_at - kStartOfRun, hop_);
+  if (timeouts.empty() || chance(15)) return draw_between(hop_, longest);
+  // The execution can have timers that the survey did not provoke.
+  const Duration drawn = !timers_.empty() && chance(25) ? timers_[random_.below(timers_.size())].length()
+                                                        : timeouts[random_.below(timeouts.size())];
+  const Duration timeout = std::clamp(drawn, hop_, longest);
+  return draw_between(timeout / 2, timeout * 4);
+}
+
+/// Each doubling is equally likely. Requires 0 < least <= most.
+Duration TimedFaults::draw_between(Duration least, Duration most) {
+  const auto doublings = static_cast<std::uint64_t>(std::bit_width(static_cast<std::uint64_t>(most / least)));
+  const Duration base = least * (std::int64_t{1} << random_.below(std::max<std::uint64_t>(doublings - 1, 1)));
+  // Few digits keep a counterexample readable.
+  return std::min(most, base + base / 10 * static_cast<std::int64_t>(random_.below(10)));
+}
+
+}  // namespace conclave

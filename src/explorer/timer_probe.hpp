@@ -1,0 +1,50 @@
+// Records the timers that protocols and their layers set. The event stream only has those that fire, and a timeout
+// that is cancelled in time is the one that a delay should provoke.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "core/ids.hpp"
+#include "core/time.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+struct TimerSetting {
+  AgentId agent{};
+  TimerKey key;
+  Time at;
+  Time deadline;
+  Time ended;  ///< the deadline, or the time at which it was cancelled or set again
+
+  Duration length() const { return deadline - at; }
+};
+
+class TimerProbe {
+ public:
+  /// Settings beyond this many are not recorded.
+  static constexpr std::size_t kSettingsMax = 16'384;
+
+  /// Adds a layer to each agent of the scenario, which changes no event. The probe must outlive the scenario's runs.
+  void attach(Scenario& scenario);
+  /// In the order of their times.
+  std::vector<TimerSetting> take() { return std::move(settings_); }
+
+ private:
+  class Recorder;
+  void end(AgentId agent, TimerKey key, Time now);
+  void set(AgentId agent, TimerKey key, Time now, Duration length);
+
+  std::vector<TimerSetting> settings_;
+  std::map<std::pair<AgentId, TimerKey>, std::size_t> latest_;  ///< positions in `settings_`
+};
+
+/// The deadlines after `at` of the timers that are pending at some time from `at` to `at + window`, ascending.
+/// Deadlines within `window` of an earlier one are left out.
+std::vector<Time> deadlines_at(std::span<const TimerSetting> settings, Time at, Duration window);
+
+}  // namespace conclave
