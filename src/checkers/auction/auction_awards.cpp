@@ -19,7 +19,6 @@
 #include <set>
 
 #include "checkers/auction/open_auctions.hpp"
-#include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "words/auction/amounts.hpp"
@@ -39,7 +38,7 @@ class AuctionAwards final : public Checker {
     if (!roster_.truthful(event.agent)) return;
     if (const auto* award = event.record->as<TaskAwarded>();
         award && open_.is_forgotten({event.agent, award->auction})) {
-      judging_ = {event.agent, award->auction};
+      violation_.judging({event.agent, award->auction});
       fail(fmt::format("at {:.6f} s {} awarded task {} to {}, after the end of its auction", seconds(event.time),
                        roster_.name(event.agent), award->task, roster_.name(award->bidder)),
            {{event.agent, award->bidder}, {{"auction", award->auction}, {"task", award->task}}, {event}});
@@ -63,7 +62,7 @@ class AuctionAwards final : public Checker {
   using Bid = std::shared_ptr<const BidScored>;
 
   void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
-    judging_ = name;
+    violation_.judging(name);
     for (const auto& [task, bids] : auction.scored)
       for (const auto& bid : bids) judge_score(auction, *bid);
     if (auction.opened->tasks.size() > 1 || !kJudged.contains(plain_name(auction.opened->terms.mechanism))) return;
@@ -148,21 +147,14 @@ class AuctionAwards final : public Checker {
     return best.price;
   }
 
-  /// Keeps the violation of the first auction by name, whichever ends first.
-  void fail(std::string what, Subject about) {
-    if (violation_ && violated_ <= judging_) return;
-    violated_ = judging_;
-    violation_ = {};
-    violation_.note(std::move(what), std::move(about));
-  }
+  void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
   OpenAuctions open_;
-  AuctionName judging_, violated_;
   std::uint64_t judged_ = 0;
   std::uint64_t declined_ = 0;  ///< of these, tasks that the buyer did without
   std::uint64_t scores_ = 0;
-  Violation violation_;
+  AuctionViolation violation_;
 };
 
 const bool registered =

@@ -8,7 +8,7 @@
 #include <set>
 #include <tuple>
 
-#include "checkers/auction_book.hpp"
+#include "checkers/auction/open_auctions.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -44,14 +44,15 @@ class AuctionBids final : public Checker {
                            },
                            [&](const BidScored& scored) { on_scored(event, scored); },
                        });
+    if (const auto ended = open_.observe(event)) forget(*ended);
   }
 
   Verdict conclude(const RunEnd&) override {
     // Judged at the end: without latency a bid can be taken in the instant in which it is placed.
-    for (const Scored& each : scored_) judge(each);
-    if (violation_) return violation_.verdict(scored_.size());
-    if (scored_.empty()) return {false, "no bid has been taken", 0};
-    return {true, fmt::format("{} bids, all in time, each bidder's own", scored_.size()), scored_.size()};
+    for (const Scored& each : doubtful_) judge(each);
+    if (violation_) return violation_.verdict(scored_);
+    if (scored_ == 0) return {false, "no bid has been taken", 0};
+    return {true, fmt::format("{} bids, all in time, each bidder's own", scored_), scored_};
   }
 
  private:
@@ -83,7 +84,20 @@ class AuctionBids final : public Checker {
       fail(fmt::format("at {:.6f} s {} scored a bid of {} in auction {} that it has not taken", seconds(event.time),
                        roster_.name(event.agent), name_of(scored.bidder), scored.auction),
            {{event.agent, scored.bidder}, {{"auction", scored.auction}, {"task", scored.task}}, {event}});
-    scored_.push_back({{event.agent, scored.auction, scored.task, scored.bidder}, scored.price, event});
+    scored_++;
+    const BidName name{event.agent, scored.auction, scored.task, scored.bidder};
+    const auto placed = placed_.find(name);
+    if (!roster_.truthful(scored.bidder) || (placed != placed_.end() && placed->second.contains(scored.price))) return;
+    doubtful_.push_back({name, scored.price, event});
+    kept_.insert({event.agent, scored.auction});
+  }
+
+  /// A bid that is taken later counts as taken after the deadline.
+  void forget(const AuctionName& name) {
+    open_.forget(name);
+    deadlines_.erase(name);
+    erase_auction(taken_, {name.first, name.second, agent(0)});
+    if (!kept_.contains(name)) erase_auction(placed_, {name.first, name.second, 0, agent(0)});
   }
 
   void judge(const Scored& each) {
@@ -105,7 +119,10 @@ class AuctionBids final : public Checker {
   std::map<BidName, std::set<Millionths>> placed_;  ///< several prices where bidding goes on in rounds
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, EventPlace> taken_;
   std::map<AgentId, Time> step_began_;  ///< of the latest message, by auctioneer
-  std::vector<Scored> scored_;
+  OpenAuctions open_;
+  std::vector<Scored> doubtful_;  ///< not placed so when they were scored
+  std::set<AuctionName> kept_;    ///< the auctions of those
+  std::uint64_t scored_ = 0;
   Violation violation_;
 };
 

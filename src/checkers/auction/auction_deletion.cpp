@@ -7,8 +7,8 @@
 
 #include <algorithm>
 
+#include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
-#include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 
@@ -31,11 +31,14 @@ class AuctionDeletion final : public Checker {
   AuctionDeletion(const Options& options, const RunFacts& facts) : roster_(facts.roster), all_(options.all) {}
 
   void observe(const Event& event) override {
-    if (roster_.truthful(event.agent)) book_.observe(event);
+    const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
+    if (!ended) return;
+    judge(*ended, *open_.find(*ended));
+    open_.forget(*ended);
   }
 
   Verdict conclude(const RunEnd&) override {
-    for (const auto& [name, auction] : book_.auctions) judge(name, auction);
+    for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(deletions_);
     if (deletions_ == 0) return {false, "no losing bid whose absence could be judged", 0};
     return {true, fmt::format("{} losing bids left out one by one, the winners stay", deletions_), deletions_};
@@ -51,6 +54,7 @@ class AuctionDeletion final : public Checker {
   }
 
   void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
+    violation_.judging(name);
     const AuctionReplay replay(auction);
     if (replay.considered().empty() || (!all_ && !replay.rule().independent() && replay.mechanism().by_score())) return;
     const Winners before = winners(replay, replay.considered());
@@ -74,9 +78,9 @@ class AuctionDeletion final : public Checker {
 
   const Roster& roster_;
   const bool all_;
-  AuctionBook book_;
+  OpenAuctions open_;
   std::uint64_t deletions_ = 0;
-  Violation violation_;
+  AuctionViolation violation_;
 };
 
 const bool registered =

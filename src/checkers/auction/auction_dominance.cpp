@@ -15,8 +15,8 @@
 #include <set>
 #include <tuple>
 
+#include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
-#include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "words/auction/amounts.hpp"
@@ -49,11 +49,15 @@ class AuctionDominance final : public Checker {
   void observe(const Event& event) override {
     if (const auto* placed = event.record->as<BidPlaced>())
       costs_[{placed->auctioneer, placed->auction, placed->task, event.agent}] = placed->cost;
-    if (roster_.truthful(event.agent)) book_.observe(event);
+    const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
+    if (!ended) return;
+    judge(*ended, *open_.find(*ended));
+    open_.forget(*ended);
+    erase_auction(costs_, {ended->first, ended->second, 0, agent(0)});
   }
 
   Verdict conclude(const RunEnd&) override {
-    for (const auto& [name, auction] : book_.auctions) judge(name, auction);
+    for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(probes_);
     if (probes_ == 0) return {false, "no bid to probe under a mechanism that claims that honesty is best", 0};
     std::string detail =
@@ -86,13 +90,14 @@ class AuctionDominance final : public Checker {
   };
 
   void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
+    violation_.judging(name);
     const AuctionReplay replay(auction);
     const std::vector<ConsideredBid>& bids = replay.considered();
     if (!replay.mechanism().truthful() && !options_.all) return;
     Original original{name, auction, replay, replay.score(bids), {}};
     original.result = replay.settle(original.scored);
     const std::size_t every = bids.size() / kProbedMax + 1;
-    for (std::size_t i = 0; i < bids.size() && !violation_; i += every) {
+    for (std::size_t i = 0; i < bids.size() && !violation_.is_final(); i += every) {
       const auto cost = costs_.find({name.first, name.second, bids[i]->task, bids[i]->bidder});
       if (cost == costs_.end()) continue;
       probed_++;
@@ -168,7 +173,7 @@ class AuctionDominance final : public Checker {
 
   /// Probes between two positions in `probe.prices`, which are given with their results.
   void bisect(const Probe& probe, const std::pair<std::size_t, Won>& low, const std::pair<std::size_t, Won>& high) {
-    if (high.first - low.first < 2 || violation_) return;
+    if (high.first - low.first < 2 || violation_.is_final()) return;
     if (low.second == high.second) {
       skipped_ += high.first - low.first - 1;
       return;
@@ -199,12 +204,12 @@ class AuctionDominance final : public Checker {
 
   const Roster& roster_;
   const Options options_;
-  AuctionBook book_;
+  OpenAuctions open_;
   std::map<std::tuple<AgentId, std::uint64_t, std::uint64_t, AgentId>, Millionths> costs_;
   std::uint64_t probed_ = 0;
   std::uint64_t probes_ = 0;
   std::uint64_t skipped_ = 0;
-  Violation violation_;
+  AuctionViolation violation_;
 };
 
 const bool registered = CheckerCatalog::add<AuctionDominance>(

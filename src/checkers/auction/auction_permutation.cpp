@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
-#include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 
@@ -18,12 +18,14 @@ class AuctionPermutation final : public Checker {
   AuctionPermutation(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
   void observe(const Event& event) override {
-    if (roster_.truthful(event.agent)) book_.observe(event);
+    const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
+    if (!ended) return;
+    judge(*ended, *open_.find(*ended));
+    open_.forget(*ended);
   }
 
   Verdict conclude(const RunEnd&) override {
-    for (const auto& [name, auction] : book_.auctions)
-      if (!auction.scored.empty()) judge(name, auction);
+    for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return {false, "no award to judge", 0};
     return {true, fmt::format("{} first awards, the same in three orders of their bids", judged_), judged_};
@@ -31,6 +33,8 @@ class AuctionPermutation final : public Checker {
 
  private:
   void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
+    if (auction.scored.empty()) return;
+    violation_.judging(name);
     const AuctionReplay replay(auction);
     std::vector<ConsideredBid> bids = replay.considered();
     const auto middle = bids.begin() + static_cast<std::ptrdiff_t>(bids.size() / 2);
@@ -64,9 +68,9 @@ class AuctionPermutation final : public Checker {
   }
 
   const Roster& roster_;
-  AuctionBook book_;
+  OpenAuctions open_;
   std::uint64_t judged_ = 0;
-  Violation violation_;
+  AuctionViolation violation_;
 };
 
 const bool registered =

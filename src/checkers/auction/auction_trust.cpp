@@ -12,10 +12,11 @@
 #include <fmt/core.h>
 
 #include <map>
+#include <set>
 #include <tuple>
 
+#include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
-#include "checkers/violation.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/messages.hpp"
 #include "words/auction/missed.hpp"
@@ -37,23 +38,19 @@ class AuctionTrust final : public Checker {
     if (event.kind == EventKind::sent) return on_sent(event);
     if (event.kind == EventKind::delivered) return on_delivered(event);
     if (faults_.observe(event)) return;
-    book_.observe(event);
+    const std::optional<AuctionName> over = open_.observe(event);
+    if (over && roster_.truthful(event.agent)) ended_.emplace(open_.find(*over)->opened->deadline, *over);
     const auto ended = [&](const auto& task) { closed_.insert({event.agent, task.auction}); };
     dispatch<TaskClosed, TaskPutOff>(*event.record, ended);
     const auto withheld = [&](const auto& message) { on_withheld(event.agent, message.from); };
     dispatch<MessageHeld, DeliveryRefused, SequenceViolation, MessageRefused>(*event.record, withheld);
     if (const auto* placed = event.record->as<BidPlaced>()) on_placed(event, *placed);
     if (const auto* taken = event.record->as<BidTaken>()) on_taken(event, *taken);
+    while (!ended_.empty() && ended_.begin()->first < event.time) settle(ended_.extract(ended_.begin()).value().second);
   }
 
   Verdict conclude(const RunEnd&) override {
-    for (const auto& [name, auction] : book_.auctions) {
-      if (auction.awarded.empty() && !closed_.contains(name)) continue;  // bidding was not over
-      const AuctionReplay replay(auction);
-      if (replay.mechanism().in_rounds()) continue;
-      judge_considered(name, auction);
-      judge_payments(name, auction, replay);
-    }
+    for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return {false, "no sealed bid has arrived", 0};
     return {true, fmt::format("{} sealed bids considered, {} awards paid by the rule", judged_, paid_), judged_};
@@ -68,9 +65,29 @@ class AuctionTrust final : public Checker {
   /// The prices of one bid, by task.
   using Prices = std::map<std::uint64_t, Millionths>;
 
+  void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
+    if (auction.awarded.empty() && !closed_.contains(name)) return;  // bidding was not over
+    const AuctionReplay replay(auction);
+    if (replay.mechanism().in_rounds()) return;
+    violation_.judging(name);
+    judge_considered(name, auction);
+    judge_payments(name, auction, replay);
+  }
+
+  /// Requires that the auction has ended and its deadline has passed.
+  void settle(const AuctionName& name) {
+    const AuctionBook::Auction* auction = open_.find(name);
+    if (!auction) return;
+    judge(name, *auction);
+    open_.forget(name);
+    closed_.erase(name);
+    arrived_.erase(name);
+    erase_auction(placed_, {name.first, name.second, agent(0)});
+  }
+
   void on_placed(const Event& event, const BidPlaced& placed) {
     if (roster_.truthful(event.agent))
-      placed_[{{placed.auctioneer, placed.auction}, event.agent}].try_emplace(placed.task, placed.price);
+      placed_[{placed.auctioneer, placed.auction, event.agent}].try_emplace(placed.task, placed.price);
   }
   void on_sent(const Event& event) {
     const Bid* bid = event.record ? event.record->innermost().as<Bid>() : nullptr;
@@ -81,23 +98,26 @@ class AuctionTrust final : public Checker {
     in_process_.erase(event.agent);
     const auto sent = under_way_.find({event.peer, event.message});
     if (sent == under_way_.end() || sent->second.first != event.agent) return;
-    const auto [arrival, first] = arrived_[sent->second].try_emplace(event.peer, Arrival{.in = event});
-    if (first) in_process_[event.agent] = {event.peer, &arrival->second};
+    const AuctionName name = under_way_.extract(sent).mapped();
+    if (!open_.is_forgotten(name) && arrived_[name].try_emplace(event.peer, Arrival{.in = event}).second)
+      in_process_[event.agent] = {event.peer, name};
   }
   void on_withheld(AgentId auctioneer, AgentId from) {
     const auto found = in_process_.find(auctioneer);
-    if (found != in_process_.end() && found->second.first == from) found->second.second->withheld = true;
+    if (found == in_process_.end() || found->second.first != from) return;
+    if (const auto bids = arrived_.find(found->second.second); bids != arrived_.end())
+      bids->second.at(from).withheld = true;
   }
   /// The bid may have come through other agents, or in a form that the checker cannot open.
   void on_taken(const Event& event, const BidTaken& taken) {
     const AuctionName name{event.agent, taken.auction};
-    if (placed_.contains({name, taken.bidder}))
+    if (placed_.contains({name.first, name.second, taken.bidder}))
       arrived_[name].try_emplace(taken.bidder, Arrival{.in = event}).first->second.taken = true;
   }
 
   const Prices& prices_of(const AuctionName& name, AgentId bidder) const {
     static const Prices kNone;
-    const auto found = placed_.find({name, bidder});
+    const auto found = placed_.find({name.first, name.second, bidder});
     return found == placed_.end() ? kNone : found->second;
   }
   /// What a truthful bidder has asked for the task, or what the books say of another.
@@ -169,15 +189,16 @@ class AuctionTrust final : public Checker {
 
   const Roster& roster_;
   FaultTimeline faults_;
-  AuctionBook book_;
+  OpenAuctions open_;
+  std::set<std::pair<Time, AuctionName>> ended_;                        ///< of truthful auctioneers, by deadline
   std::set<AuctionName> closed_;                                        ///< auctions of which a task has ended
-  std::map<std::pair<AuctionName, AgentId>, Prices> placed_;            ///< of truthful bidders
+  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Prices> placed_;  ///< of truthful bidders
   std::map<std::pair<AgentId, std::uint64_t>, AuctionName> under_way_;  ///< by sender and its number for the message
   std::map<AuctionName, std::map<AgentId, Arrival>> arrived_;           ///< the first bid of each truthful bidder
-  std::map<AgentId, std::pair<AgentId, Arrival*>> in_process_;  ///< by auctioneer, if its last message was a new bid
+  std::map<AgentId, std::pair<AgentId, AuctionName>> in_process_;  ///< by auctioneer, if its last message was a new bid
   std::uint64_t judged_ = 0;
   std::uint64_t paid_ = 0;
-  Violation violation_;
+  AuctionViolation violation_;
 };
 
 const bool registered = CheckerCatalog::add<AuctionTrust>(

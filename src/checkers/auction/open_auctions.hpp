@@ -5,8 +5,12 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
+#include <tuple>
+#include <utility>
 
 #include "checkers/auction_book.hpp"
+#include "checkers/violation.hpp"
 #include "observe/number_set.hpp"
 #include "words/auction/missed.hpp"
 
@@ -51,5 +55,35 @@ class OpenAuctions {
   std::map<AuctionName, std::set<std::uint64_t>> ended_tasks_;  ///< of auctions that have not ended
   std::map<AgentId, NumberSet> forgotten_;                      ///< by auctioneer
 };
+
+/// The violation of the first auction by name, whichever is judged first.
+class AuctionViolation {
+ public:
+  explicit operator bool() const { return static_cast<bool>(first_); }
+
+  /// Later calls are about this auction.
+  void judging(const AuctionName& name) { judged_ = name; }
+  /// True if no further violation of that auction would be kept.
+  bool is_final() const { return first_ && violated_ <= judged_; }
+  void note(std::string text, Subject subject) {
+    if (is_final()) return;
+    violated_ = judged_;
+    first_ = {};
+    first_.note(std::move(text), std::move(subject));
+  }
+  Verdict verdict(std::uint64_t judged) const { return first_.verdict(judged); }
+
+ private:
+  Violation first_;
+  AuctionName judged_, violated_;
+};
+
+/// Erases the entries of one auction. Requires keys that begin with the auctioneer and the auction, and `least` as the
+/// least of them.
+template <class Map>
+void erase_auction(Map& entries, const typename Map::key_type& least) {
+  for (auto at = entries.lower_bound(least); at != entries.end(); at = entries.erase(at))
+    if (std::get<0>(at->first) != std::get<0>(least) || std::get<1>(at->first) != std::get<1>(least)) break;
+}
 
 }  // namespace conclave

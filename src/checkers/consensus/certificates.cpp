@@ -67,7 +67,7 @@ class Certificates final : public Checker {
     } else if (const auto* checkpointed = event.record->as<Checkpointed>()) {
       checkpoints_[event.agent] = std::max(checkpoints_[event.agent], checkpointed->sequence);
     } else if (FaultTimeline::loses_state(event)) {
-      std::erase_if(ballots_, [&](const auto& ballot) { return ballot.first.second == event.agent; });
+      forget_votes(event.agent);
     } else if (recovers_from_disk(event)) {
       recovered_.insert(event.agent);
     }
@@ -75,9 +75,9 @@ class Certificates final : public Checker {
 
   Verdict conclude(const RunEnd&) override {
     // Judged at the end: where messages take no time, a certificate can stand before a vote in the same instant.
-    for (const auto& [statement, claim] : claimed_) {
+    for (const auto& [statement, votes] : statements_) {
       if (violation_) break;
-      judge(statement, claim);
+      judge(statement, votes);
     }
     if (violation_) return violation_.verdict(certificates_ + votes_);
     if (certificates_ + votes_ == 0)
@@ -90,21 +90,37 @@ class Certificates final : public Checker {
   using Words = std::vector<std::uint64_t>;
   using Place = std::tuple<AgentId, std::string, std::uint64_t, std::uint64_t>;  ///< group, phase, view, slot
   using Statement = std::pair<Place, Digest>;
-  struct Claim {
-    Words voters;   ///< that anyone has named
-    EventPlace at;  ///< where it was first seen
+  struct Votes {
+    Words cast;        ///< by honest replicas
+    Words remembered;  ///< those of them that have not lost their state since
+    Words named;       ///< by any certificate
+    EventPlace at;     ///< where the first certificate was seen
   };
+
+  void forget_votes(AgentId replica) {
+    const AgentRange group = roster_.group_of(replica).agents;
+    const std::uint32_t rank = group.rank(replica);
+    for (auto& [statement, votes] : statements_)
+      if (std::get<0>(statement.first) == group.first && has(votes.remembered, rank))
+        votes.remembered[rank / 64] ^= std::uint64_t{1} << (rank % 64);
+  }
 
   void on_voted(const Event& event, const Voted& voted) {
     const AgentRange group = roster_.group_of(event.agent).agents;
+    const std::uint32_t rank = group.rank(event.agent);
     const Place place{group.first, voted.phase, voted.view, voted.sequence};
-    const auto [first, fresh] = ballots_.try_emplace({place, event.agent}, voted.digest);
-    votes_ += fresh || !recovered_.contains(event.agent);
-    if (first->second != voted.digest)
+    const auto first = statements_.lower_bound({place, Digest{}});
+    const Digest* before = nullptr;
+    for (auto other = first; other != statements_.end() && other->first.first == place; ++other)
+      if (has(other->second.remembered, rank)) before = &other->first.second;
+    votes_ += !before || !recovered_.contains(event.agent);
+    if (before && *before != voted.digest)
       return fail(
           event, place,
           fmt::format("voted for two values in phase {} of view {}, slot {}", voted.phase, voted.view, voted.sequence));
-    set(cast_[{place, voted.digest}], group.rank(event.agent));
+    Votes& votes = statements_.try_emplace(first, {place, voted.digest})->second;
+    set(votes.cast, rank);
+    set(votes.remembered, rank);
   }
 
   void on_certified(const Event& event, const Certified& certified) {
@@ -118,9 +134,10 @@ class Certificates final : public Checker {
       return fail(event, place,
                   fmt::format("took {} votes for a quorum of {} in phase {} of view {}, slot {}", count, quorum,
                               certified.phase, certified.view, certified.sequence));
-    Claim& claim = claimed_.try_emplace({place, certified.digest}, Claim{{}, event}).first->second;
-    claim.voters.resize(std::max(claim.voters.size(), certified.voters.size()));
-    for (std::size_t i = 0; i < certified.voters.size(); i++) claim.voters[i] |= certified.voters[i];
+    Votes& votes = statements_[{place, certified.digest}];
+    if (votes.at.agent == kNobody) votes.at = event;
+    votes.named.resize(std::max(votes.named.size(), certified.voters.size()));
+    for (std::size_t i = 0; i < certified.voters.size(); i++) votes.named[i] |= certified.voters[i];
   }
 
   /// The fewest votes that the group's protocol takes for enough: not every one takes the least that is safe.
@@ -137,23 +154,22 @@ class Certificates final : public Checker {
     return byzantine_quorum(n, f);
   }
 
-  void judge(const Statement& statement, const Claim& claim) {
+  void judge(const Statement& statement, const Votes& votes) {
     const auto& [place, digest] = statement;
     const auto& [first, phase, view, sequence] = place;
     const AgentRange group = roster_.group_of(first).agents;
-    const Words& cast = cast_[statement];
-    for (std::uint32_t rank = 0; rank < claim.voters.size() * 64; rank++) {
-      if (!has(claim.voters, rank)) continue;
+    for (std::uint32_t rank = 0; rank < votes.named.size() * 64; rank++) {
+      if (!has(votes.named, rank)) continue;
       if (rank >= group.count) {
-        violation_.note(fmt::format("{} counted a voter that is not of the group", roster_.name(claim.at.agent)),
-                        {{claim.at.agent}, about(place), {claim.at}});
-      } else if (scope_.covers(group[rank]) && !has(cast, rank) && !in_snapshot(group[rank], place)) {
+        violation_.note(fmt::format("{} counted a voter that is not of the group", roster_.name(votes.at.agent)),
+                        {{votes.at.agent}, about(place), {votes.at}});
+      } else if (scope_.covers(group[rank]) && !has(votes.cast, rank) && !in_snapshot(group[rank], place)) {
         violation_.note(
             fmt::format("a certificate for {} in phase {} of view {}, slot {}, first seen at {} at {:.6f} s, "
                         "names {}, which has not cast that vote",
-                        digest.text(), phase, view, sequence, roster_.name(claim.at.agent), seconds(claim.at.time),
+                        digest.text(), phase, view, sequence, roster_.name(votes.at.agent), seconds(votes.at.time),
                         roster_.name(group[rank])),
-            {{claim.at.agent, group[rank]}, about(place), {claim.at}});
+            {{votes.at.agent, group[rank]}, about(place), {votes.at}});
       }
     }
   }
@@ -183,9 +199,7 @@ class Certificates final : public Checker {
   const SafetyScope scope_{roster_};
   const Options options_;
   std::map<AgentId, std::uint32_t> configured_f_;        ///< by the first agent of each group whose protocol sets `f`
-  std::map<std::pair<Place, AgentId>, Digest> ballots_;  ///< what each honest replica has voted for
-  std::map<Statement, Words> cast_;                      ///< who has voted for it
-  std::map<Statement, Claim> claimed_;
+  std::map<Statement, Votes> statements_;
   std::map<AgentId, std::uint64_t> checkpoints_;  ///< the highest of each replica
   std::set<AgentId> recovered_;                   ///< from disk: they may repeat their votes
   std::uint64_t votes_ = 0;

@@ -66,14 +66,15 @@ class Validity final : public Checker {
     if (!executed) return;
     executions_ += replica.replays == 0 || executed->sequence > replica.replays;
     replica.executed = std::max(replica.executed, executed->sequence);
-    executed_.try_emplace(executed->request_digest, First{executed->sequence, event});
+    if (!issued_.contains(executed->request_digest))
+      executed_.try_emplace(executed->request_digest, First{executed->sequence, event});
   }
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
   std::vector<Replica> replicas_;
   std::set<Digest> issued_;
-  std::map<Digest, First> executed_;
+  std::map<Digest, First> executed_;  ///< before any client had issued them
   std::uint64_t executions_ = 0;
   bool faulty_client_ = false;
 };
