@@ -34,7 +34,7 @@ std::optional<std::string> trace_size_note(const Report& report) {
   const std::uintmax_t bytes = std::filesystem::file_size(std::filesystem::path(report.folder) / kTraceFile, missing);
   if (missing || bytes < kTraceBytesNoted) return std::nullopt;
   return fmt::format(
-      "the trace takes {}; `--compress` makes it about 10 times smaller, and `--no-trace` omits it and keeps all other "
+      "the trace takes {}; `--compress` makes it about 15 times smaller, and `--no-trace` omits it and keeps all other "
       "results except work_units.csv",
       rounded_bytes(bytes));
 }

@@ -136,7 +136,7 @@ class PackedEvents {
   }
   /// True if the records are too many to be still in the cache.
   bool has_many_records() const {
-    constexpr std::size_t kCachedRecordsMax = 16'384;
+    constexpr std::size_t kCachedRecordsMax = 1024;
     return records_.size() + wholes_.size() > kCachedRecordsMax;
   }
   /// Keeps `count` of them, and puts them where they are wanted: `nth` gives the place from which each comes.
