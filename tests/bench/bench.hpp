@@ -63,6 +63,8 @@ Target times_the_time(std::size_t other, double limit);
 Target within_milliseconds(double limit);
 /// The peak memory of the simulator's process must not exceed `limit`.
 Target within_mebibytes(double limit);
+/// A quantity of the first case may be at most `limit` times that of case `other`.
+Target grows_at_most(std::size_t other, double limit, std::string unit, double Measurement::*quantity);
 /// The same target as a regression guard.
 Target as_guard(Target target);
 /// The rate of case `ours` over that of case `other` must reach `limit`.
@@ -94,6 +96,7 @@ std::vector<Row> delivery_rows();
 std::vector<Row> sweep_rows();
 std::vector<Row> thousands_rows();
 std::vector<Row> realistic_rows();
+std::vector<Row> steady_rows();
 std::vector<Row> gossip_rows();
 std::vector<Row> tcp_rows();
 

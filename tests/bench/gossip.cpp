@@ -3,13 +3,10 @@
 
 #include <fmt/core.h>
 
-#include <fstream>
 #include <limits>
-#include <nlohmann/json.hpp>
 
 #include "bench/bench.hpp"
 #include "bench/process.hpp"
-#include "process/scratch.hpp"
 
 namespace conclave::bench {
 
@@ -18,30 +15,9 @@ namespace {
 /// The title of the row in scale.cpp. It measures the event loop alone.
 constexpr const char* kPlainGossip = "100 000 agents gossiping to random receivers";
 
-/// One thread and no trace. The work is the number of delivered messages. A failed check fails the row.
-Measurement messages_of_run(std::string_view scenario, const std::vector<std::string>& settings = {}) {
-  const conclave::Scratch scratch;
-  const std::filesystem::path folder = scratch.path() / "run";
-  const std::string file = fmt::format("{}/tests/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, scenario);
-  std::vector<std::string> command{CONCLAVE_PROGRAM, "run", file, "--threads", "1", "--no-trace", "--out", folder};
-  for (const std::string& setting : settings) command.insert(command.end(), {"--set", setting});
-  Measurement measured = cpu_time_of(command);
-  measured.work = nlohmann::json::parse(std::ifstream(folder / "metrics.json")).at("messages_delivered").get<double>();
-  return measured;
-}
-
 Measurement gossipsub(std::uint32_t peers) {
   return messages_of_run("gossipsub",
                          {fmt::format("agents.peer.count={}", peers), fmt::format("platform.star.hosts={}", peers)});
-}
-
-/// A quantity of the first case may be at most `limit` times that of case `other`.
-Target grows_at_most(std::size_t other, double limit, std::string unit, double Measurement::*quantity) {
-  return {.against = other,
-          .sense = Target::Sense::at_most,
-          .limit = limit,
-          .unit = std::move(unit),
-          .figure = [=](const Medians& medians) { return medians[0].*quantity / medians[other].*quantity; }};
 }
 
 }  // namespace

@@ -1,10 +1,15 @@
 #include "bench/process.hpp"
 
+#include <fmt/core.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <fstream>
+#include <nlohmann/json.hpp>
 #include <stdexcept>
+
+#include "process/scratch.hpp"
 
 namespace conclave::bench {
 
@@ -55,6 +60,17 @@ Measurement cpu_time_of(const std::vector<std::string>& arguments) {
     return static_cast<double>(time.tv_sec) + 1e-6 * static_cast<double>(time.tv_usec);
   };
   return {seconds_of(usage.ru_utime) + seconds_of(usage.ru_stime), 1, static_cast<double>(usage.ru_maxrss) / 1024};
+}
+
+Measurement messages_of_run(std::string_view scenario, const std::vector<std::string>& settings) {
+  const conclave::Scratch scratch;
+  const std::filesystem::path folder = scratch.path() / "run";
+  const std::string file = fmt::format("{}/tests/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, scenario);
+  std::vector<std::string> command{CONCLAVE_PROGRAM, "run", file, "--threads", "1", "--no-trace", "--out", folder};
+  for (const std::string& setting : settings) command.insert(command.end(), {"--set", setting});
+  Measurement measured = cpu_time_of(command);
+  measured.work = nlohmann::json::parse(std::ifstream(folder / "metrics.json")).at("messages_delivered").get<double>();
+  return measured;
 }
 
 }  // namespace conclave::bench

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "bench/bench.hpp"
@@ -13,5 +14,9 @@ std::string output_of(const std::vector<std::string>& arguments);
 
 /// The CPU time and the peak memory of the program, with the processes that it starts. Throws as output_of() does.
 Measurement cpu_time_of(const std::vector<std::string>& arguments);
+
+/// A whole `conclave run` of a scenario in tests/bench/scenarios, on one thread and without a trace. The work is the
+/// number of delivered messages. A failed check fails the row.
+Measurement messages_of_run(std::string_view scenario, const std::vector<std::string>& settings = {});
 
 }  // namespace conclave::bench

@@ -42,7 +42,8 @@ std::vector<Row> thousands_rows() {
     rows.push_back({.title = fmt::format("thousands/{}, CPU time of the whole process", scenario.filename().string()),
                     .counts = "runs",
                     .cases = {{"conclave", [scenario] { return cpu_time_of_run(scenario); }}},
-                    .targets = {at_most(30, "s", &Measurement::seconds), at_most(2048, "MiB", &Measurement::peak_mib)},
+                    .targets = {at_most(30, "s", &Measurement::seconds),
+                                at_most(scenario.stem() == "auction" ? 250 : 2048, "MiB", &Measurement::peak_mib)},
                     .repeats = 3});
   return rows;
 }

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Find components whose CPU time or memory grows faster than their events.
+"""Find components whose CPU time or memory grows faster than their events, or whose memory grows in a steady run.
 
 Each case of cases.py runs at two sizes, and at two lengths that differ by a factor of ten. A case is listed if an event
 of the larger run costs more than LIMIT times what an event of the smaller run costs. Events are messages sent and delivered,
 timers, requests and computations. The cost of starting the process is subtracted.
 
-The exit code is 1 if a case is listed that cases.INHERENT does not explain, and 2 if a component has no case or a case
-cannot run.
+steady_memory.py describes the second part. The exit code is 1 if a case is listed that neither cases.INHERENT nor
+steady_memory.NEEDS explains, and 2 if a component has no case or a case cannot run.
 """
 
 import argparse
@@ -14,60 +14,19 @@ import dataclasses
 import json
 import os
 import resource
-import signal
 import subprocess
 import sys
-import tempfile
 
 import cases
+import steady_memory
+from measure import CaseError, Cost, measure
 
 LIMIT = 2.5
 KINDS = ("protocol", "layer", "behaviour", "link", "checker")
-EVENTS = ("messages_sent", "messages_delivered", "timers_fired", "requests", "computations")
 # A run that costs less than this counts as this much, because noise dominates below it.
 SECONDS_LEAST, MEBIBYTES_LEAST = 0.02, 8.0
 # Growth that ends below this is not listed.
 SECONDS_LISTED, MEBIBYTES_LISTED = 0.25, 48.0
-
-
-class CaseError(Exception):
-    """A case cannot be measured."""
-
-
-@dataclasses.dataclass
-class Cost:
-    seconds: float
-    mebibytes: float
-    events: int | None  # None if the run reached the CPU limit
-    notes: list[str]
-
-
-def limit_cpu(seconds: int) -> None:
-    resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds + 5))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-
-
-def measure(program: str, scenario: dict, cpu_limit: int) -> Cost:
-    """Runs a scenario in a process of its own."""
-    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as errors:
-        path = os.path.join(folder, "scenario.yaml")
-        with open(path, "w", encoding="utf-8") as file:
-            json.dump(scenario, file)
-        command = [program, "run", path, "--no-trace", "--threads", "1", "--json", "--any-memory", "--out", folder + "/run"]
-        child = subprocess.Popen(command, stdout=out, stderr=errors, preexec_fn=lambda: limit_cpu(cpu_limit))
-        _, status, usage = os.wait4(child.pid, 0)
-        child.returncode = os.waitstatus_to_exitcode(status)
-        seconds, mebibytes = usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
-        if child.returncode == -signal.SIGXCPU:
-            return Cost(seconds, mebibytes, None, [])
-        out.seek(0)
-        errors.seek(0)
-        if child.returncode not in (0, 1):
-            raise CaseError(f"exit code {child.returncode}: {errors.read().strip()[:600]}")
-        result = json.load(out)
-    events = sum(result["metrics"][key] for key in EVENTS)
-    failed = [f"{check['name']} fails: {check['detail']}" for check in result["checks"] if check["verdict"] == "fail"]
-    return Cost(seconds, mebibytes, events, failed + result["warnings"])
 
 
 @dataclasses.dataclass
@@ -145,6 +104,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("cases", nargs="*", metavar="CASE", help="run only these cases; `FAMILY/` selects a family")
     parser.add_argument("--cpu-limit", type=int, default=10, metavar="SECONDS", help="stop a run after this much CPU time")
     parser.add_argument("--keep", metavar="DIR", help="write the scenarios of the selected cases to DIR instead of running them")
+    parser.add_argument("--only", choices=("events", "memory"), help="run only the first or the second part")
     parser.add_argument("--verbose", action="store_true", help="print the warnings and failed checks of each run")
     options = parser.parse_args()
     for wanted in options.cases:
@@ -167,19 +127,13 @@ def keep(folder: str, selected: dict[str, cases.Case]) -> None:
                     json.dump(scenario, file, indent=1)
 
 
-def main() -> int:
-    options = parse_options()
-    selected = {name: case for name, case in cases.CASES.items()
-                if not options.cases or any(selects(wanted, name) for wanted in options.cases)}
-    if options.keep:
-        keep(options.keep, selected)
-        return 0
-    errors = [f"{component} has no case in tests/scaling/cases.py" for component in without_case(options.program)]
+def survey_events(options: argparse.Namespace, selected: dict[str, cases.Case]) -> tuple[list[str], list[str], list[str]]:
+    """Returns the explained growth, the unexplained growth and the errors."""
     survey = Survey(options)
     columns = f" |{'events':>7} {'CPU seconds':>13} {'time':>6} {'memory':>6}"
     print("Events, time per event and memory per event of the larger run, as multiples of those of the smaller run.\n")
     print(f"{'':34} | {'size':34} | length\n{'case':34}{columns}{columns}")
-    inherent, unexplained = [], []
+    inherent, unexplained, errors = [], [], []
     for name, case in selected.items():
         try:
             for dimension, excesses in survey.run(name, case).items():
@@ -188,7 +142,23 @@ def main() -> int:
                 inherent.append(f"{line}\n    {reason}") if reason else unexplained.append(line)
         except CaseError as error:
             errors.append(f"{name}: {error}")
-    for heading, lines in (("Inherent limits", inherent), ("Grows faster than its events", unexplained), ("Errors", errors)):
+    return inherent, unexplained, errors
+
+
+def main() -> int:
+    options = parse_options()
+    selected = {name: case for name, case in cases.CASES.items()
+                if not options.cases or any(selects(wanted, name) for wanted in options.cases)}
+    if options.keep:
+        keep(options.keep, selected)
+        return 0
+    errors = [f"{component} has no case in tests/scaling/cases.py" for component in without_case(options.program)]
+    inherent, unexplained = [], []
+    for part, survey in {"events": survey_events, "memory": steady_memory.survey}.items():
+        if options.only in (None, part):
+            for lines, more in zip((inherent, unexplained, errors), survey(options, selected)):
+                lines += more
+    for heading, lines in (("Inherent limits", inherent), ("Unexplained growth", unexplained), ("Errors", errors)):
         if lines:
             print(f"\n{heading}:\n  " + "\n  ".join(lines))
     used = resource.getrusage(resource.RUSAGE_CHILDREN)

@@ -1,0 +1,115 @@
+"""Lists the components whose memory grows with the length of a steady run.
+
+Each case runs without checks at two lengths, which are long enough to fill buffers and the capped lists of the results. The
+difference in peak memory belongs to its protocols, its faults and its family's outcome. Each checker is then added alone to
+the first case that has it. Growth is given for each additional unit of work, or for each event if a case has no more work.
+"""
+
+import argparse
+import dataclasses
+
+import cases
+from measure import CaseError, Cost, measure
+
+SHORT_RUN = 10  # times the shorter run of the case
+AUCTIONS_LEAST = 1100  # the results list 1,000 auctions with their bids
+LONG_RUN = 3  # times the short run
+MEBIBYTES_LISTED = 1.0
+
+
+@dataclasses.dataclass(frozen=True)
+class Need:
+    bytes_most: int  # for each unit, at the size of the case
+    reason: str
+
+
+# By checker, case or family. docs/performance.md states each of these needs.
+REQUESTS = Need(1200, "The outcome keeps the times of each request, and replicas fill their `history`.")
+WAITING = "The fault makes messages wait, and their number grows with its length."
+NEEDS: dict[str, Need] = {
+    **dict.fromkeys(("consensus/", "any/", "link/", "engine/"), REQUESTS),
+    "disk/": Need(600, "A disk keeps its busy periods, to compare them with the periods of open work."),
+    "engine/outages": Need(20_000, "The longer scenario has five more outages for each request."),
+    "any/pause": Need(5000, WAITING),
+    **dict.fromkeys(("delivery/withhold_acks", "delivery/false_ack", "delivery/forged_dependency"), Need(300, WAITING)),
+    "certificates": Need(1000, "It keeps the voters of each phase and slot."),
+    **dict.fromkeys(("belief", "durability"), Need(1200, "It judges the history of each request at the end.")),
+    "reliable_broadcast": Need(600, "It keeps the times and receivers of each broadcast."),
+    "delivery/": Need(40, "Exact percentiles need the times of each copy."),
+    "delivery/atomic_broadcast": Need(200, "Members fill their `history` of 65,536 bundles."),
+    **dict.fromkeys(("delivery_integrity", "no_duplication", "sender_belief", "conservation", "fifo_order", "key_order",
+                     "dependency_order", "causal_order", "common_order"), Need(25, "Any copy can still arrive again.")),
+    "auction/": Need(4000, "The outcome keeps each task, and the bids of an auction that a late bid can still change."),
+    **dict.fromkeys(("auction_optimum", "auction_epsilon"), Need(6000, "It judges all bids at the end, when stalls are known.")),
+    "hierarchy/": Need(1500, "The outcome keeps each task and its executions."),
+    "completion": Need(800, "It keeps each task and its executions."),
+    "pipeline/": Need(300, "It has the needs of all four families."),
+}
+
+
+@dataclasses.dataclass(frozen=True)
+class Growth:
+    mebibytes: float
+    units: int
+    kind: str
+
+    @staticmethod
+    def between(short: Cost, long: Cost) -> "Growth":
+        if short.events is None or long.events is None:
+            raise CaseError("a steady run reaches the CPU limit")
+        more = {kind: units - short.work.get(kind, 0) for kind, units in long.work.items()}
+        kind = max(more, key=lambda each: more[each], default="events")
+        if more.get(kind, 0) <= 0:
+            return Growth(long.mebibytes - short.mebibytes, max(long.events - short.events, 1), "events")
+        return Growth(long.mebibytes - short.mebibytes, more[kind], kind.replace("_", " "))
+
+    @property
+    def bytes_each(self) -> float:
+        return self.mebibytes * 2**20 / self.units
+
+    def text(self) -> str:
+        return f"{self.mebibytes:5.1f} MiB for {self.units} more {self.kind}, {max(self.bytes_each, 0):.0f} bytes each"
+
+
+def growth_of(options: argparse.Namespace, name: str, case: cases.Case, checks: list) -> Growth:
+    size, length = case.long or (case.sizes[0], 1)
+    short = SHORT_RUN * length
+    if name.startswith("auction/"):
+        short = max(short, -(-AUCTIONS_LEAST // case.scenario(size, 1)["agents"][0]["workload"]["requests"]))
+    return Growth.between(*(measure(options.program, {**case.scenario(size, each), "checks": checks}, 3 * options.cpu_limit,
+                                    huge_pages=False) for each in (short, LONG_RUN * short)))
+
+
+def need_of(name: str) -> Need | None:
+    return NEEDS.get(name) or NEEDS.get(name.split("/")[0] + "/")
+
+
+def survey(options: argparse.Namespace, selected: dict[str, cases.Case]) -> tuple[list[str], list[str], list[str]]:
+    """Returns the explained growth, the unexplained growth and the errors."""
+    print("\nThe peak memory of a long steady run, less that of a shorter one.\n")
+    growths: dict[str, Growth] = {}
+    errors = []
+    for name, case in selected.items():
+        if (name, "length") in cases.INHERENT:  # its longer run is no steady run
+            continue
+        try:
+            bare = growths[name] = growth_of(options, name, case, [])
+            print(f"{name:34}{bare.text()}", flush=True)
+            for check in case.scenario(case.sizes[0], 1)["checks"]:
+                checker = check if isinstance(check, str) else next(iter(check))
+                if checker not in growths:
+                    checked = growth_of(options, name, case, [check])
+                    growths[checker] = dataclasses.replace(checked, mebibytes=checked.mebibytes - bare.mebibytes)
+                    print(f"  {checker:32}{growths[checker].text()}", flush=True)
+        except CaseError as error:
+            errors.append(f"{name}: {error}")
+    explained, unexplained = [], []
+    for name, growth in growths.items():
+        if growth.mebibytes < MEBIBYTES_LISTED:
+            continue
+        line, need = f"{name}, in a steady run: {growth.text().strip()}", need_of(name)
+        if need and growth.bytes_each <= need.bytes_most:
+            explained.append(f"{line}\n    {need.reason}")
+        else:
+            unexplained.append(line + (f"; at most {need.bytes_most} are explained" if need else ""))
+    return explained, unexplained, errors
