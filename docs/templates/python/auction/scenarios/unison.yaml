@@ -2,6 +2,7 @@ title: fifty errands at a price that the buyer names
 seed: 7
 python: [../unison.py]
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
+crypto: { signatures: modelled }
 agents:
   - group: auctioneer
     count: 1

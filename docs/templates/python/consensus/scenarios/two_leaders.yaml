@@ -4,7 +4,7 @@ title: a leader that equivocates
 seed: 7
 python: [../unison.py]
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
-crypto: { sign: 20us, verify: 50us }
+crypto: { signatures: modelled, sign: 20us, verify: 50us }
 agents:
   - { group: replica, count: 4, stack: [unison], handling: 2us }
   - { group: client, count: 2, stack: [consensus_client], workload: { requests: 20, every: 100ms, payload: 100B } }

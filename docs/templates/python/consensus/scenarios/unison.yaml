@@ -2,7 +2,7 @@ title: four replicas agree on fifty requests
 seed: 7
 python: [../unison.py]
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }
-crypto: { sign: 20us, verify: 50us }
+crypto: { signatures: modelled, sign: 20us, verify: 50us }
 agents:
   - { group: replica, count: 4, stack: [unison], handling: 2us }
   - { group: client, count: 1, stack: [consensus_client], workload: { requests: 50, every: 100ms, payload: 100B } }
