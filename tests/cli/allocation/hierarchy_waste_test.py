@@ -65,7 +65,7 @@ class Deadlines(WasteTest):
         self.assertEqual((1, 0), (outcome["waste"]["accusations"], outcome["waste"]["false_accusations"]))
 
 
-class ChangeOfRoot(WasteTest):
+class Recovery(WasteTest):
     def test_the_new_root_keeps_its_own_work(self):
         outcome = self.outcome(scenario(9, {}, {"tasks": 16, "layers": 2, "work": "6Gf"}, 20, [crash(0, 10)]))
         self.assertEqual(0, outcome["waste"]["repeated_executions"])
@@ -78,6 +78,11 @@ class ChangeOfRoot(WasteTest):
                 with self.subTest(structure=structure, at=at):
                     outcome = self.outcome(scenario(10, {"structure": structure, "speculate": False}, job, 9, [crash(0, at)]))
                     self.assertEqual((1, 0), (outcome["leaders_elected"], outcome["waste"]["repeated_executions"]))
+
+    def test_a_lost_result_is_sent_again_instead_of_computed_again(self):
+        loss = {"link": "loss", "probability": "20%", "kinds": ["hierarchy_result"]}
+        outcome = self.outcome(scenario(7, {"structure": "deep", "speculate": False}, {"tasks": 40, "work": "200Mf"}, 12, [loss]))
+        self.assertEqual(0, outcome["waste"]["repeated_executions"])
 
     def test_a_lossy_network_replaces_no_root(self):
         loss = {"link": "loss", "probability": "10%"}

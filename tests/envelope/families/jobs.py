@@ -55,10 +55,10 @@ def working_members(members: Sequence[Member], managers: int, crashed: Sequence[
     return staff + [dataclasses.replace(members[0], skills=lacking)] * bool(lacking)
 
 
-def allowed_time(draft: Draft, job: Job, staff: Sequence[Member]) -> float:
+def allowed_time(draft: Draft, job: Job, staff: Sequence[Member], members: Sequence[Member]) -> float:
     """No scheduler can keep a task of unknown size from a slow host, so such a chain counts at the slowest speed."""
     unknown = any(task.work != task.estimate for task in job.tasks)
-    bound = max(least_makespan(job, staff), chain_time(job, staff, slowest=True) * unknown)
+    bound = max(least_makespan(job, staff), chain_time(job, members, slowest=True) * unknown)
     return FACTOR * bound + 40 * draft.network.delay + 0.1
 
 
@@ -131,7 +131,7 @@ def own_workers(draft: Draft) -> Case:
 
     def due(managers: int) -> list[float]:
         staff = working_members(members, managers, crashed)
-        return [end + recovery for end in latest_ends(arrivals, [allowed_time(draft, job, staff) for job in jobs])]
+        return [end + recovery for end in latest_ends(arrivals, [allowed_time(draft, job, staff, members) for job in jobs])]
 
     def oracle(outcome: Json) -> Iterator[str]:
         result = outcome["hierarchy"]

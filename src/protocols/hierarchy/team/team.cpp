@@ -125,11 +125,16 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
   return lost_some;
 }
 
-/// The report has the task already, so no order leaves.
+AgentId Team::maker_of(TaskName name) const {
+  const auto result = results_.find(name);
+  return result == results_.end() ? kNobody : result->second.maker;
+}
+
+/// The report has the task already, so no order leaves, or it has the result, which an order makes it send again.
 void Team::adopt(const View& view, AgentId agent, const OrderPtr& order) {
   const auto there = [&](std::uint32_t) { return view.now; };
   give(view, agent, order, workforce_.soonest(work_of(*order), {index(agent)}, kFarFuture, there));
-  reports_.at(agent).given.at(order->name).waits = false;
+  reports_.at(agent).given.at(order->name).waits = maker_of(order->name) == agent;
 }
 
 void Team::adopt_inherited(const View& view) {
@@ -165,6 +170,7 @@ std::uint32_t Team::members() const {
 void Team::enqueue(const OrderPtr& order) {
   if (!held_.insert(order->name).second) return;
   wait(order);
+  if (const AgentId maker = maker_of(order->name); maker != kNobody) adoptable_.emplace_back(maker, order);
   const auto holder = brought_.extract(order->name);
   if (holder && joined(holder.mapped()) && std::ranges::count(reports_.at(holder.mapped()).inherited, order->name) > 0)
     adoptable_.emplace_back(holder.mapped(), order);

@@ -77,7 +77,8 @@ class Team {
   bool manager_fits(AgentId self, const HierarchyDelegate& order) const {
     return details_of(order.task).fits(self, rules_.own_cores, rules_.own_memory);
   }
-  /// Tasks that were enqueued after a report had joined with them count as given to that report.
+  /// Tasks that were enqueued after a report had joined with them count as given to that report. Those that a report
+  /// has completed already go to it again, so that it repeats the result instead of the work.
   void adopt_inherited(const View& view);
   /// Gives out what can be given out. Returns what the manager has to do itself.
   std::vector<OrderPtr> dispatch(const View& view, Epoch epoch, Outbox& out);
@@ -161,6 +162,7 @@ class Team {
   struct Whereabouts {
     std::set<AgentId> there;
     std::set<AgentId> coming;
+    AgentId maker = kNobody;  ///< the report that has delivered it
   };
   struct Report {
     AgentId agent = kNobody;
@@ -252,6 +254,7 @@ class Team {
   void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
   void note_size(const Given& given);
   void adopt(const View& view, AgentId agent, const OrderPtr& order);
+  AgentId maker_of(TaskName name) const;
   static Duration work_around(const Report& report, const Given& given);
   Duration data_around(const Report& report, const Given& given) const;
   Time sizes_known_until(const View& view) const;

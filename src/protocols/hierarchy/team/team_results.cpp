@@ -30,7 +30,10 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   if (const auto late = report.overdue.extract(result.name); late && result.completed) note_size(late.mapped());
   if (result.completed) unsized_.erase(result.name), longest_ = std::max(longest_, result.elapsed);
   std::erase(report.inherited, result.name);
-  if (result.completed) results_[result.name].there.insert(agent);
+  if (result.completed) {
+    Whereabouts& whereabouts = results_[result.name];
+    whereabouts.there.insert(whereabouts.maker = agent);
+  }
   leaving_.invalidate(agent, result.name);
   const auto given = report.given.find(result.name);
   if (given == report.given.end()) {  // it has had the task from before a partition, or from another manager
