@@ -73,15 +73,16 @@ Key key_of(Arguments given) {
   return {.name = as<std::uint32_t>(given[0]), .layer = current_step().layer, .id = as<std::uint64_t>(given[1])};
 }
 
-/// Sets a timer of the event loop for a deadline in seconds. It takes at least 1 ns, because code that waits for a
-/// deadline relies on a clock that advances. Returns when it is due, in nanoseconds; that can be in the past.
-std::int64_t set_loop_timer(TimerKey key, double deadline) {
+/// Sets a timer of the event loop for a deadline in seconds. With `must_advance` it takes at least 1 ns, because code
+/// that waits for a deadline relies on a clock that advances. Returns when it is due, in nanoseconds; that can be in
+/// the past.
+std::int64_t set_loop_timer(TimerKey key, double deadline, bool must_advance) {
   constexpr double kNanosecondsPerSecond = 1e9, kSecondsMax = 1e9;
   Context& step = current_step();
   const std::int64_t now = nanoseconds(step.view->now);
   const double wait = std::isnan(deadline) ? 0 : deadline - static_cast<double>(now) / kNanosecondsPerSecond;
   const Duration delay(std::llround(std::clamp(wait, -kSecondsMax, kSecondsMax) * kNanosecondsPerSecond));
-  if (wait < kSecondsMax) step.out->set_timer(key, std::clamp(delay, Duration(1), kLongestDuration));
+  if (wait < kSecondsMax) step.out->set_timer(key, std::clamp(delay, Duration(must_advance ? 1 : 0), kLongestDuration));
   return now + (step.out->spent() + delay).count();
 }
 
@@ -129,8 +130,10 @@ const bool registered =
     add_native<3>(
         "set_timer",
         [](Arguments given) { current_step().out->set_timer(key_of<TimerKey>(given), delay_of(given[2])); }) &&
-    add_native<3>("set_loop_timer",
-                  [](Arguments given) { return set_loop_timer(key_of<TimerKey>(given), as<double>(given[2])); }) &&
+    add_native<4>("set_loop_timer",
+                  [](Arguments given) {
+                    return set_loop_timer(key_of<TimerKey>(given), as<double>(given[2]), as<bool>(given[3]));
+                  }) &&
     add_native<0>("end_run", [](Arguments) { current_step().out->emit(RunEndRequested{}); }) &&
     add_native<2>("cancel_timer", [](Arguments given) { current_step().out->cancel_timer(key_of<TimerKey>(given)); }) &&
     add_native<1>("spend", [](Arguments given) { current_step().out->spend(delay_of(given[0])); }) &&

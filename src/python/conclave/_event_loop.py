@@ -10,7 +10,7 @@ import heapq
 import sys
 import types
 import weakref
-from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, Coroutine, NamedTuple, NoReturn, TypeVar
+from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, Coroutine, Iterable, NamedTuple, NoReturn, TypeVar
 
 from ._component import AWAITED, next_number
 from ._inbox import Inbox
@@ -19,6 +19,8 @@ from ._warnings import is_collecting, unanswered_asks, waiting_asks
 
 T = TypeVar("T")
 CALLBACKS_PER_STEP_MAX = 1 << 22
+INSTANT_ROUNDS_MAX = 32  # of timers that set the next one without a delay; later ones take 1 ns, so that time advances
+PRIVATE_ITERATIONS_MAX = 64  # a task that keeps yielding may wait for the effect of another timer
 _REAL_IO = ("sockets, pipes, TLS and subprocesses are outside the simulation: use a stream or a datagram endpoint with the host "
             "and port of an agent, self.send() or self.ask()")
 _set_running_loop = asyncio._set_running_loop
@@ -94,7 +96,7 @@ class _Handle(_Bare, asyncio.Handle):
 
 
 class _TimerHandle(_Bare, asyncio.TimerHandle):
-    __slots__ = ("number",)
+    __slots__ = ("number", "owner")
 
 
 # When it is due in nanoseconds, its number, its deadline in seconds, and its handle or the future of a sleep().
@@ -117,6 +119,9 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         self._ready: collections.deque[Any] = collections.deque()
         self._timers: dict[int, _Timer] = {}
         self._deadlines: list[_Timer] = []  # a heap of the same, and of some cancelled ones
+        self._due: dict[int, Any] = {}  # the timers that have left the heap and wait for their step, with their owners
+        self._due_by_owner: dict[Any, dict[int, None]] = {}
+        self._instant_ns = self._instant_rounds = self._last_of_round = 0
         self._latest_deadline = 0.0
         self._asked: dict[tuple[int, int], _Future] = {}
         self._computations: dict[int, _Future] = {}
@@ -149,23 +154,78 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
                                "not advance the clock")
 
     def fire_timer(self, number: int) -> None:
-        """As in asyncio, all timers that are due become ready before any of them runs."""
         timers, deadlines = self._timers, self._deadlines
-        if number not in timers:
+        if not (fired := timers.pop(number, None)):
             return
-        now_ns = timers[number][0] if len(timers) == 1 else max(timers[number][0], native.now_ns())
+        due_ns, _, when, target = fired
+        if due_ns > self._instant_ns + 1:
+            self._instant_ns, self._instant_rounds, self._last_of_round = due_ns, 0, self._number
+        elif number > self._last_of_round:
+            self._instant_ns, self._last_of_round = max(due_ns, self._instant_ns), self._number
+            self._instant_rounds += 1
+        if when > self._latest_deadline:
+            self._latest_deadline = when
+        now_ns = max(due_ns, native.now_ns()) if timers else due_ns
         while deadlines and deadlines[0][0] <= now_ns:
-            _, number, when, target = heapq.heappop(deadlines)
-            if not timers.pop(number, None):
+            if (timer := heapq.heappop(deadlines))[1] in timers:
+                owner = _owner(timer[3])
+                self._due[timer[1]] = owner
+                self._due_by_owner.setdefault(owner, {})[timer[1]] = None
+        if self._due:
+            self._forget_due(number)
+        if self._due:
+            self._run_before_due_timers(target)
+        elif type(target) is _TimerHandle:
+            self._ready.append(target)
+        else:
+            _resume(target)
+
+    def _run_before_due_timers(self, target: Any) -> None:
+        """Each timer has its own step while it concerns only the task that has set it. Before any task can see the effects of
+        only some timers, the others catch up: asyncio would have run them in the same iterations."""
+        owner = _owner(target)
+        self._make_ready(target)
+        iterations = 0
+        while self._ready and not self._error:
+            woken = [task for task in map(_woken_task, self._ready) if task]
+            if iterations == PRIVATE_ITERATIONS_MAX or any(task is not owner and not _is_cancelled(task) for task in woken):
+                return self._catch_up(self._due, iterations)
+            if owner in woken and owner in self._due_by_owner:
+                self._catch_up(self._due_by_owner[owner], iterations)
                 continue
-            if when > self._latest_deadline:
-                self._latest_deadline = when
-            if type(target) is _TimerHandle:
-                self._ready.append(target)
-            elif self._ready or (deadlines and deadlines[0][0] <= now_ns):
-                self.call_soon(_resolve, target, None)
-            else:
-                return _resume(target)
+            self._iterate()
+            iterations += 1
+
+    def _catch_up(self, numbers: Iterable[int], iterations: int) -> None:
+        ahead = list(self._ready)
+        self._ready.clear()
+        for number in list(numbers):
+            _, _, when, target = self._timers.pop(number)
+            self._forget_due(number)
+            self._latest_deadline = max(when, self._latest_deadline)
+            self._make_ready(target)
+        for _ in range(iterations):
+            self._iterate()
+        self._ready.extendleft(reversed(ahead))
+
+    def _forget_due(self, number: int) -> None:
+        if number in self._due:
+            owner = self._due.pop(number)
+            del self._due_by_owner[owner][number]
+            if not self._due_by_owner[owner]:
+                del self._due_by_owner[owner]
+
+    def _make_ready(self, target: Any) -> None:
+        if type(target) is _TimerHandle:
+            self._ready.append(target)
+        else:
+            self.call_soon(_resolve, target, None)
+
+    def _iterate(self) -> None:
+        for _ in range(len(self._ready)):
+            handle = self._ready.popleft()
+            if not handle._cancelled and not self._error:
+                handle._run()
 
     def put_in_inbox(self, sender: int, message: object) -> None:
         if reader := self.inbox.put(sender, message):
@@ -183,6 +243,8 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def resume_after_crash(self) -> None:
         """The crash has dropped the simulator's timers and computations."""
         self._deadlines.clear()
+        self._due.clear()
+        self._due_by_owner.clear()
         for _, number, when, target in list(self._timers.values()):
             self._arm(number, when, target)
         for number in list(self._computations):
@@ -336,13 +398,14 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         handle: Any = _TimerHandle()
         handle._callback, handle._args, handle._loop = callback, arguments, self
         handle._cancelled, handle._context = False, contextvars.copy_context() if context is None else context
-        handle._when, handle.number = when, self.new_number()
+        handle._when, handle.number, handle.owner = when, self.new_number(), asyncio.current_task(self)
         if self._in_step or self.can_act():
             self._arm(handle.number, when, handle)
         return handle
 
     def _arm(self, number: int, when: float, target: Any) -> None:
-        timer = self._timers[number] = native.set_loop_timer(AWAITED, number, when), number, when, target
+        due_ns = native.set_loop_timer(AWAITED, number, when, self._instant_rounds >= INSTANT_ROUNDS_MAX)
+        timer = self._timers[number] = due_ns, number, when, target
         heapq.heappush(self._deadlines, timer)
 
     def _timer_handle_cancelled(self, handle: Any) -> None:
@@ -351,6 +414,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def _cancel_timer(self, number: int) -> None:
         if number in self._timers and self.can_act():
             del self._timers[number]
+            self._forget_due(number)
             native.cancel_timer(AWAITED, number)
             if len(self._deadlines) > 2 * len(self._timers) + 16:
                 self._deadlines = sorted(self._timers.values())
@@ -472,6 +536,26 @@ def _generator_began(generator: AsyncGenerator[Any, Any]) -> None:
 def _generator_abandoned(generator: AsyncGenerator[Any, Any]) -> None:
     if isinstance(loop := asyncio._get_running_loop(), AgentLoop) and loop.can_act():
         loop.call_soon(loop.create_task, generator.aclose())
+
+
+def _is_cancelled(task: Any) -> bool:
+    """For example by wait_for(), on behalf of the owner of its timer."""
+    return bool(getattr(task, "cancel_requested", False) and task._fut_waiter and task._fut_waiter.cancelled())
+
+
+def _owner(target: Any) -> Any:
+    """The task that has set a timer, or None."""
+    if type(target) is _TimerHandle:
+        return target.owner
+    return getattr(target._callbacks[0][0], "__self__", None) if target._callbacks else None
+
+
+def _woken_task(handle: Any) -> Any:
+    """The task that a handle continues after a wait, or None."""
+    task = getattr(handle._callback, "__self__", None)
+    if isinstance(task, asyncio.Task) and handle._args and isinstance(handle._args[0], asyncio.Future):
+        return task
+    return None
 
 
 def _resume(future: Any) -> None:

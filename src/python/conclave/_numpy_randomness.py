@@ -5,7 +5,7 @@ import gc
 from typing import Any, Callable
 
 from ._native import native
-from ._seeding import ImportScope, Reseed, fixed_generator, seed_global_generator
+from ._seeding import ImportScope, Reseed, fixed_generator, note_draw, seed_global_generator
 
 _LIBRARY = "numpy.random"
 
@@ -35,6 +35,7 @@ def _stream_class(module: Any) -> Any:
     def prepared() -> Any:
         if fixed := fixed_generator(_LIBRARY):
             return fixed
+        note_draw()
         ordinary.seed(divmod(native.draw(), 2**32))
         return ordinary
 
@@ -42,7 +43,7 @@ def _stream_class(module: Any) -> Any:
         return lambda self, *arguments, **options: getattr(prepared(), name)(*arguments, **options)
 
     def seed(self: Any, seed: Any = None) -> None:
-        seed_global_generator(_LIBRARY, "seed", None if seed is None else lambda: base(seed))
+        seed_global_generator(_LIBRARY, "seed", None if seed is None else lambda: base(seed), seed)
 
     def set_state(self: Any, state: Any) -> None:
         def make() -> Any:
@@ -69,5 +70,7 @@ def _generators_with(module: Any, entropy: int) -> list[Reseed]:
 
     objects = gc.get_objects()
     legacy = [each for each in objects if type(each) is module.RandomState]
-    return [functools.partial(reseed, bits, [each for each in legacy if each._bit_generator is bits])
-            for bits in objects if issubclass(type(bits), module.BitGenerator) and has_entropy(bits)]
+    found = [bits for bits in objects if issubclass(type(bits), module.BitGenerator) and has_entropy(bits)]
+    if any(bits.random_raw() != type(bits)(bits._seed_seq).random_raw() for bits in found):
+        note_draw()
+    return [functools.partial(reseed, bits, [each for each in legacy if each._bit_generator is bits]) for bits in found]

@@ -4,9 +4,10 @@ import random
 from typing import Any
 
 from ._native import native
-from ._seeding import ImportScope, Reseed, fixed_generator, seed_global_generator
+from ._seeding import ImportScope, Reseed, fixed_generator, note_draw, seed_global_generator
 
 _original_seed = random.Random.seed
+_original_state = random.Random.getstate
 _NO_STATE = "the state of an agent's random stream cannot be copied: use a random.Random(seed) of your own"
 
 
@@ -16,6 +17,7 @@ class _Stream(random.Random):
     def random(self) -> float:
         if ImportScope.current and (fixed := fixed_generator("random")):
             return float(fixed.random())
+        note_draw()
         return float((native.draw() >> 11) * 2.0**-53)
 
     def getrandbits(self, k: int) -> int:
@@ -23,6 +25,7 @@ class _Stream(random.Random):
             return int(fixed.getrandbits(k))
         if k < 0:
             raise ValueError("number of bits must be non-negative")
+        note_draw()
         bits = 0
         for _ in range(0, k, 64):
             bits = bits << 64 | native.draw()
@@ -39,7 +42,7 @@ class _Stream(random.Random):
             generator = random.Random(0)
             generator.seed(a, version)
             return generator
-        seed_global_generator("random", "seed", None if a is None else make)
+        seed_global_generator("random", "seed", None if a is None else make, a)
 
     def getstate(self) -> Any:
         if not ImportScope.current:
@@ -80,14 +83,16 @@ def _seed_from_stream(self: random.Random, a: Any = None, version: int = 2) -> N
             scope.finders.append(unseeded := _Unseeded())
         unseeded.generators.pop(id(self), None)
         if a is None:
-            unseeded.generators[id(self)] = self
+            unseeded.generators[id(self)] = self, _original_state(self)
 
 
 class _Unseeded:
     """The generators to which one installed module has given no seed."""
 
     def __init__(self) -> None:
-        self.generators: dict[int, random.Random] = {}
+        self.generators: dict[int, tuple[random.Random, object]] = {}  # each with its first state
 
     def __call__(self) -> list[Reseed]:
-        return [_original_seed.__get__(each) for each in self.generators.values()]
+        if any(_original_state(each) != first for each, first in self.generators.values()):
+            note_draw()
+        return [_original_seed.__get__(each) for each, _ in self.generators.values()]

@@ -11,6 +11,7 @@ Reseed = Callable[[str], None]
 # The unseeded generators of installed modules, by module and position. These modules are executed only once in a process.
 _installed: dict[str, Reseed] = {}
 _execution_seed = 0
+_seeds_given: dict[str, str] = {}  # to global generators during this execution, with the text about the first call
 
 
 class ImportScope:
@@ -28,8 +29,9 @@ class ImportScope:
         self._outer, ImportScope.current = ImportScope.current, self
 
     def __exit__(self, *exception: object) -> None:
+        unseeded = [each for find in self.finders for each in find()]
         ImportScope.current = self._outer
-        for position, reseed in enumerate(each for find in self.finders for each in find()):
+        for position, reseed in enumerate(unseeded):
             key = f"{self.installed_module} {position}"
             _installed[key] = reseed
             reseed(f"{_execution_seed} {key}")
@@ -41,20 +43,34 @@ def fixed_generator(library: str) -> Any:
     return scope and scope.fixed.get(library)
 
 
-def seed_global_generator(library: str, call: str, make: Callable[[], object] | None) -> None:
-    """`make` returns the generator that the call asks for; None asks for an unseeded one."""
+def note_draw() -> None:
+    """For numbers that no explicit seed has fixed."""
+    module = ImportScope.current and ImportScope.current.installed_module
+    if module and module.partition(".")[0] not in sys.stdlib_module_names:
+        _warnings.drawing_modules.add(module)
+
+
+def seed_global_generator(library: str, call: str, make: Callable[[], object] | None, seed: object = None) -> None:
+    """`make` returns the generator that the call asks for; None asks for an unseeded one. A state is restored without `seed`."""
     if scope := ImportScope.current:
         scope.fixed[library] = make and make()
     elif make and native.in_run():
-        caller = sys._getframe(2)
-        _warnings.note(f"{caller.f_code.co_filename}:{caller.f_lineno}: {library}.{call}() has no effect during a run, because "
-                       "each agent draws from its own stream: for fixed or shared numbers, create a generator with that seed")
+        caller, given = sys._getframe(2), f"{library} {seed!r}"
+        text = (f"{caller.f_code.co_filename}:{caller.f_lineno}: {library}.{call}() has no effect during a run, because "
+                "each agent draws from its own stream: for fixed or shared numbers, create a generator with that seed")
+        if seed is None or given in _seeds_given:  # the code expects the same numbers twice, so its result is wrong
+            _warnings.note(text)
+            _warnings.note(_seeds_given.get(given, text))
+        else:
+            _seeds_given[given] = text
+            _warnings.remark(text)
 
 
 def begin_execution(seed: int) -> bool:
     """Seeds the generators of installed modules. Returns whether there are any."""
     global _execution_seed
     _execution_seed = seed
+    _seeds_given.clear()
     for key, reseed in _installed.items():
         reseed(f"{seed} {key}")
     return bool(_installed)

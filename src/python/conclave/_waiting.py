@@ -25,12 +25,14 @@ def report(loops: Iterable[AgentLoop], names: dict[int, str]) -> Report:
     deadlocked = _agents_in_cycles()
     found: dict[bool, dict[str, list[str]]] = {True: {}, False: {}}  # the agent of each task, by stack
     for loop in sorted((each for each in loops if each.agent in names), key=lambda each: each.agent):
-        for task in loop.tasks:
-            frames = list(_frames(task.get_coro()))
+        stacks = [frames for task in loop.tasks if not _waits_for_tasks(task) and (frames := list(_frames(task.get_coro())))]
+        # If any task waits for something else, it may hold the lock, and a message may still release it.
+        locked = all(map(_enters_lock, stacks))
+        for frames in stacks:
             operation = _operation(frames)
-            if not frames or operation in _WAITS_FOR_INPUT or _waits_for_tasks(task):
+            if operation in _WAITS_FOR_INPUT:
                 continue
-            certain = operation in _WAITS_FOR_HOLDER or (operation == "Agent.ask" and loop.agent in deadlocked)
+            certain = locked or (loop.agent in deadlocked and operation in ("Agent.ask", *_WAITS_FOR_HOLDER))
             places = [_place(frame) for frame in reversed(frames) if not _in_library(frame)]
             stack = f"in {operation}()" if operation else "for a future"
             stack += f" at {', called from '.join(places)}" if places else ""
@@ -77,6 +79,11 @@ def _operation(frames: list[types.FrameType]) -> str:
     owners = type(called.f_locals.get("self")).__mro__
     return next((f"{owner.__name__}.{name}" for owner in reversed(owners) if getattr(vars(owner).get(name), "__code__", None)
                  is called.f_code), name)
+
+
+def _enters_lock(frames: list[types.FrameType]) -> bool:
+    """With `async with`. A bare acquire() can wait for a signal from a handler."""
+    return _operation(frames) in _WAITS_FOR_HOLDER and len(frames) > 1 and frames[-2].f_code.co_name == "__aenter__"
 
 
 def _waits_for_tasks(task: Any) -> bool:

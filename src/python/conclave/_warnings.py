@@ -7,6 +7,9 @@ from typing import Any
 from ._native import native
 
 _noted: set[str] = set()
+_remarks: set[str] = set()
+# Installed modules that have drawn random numbers during their import. They are imported only once in a process.
+drawing_modules: set[str] = set()
 # Calls of ask() without a timeout that are waiting, by asker, receiver and number. The text is set if no answer will come.
 waiting_asks: dict[tuple[int, int, int], str | None] = {}
 # Those of them whose question has arrived and has not been answered.
@@ -41,6 +44,7 @@ def is_collecting() -> bool:
 
 def begin_execution() -> None:
     _noted.clear()
+    _remarks.clear()
     waiting_asks.clear()
     unanswered_asks.clear()
     delayed_mains.clear()
@@ -50,9 +54,17 @@ def note(text: str) -> None:
     _noted.add(text)
 
 
+def remark(text: str) -> None:
+    """It becomes a note of the run, which `--strict` accepts."""
+    _remarks.add(text)
+
+
 def run_notes() -> list[str]:
-    return [f"{place} has not returned, so main() has not begun: start a task that never ends with self.spawn()"
-            for place in sorted(set(delayed_mains.values()))]
+    mains = {f"{place} has not returned, so main() has not begun: start a task that never ends with self.spawn()"
+             for place in delayed_mains.values()}
+    draws = {f"the installed module `{name}` draws random numbers while it is imported, and they are the same for every seed: "
+             "draw them in a function, or install the package with `pip install -e`" for name in drawing_modules}
+    return sorted(mains | draws | (_remarks - _noted))
 
 
 def run_warnings() -> list[str]:

@@ -22,10 +22,13 @@ class Timers(PythonTest):
                     tokens, last = tokens + (time.monotonic() - last) * 3, time.monotonic()
                 tokens -= 1
             self.note(round(self.now, 6))
-            before, reached = loop.time(), loop.create_future()
-            loop.call_at(before, reached.set_result, None)
-            await reached
-            self.note(loop.time() > before)
+            await asyncio.sleep(1)
+            before, rounds = loop.time(), 0
+            while loop.time() == before:
+                reached, rounds = loop.create_future(), rounds + 1
+                loop.call_at(before, reached.set_result, None)
+                await reached
+            self.note(1 < rounds < 40)
             early = 0
             for _ in range(50):
                 deadline, reached = loop.time() + self.random.random() / 10, loop.create_future()
@@ -48,6 +51,33 @@ class Timers(PythonTest):
                 self.note(len(done), self.now)
             """), scenario=ALONE)
         self.assertEqual(["3 1.0", "1 2.1"], self.notes())
+
+    def test_independent_timers_keep_their_own_steps(self):
+        self.define(in_main("""
+            async def work(delay):
+                try:
+                    await asyncio.wait_for(asyncio.sleep(9), delay) if delay == 2 else await asyncio.sleep(delay)
+                except asyncio.TimeoutError:
+                    pass
+                self.note(self.now)
+                self.spend(5 * (delay == 0.5) + 0.25)
+            await asyncio.gather(*map(work, (0.5, 1, 1, 2, 2)))
+            """), scenario=ALONE)
+        self.assertEqual(["0.5", "5.75", "6.0", "6.25", "6.5"], self.notes())
+
+    def test_tasks_see_due_timers_in_the_order_of_asyncio(self):
+        self.define(in_main("""
+            queues = [asyncio.Queue() for _ in range(3)]
+            async def produce(queue):
+                await asyncio.sleep(1)
+                queue.put_nowait(0)
+            async def consume(number):
+                await queues[number].get()
+                self.note(number, sum(task.done() for task in producers))
+            producers = [asyncio.create_task(produce(queue)) for queue in queues]
+            await asyncio.gather(*map(consume, range(3)))
+            """), scenario=ALONE)
+        self.assertEqual(["0 3", "1 3", "2 3"], self.notes())
 
     def test_a_run_that_stays_at_one_instant_fails(self):
         self.define("""
@@ -194,6 +224,18 @@ class Waiting(PythonTest):
         self.assertRegex(str(self.simulate("--strict")["notes"]), r"3 tasks wait, .* in Queue.get\(\) at mine.py:\d+ in main")
         self.define(DEADLOCK.replace("ASKED", "1 - self.id"), "faults: [{ link: loss, probability: 100% }]")
         self.assertIn("in Agent.ask()", str(self.simulate("--strict")["notes"]))
+
+    def test_a_lock_is_a_deadlock_only_if_no_message_can_release_it(self):
+        for waiting in ("await asyncio.Semaphore(0).acquire()", "await asyncio.gather(hold(self.receive), hold(self.receive))",
+                        "await hold(lambda: hold(self.receive))"):
+            self.define(in_main(f"""
+                lock = asyncio.Lock()
+                async def hold(wait):
+                    async with lock:
+                        await wait()
+                {waiting}
+                """))
+            self.assertIn(".acquire()", str(self.simulate()["warnings" if "lambda" in waiting else "notes"]))
 
     def test_waking_another_agent_is_an_error(self):
         self.define("LIMIT = asyncio.Semaphore(1)\n" + in_main("async with LIMIT:\n    await asyncio.sleep(1)"),

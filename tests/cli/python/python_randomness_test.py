@@ -113,6 +113,16 @@ class Mine(Base):
         self.expect(OK, self.conclave("explore", "mine.yaml", "--schedules", 5, "--jobs", 1, "--set", "executor=exact",
                                       "--byzantine", 0, environment=self.environment))
 
+    def test_draws_of_installed_modules_at_import_are_noted(self):
+        draws = ("random.random()", "random.choice([1, 2])", "numpy.random.rand()", "(own := random.Random()).random()",
+                 "(own := numpy.random.default_rng()).random()")
+        for number, draw in enumerate(draws):
+            self.write(f"site-packages/table{number}.py", f"import numpy, random\nVALUE = {draw}\n")
+        self.write("site-packages/installed.py", INSTALLED + "VALUE = random.random(), numpy.random.rand()\n")
+        self.define(IMPORTS + "import table0, table1, table2, table3, table4\nclass Mine(Base):\n    def on_start(self): pass")
+        notes = self.simulate("--strict", environment=self.environment)["notes"]
+        self.assertEqual([f"table{number}" for number in range(5)], [note.split("`")[1] for note in notes if "every seed" in note])
+
     def test_a_mechanism_follows_the_seed(self):
         self.define("""
             import random
@@ -153,6 +163,10 @@ class ExplicitSeeds(WithPackages):
         first, other = (self.notes("--seed", seed, "--strict", agent=0, environment=self.environment) for seed in (1, 2))
         self.assertEqual([" ".join(map(str, expected))] * 2, [first[0], other[0]])
         self.assertEqual(4, len({*first[1:], *other[1:]}))
+
+    def test_a_seed_that_is_given_once_is_a_note(self):
+        self.define("import random\nclass Mine(Base):\n    def on_start(self): random.seed(self.id)")
+        self.assertIn("random.seed() has no effect", str(self.simulate("--strict")["notes"]))
 
     def test_a_seed_during_the_run_is_a_warning(self):
         self.define("""
