@@ -26,11 +26,14 @@ Object items_to_python(const DeclaredItems& value) {
   items.reserve(value.items.size());
   for (const DeclaredValue& item : value.items) items.push_back(declared_to_python(item));
   if (form == Form::set) return Object::own(api.PyFrozenSet_New(to_python(items).get()));
+  static const Py json_array = runtime("JsonArray").release(), read_only_dict = runtime("ReadOnlyDict").release();
+  if (form == Form::list && value.type->parts.front().form == Form::any)
+    return Object::borrow(json_array)(to_python(items));
   if (form != Form::map) return to_python(items);
-  const Object map = Object::own(api.PyDict_New());
+  Object map = Object::borrow(read_only_dict)();
   for (std::size_t i = 0; i + 1 < items.size(); i += 2)
     if (api.PyDict_SetItem(map.get(), items[i].get(), items[i + 1].get()) != 0) throw Raised();
-  return Object::own(api.PyDictProxy_New(map.get()));
+  return map;
 }
 
 Object declared_to_python(const DeclaredValue& value) {

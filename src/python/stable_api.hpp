@@ -69,7 +69,6 @@ inline constexpr int kNewSlot = 65;
   F(PyFrozenSet_New, Py(Py))                                           \
   F(PyDict_New, Py())                                                  \
   F(PyDict_SetItem, int(Py, Py, Py))                                   \
-  F(PyDictProxy_New, Py(Py))                                           \
   F(PyContext_CopyCurrent, Py())                                       \
   F(PyContext_Enter, int(Py))                                          \
   F(PyContext_Exit, int(Py))                                           \

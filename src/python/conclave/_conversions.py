@@ -1,12 +1,11 @@
 """Fields whose Python values differ from the values that travel: enums, dataclasses and plain JSON."""
 
 import collections.abc
-import copyreg
 import enum
-import types
 import typing
 from typing import Annotated, Any, Callable, Mapping, NamedTuple
 
+from ._read_only import JsonArray, ReadOnlyDict
 from ._types import PLAIN_JSON, Form, dataclass_fields, field_type, is_dataclass, needs_conversion, without_none
 
 
@@ -19,12 +18,7 @@ def plain(value: Any) -> Any:
     """A copy of a field's value with dicts for its read-only mappings and lists for its tuples, as `json` makes them."""
     if isinstance(value, Mapping):
         return {key: plain(each) for key, each in value.items()}
-    return [plain(each) for each in value] if type(value) in (tuple, list) else value
-
-
-def allow_copies() -> None:
-    """Lets `copy.deepcopy` and `pickle` handle the read-only mappings of messages."""
-    copyreg.pickle(types.MappingProxyType, lambda mapping: (_read_only, (dict(mapping),)))
+    return [plain(each) for each in value] if type(value) in (tuple, list, JsonArray) else value
 
 
 def _same(value: Any) -> Any:
@@ -52,7 +46,7 @@ def conversion_of(annotation: Any, mutable: bool = False) -> Conversion:
         return _tuple(parts)
     if form is Form.MAP:
         key, value = parts or (conversion_of(str), conversion_of(Any, mutable))
-        return _mapping(key, value, dict if mutable else _read_only)
+        return _mapping(key, value, dict if mutable else ReadOnlyDict)
     if form in (Form.LIST, Form.SET):
         arrives = origin if mutable and origin in (list, set) else tuple if form is Form.LIST else frozenset
         return _collection(parts[0] if parts else conversion_of(Any, mutable), arrives)
@@ -115,10 +109,6 @@ def _collection(element: Conversion, arrives: Callable[[Any], Any]) -> Conversio
             return values  # the simulator rejects it
         return [element.to_wire(each) for each in values]
     return Conversion(to_wire, lambda values: arrives(map(element.from_wire, values)))
-
-
-def _read_only(entries: Any) -> Any:
-    return types.MappingProxyType(dict(entries))
 
 
 def _mapping(key: Conversion, value: Conversion, arrives: Any) -> Conversion:

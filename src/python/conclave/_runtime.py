@@ -6,17 +6,17 @@ import gc
 import operator
 import os
 import sys
-import types
 from typing import Any, Iterable, Mapping, NamedTuple
 
-from . import _conversions, _determinism, _guards, _imports, _warnings
+from . import _determinism, _guards, _imports, _warnings
 from ._library import Library
 from ._open_files import save as save_open_files
+from ._read_only import JsonArray, ReadOnlyDict
 from ._records import wrap_built_in
 from ._types import Record
 from ._warnings import run_notes, run_warnings
 
-__all__ = ["Library", "Record", "run_notes", "run_warnings", "save_open_files", "wrap_built_in"]
+__all__ = ["JsonArray", "Library", "ReadOnlyDict", "Record", "run_notes", "run_warnings", "save_open_files", "wrap_built_in"]
 _PACKAGE_FOLDER = os.path.dirname(__file__)
 
 
@@ -26,7 +26,6 @@ def start() -> None:
     getattr(sys.stderr, "reconfigure")(write_through=True, line_buffering=True)
     sys.meta_path.insert(0, _imports.finder)
     _determinism.install()
-    _conversions.allow_copies()
     _guards.install()
     _warnings.install()
     _guards.start_watchdog()
@@ -68,8 +67,6 @@ def describe(error: BaseException) -> Description:
     lines = "".join(described.format()).rstrip().splitlines()
     headline = f"{type(error).__name__}: {error}".removesuffix(": ").splitlines()[0]
     text = "\n".join([headline, *lines] if len(lines) > 1 else [headline])
-    if isinstance(error, TypeError) and "mappingproxy" in headline:
-        text += "\nthe dicts of a message are read-only: copy one with conclave.plain(), or declare the field as conclave.Json"
     return Description(type(error).__name__, described.stack[-1].name if described.stack else "", text)
 
 
@@ -99,7 +96,7 @@ def structure(names: str, values: tuple[object, ...]) -> Any:
 
 
 def read_only_map(keys_and_values: tuple[object, ...]) -> Mapping[object, object]:
-    return types.MappingProxyType(dict(zip(keys_and_values[::2], keys_and_values[1::2])))
+    return ReadOnlyDict(zip(keys_and_values[::2], keys_and_values[1::2]))
 
 
 def named_values(given: Any) -> list[object]:

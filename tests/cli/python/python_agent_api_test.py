@@ -106,23 +106,37 @@ class Fields(PythonTest):
             self.define(f"{TYPES}{tree}    @conclave.message\n    class Bad:\n        field: {annotation}")
             self.assertIn(problem, self.rejection())
 
-    def test_plain_makes_json_of_any_field(self):
-        code = TYPES + """
+    def test_any_field_is_json_that_no_receiver_can_change(self):
+        self.define(TYPES + """
+    import types
+
     @conclave.message
     class Call:
         body: typing.Any
 
+    BODY = {"a": [1, {"b": []}], "key": [1, 2]}
+
     class Mine(Base):
         def on_start(self):
-            self.send(self.id, Call(CHAT))
+            self.send(self.id, Call(BODY))
 
         def on_message(self, sender, call):
-            self.note(conclave.plain(copy.deepcopy(call).body) == CHAT == json.loads(json.dumps(BODY)))
-"""
-        self.define(code.replace("BODY", "conclave.plain(call.body)"))
-        self.assertEqual(["True"], self.notes(agent=0))
-        self.define(code.replace("BODY", "call.body"))
-        self.assertIn("conclave.plain()", self.failure())
+            body = call.body
+            self.note(body == BODY == json.loads(json.dumps(body)), body["key"] != [1, 2], isinstance(body, dict))
+            self.note(isinstance(body, types.MappingProxyType), {(1, 2): "hashed"}[body["key"]], body)
+            for change in ("body['a'] = 1", "del body['a']", "body |= {}", "body.clear()", "body.pop('a')", "body.popitem()",
+                           "body.setdefault('x')", "body['a'][1].update(x=1)", "body['key'][0] = 0"):
+                try:
+                    exec(change, {"body": body})
+                    self.note(change)
+                except TypeError:
+                    pass
+            copy.deepcopy(call).body["a"][1]["b"] = body.copy()["a"] = 0
+            conclave.plain(body)["a"][1]["b"].append(0)
+            self.note(body == BODY)
+""")
+        self.assertEqual(["True False True", "True hashed {'a': (1, mappingproxy({'b': ()})), 'key': (1, 2)}", "True"],
+                         self.notes(agent=0))
 
 
 class Agents(PythonTest):
