@@ -223,7 +223,14 @@ class Team {
 
   static std::uint32_t priority_of(const HierarchyDelegate& order) { return details_of(order.task).priority; }
   static Rank rank_of(const HierarchyDelegate& order) { return {~priority_of(order), ~order.urgency, order.name}; }
-  void wait(const OrderPtr& order) { queue_.emplace(rank_of(*order), order); }
+  /// Tasks of one class can go to the same workers: order kind, task kind, cores, memory, job of a table, author.
+  using PlacementClass =
+      std::tuple<OrderKind, std::uint32_t, std::uint32_t, std::uint64_t, std::optional<std::uint64_t>, AgentId>;
+  static PlacementClass placement_class(const HierarchyDelegate& order);
+  void wait(const OrderPtr& order) {
+    queue_.emplace(rank_of(*order), order);
+    classes_.insert(placement_class(*order));
+  }
   bool full() const { return given_ >= std::size_t{rules_.window} * workers_; }
 
   bool has_room(const Report& report, const HierarchyDelegate& order) const;
@@ -271,6 +278,7 @@ class Team {
   std::map<AgentId, Load> loads_;
   std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
   std::map<Rank, OrderPtr> queue_;
+  std::set<PlacementClass> classes_;           ///< of all tasks in the queue, and perhaps of some that have left it
   std::map<TaskName, std::uint64_t> pausing_;  ///< by incident: what nobody gets before that is over
   std::set<TaskName> held_;                    ///< waiting or given out, and not done
   std::set<TaskName> doubled_;                 ///< of them, those that two reports have

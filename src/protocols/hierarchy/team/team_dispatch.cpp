@@ -11,14 +11,6 @@ namespace conclave {
 
 namespace {
 
-/// Tasks with equal values can go to the same workers.
-auto placement_class(const HierarchyDelegate& order) {
-  const TaskDetails& details = details_of(order.task);
-  const std::optional<std::uint64_t> table = details.times.empty() ? std::nullopt : std::optional(order.name.job);
-  return std::tuple(order.kind, order.task.kind, details.cores, details.memory, table, details.author);
-}
-using PlacementClass = decltype(placement_class(HierarchyDelegate()));
-
 /// What a task has to wait for at one worker.
 struct WorkAhead {
   Duration equal_or_higher{};  ///< core time of the tasks that it cannot overtake
@@ -27,6 +19,12 @@ struct WorkAhead {
 };
 
 }  // namespace
+
+Team::PlacementClass Team::placement_class(const HierarchyDelegate& order) {
+  const TaskDetails& details = details_of(order.task);
+  const std::optional<std::uint64_t> table = details.times.empty() ? std::nullopt : std::optional(order.name.job);
+  return {order.kind, order.task.kind, details.cores, details.memory, table, details.author};
+}
 
 bool Team::has_room(const Report& report, const HierarchyDelegate& order) const {
   const std::uint32_t kind = order.task.kind;
@@ -186,16 +184,18 @@ Workforce::Choice Team::choose(const View& view, const HierarchyDelegate& order)
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
   if (reports_.empty()) return give_away_all();
   std::vector<OrderPtr> own;
-  const auto keep = [&](auto& waiting) {
-    held_.erase(waiting->second->name);
-    own.push_back(waiting->second);
-    waiting = queue_.erase(waiting);
+  const auto keep = [&](auto& entry) {
+    held_.erase(entry->second->name);
+    own.push_back(entry->second);
+    entry = queue_.erase(entry);
   };
-  std::set<PlacementClass> hopeless;
+  std::set<PlacementClass> hopeless, seen;
   std::vector<Workforce::Choice> reserved;  // workers for whom something waits, and when they are free
-  for (auto waiting = queue_.begin(); waiting != queue_.end() && (!full() || priority_of(*waiting->second) > 0);) {
+  auto waiting = queue_.begin();
+  while (waiting != queue_.end() && hopeless.size() < classes_.size() &&
+         (!full() || priority_of(*waiting->second) > 0)) {
     const OrderPtr order = waiting->second;
-    const auto what = placement_class(*order);
+    const PlacementClass& what = *seen.insert(placement_class(*order)).first;
     if (hopeless.contains(what) || pausing_.contains(order->name)) {
       ++waiting;
       continue;
@@ -227,6 +227,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     waiting = queue_.erase(waiting);
     give(view, to, order, choice);
   }
+  if (waiting == queue_.end()) classes_ = std::move(seen);
   send_waiting(view, epoch, out);
   for (auto each = reserved.rbegin(); each != reserved.rend(); ++each) {
     workforce_.release(each->worker, each->done, view.now, each->slots);
