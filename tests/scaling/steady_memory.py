@@ -43,6 +43,9 @@ NEEDS: dict[str, Need] = {
     **dict.fromkeys(("auction_optimum", "auction_epsilon"), Need(6000, "It judges all bids at the end, when stalls are known.")),
     "hierarchy/": Need(1500, "The outcome keeps each task and its executions."),
     "completion": Need(800, "It keeps each task and its executions."),
+    **dict.fromkeys(("gossip/", "coverage"), Need(250_000, "It keeps each receipt, and a message has up to 2,000.")),
+    **dict.fromkeys(("maelstrom/", "operations", "echoes", "unique_ids", "set_full", "counter", "linearizable", "logs",
+                     "transactions"), Need(1000, "It keeps the history of operations.")),
     "pipeline/": Need(300, "It has the needs of all four families."),
 }
 
