@@ -100,8 +100,9 @@ class GeneratorTest(unittest.TestCase):
         self.assertEqual(wanted - features, set())
 
     def test_a_job_on_hosts_that_are_slower_than_the_bound_assumes_fails(self) -> None:
-        case = next(case for case in CASES if case.name.startswith("jobs:") and not case.scenario["faults"]
-                    and {"lan", "even hosts", "bag"} <= case.features and "stream" not in case.features)
+        cases = (families.generate("jobs", seed) for seed in itertools.count(1))
+        case = next(case for case in cases if {"lan", "even hosts", "bag"} <= case.features
+                    and not {"stream", "heavy tail", "wrong estimates", "jitter", "crash"} & case.features)
         self.assertEqual([], judge.run(PROGRAM, case).problems)
         slower = {name: text.replace('speed="1000Mf"', 'speed="250Mf"') for name, text in case.files.items()}
         longer = {**case.scenario, "stop_at": "200s", "checks": ["tree"]}
