@@ -42,7 +42,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters outside outside-tools container test test-slow test-all test-times test-packages races bench peer scaling swarm explore chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters outside outside-tools container test test-slow test-all test-times test-packages races bench peer scaling swarm explore bugs chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 define install

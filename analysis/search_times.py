@@ -89,6 +89,8 @@ def swarm(case: Case, seeds: int) -> str:
     while done < seeds:
         batch = min(batch, seeds - done)
         findings = call([*case.command("swarm", *case.swarm), f"--first={done + 1}", f"--seeds={batch}"])["findings"]
+        # A run in which nothing is decided fails as vacuous, which shows no bug.
+        findings = [each for each in findings if "nothing was judged" not in json.dumps(each)]
         if findings:
             return f"{min(finding['seed'] for finding in findings):,}"
         done, batch = done + batch, min(2 * batch, 200)

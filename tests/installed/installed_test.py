@@ -191,7 +191,7 @@ class Outside(Prefix):
         self.assertEqual(3, len(table), table)
         self.assertIn("read", table[0])
         self.assertIn("20 passed, 0 failed", call(self.own, "swarm", "parts.yaml", "--seeds", "20", cwd=self.home))
-        explore = ("explore", "ledger/scenarios/ledger.yaml", "--schedules", "300")
+        explore = ("explore", "ledger/scenarios/ledger.yaml", "--schedules", "300", "--method", "single")
         self.assertIn("kinds: [ledger_proposal]", call(self.own, *explore, cwd=self.home, code=1))  # none is sent twice
         call(self.own, *explore, "--reliable", "--liars", "0", cwd=self.home)
 
