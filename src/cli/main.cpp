@@ -129,5 +129,7 @@ int main(int argc, char** argv) {
   } catch (...) {
     fmt::print(stderr, "conclave: internal error\n");
   }
-  return conclave::kExitInternal;
+  // SimGrid's exit handlers can crash on an abandoned simulation, which would replace the exit code.
+  static_cast<void>(std::fflush(nullptr));
+  conclave::leave(conclave::kExitInternal);
 }
