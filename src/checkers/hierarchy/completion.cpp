@@ -2,14 +2,17 @@
 // bound, and the results add up. Under one epoch a task is settled once; the owner accepts the end of a job once. The
 // bound counts from the offer, or from heal_at when the network was still broken then; jobs that are due after the end
 // are not judged, and a run in which nothing could be judged does not hold. If the owner is down before a job is due,
-// the bound counts from its return. An owner that restarts without its state has forgotten its jobs.
+// the bound counts from its return. An owner that restarts without its state has forgotten its jobs. The default
+// bound follows the size of the job, but not the time that it waits behind other jobs.
 //
 // A job may grow. A root creates a task only after it has settled the creator as completed, and it ends a job only when
 // it has settled all that it has created. Further attempts of a task do not add to the number of tasks.
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -18,6 +21,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/estimate.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/offer_schedule.hpp"
 #include "words/hierarchy/events.hpp"
@@ -26,15 +30,47 @@
 namespace conclave {
 namespace {
 
+/// The time that a job needs by its own size, which the default of `within` follows.
+class JobDemand {
+ public:
+  void on_predicted(Duration lower) { planned_ = std::max(planned_, lower); }
+  void on_created(std::uint32_t task) { tasks_[task].created = true; }
+  void on_finished(std::uint32_t task, Duration elapsed) {
+    if (const auto known = tasks_.find(task); known != tasks_.end() && known->second.created) count(task, elapsed);
+  }
+  void on_exceeded(std::uint32_t task, Duration excess) { count(task, excess); }
+
+  Duration total() const { return planned_ + unplanned_; }
+
+ private:
+  struct Task {
+    bool created = false;
+    bool counted = false;
+  };
+
+  /// Only once, so that repeated executions earn no time.
+  void count(std::uint32_t task, Duration time) {
+    if (!std::exchange(tasks_[task].counted, true)) unplanned_ += time;
+  }
+
+  Duration planned_{};
+  Duration unplanned_{};
+  std::map<std::uint32_t, Task> tasks_;  ///< those that were created or exceeded their estimates
+};
+
 class Completion final : public Checker {
  public:
   struct Options {
-    Duration within = std::chrono::seconds(60);
+    std::optional<Duration> within;
     std::optional<std::uint32_t> failed_most;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("within", &Options::within, "time in which a job must end", {.least = std::chrono::nanoseconds(1)})
+              .add(
+                  "within", &Options::within,
+                  "time in which a job must end. By default 60s, or 4 times the sum of the job's predicted lower bound "
+                  "and its unplanned work if that is more",
+                  {.least = std::chrono::nanoseconds(1)})
               .add("failed_most", &Options::failed_most,
                    "maximum number of failed tasks in a job; unlimited by default");
       return table;
@@ -53,10 +89,11 @@ class Completion final : public Checker {
 
   void observe(const Event& event) override {
     if (backlog_.observe(event) || faults_.observe(event) || !roster_.truthful(event.agent) || violation_) return;
+    if (!within_) measure_demand(*event.record);
     dispatch<JobSubmitted, JobStarted, TaskCreated, TaskSettled, JobFinished, JobAccepted>(
         *event.record, Overload{
                            [&](const JobSubmitted& job) {
-                             jobs_[job.job] = {event, offered_at(event, job.job), job.tasks, false};
+                             jobs_[job.job] = {event, offered_at(event, job.job), job.tasks, false, {}};
                            },
                            [&](const JobStarted& job) {
                              growth_.erase({job.job, job.epoch.term});
@@ -84,11 +121,16 @@ class Completion final : public Checker {
   }
 
  private:
+  static constexpr Duration kWithinLeast = std::chrono::seconds(60);
+  /// Graham's bound for list scheduling is 2. The rest is for data, abilities and recovery.
+  static constexpr std::uint64_t kDemandFactor = 4;
+
   struct Job {
     EventPlace since;
     Time offered;
     std::uint64_t tasks = 0;
     bool accepted = false;
+    JobDemand demand;
   };
 
   /// What one root has done for a job since it began it.
@@ -103,10 +145,25 @@ class Completion final : public Checker {
     return backlog_.schedule(submitted.agent).counts_from(job_number(job), submitted.time);
   }
 
+  void measure_demand(const Record& record) {
+    const auto with_demand = [&](std::uint64_t id, const auto& update) {
+      if (const auto job = jobs_.find(id); job != jobs_.end() && !job->second.accepted) update(job->second.demand);
+    };
+    if (const auto* said = record.as<PerformancePredicted>())
+      with_demand(said->job, [&](JobDemand& demand) { demand.on_predicted(said->lower); });
+    if (const auto* task = record.as<TaskCreated>())
+      with_demand(task->job, [&](JobDemand& demand) { demand.on_created(task->task); });
+    if (const auto* task = record.as<TaskFinished>())
+      with_demand(task->job, [&](JobDemand& demand) { demand.on_finished(task->task, task->elapsed); });
+    if (const auto* task = record.as<EstimateExceeded>())
+      with_demand(task->job, [&](JobDemand& demand) { demand.on_exceeded(task->task, task->excess); });
+  }
+
   void check_backlog(Time end) {
+    const Duration within = within_.value_or(kWithinLeast);
     for (const AgentId id : AgentRange{agent(0), roster_.size()}) {
       if (!roster_.truthful(id) || roster_.group_of(id).protocol != "job_owner") continue;
-      if (const auto offer = backlog_.oldest(id, faults_, end); offer && std::max(offer->at, heal_at_) + within_ < end)
+      if (const auto offer = backlog_.oldest(id, faults_, end); offer && std::max(offer->at, heal_at_) + within < end)
         violation_.note(fmt::format("job {} of {}, offered at {:.6f} s, was never submitted", offer->number,
                                     roster_.name(id), seconds(offer->at)),
                         {{id}, {{"request", offer->number}}, {}});
@@ -115,11 +172,12 @@ class Completion final : public Checker {
 
   /// kNever if the owner is still down, or has lost the job with its state.
   Time deadline(const Job& job) const {
-    Time due = std::max(job.offered, heal_at_) + within_;
+    const Duration within = within_.value_or(std::max(kWithinLeast, repeated(job.demand.total(), kDemandFactor)));
+    Time due = std::max(job.offered, heal_at_) + within;
     for (const Downtime& down : faults_.downtimes(job.since.agent)) {
       if (down.window.from > due || down.window.until <= job.offered) continue;
       if (down.window.until == kNever || down.state_lost) return kNever;
-      due = std::max(due, down.window.until + within_);
+      due = std::max(due, down.window.until + within);
     }
     return due;
   }
@@ -189,7 +247,7 @@ class Completion final : public Checker {
   FaultTimeline faults_;
   OfferBacklog backlog_;
   const Time heal_at_;
-  const Duration within_;
+  const std::optional<Duration> within_;
   const std::optional<std::uint32_t> failed_most_;
   std::map<std::uint64_t, Job> jobs_;
   std::map<std::tuple<Epoch, std::uint64_t, std::uint32_t>, EventPlace> settled_;
@@ -200,11 +258,12 @@ class Completion final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<Completion>({.name = "completion",
-                                     .family = "hierarchy",
-                                     .summary = "every task is completed or reported, once, in time",
-                                     .traits = {.checker = {.property = PropertyKind::liveness}}});
+const bool registered = CheckerCatalog::add<Completion>(
+    {.name = "completion",
+     .family = "hierarchy",
+     .summary = "every task is completed or reported, once, in time",
+     // A search scales a given `within` to the length of its runs.
+     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "within: 60s"}}});
 
 }  // namespace
 }  // namespace conclave
