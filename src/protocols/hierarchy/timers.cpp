@@ -93,9 +93,20 @@ void derive_heartbeat(MemberOptions& options, const PathEstimate& path, std::uin
                       fmt::format("a manager needs that long for the heartbeats of {} subordinates", span));
 }
 
-void derive_failure_detection(MemberOptions& options, Duration round_trip, Duration burst, Derivation& derivation) {
+/// The time for which a lost message holds up the heartbeats and probes behind it. A layer that orders messages needs
+/// about two round trips for a repair, and the first repair may be lost too.
+Duration ordering_stall(const Deployment& deployment, Duration round_trip) {
+  const auto orders_here = [&](const ComponentInfo& info) {
+    return info.kind == LayerKind::kName && traits_of(info.kind, info.name).stack.role == StackRole::order &&
+           deployment.estimate.options(deployment.group.name, info.name);
+  };
+  return std::ranges::any_of(all_components(), orders_here) ? repeated(round_trip, 4) : Duration();
+}
+
+void derive_failure_detection(MemberOptions& options, Duration round_trip, Duration burst, Duration stall,
+                              Derivation& derivation) {
   const Duration beat = options.heartbeat;
-  const Duration delays = 2 * (round_trip + burst);
+  const Duration delays = 2 * (round_trip + burst) + stall;
   const bool by_timeout = options.detector == DetectorKind::timeout;
   const bool by_lease = options.election == ElectionKind::lease && options.electors > 1;
   derivation.at_least("timeout", options.timeout, std::max(beat * 7 / 2, beat + delays),
@@ -137,7 +148,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);
   if (options.heartbeat > Duration()) {
     derive_heartbeat(options, path, shape.span, derivation);
-    derive_failure_detection(options, placing, burst, derivation);
+    derive_failure_detection(options, placing, burst, ordering_stall(deployment, round_trip), derivation);
   }
   derivation.at_least("answer_within", options.answer_within, 2 * round_trip,
                       options.electors > 1 ? round_trip : Duration(), "an elector's answer may take that long");

@@ -71,9 +71,13 @@ def generate(draft: Draft) -> Case:
 
     def oracle(outcome: Json) -> Iterator[str]:
         yield from expect(sum(job.get("completed") or 0 for job in outcome["hierarchy"]["jobs"]), TASKS, "tasks done")
-        # A member that is replaced cannot cancel its sale, and lost heartbeats can cause that too.
-        if model.group != "member" and not any("loss" in fault.get("link", "") for fault in draft.faults):
-            yield from expect(outcome["auction"]["done"], TASKS, "tasks paid")
+        # A member that is replaced cannot cancel its sale. Each such payment must be reported as a repeated execution.
+        result, paid = outcome["hierarchy"], outcome["auction"]["done"]
+        lossy = any("loss" in fault.get("link", "") for fault in draft.faults)
+        interrupted = model.group == "member" and (draft.faulty or draft.longest_fault)
+        repeats = result["waste"]["repeated_executions"] if interrupted or (lossy and result["suspicions"]) else 0
+        if not TASKS <= paid <= TASKS + repeats:
+            yield f"{paid} payments for {TASKS} tasks and {repeats} excused repetitions"
 
     checks = ["role_holder", "auction_holders", "agreement", "total_order"] + ["no_duplication"] * ("witness" in layers)
     stop_at = draft.healed + 60 + 600 * draft.network.delay
