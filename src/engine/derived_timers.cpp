@@ -109,7 +109,8 @@ std::vector<DerivedTimer> derived_timers(const Value* loaded, const Value& deriv
     if (before && same_value(*before, option.value)) continue;
     const std::string name = fmt::format("{}.{}", path, option.key);
     for (DerivedTimer& inner : derived_timers(before, option.value, name)) found.push_back(std::move(inner));
-    const bool is_limit = option.key.ends_with("_max") || option.key == "cap" || option.key == "until";
+    const bool is_limit =
+        option.key.ends_with("_max") || option.key.ends_with("_wait") || option.key == "cap" || option.key == "until";
     if (const std::optional<Duration> value = duration_in(&option.value); value && !is_limit)
       found.push_back({name, *value, duration_in(before)});
   }

@@ -52,7 +52,7 @@ using Name = std::pair<AgentId, std::uint64_t>;
 class AuctionOutcome final : public StreamedOutcome {
  public:
   AuctionOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), seed_(facts.seed), ledger_(facts), waste_(ledger_.faults()) {}
+      : roster_(facts.roster), seed_(facts.seed), ledger_(facts), waste_(facts.roster, ledger_.faults()) {}
 
   EventKinds interests() const override { return AuctionLedger::kInterests; }
   std::vector<const WorkAccount*> work_accounts() const override { return {&ledger_.account()}; }

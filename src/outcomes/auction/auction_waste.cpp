@@ -13,6 +13,14 @@
 
 namespace conclave {
 
+namespace {
+
+Duration time_for(double operations, double speed) {
+  return Duration(static_cast<std::int64_t>(operations / speed * 1e9));
+}
+
+}  // namespace
+
 void AuctionWaste::observe(const Event& event) {
   dispatch<AuctionOpened, TaskAwarded, TaskHeld, TaskBegun, TaskLeft, TaskClosed, TaskPutOff, BidderAbility, Accused>(
       *event.record,
@@ -90,6 +98,7 @@ void AuctionWaste::on_closed(const Event& event, const TaskClosed& closed) {
   if (!computed) return;
   first_call_ = std::min(first_call_, task.called);
   last_done_ = event.time;
+  subcontracted_ = subcontracted_ || roster_->group_of(event.agent).protocol != "auctioneer";
   operations_ += static_cast<double>(task.operations);
   const auto later = critical_.lower_bound(task.called);
   if (later != critical_.end() && later->second >= task.operations) return;
@@ -112,15 +121,19 @@ AuctionWaste::Unpaid AuctionWaste::unpaid(Time end) const {
   return all;
 }
 
+/// The lower bound if all tasks had been called at once.
+Duration AuctionWaste::work_bound() const {
+  if (fastest_ == 0 || critical_.empty()) return {};
+  double capacity = 0;
+  for (const auto& [bidder, machine] : machines_) capacity += machine.speed * machine.cores;
+  const auto largest = static_cast<double>(critical_.begin()->second);
+  return std::max(time_for(operations_, capacity), time_for(largest, fastest_));
+}
+
 /// No task ends before the fastest machine could compute it, and all machines together must compute all tasks.
 Duration AuctionWaste::lower_bound() const {
   if (fastest_ == 0) return {};
-  const auto time_for = [](double operations, double speed) {
-    return Duration(static_cast<std::int64_t>(operations / speed * 1e9));
-  };
-  double capacity = 0;
-  for (const auto& [bidder, machine] : machines_) capacity += machine.speed * machine.cores;
-  Duration bound = time_for(operations_, capacity);
+  Duration bound = work_bound();
   for (const auto& [called, operations] : critical_)
     bound = std::max(bound, called - first_call_ + time_for(static_cast<double>(operations), fastest_));
   return bound;
@@ -139,6 +152,7 @@ OrderedJson AuctionWaste::value(Time end) const {
   if (first_call_ == kNever) return out;
   out["makespan_ns"] = (last_done_ - first_call_).count();
   out["makespan_lower_bound_ns"] = lower_bound().count();
+  out["work_lower_bound_ns"] = work_bound().count();
   return out;
 }
 
@@ -146,6 +160,9 @@ std::string AuctionWaste::summary(Time end) const {
   std::string text;
   if (first_call_ != kNever)
     text = fmt::format(" · makespan {}, lower bound {}", rounded(last_done_ - first_call_), rounded(lower_bound()));
+  // Such calls wait for earlier results, so they can follow a slow schedule and make it look optimal.
+  if (subcontracted_ && work_bound() < lower_bound())
+    text += fmt::format(", or {} if all tasks were called at once", rounded(work_bound()));
   const auto add = [&](std::uint64_t count, std::string_view what) {
     if (count > 0) text += fmt::format(" · {} {}{}", count, what, count == 1 ? "" : "s");
   };

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/event.hpp"
+#include "core/roster.hpp"
 #include "observe/fault_timeline.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/events.hpp"
@@ -16,8 +17,8 @@ namespace conclave {
 
 class AuctionWaste {
  public:
-  /// Borrows the timeline, which its owner keeps up to date.
-  explicit AuctionWaste(const FaultTimeline& faults) : faults_(&faults) {}
+  /// Borrows the roster, and the timeline, which its owner keeps up to date.
+  AuctionWaste(const Roster& roster, const FaultTimeline& faults) : roster_(&roster), faults_(&faults) {}
 
   /// Requires an emitted event.
   void observe(const Event& event);
@@ -58,8 +59,10 @@ class AuctionWaste {
   void end_execution(Execution& execution, Time now);
   /// Includes the work for tasks that their auctioneer has lost.
   Unpaid unpaid(Time end) const;
+  Duration work_bound() const;
   Duration lower_bound() const;
 
+  const Roster* roster_;
   const FaultTimeline* faults_;
   std::map<std::pair<AgentId, std::uint64_t>, Task> tasks_;  ///< by auctioneer and number
   std::map<AgentId, Machine> machines_;
@@ -74,6 +77,7 @@ class AuctionWaste {
   Time first_call_ = kNever;
   Time last_done_;
   double operations_ = 0;
+  bool subcontracted_ = false;  ///< the protocol inside a layer has decided when one of them was called
   /// Calls and operations of the tasks that no later one exceeds in both; ascending calls, descending operations.
   std::map<Time, std::uint64_t> critical_;
 };

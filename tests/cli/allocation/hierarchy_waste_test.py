@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CliTest
+from support import CHECK_FAILED, CliTest
 
 ALL_DONE = {"completion": {"failed_most": 0, "within": "300s"}}
 TWO_ROLES = [{"skill": "a"}, {"skill": "b"}]
@@ -63,6 +63,59 @@ class Deadlines(WasteTest):
         outcome = self.outcome(scenario(5, {"enforce_deadlines": True}, job, 20, [idle], requests=3, every="4s"))
         self.assertEqual(["member[4]"], [each["agent"] for each in outcome["accusations"]])
         self.assertEqual((1, 0), (outcome["waste"]["accusations"], outcome["waste"]["false_accusations"]))
+
+
+class DefaultLimits(WasteTest):
+    def run_with(self, document, checks, **options):
+        return self.run_json(self.write("scenario.yaml", json.dumps({**document, "checks": checks})), "--no-trace", **options)
+
+    def test_the_limit_of_completion_follows_the_job(self):
+        slow = {"heartbeat": "2s"}
+        jobs = ({"tasks": 2, "work": "100Gf"},
+                {"graph": [{"work": "1Gf", "actual_work": "100Gf"}]},
+                {"graph": [{"work": "1Gf", "creates": [{"type": "part"}]}], "types": [{"name": "part", "work": "100Gf"}]})
+        for job in jobs:
+            with self.subTest(job):
+                self.run_with(scenario(3, slow, job, 110), ["completion"])
+        self.run_with(scenario(3, slow, jobs[0], 110), [{"completion": {"within": "60s"}}], code=CHECK_FAILED)
+
+    def test_waiting_behind_other_jobs_does_not_extend_it(self):
+        queued = scenario(3, {"heartbeat": "2s"}, {"tasks": 2, "work": "10Gf"}, 110, requests=9, every="1s")
+        self.run_with(queued, ["completion"], code=CHECK_FAILED)
+
+    def test_losses_under_an_ordering_layer_replace_no_member(self):
+        document = scenario(7, {"span": 2}, {"tasks": 4, "work": "1Gf"}, 40, [{"link": "loss", "probability": "2%"}],
+                            layers=["exactly_once", "fifo"])
+        document["platform"]["star"]["latency"] = "75ms"
+        self.assertEqual(0, self.run_with(document, ["completion"])["outcome"]["hierarchy"]["suspicions"])
+
+
+class Pipeline(WasteTest):
+    def sell(self, options, stop_at):
+        """Runs 12 tasks of 5 s through 2 leaders and 6 contractors."""
+        document = {**scenario(3, options, {"tasks": 12, "work": "5Gf"}, stop_at), "checks": ["capacity"]}
+        document["agents"][0].update(stack=["auctioned", "hierarchy_member"], auctioned={"auctioneer": {"bidders": "contractor"}})
+        document["agents"].append({"group": "contractor", "count": 6, "stack": ["bidder"]})
+        document["platform"]["star"]["hosts"] += 6
+        return self.write("scenario.yaml", json.dumps(document))
+
+    def test_the_bound_of_the_work_shows_idle_contractors(self):
+        file = self.sell({}, 40)
+        waste = self.run_json(file, "--no-trace")["outcome"]["auction"]["waste"]
+        self.assertGreater(waste["makespan_ns"], 30e9)
+        self.assertAlmostEqual(10, waste["work_lower_bound_ns"] / 1e9, delta=0.01)
+        self.assertIn("or 10 s if all tasks were called at once", self.conclave("run", file, "--no-trace").stdout)
+
+    def test_a_leader_sells_one_task_for_each_declared_core(self):
+        file = self.sell({"all_cores": True, "machine": {"cores": 3, "speed": "1Gf"}}, 40)
+        auction = self.run_json(file, "--no-trace")["outcome"]["auction"]
+        self.assertEqual(12, auction["done"])
+        self.assertLess(auction["waste"]["makespan_ns"], 20e9)
+
+    def test_an_unfinished_run_does_not_blame_the_limit_on_waiting(self):
+        printed = self.conclave("run", self.sell({}, 8), "--no-trace").stdout
+        self.assertIn("still open", printed)
+        self.assertNotIn("busy_wait", printed)
 
 
 class Recovery(WasteTest):
