@@ -446,6 +446,7 @@ NOT_SHOWN = {
     "job_owner.job.types.name": "`creates` refers to it, so it cannot change alone",
     "raft.f": "it is only checked against `count`, and bounds a search, which a note says",
     "swim_layer.notify": "no built-in protocol reads the notices",
+    "maelstrom.busy_limit": "it limits real CPU time, so its effect depends on the machine",
     **{f"maelstrom.{option}": "it acts on the program's process" for option in ("environment", "disk", "memory")},
     **{option: "nodes and clients must agree on it, so it cannot change alone"
        for option in ("maelstrom.first", "maelstrom.names", "maelstrom_client.names")},
