@@ -71,11 +71,12 @@ def latest_ends(arrivals: Sequence[float], times: Sequence[float]) -> list[float
     return [end for count, end in periods for _ in range(count)]
 
 
-def losses(result: Json, repeats: int) -> Iterator[str]:
+def losses(result: Json, repeats: int, needless: frozenset[str] = frozenset()) -> Iterator[str]:
+    """`needless` names the members that are able to do none of the tasks."""
     waste = result["waste"]
     if result["accusations"] or result["observed_abilities"]:
         yield f"honest members are accused: {result['accusations'] or result['observed_abilities']}"
-    if waste["unplaced_members"] or waste["fallbacks"]:
+    if waste["unplaced_members"] > len(needless.intersection(result["unassigned_agents"])) or waste["fallbacks"]:
         yield f"{result['unassigned_agents']} have no place, and {waste['fallbacks']} tasks ran as fallbacks"
     if waste["repeated_executions"] > repeats:
         yield f"{waste['repeated_executions']} repeated executions, limit {repeats}"
@@ -127,6 +128,8 @@ def own_workers(draft: Draft) -> Case:
     arrivals = add_stream(draft, jobs, max(least) * draft.random.choice([1, 10]))
     crashed = add_fault(draft, count, arrivals[-1] - START + least[-1])
     tasks = sum(len(job.executed()) for job in jobs)
+    needed = {task.skill for job in jobs for task in job.executed()}
+    needless = frozenset(f"member[{rank}]" for rank, member in enumerate(members) if not needed & {None, *member.skills})
     recovery = (2 + 40 * draft.network.delay) * len(crashed)
 
     def due(managers: int) -> list[float]:
@@ -138,7 +141,7 @@ def own_workers(draft: Draft) -> Case:
         yield from expect(sum(job["completed"] for job in result["jobs"]), tasks, "tasks done")
         # A late task may get a copy, and a crashed member below the root takes those of its branch with it.
         copies = options["speculate"] or (options["enforce_deadlines"] and "wrong estimates" in draft.features)
-        yield from losses(result, tasks if copies or any(crashed) else 0)
+        yield from losses(result, tasks if copies or any(crashed) else 0, needless)
         for job, arrival, end, bound in zip(result["jobs"], arrivals, due(result["structure"]["managers"]), least):
             if job["latency_ns"] > (end - arrival) * 1e9:
                 yield f"a job took {job['latency_ns'] / 1e9:.1f} s, limit {end - arrival:.1f} s"
