@@ -156,6 +156,19 @@ class Roles(WasteTest):
         workers = {role["agent"] for role in outcome["assignments"] if role["role"] == "work"}
         self.assertLessEqual({"member[4]", "member[5]"}, workers)
 
+    def test_roles_follow_a_job_that_joins_an_open_one(self):
+        def job(a, b):
+            return {"graph": [{"work": "1Gf", "skill": "a"}] * a + [{"work": "1Gf", "skill": "b"}] * b}
+        options = {"roles": TWO_ROLES, "profiles": [{"first": 0, "count": 9, "abilities": [90, 100, 100]}]}
+        document = scenario(9, options, job(14, 1), 70)
+        document["agents"].append({"group": "later", "count": 1, "stack": ["job_owner"], "job_owner": {"job": job(1, 60)},
+                                   "workload": {"requests": 1, "start": "500ms"}})
+        document["platform"]["star"]["hosts"] += 1
+        document["checks"] += ["reorganisations", "prediction"]
+        outcome = self.outcome(document)
+        self.assertLess(max(each["latency_ns"] for each in outcome["jobs"]), 15e9)  # 76 s of work for 8 workers
+        self.assertEqual(0, outcome["waste"]["repeated_executions"])
+
     def test_roles_share_the_computing_power(self):
         document = scenario(10, {"roles": TWO_ROLES}, {"tasks": 64, "kinds": 2, "work": "1Gf"}, 10)
         self.assert_makespan(4, self.outcome(self.hosts(document, [1] * 9 + [8])))

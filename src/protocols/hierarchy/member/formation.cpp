@@ -151,10 +151,22 @@ void HierarchyMember::reconsider(const View& view, Outbox& out) {
   enact(view, office_.found(view, known_, out), out);
 }
 
-/// Before jobs begin: they may need a role that the jobs before them did not.
+/// Before jobs begin: they may need a role that the jobs before them did not, or another mix of roles.
 void HierarchyMember::refill_roles(const View& view, Outbox& out) {
   if (office_.can_refill(view.self, place_.nodes()))
-    reorganise(view, place_.nodes(), "a job needs a vacant role", kNobody, out);
+    return reorganise(view, place_.nodes(), "a job needs a vacant role", kNobody, out);
+  const auto change =
+      may_change(view) ? office_.better_roles(view.self, place_.nodes(), options_.hysteresis) : std::nullopt;
+  if (!change) return;
+  staffing_.note_change(view.now);
+  known_.revision++;
+  out.emit(Reorganised{.epoch = known_,
+                       .reason = "another mix of roles suits the open jobs",
+                       .about = kNobody,
+                       .forced = false,
+                       .gain = change->gain,
+                       .price = change->price});
+  enact(view, office_.found(view, known_, out), out);
 }
 
 /// A manager that comes to its beats too late has more to hear than it can: the root halves the span, if that has gone

@@ -56,4 +56,29 @@ std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
   return held;
 }
 
+RoleTimes role_times(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes, std::size_t roles) {
+  std::vector<double> work(roles), power(roles);
+  double all_work = 0, all_power = 0;
+  for (const JobTask& task : tasks)
+    if (task.kind < roles) work[task.kind] += static_cast<double>(task.flops);
+  for (const OrgNode& node : nodes) {
+    if (node.skills == 0) continue;
+    const double own = static_cast<double>(node.speed) * node.cores;
+    all_power += own;
+    for (std::size_t role = 0; role < roles; role++)
+      if (node.skills >> role & 1) power[role] += role < node.paces.size() ? own * node.paces[role] / 1000 : own;
+  }
+  const auto time_for = [](double operations, double speed) {
+    return Duration(static_cast<std::int64_t>(std::min(operations / speed, seconds(kLongestDuration)) * 1e9));
+  };
+  RoleTimes times;
+  for (std::size_t role = 0; role < roles; role++) {
+    if (power[role] == 0) continue;
+    all_work += work[role];
+    times.busiest = std::max(times.busiest, time_for(work[role], power[role]));
+    times.even = time_for(all_work, all_power);
+  }
+  return times;
+}
+
 }  // namespace conclave

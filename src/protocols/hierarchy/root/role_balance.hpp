@@ -5,6 +5,7 @@
 #include <map>
 #include <vector>
 
+#include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/profile.hpp"
 
 namespace conclave {
@@ -26,5 +27,13 @@ struct RoleCandidate {
 /// Each takes the role with the most work for its power, as in the longest-processing-time rule (Graham 1969).
 std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
                                          const std::vector<RoleCandidate>& candidates);
+
+struct RoleTimes {
+  Duration busiest{};  ///< the longest time that the holders of one role need for its work
+  Duration even{};     ///< the time if all workers shared that of all roles
+};
+
+/// Leaves out the roles that have no holder. Requires nodes with speeds.
+RoleTimes role_times(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes, std::size_t roles);
 
 }  // namespace conclave

@@ -6,6 +6,7 @@
 
 #include "core/clock.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
+#include "protocols/hierarchy/root/role_balance.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -320,6 +321,23 @@ std::optional<RootOffice::Change> RootOffice::better_design(const View& view, co
   const Change change{as_is - anew, price_of(plan.nodes.size())};
   const auto least = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.count()) * margin.value()));
   return change.gain > change.price + least ? std::optional(change) : std::nullopt;
+}
+
+std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const std::vector<OrgNode>& nodes,
+                                                           Probability margin) const {
+  if (rules_.roles.size() < 2 || jobs_.size() < 2 || ledgers_.size() >= jobs_.size()) return std::nullopt;
+  const std::vector<JobTask> tasks = all_tasks();
+  const auto times_of = [&](std::vector<OrgNode> design) {
+    rate(design);
+    return role_times(tasks, design, rules_.roles.size());
+  };
+  const RoleTimes as_is = times_of(nodes);
+  if (as_is.busiest / 2 < as_is.even) return std::nullopt;  // without the cost of a design
+  const JobPlan plan = choose_plan(root, {});
+  const Duration anew = times_of(plan.nodes).busiest;
+  const Change change{as_is.busiest - anew, price_of(plan.nodes.size())};
+  const auto least = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.busiest.count()) * margin.value()));
+  return change.gain >= anew && change.gain > change.price + least ? std::optional(change) : std::nullopt;
 }
 
 void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std::uint32_t ability) {

@@ -69,6 +69,8 @@ class RootOffice {
   };
   /// What a new design would gain and cost, if the gain is above the price by that share of the makespan.
   std::optional<Change> better_design(const View& view, const std::vector<OrgNode>& nodes, Probability margin) const;
+  /// The same for a job that joins open ones, if new roles would at least halve the time of the busiest role.
+  std::optional<Change> better_roles(AgentId root, const std::vector<OrgNode>& nodes, Probability margin) const;
   /// Most that may report to one: as designed, by itself or by the root before it.
   std::uint32_t span(const std::vector<OrgNode>& nodes) const { return std::max(span_, widest(nodes)); }
   /// Whether leaders of teams exchange work.
