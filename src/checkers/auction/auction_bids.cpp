@@ -24,19 +24,13 @@ class AuctionBids final : public Checker {
   EventKinds interests() const override { return {EventKind::emitted, EventKind::delivered}; }
 
   void observe(const Event& event) override {
-    if (event.kind == EventKind::delivered) {
-      if (const auto step = step_began_.find(event.agent); step != step_began_.end()) step->second = event.time;
-      return;
-    }
+    if (event.kind == EventKind::delivered) return on_delivered(event);
     if (const auto* placed = event.record->as<BidPlaced>())
       return void(placed_[{placed->auctioneer, placed->auction, placed->task, event.agent}].insert(placed->price));
     if (!roster_.truthful(event.agent)) return;
     dispatch<AuctionOpened, BidTaken, BidRefused, BidScored>(
         *event.record, Overload{
-                           [&](const AuctionOpened& opened) {
-                             deadlines_[{event.agent, opened.auction}] = {opened.deadline, event};
-                             step_began_.try_emplace(event.agent, event.time);
-                           },
+                           [&](const AuctionOpened& opened) { on_opened(event, opened); },
                            [&](const BidTaken& taken) { on_taken(event, taken); },
                            [&](const BidRefused& refused) {
                              if (refused.reason == "withdrawn")
@@ -44,7 +38,10 @@ class AuctionBids final : public Checker {
                            },
                            [&](const BidScored& scored) { on_scored(event, scored); },
                        });
-    if (const auto ended = open_.observe(event)) forget(*ended);
+    if (const auto ended = open_.observe(event)) {
+      open_.forget(*ended);
+      ended_[event.agent].emplace(deadlines_.at(*ended).first, ended->second);
+    }
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -62,6 +59,24 @@ class AuctionBids final : public Checker {
     Millionths price;
     EventPlace at;
   };
+
+  void on_opened(const Event& event, const AuctionOpened& opened) {
+    const AuctionName name{event.agent, opened.auction};
+    const auto earlier = deadlines_.find(name);
+    if (earlier != deadlines_.end() && ended_[event.agent].erase({earlier->second.first, opened.auction})) forget(name);
+    deadlines_[name] = {opened.deadline, event};
+    step_began_.try_emplace(event.agent, event.time);
+  }
+
+  /// An auction can end before its deadline, and bids can be taken until then.
+  void on_delivered(const Event& event) {
+    const auto step = step_began_.find(event.agent);
+    if (step == step_began_.end()) return;
+    step->second = event.time;
+    auto& ended = ended_[event.agent];
+    for (; !ended.empty() && ended.begin()->first < event.time; ended.erase(ended.begin()))
+      forget({event.agent, ended.begin()->second});
+  }
 
   void on_taken(const Event& event, const BidTaken& taken) {
     const auto deadline = deadlines_.find({event.agent, taken.auction});
@@ -92,9 +107,7 @@ class AuctionBids final : public Checker {
     kept_.insert({event.agent, scored.auction});
   }
 
-  /// A bid that is taken later counts as taken after the deadline.
   void forget(const AuctionName& name) {
-    open_.forget(name);
     deadlines_.erase(name);
     erase_auction(taken_, {name.first, name.second, agent(0)});
     if (!kept_.contains(name)) erase_auction(placed_, {name.first, name.second, 0, agent(0)});
@@ -120,6 +133,8 @@ class AuctionBids final : public Checker {
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, EventPlace> taken_;
   std::map<AgentId, Time> step_began_;  ///< of the latest message, by auctioneer
   OpenAuctions open_;
+  /// By auctioneer, the deadlines and numbers of the auctions that have ended and are not yet forgotten.
+  std::map<AgentId, std::set<std::pair<Time, std::uint64_t>>> ended_;
   std::vector<Scored> doubtful_;  ///< not placed so when they were scored
   std::set<AuctionName> kept_;    ///< the auctions of those
   std::uint64_t scored_ = 0;

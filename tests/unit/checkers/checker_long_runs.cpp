@@ -99,6 +99,26 @@ TEST_CASE("long runs: an award and a payment for a forgotten auction are found")
   CHECK(payments.verdict().detail.ends_with("for task 1, for the second time"));
 }
 
+TEST_CASE("long runs: an auction that ends early can take bids until its deadline") {
+  for (const int deadline_ms : {100, 50}) {
+    CAPTURE(deadline_ms);
+    LongRun run("auction_bids");
+    AuctionOpened opened;
+    opened.auction = 1;
+    opened.deadline = Time(std::chrono::milliseconds(deadline_ms));
+    opened.tasks.emplace_back().number = 1;
+    run.tell(0, std::move(opened));
+    run.tell(0, TaskClosed{.auction = 1, .task = 1, .done = true, .bidder = agent(1)});
+    run.tell(2, BidPlaced{.auctioneer = agent(0), .auction = 1, .task = 1, .price = 5});
+    run.events = 100;
+    run.checker->observe(
+        {.time = Time(std::chrono::milliseconds(100)), .agent = agent(0), .kind = EventKind::delivered});
+    run.tell(0, BidTaken{.auction = 1, .bidder = agent(2)});
+    run.tell(0, BidScored{.auction = 1, .task = 1, .bidder = agent(2), .price = 5});
+    CHECK(run.verdict().holds == (deadline_ms == 100));
+  }
+}
+
 TEST_CASE_TEMPLATE("long runs: a book finds and lists the copies of all kinds of messages", Mark, std::uint64_t,
                    double) {
   const std::vector<Addressees> kinds{{agent(4), 1, {}},
