@@ -34,7 +34,7 @@ class InnovationArchive {
 
   std::vector<Features> past_;  ///< a ring once it is full
   std::size_t oldest_ = 0;
-  /// The entries of `past_` with their counts. Most bidders always promise the same, so there are few.
+  /// The entries of `past_` with their counts, ascending. Most bidders always promise the same, so there are few.
   std::vector<std::pair<Features, std::size_t>> distinct_;
   mutable std::optional<Millionths> median_;  ///< of the sparseness of its own entries; computed on demand
 };
