@@ -40,7 +40,8 @@ def measure(program: str, scenario: dict, cpu_limit: int, huge_pages: bool = Tru
         path = os.path.join(folder, "scenario.yaml")
         with open(path, "w", encoding="utf-8") as file:
             json.dump(scenario, file)
-        command = [program, "run", path, "--no-trace", "--threads", "1", "--any-memory", "--out", folder + "/run"]
+        command = [program, "run", path, "--no-trace", "--threads", "1", "--any-memory", "--cause-runs=0",
+                   "--out", folder + "/run"]
         child = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=errors,
                                  preexec_fn=lambda: prepare_child(cpu_limit, huge_pages))
         _, status, usage = os.wait4(child.pid, 0)
