@@ -456,7 +456,8 @@ class Bidder final : public Protocol {
   void on_start(const View& view, AgentId from, const ContractStart& start, Outbox& out) {
     const std::optional<std::uint64_t> number = job_of(from, start.task);
     if (!number || jobs_.at(*number).held || jobs_.at(*number).attempt != start.attempt) return;
-    if (jobs_.at(*number).auction != start.auction) return;
+    // A duplicate can arrive while the result is under way, when the task is no longer held.
+    if (jobs_.at(*number).auction != start.auction || jobs_.at(*number).executed) return;
     out.cancel_timer({.name = kPatience, .id = *number});
     if (jobs_.at(*number).query_after > Duration::zero()) out.cancel_timer({.name = kOverdue, .id = *number});
     begin(view, *number, deadlines_.received(view, from, start.until), out);

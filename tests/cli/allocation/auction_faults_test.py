@@ -254,5 +254,12 @@ class Excuses(AuctionTest):
         self.assertEqual(checks(""), checks('{ behaviour: slow, agents: "bidder[0]", by: 1s, kinds: [contract_cancelled] }'))
 
 
+class Duplicates(CliTest):
+    def test_a_start_that_arrives_again_while_the_result_is_under_way_is_ignored(self):
+        scenario = auction(task="operations: 10Mf, result: 20MB", faults="{ link: duplicate, copies: 2, within: 100ms }")
+        report = self.run_json(self.write("s.yaml", scenario), "--no-trace")
+        self.assertIn("10 tasks done", report["checks"][1]["detail"])
+
+
 if __name__ == "__main__":
     unittest.main()
