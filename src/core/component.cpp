@@ -18,6 +18,12 @@ std::vector<ComponentInfo>& components() {
   return all;
 }
 
+/// The components are sorted by kind and name. Returns the first that is not before these.
+std::vector<ComponentInfo>::iterator component_position(std::string_view kind, std::string_view name) {
+  const auto key = [](const ComponentInfo& component) { return std::pair(component.kind, component.name); };
+  return std::ranges::lower_bound(components(), std::pair(kind, name), {}, key);
+}
+
 }  // namespace
 
 const std::vector<ComponentInfo>& all_components() {
@@ -25,16 +31,11 @@ const std::vector<ComponentInfo>& all_components() {
 }
 
 void note_component(const ComponentInfo& info) {
-  std::vector<ComponentInfo>& all = components();
-  const auto key = [](const ComponentInfo& component) { return std::pair(component.kind, component.name); };
-  const auto at =
-      std::lower_bound(all.begin(), all.end(), key(info),
-                       [&](const ComponentInfo& component, const auto& wanted) { return key(component) < wanted; });
-  if (at != all.end() && key(*at) == key(info)) {
+  if (find_component(info.kind, info.name)) {
     fmt::print(stderr, "internal error: two components are the {} \"{}\"\n", info.kind, info.name);
     std::abort();
   }
-  ComponentInfo& added = *all.insert(at, info);
+  ComponentInfo& added = *components().insert(component_position(info.kind, info.name), info);
   // Facts that can be declared in two ways.
   added.crash_faults_only = info.crash_faults_only || info.traits.replica.quorum == QuorumRule::majority;
   if (info.kind == LayerKind::kName && info.family == "gossip" && info.traits.stack.role == StackRole::undeclared)
@@ -53,9 +54,8 @@ void note_declared_component(const ComponentInfo& info, bool taken) {
 }
 
 const ComponentInfo* find_component(std::string_view kind, std::string_view name) {
-  for (const ComponentInfo& component : components())
-    if (component.kind == kind && component.name == name) return &component;
-  return nullptr;
+  const auto found = component_position(kind, name);
+  return found != components().end() && found->kind == kind && found->name == name ? &*found : nullptr;
 }
 
 const Traits& traits_of(std::string_view kind, std::string_view name) {

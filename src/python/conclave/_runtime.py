@@ -18,6 +18,7 @@ from ._warnings import run_notes, run_warnings
 
 __all__ = ["JsonArray", "Library", "ReadOnlyDict", "Record", "run_notes", "run_warnings", "save_open_files", "wrap_built_in"]
 _PACKAGE_FOLDER = os.path.dirname(__file__)
+_frozen = False
 
 
 def start() -> None:
@@ -32,8 +33,10 @@ def start() -> None:
 
 
 def begin_execution() -> None:
-    if not gc.get_freeze_count():
+    global _frozen
+    if not _frozen:  # gc.get_freeze_count() would visit every frozen object
         gc.freeze()  # later collections skip all that has been imported
+        _frozen = True
     unobserved_exceptions()
     _warnings.begin_execution()
     _guards.start_watchdog()
