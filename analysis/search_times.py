@@ -84,17 +84,17 @@ def explore(case: Case, seed: int, bounds: list[str], more: tuple[str, ...] = ()
     return Result("found" in report, report["schedules"], cpu_s() - started)
 
 
-def swarm(case: Case, seeds: int) -> str:
-    done, batch = 0, 10
-    while done < seeds:
+def swarm(case: Case, seeds: int, samples: int) -> str:
+    """The seeds from one failure to the next are independent samples of the seeds needed, like searches with other seeds."""
+    done, batch, failing = 0, 10, [0]
+    while done < seeds and len(failing) <= samples:
         batch = min(batch, seeds - done)
         findings = call([*case.command("swarm", *case.swarm), f"--first={done + 1}", f"--seeds={batch}"])["findings"]
         # A run in which nothing is decided fails as vacuous, which shows no bug.
-        findings = [each for each in findings if "nothing was judged" not in json.dumps(each)]
-        if findings:
-            return f"{min(finding['seed'] for finding in findings):,}"
+        failing += sorted({each["seed"] for each in findings if "nothing was judged" not in json.dumps(each)})
         done, batch = done + batch, min(2 * batch, 200)
-    return f"none in {seeds:,}"
+    gaps = [Result(True, later - earlier, 0) for earlier, later in zip(failing, failing[1:samples + 1])]
+    return summary(gaps + [Result(False, seeds, 0)] * (samples - len(gaps)))
 
 
 def random_faults(group: str, timeout_ms: int, *, byzantine: bool, disks: bool) -> tuple[str, ...]:
@@ -177,7 +177,7 @@ class Benchmark:
         results = self.searches(case)
         repeats = self.options.slow and any(result.found for result in results)
         slow = [summary([explore(case, 1, self.bounds, case.slow)]) if repeats else "–"] if case.slow else []
-        seeds = swarm(case, self.options.swarm) if self.options.swarm else "–"
+        seeds = swarm(case, self.options.swarm, self.options.seeds) if self.options.swarm else "–"
         return [case.title, summary(results), f"{max(result.cpu_s for result in results):.1f} s", *slow, seeds]
 
     def published(self) -> Iterator[str]:
@@ -198,8 +198,9 @@ class Benchmark:
         results = {case.title: self.searches(case) for case in self.chosen(mutants(self.options.build))}
         found = {title: each for title, each in results.items() if any(result.found for result in each)}
         rows = [[f"found: {len(found)}", ", ".join(f"{title} {summary(each)}" for title, each in found.items())],
-                [f"not found: {len(results) - len(found)}", ", ".join(title for title in results if title not in found)]]
-        yield from table(["result", "mutants, with the schedules needed"], iter(rows))
+                [f"not found: {len(results) - len(found)}",
+                 ", ".join(f"{title} {each[0].executions:,}" for title, each in results.items() if title not in found)]]
+        yield from table(["result", "mutants, with the schedules needed or tried"], iter(rows))
 
     def repaired(self) -> Iterator[str]:
         def row(case: Case) -> list[str]:
