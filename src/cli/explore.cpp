@@ -82,6 +82,8 @@ void print(const Json& report) {
   fmt::print("{} distinct executions; {}\n", report["kinds"].get<std::uint64_t>(), model_text(report));
   fmt::print("{}\n", time_text(report["fault_model"]));
   if (!report.contains("found")) fmt::print("{}\n", not_tried_text(report));
+  if (!report.contains("found") && !report["relaxed"].empty())
+    fmt::print("not enforced: {}\n", fmt::join(report["relaxed"].get<std::vector<std::string>>(), ", "));
   std::size_t goal = 0;
   if (!report["fault_model"]["f"].is_null())  // the situations are those of consensus
     for (const Json& count : report["situations"])

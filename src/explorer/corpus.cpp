@@ -20,7 +20,9 @@ void Corpus::offer(SearchState::Entry entry, bool by_kind) {
 
 void Corpus::add_to_index(std::size_t position) {
   const SearchState::Entry& entry = state_.entries[position];
-  if (entry.workload == SearchWorkload::concurrent && kinds_.insert(entry.kind).second)
+  // Variations by view would inherit random faults, which are slow to execute and upset their exact steps.
+  const bool exact = std::ranges::all_of(entry.schedule, [](const Deviation& each) { return each.percent == 100; });
+  if (exact && entry.workload == SearchWorkload::concurrent && kinds_.insert(entry.kind).second)
     by_fitness_[entry.fitness].push_back(position);
   if (!entry.features.empty()) by_conflict_[index(entry.workload)][entry.conflict].push_back(position);
   for (const StateFeature feature : entry.features) claimed_[feature] = true;

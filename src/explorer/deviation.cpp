@@ -64,7 +64,7 @@ Value link_fault(const Deviation& deviation, const Roster& roster) {
   for (const Value::Entry& option : options.entries) entry.set(option.key, option.value);
   if (deviation.percent < 100) entry.set("probability", Value::scalar(fmt::format("{}%", deviation.percent)));
   if (deviation.act == Deviation::Act::part) {
-    const AgentSet rest = everybody(roster) & ~deviation.others;
+    const AgentSet rest = far_side(deviation, roster);
     entry.set("between", Value::list({selection(deviation.others, roster), selection(rest, roster)}));
   } else {
     if (deviation.agent != kNobody) entry.set("senders", selection(only(deviation.agent), roster));
@@ -129,6 +129,12 @@ AgentSet set_of(AgentRange agents) {
 
 AgentSet everybody(const Roster& roster) {
   return roster.size() == kExploredAgentsMax ? ~AgentSet{0} : (AgentSet{1} << roster.size()) - 1;
+}
+
+AgentSet far_side(const Deviation& partition, const Roster& roster) {
+  if (partition.agent == kNobody) return everybody(roster) & ~partition.others;
+  if ((partition.others & only(partition.agent)) == 0) return only(partition.agent);
+  return set_of(roster.group_of(partition.agent).agents) & ~partition.others;
 }
 
 AgentSet liars_of(const Schedule& schedule) {

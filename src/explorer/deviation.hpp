@@ -39,7 +39,7 @@ struct Deviation {
   enum class Act : std::uint8_t {
     lose,      ///< copies to `others` never arrive
     delay,     ///< they arrive later by `by`
-    part,      ///< nothing passes between `others` and the rest
+    part,      ///< nothing passes between `others` and their far_side()
     restart,   ///< the agent is off for a time, and keeps what it knew
     miss,      ///< a Byzantine agent's twin does not hear what `others` say
     tell,      ///< it sends `others` the messages of its twin
@@ -55,7 +55,7 @@ struct Deviation {
     reseed,         ///< the run has the seed `nth`
   };
   Act act{};
-  AgentId agent = kNobody;           ///< the sender; kNobody for all senders and for `part`
+  AgentId agent = kNobody;           ///< the sender, or kNobody for all; for `part` see far_side()
   AgentSet others = 0;               ///< at the other end
   const RecordType* kind = nullptr;  ///< of the messages; nullptr for all
   NumberFilter view;
@@ -86,6 +86,10 @@ using Schedule = std::vector<Deviation>;
 inline constexpr std::size_t kDeviationsMax = 12;
 
 AgentSet everybody(const Roster& roster);
+
+/// The agents that a `part` separates from its `others`. Without an `agent` these are all the rest. If the agent is
+/// one of the `others`, they are the rest of its group, and otherwise it alone.
+AgentSet far_side(const Deviation& partition, const Roster& roster);
 
 /// The agents that are Byzantine in it.
 AgentSet liars_of(const Schedule& schedule);

@@ -205,6 +205,7 @@ std::string run_search(const Exploration& exploration, const SearchOptions& opti
               {"situations", std::move(situations)},
               {"tried", std::move(tried)},
               {"not_tried", std::move(not_tried)},
+              {"relaxed", searched.relaxed},
               {"search_s", seconds_taken},
               {"warnings", search_warnings(scenario, survey, adversary, result)},
               {"interrupted", interrupt_asked.load()}};

@@ -360,7 +360,7 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
   fault.rule = rule(name, options);
   const std::uint32_t count = scenario_.roster.size();
   if (deviation.act == Deviation::Act::part) {
-    const LinkSide island = side(deviation.others, count), rest = side(~deviation.others, count);
+    const LinkSide island = side(deviation.others, count), rest = side(far_side(deviation, scenario_.roster), count);
     fault.directions = {{island, {rest}}, {rest, {island}}};
   } else {
     fault.directions = {{deviation.agent == kNobody ? LinkSide{} : side(only(deviation.agent), count),

@@ -27,7 +27,8 @@ constexpr double kJobGraceSeconds = 1;
 /// Until then few schedules have been kept, and random ones find more than their variations.
 constexpr std::uint64_t kEarlyGenerations = 2;
 
-/// The methods of the jobs, repeated to fill a generation. While single deviations remain, they take 3 of 8 jobs.
+/// The methods of the jobs, repeated to fill a generation. While single deviations remain, they take 3 of 8 jobs, and
+/// the search counts as early. So without Byzantine agents, at least 3 of 8 jobs are always random.
 std::span<const SearchMethod> portfolio(bool early, bool has_views, bool byzantine) {
   using enum SearchMethod;
   static constexpr std::array kByzantine{all, random, timed, all, timed, all, timed, all};
@@ -106,8 +107,9 @@ class Search {
     const Stream draws = Stream(options_.seed, "explore").child(state_.generation);
     const std::uint64_t parents = std::min(kParentsMax, kParentsGrowth * (state_.generation + 1));
     const SearchMethod chosen = options_.method;
+    const bool early = state_.generation < kEarlyGenerations || !state_.all_single;
     const std::span<const SearchMethod> methods =
-        portfolio(state_.generation<kEarlyGenerations, options_.has_views, context_.adversary.byzantine> 0);
+        portfolio(early, options_.has_views, context_.adversary.byzantine > 0);
     std::vector<SearchJob> jobs;
     std::uint64_t next_single = state_.next_single;
     std::size_t others = 0;

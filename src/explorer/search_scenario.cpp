@@ -172,6 +172,29 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
   return set;
 }
 
+std::vector<std::string> relaxed_checks(const Scenario& given) {
+  std::vector<std::string> relaxed;
+  const auto traits = [](const CheckerCatalog::Chosen& check) -> const CheckerTraits& {
+    return traits_of(CheckerKind::kName, check.name).checker;
+  };
+  const bool any_searched = std::ranges::any_of(given.checks, &CheckerTraits::searched, traits);
+  for (const CheckerCatalog::Chosen& check : given.checks) {
+    if (any_searched && !traits(check).searched) {
+      relaxed.push_back(fmt::format("all of `{}`", check.name));
+      continue;
+    }
+    Value searched = check.options;
+    replace_options(searched, traits(check).search_options);
+    for (const Value::Entry& option : check.options.entries) {
+      const Value* replaced = searched.find(option.key);
+      const bool bounds_time = std::ranges::find(kTimeBounds, option.key) != std::end(kTimeBounds);
+      if (option.value.is_scalar() && (bounds_time || !replaced || replaced->text != option.value.text))
+        relaxed.push_back(fmt::format("`{}: {}` of `{}`", option.key, option.value.text, check.name));
+    }
+  }
+  return relaxed;
+}
+
 SearchVariant load_variant(const std::string& file, const Scenario& given, Duration heal,
                            const std::vector<std::string>& set) {
   const auto is_safety = [](const CheckerCatalog::Chosen& check) {
@@ -189,6 +212,7 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
   std::vector<std::string> common = options.set;
   Scenario given = loaded_with(file, common);
   require_searchable(given, file);
+  std::vector<std::string> relaxed = relaxed_checks(given);
   if (leave_out_unsearched(given, common)) given = loaded_with(file, common);
   // The shortened workload would send its last messages during losses that the scenario's own workload outlasts.
   // Gossip is checked from the start, so it must not meet losses that the scenario's `heal_at` excuses.
@@ -200,7 +224,8 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
   common.push_back(fmt::format("heal_at={}", text(heal)));
   std::vector<std::string> concurrent = common, paced = common;
   shorten_workloads(given, options.requests, concurrent);
-  SearchScenario searched{load_variant(file, given, heal, concurrent), std::nullopt, losses_removed};
+  SearchScenario searched{load_variant(file, given, heal, concurrent), std::nullopt, losses_removed,
+                          std::move(relaxed)};
   if (options.paced && pace_workloads(given, options.requests, heal, paced))
     searched.paced = load_variant(file, given, heal, paced);
   return searched;

@@ -38,6 +38,8 @@ struct SearchScenario {
   SearchVariant concurrent;
   std::optional<SearchVariant> paced;  ///< if some client has several requests before `heal_at`
   bool losses_removed = false;         ///< the scenario's own faults that lose messages are outside its fault model
+  /// The checks that the search leaves out and the options that it relaxes, such as "`within: 1s` of `progress`".
+  std::vector<std::string> relaxed{};
 
   const SearchVariant& of(SearchWorkload workload) const {
     return workload == SearchWorkload::paced ? paced.value() : concurrent;

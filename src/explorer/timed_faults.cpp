@@ -83,6 +83,7 @@ TimedFaults::TimedFaults(const Execution& execution, const Roster& roster, const
   const auto link = [lossy](SearchedFault fault) { return lossy ? fault : SearchedFault::delays; };
   for (const auto& [shape, fault, weight] : {std::tuple(Shape::isolate, link(SearchedFault::partitions), 5u),
                                              {Shape::split, link(SearchedFault::partitions), 2u},
+                                             {Shape::cut, link(SearchedFault::partitions), 2u},
                                              {Shape::mute, link(SearchedFault::one_way_partitions), 2u},
                                              {Shape::deafen, link(SearchedFault::one_way_partitions), 1u},
                                              {Shape::drop, link(SearchedFault::losses), 3u},
@@ -97,29 +98,54 @@ TimedFaults::TimedFaults(const Execution& execution, const Roster& roster, const
 Schedule TimedFaults::draw() {
   Schedule schedule;
   if (adversary_.reseeds) schedule.push_back({.act = Deviation::Act::reseed, .nth = {random_.below(kSeeds)}});
-  const Time start = steps_.empty() || chance(70) ? kStartOfRun : draw_step(kStartOfRun).at;
-  const bool noise = chance(70);
+  const Time start = steps_.empty() || chance(80) ? kStartOfRun : draw_step(kStartOfRun).at;
+  const bool noise = chance(80);
   if (noise) add_noise(schedule, start);
-  if (!noise || chance(30)) add_sequence(schedule, start);
+  if (!noise || chance(15)) {
+    add_sequence(schedule, start);
+  } else if (chance(85)) {
+    add_scattered(schedule);
+  }
   return schedule;
 }
 
 /// Each kind is left out of some schedules, because one fault can hide the effect of another (Groce et al., "Swarm
-/// Testing", 2012).
+/// Testing", 2012). For the same reason some faults hit one kind of message hard, and let the other kinds through.
 void TimedFaults::add_noise(Schedule& schedule, Time start) {
   const Time until = chance(75) ? kNever : start + draw_timeout() * 8;
-  const auto add_random = [&](Deviation::Act act, std::uint64_t least_percent, Duration by) {
+  const auto add_random = [&](Deviation::Act act, std::uint64_t least_percent, Duration by, bool of_one_kind) {
     schedule.push_back({.act = act,
                         .others = everybody(roster_),
-                        .kind = !steps_.empty() && chance(10) ? draw_step(kStartOfRun).sent : nullptr,
+                        .kind = of_one_kind ? draw_sent_kind() : nullptr,
                         .at = start,
                         .by = by,
                         .until = until,
                         .percent = static_cast<std::uint8_t>(least_percent + random_.below(50))});
   };
-  if (chance(80)) add_random(Deviation::Act::lose, 10, {});
-  if (chance(80)) add_random(Deviation::Act::reorder, 5, draw_timeout() * 2);
-  if (chance(40)) add_random(Deviation::Act::duplicate, 30, chance(50) ? hop_ : draw_timeout());
+  const bool selective = chance(35);
+  if (chance(selective ? 50 : 85)) add_random(Deviation::Act::lose, 10, {}, false);
+  if (chance(selective ? 35 : 70)) add_random(Deviation::Act::reorder, 5, draw_timeout() * 2, false);
+  if (chance(45)) add_random(Deviation::Act::duplicate, 30, chance(50) ? hop_ : draw_timeout(), false);
+  if (!selective) return;
+  const bool loses = chance(70);
+  if (loses) add_random(Deviation::Act::lose, 45, {}, true);
+  if (!loses || chance(40)) add_random(Deviation::Act::reorder, 45, draw_timeout() * 2, true);
+}
+
+/// Random faults move the steps of an execution, so these faults begin within a timeout or so of a step, not at it.
+void TimedFaults::add_scattered(Schedule& schedule) {
+  constexpr std::int64_t kParts = 100;
+  for (const auto& [shape, percent] :
+       {std::pair(Shape::power, 45u), {Shape::restart, 35u}, {Shape::isolate, 40u}, {Shape::cut, 20u}}) {
+    if (std::ranges::find(shapes_, shape) == shapes_.end() || !chance(percent)) continue;
+    for (std::uint64_t left = 1 + random_.below(3); left > 0; left--) {
+      NotableStep step = steps_.empty() ? NotableStep{} : draw_step(kStartOfRun);
+      const Duration span = draw_timeout();
+      step.at += span / kParts * static_cast<std::int64_t>(random_.below(kParts));
+      if (steps_.empty() || chance(50)) step.agent = draw_victim();
+      add_fault(schedule, shape, step, draw_timeout());
+    }
+  }
 }
 
 void TimedFaults::add_sequence(Schedule& schedule, Time start) {
@@ -130,8 +156,7 @@ void TimedFaults::add_sequence(Schedule& schedule, Time start) {
   for (std::uint64_t left = 1 + random_.below(8); left > 0 && at < adversary_.heal_at; left--) {
     NotableStep step = steps_.empty() ? NotableStep{} : draw_step(kStartOfRun);
     step.at = at;
-    const AgentRange agents = chance(75) ? adversary_.group.agents : AgentRange{agent(0), roster_.size()};
-    step.agent = agents[random_.below(agents.count)];
+    step.agent = draw_victim();
     const Duration length = draw_timeout() * (chance(30) ? 3 : 1);
     add_fault(schedule, palette[random_.below(shapes)], step, length);
     at += chance(60) ? length : draw_timeout();
@@ -198,7 +223,17 @@ void TimedFaults::add_fault(Schedule& schedule, Shape shape, const NotableStep& 
     fault.act = Act::part;
     fault.agent = kNobody;
     fault.others = draw_side(step.agent, shape == Shape::split);
+    const AgentSet peers = set_of(roster_.group_of(step.agent).agents);
+    if (peers != everybody(roster_) && (peers & ~fault.others) != 0 && chance(30)) {  // clients reach both sides
+      fault.agent = step.agent;
+      fault.others &= peers;
+    }
     if (chance(15)) fault.by = length;  // the messages arrive after all, as over a connection that recovers
+  } else if (shape == Shape::cut) {     // the other agents still reach both
+    const AgentRange agents = adversary_.group.agents;
+    fault.act = Act::part;
+    fault.others = only(agents[random_.below(agents.count)]);
+    if (fault.others == self) fault.others = draw_some(rest, random_);
   } else if (shape == Shape::mute) {
     if (chance(50)) fault.others = draw_some(rest, random_);
   } else if (shape == Shape::deafen) {
@@ -238,6 +273,18 @@ void TimedFaults::change_length(Deviation& deviation) {
 
 TimedFaults::Shape TimedFaults::draw_shape() {
   return shapes_[random_.below(shapes_.size())];
+}
+
+AgentId TimedFaults::draw_victim() {
+  const AgentRange agents = chance(75) ? adversary_.group.agents : AgentRange{agent(0), roster_.size()};
+  return agents[random_.below(agents.count)];
+}
+
+const RecordType* TimedFaults::draw_sent_kind() {
+  std::vector<const RecordType*> kinds;
+  for (const NotableStep& step : steps_)
+    if (step.sent && std::ranges::find(kinds, step.sent) == kinds.end()) kinds.push_back(step.sent);
+  return kinds.empty() ? nullptr : kinds[random_.below(kinds.size())];
 }
 
 /// An even choice among kinds, then among the steps of that kind, so that a rare step counts as much as a common one.

@@ -26,7 +26,7 @@ class TimedFaults {
   TimedFaults(const Execution& execution, const Roster& roster, const Adversary& adversary, Duration hop,
               Random& random);
 
-  /// A schedule of its own with another seed: random losses, delays and duplicates, a sequence of faults, or both.
+  /// A schedule of its own with another seed: random losses, delays and duplicates, faults of agents, or both.
   Schedule draw();
   /// A variation of the schedule that led to the execution. Mostly it keeps the execution up to one of its steps, and
   /// adds a fault there.
@@ -37,14 +37,18 @@ class TimedFaults {
   Duration draw_wait(Time at);
 
  private:
-  enum class Shape { isolate, split, mute, deafen, drop, hold, duplicate, restart, pause, power };
+  enum class Shape { isolate, split, cut, mute, deafen, drop, hold, duplicate, restart, pause, power };
 
   void add_noise(Schedule& schedule, Time start);
+  void add_scattered(Schedule& schedule);
   void add_sequence(Schedule& schedule, Time start);
   void add_at(Schedule& schedule, const NotableStep& step);
   void add_fault(Schedule& schedule, Shape shape, const NotableStep& step, Duration length);
   void change_length(Deviation& deviation);
   Shape draw_shape();
+  AgentId draw_victim();
+  /// Returns nullptr if no step sent a message.
+  const RecordType* draw_sent_kind();
   /// Requires a step.
   const NotableStep& draw_step(Time from);
   AgentSet draw_side(AgentId member, bool with_peers);

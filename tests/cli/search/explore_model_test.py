@@ -94,6 +94,13 @@ checks: [belief]
         self.assertIn("too few schedules", printed)
         self.assertIn("duplicates", self.expect(USAGE, self.conclave("explore", "s.yaml", "--without", "duplicate")).stderr)
 
+    def test_options_of_checks_that_are_not_enforced_are_named(self):
+        auction = PROJECT / "scenarios/auction/contract_net.yaml"
+        checks = "checks=[auction_holders, { auction_progress: { within: 2s } }]"
+        printed = self.expect(OK, self.conclave("explore", auction, "--schedules", 2, "--set", checks)).stdout
+        self.assertIn("not enforced: `within: 2s` of `auction_progress`\n", printed)
+        self.assertEqual(["`done: 100%` of `auction_progress`"], self.explore(auction, "--schedules", 2)["relaxed"])
+
     def test_they_last_longer_if_the_timers_do(self):
         report = self.explore(SMALL, "--schedules", 200, "--set", "agents.replica.pbft.view_timeout=5min")
         self.assertGreater(report["fault_model"]["heal_at_s"], 60)
