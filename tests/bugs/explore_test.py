@@ -100,6 +100,9 @@ class Planted(CliTest):
                 repaired = self.conclave("run", "found.yaml", "--no-trace", "--json", f"--set=agents.node.{name}.bug=none")
                 self.assertRegex(json.loads(repaired.stdout)["checks"][0]["detail"], "none in conflict|nothing was judged")
 
+    def test_a_bug_that_needs_a_loss_and_a_power_failure_takes_few_schedules(self):
+        self.assertTrue(self.explore("commit", "commit_not_synced", schedules=1000)["found"]["confirmed"])
+
     def test_figure_8_does_not_depend_on_the_number_of_jobs(self):
         reports = [{**self.explore("planted_raft", "figure_8", jobs=jobs), "search_s": 0} for jobs in (1, 3)]
         self.assertEqual(*reports)
