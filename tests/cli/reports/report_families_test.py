@@ -13,9 +13,9 @@ SCENARIOS = PROJECT / "scenarios"
 
 
 class Families(Pages):
-    def steps(self, name):
+    def steps(self, name, *options):
         """Opens the report of a shipped scenario. Returns its steps as (text, fault)."""
-        self.open(self.report(SCENARIOS / f"{name}.yaml"))
+        self.open(self.report(SCENARIOS / f"{name}.yaml", *options))
         self.assertEqual([], self.browser.run("""[...document.querySelectorAll("table")].flatMap(table =>
             [...table.rows[0].cells].filter((title, i) => table.rows[1] &&
                 getComputedStyle(title).textAlign !== getComputedStyle(table.rows[1].cells[i]).textAlign)
@@ -24,15 +24,15 @@ class Families(Pages):
             .map(step => [step.firstChild.textContent, step.querySelector(".mark")?.textContent ?? ""])""")]
 
     def test_a_failure_shows_both_events_and_the_fault(self):
-        for name, conflicting, fault in (
+        for name, conflicting, fault, *options in (
                 ("auction/fake_second_price", r"bidder\[\d\] bids ", "fake second price"),
                 ("auction/cbba_phantom_winner", r"robot\[\d\] claims tasks", "phantom winner"),
                 ("hierarchy/split_bully", r"member\[2\] leads term|member\[0\] settles task", "lost"),
                 ("delivery/amnesia", r"peer\[2\] delivers message", "crash recover"),
-                ("pipeline/bare", r"owner\[0\] (submits|receives the result)", "lost"),
+                ("pipeline/bare", r"owner\[0\] (submits|receives the result)", "lost", "--set", "stop_at=20s"),
                 ("programs/liar", r"c\[\d\] completes ", "equivocate")):
             with self.subTest(name):
-                steps = self.steps(name)
+                steps = self.steps(name, *options)
                 self.assertEqual(2, sum(bool(re.match(conflicting, text)) for text, _ in steps), steps)
                 self.assertIn(fault, [mark for _, mark in steps])
                 self.assertNotRegex(self.text("main"), r"job \d{10}")
