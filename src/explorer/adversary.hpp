@@ -32,8 +32,8 @@ struct Adversary {
   AgentSet with_disk = 0;  ///< the agents that may lose power, in any number
   LinkAssumption links = LinkAssumption::lossy;
   Time heal_at;
-  bool layered = false;  ///< the group's protocol runs inside layers
-  bool reseeds = false;  ///< a schedule may change the seed
+  bool layered = false;                   ///< the group's protocol runs inside layers
+  bool reseeds = false;                   ///< a schedule may change the seed
   std::vector<Duration> timeouts;         ///< see TimerSurvey
   BySearchedFault<std::string> excluded;  ///< the reason why a kind is not searched; empty if it is
 

@@ -66,9 +66,9 @@ struct Deviation {
   Time at{};         ///< when it begins; not of Byzantine behaviour
   Duration by{};     ///< of those how long it is off; of `delay`; of `lose` and `part` after what time it arrives
                      ///< after all, if not zero
-  std::string_view field{};  ///< of `alter`; the name outlives the program's catalogs
-  std::string_view says{};   ///< likewise: `nothing`, `one`, `earlier`
-  Time until = kNever;       ///< of a link fault; `heal_at` ends it at the latest
+  std::string_view field{};    ///< of `alter`; the name outlives the program's catalogs
+  std::string_view says{};     ///< likewise: `nothing`, `one`, `earlier`
+  Time until = kNever;         ///< of a link fault; `heal_at` ends it at the latest
   std::uint8_t percent = 100;  ///< of the selected messages, at random
 
   bool loses() const { return act == Act::lose || act == Act::part; }

@@ -24,8 +24,8 @@ struct SearchState {
     std::vector<StateFeature> features{};  ///< that it was the first to reach
   };
 
-  std::uint64_t schedules = 0;  ///< that were played
-  std::uint64_t single = 0;     ///< those of them with one deviation
+  std::uint64_t schedules = 0;    ///< that were played
+  std::uint64_t single = 0;       ///< those of them with one deviation
   std::uint64_t next_single = 0;  ///< the position in the list of those
   bool all_single = false;
   std::uint64_t generation = 0;
@@ -45,7 +45,7 @@ struct SearchName {
 
 struct SavedSearch {
   SearchState state;
-  std::string version;  ///< that wrote it
+  std::string version;    ///< that wrote it
   bool verified = false;  ///< it is known to belong to this scenario
 };
 

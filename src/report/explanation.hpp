@@ -53,7 +53,7 @@ struct Explanation {
   std::vector<std::size_t> decisions;  ///< rows of those that no step tells of
   std::vector<std::pair<std::string, std::string>> values;  ///< short names, and what they stand for
 
-  std::string work;  ///< of a passing run: what the steps follow, such as `request`
+  std::string work;                     ///< of a passing run: what the steps follow, such as `request`
   std::vector<std::uint32_t> agents{};  ///< that the sentence names; each has a lane
   std::optional<Stall> stall{};
 

@@ -41,11 +41,11 @@ struct SchedulingTask {
 
 struct SchedulingWorker {
   AgentId agent = kNobody;
-  std::uint64_t speed = 1;           ///< operations per second of one core
-  std::uint32_t cores = 1;           ///< tasks that it runs at once
-  std::uint32_t machine = 0;         ///< workers with the same number share a host; 0: not shared
-  std::uint32_t skills = 0;          ///< bit k is set if it holds the role for tasks of kind k
-  std::vector<std::uint32_t> paces;  ///< by kind: thousandths of `speed` that it reaches; empty if always 1000
+  std::uint64_t speed = 1;                ///< operations per second of one core
+  std::uint32_t cores = 1;                ///< tasks that it runs at once
+  std::uint32_t machine = 0;              ///< workers with the same number share a host; 0: not shared
+  std::uint32_t skills = 0;               ///< bit k is set if it holds the role for tasks of kind k
+  std::vector<std::uint32_t> paces;       ///< by kind: thousandths of `speed` that it reaches; empty if always 1000
   std::optional<std::uint64_t> memory{};  ///< in bytes; unlimited if empty
 };
 

@@ -29,6 +29,7 @@ std::map<AgentId, std::uint32_t> relative_power(const Profiles& profiles, bool a
 std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
                                          const std::vector<RoleCandidate>& candidates) {
   std::vector<std::pair<std::int64_t, std::uint64_t>> turn;  // choices; power, strongest first
+  turn.reserve(candidates.size());
   for (const RoleCandidate& each : candidates)
     turn.emplace_back(std::ranges::count_if(each.power, [](std::uint64_t power) { return power > 0; }),
                       each.power.empty() ? 0 : ~std::ranges::max(each.power));

@@ -42,16 +42,16 @@ class Workforce {
   };
   struct Work {
     std::uint64_t flops = 0;
-    std::uint32_t kind = 0;  ///< of the task
-    bool by_role = true;     ///< only those who work at such tasks may do it
+    std::uint32_t kind = 0;                ///< of the task
+    bool by_role = true;                   ///< only those who work at such tasks may do it
     const TaskDetails* details = nullptr;  ///< borrowed
   };
   struct Choice {
     AgentId worker = kNobody;
     std::uint32_t branch = 0;
-    Time free;         ///< when it begins to be idle, or has begun
-    Time done;         ///< kFarFuture if there is nobody
-    Duration takes{};  ///< the work alone
+    Time free;                ///< when it begins to be idle, or has begun
+    Time done;                ///< kFarFuture if there is nobody
+    Duration takes{};         ///< the work alone
     std::uint32_t slots = 1;  ///< cores that it reserves
   };
 
