@@ -4,6 +4,7 @@
 #include <bit>
 #include <iterator>
 #include <string_view>
+#include <utility>
 
 #include "core/field_transplant.hpp"
 
@@ -126,6 +127,16 @@ Schedule ScheduleGenerator::go_on(const Schedule& schedule) {
 
 Schedule ScheduleGenerator::draw(Vocabulary vocabulary) {
   return draw_view_by_view(injection_points_, adversary_, random_, vocabulary);
+}
+
+Schedule ScheduleGenerator::conceal(const Schedule& schedule) {
+  std::optional<Schedule> drawn = draw_concealment(injection_points_, adversary_, random_);
+  return drawn ? std::move(*drawn) : timed_.extend(schedule);
+}
+
+Schedule ScheduleGenerator::stall(const Schedule& schedule) {
+  std::optional<Schedule> stalled = with_stalled_view(schedule, injection_points_, adversary_, random_);
+  return stalled ? std::move(*stalled) : timed_.extend(schedule);
 }
 
 void ScheduleGenerator::add(Schedule& schedule) {

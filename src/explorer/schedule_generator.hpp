@@ -40,6 +40,10 @@ class ScheduleGenerator {
   Schedule go_on(const Schedule& schedule);
   /// One that owes nothing to it.
   Schedule draw(Vocabulary vocabulary);
+  /// A concealment (see draw_concealment()), or a variation in time if the protocol allows none.
+  Schedule conceal(const Schedule& schedule);
+  /// With a view that stalls at some slot, or else a variation in time.
+  Schedule stall(const Schedule& schedule);
   TimedFaults& timed() { return timed_; }
 
  private:

@@ -128,8 +128,10 @@ class JobRun {
       case SearchMethod::twins: return drawing.draw(Vocabulary::twins);
       case SearchMethod::random: return drawing.timed().draw();
       case SearchMethod::timed:
-        return context_.adversary.byzantine > 0 && child % 3 == 2 ? drawing.vary(parent)
-                                                                  : drawing.timed().extend(parent);
+        if (context_.adversary.byzantine == 0) return drawing.timed().extend(parent);
+        if (child % 3 == 2) return drawing.vary(parent);
+        if (child % 6 == 3) return drawing.conceal(parent);
+        return child == 1 ? drawing.stall(parent) : drawing.timed().extend(parent);
       default:
         if (child % 3 == 0) return drawing.vary(parent);
         return child % 3 == 1 ? drawing.go_on(parent) : drawing.draw(Vocabulary::all);

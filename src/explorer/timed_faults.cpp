@@ -98,6 +98,10 @@ TimedFaults::TimedFaults(const Execution& execution, const Roster& roster, const
 Schedule TimedFaults::draw() {
   Schedule schedule;
   if (adversary_.reseeds) schedule.push_back({.act = Deviation::Act::reseed, .nth = {random_.below(kSeeds)}});
+  if (!steps_.empty() && chance(25)) {
+    add_races(schedule);
+    return schedule;
+  }
   const Time start = steps_.empty() || chance(80) ? kStartOfRun : draw_step(kStartOfRun).at;
   const bool noise = chance(80);
   if (noise) add_noise(schedule, start);
@@ -130,6 +134,36 @@ void TimedFaults::add_noise(Schedule& schedule, Time start) {
   const bool loses = chance(70);
   if (loses) add_random(Deviation::Act::lose, 45, {}, true);
   if (!loses || chance(40)) add_random(Deviation::Act::reorder, 45, draw_timeout() * 2, true);
+}
+
+/// Messages take a good part of a timeout, so rounds that different timers begin overlap. One agent may be the only
+/// link between two rivals, and may restart about once for each message that it gets.
+void TimedFaults::add_races(Schedule& schedule) {
+  using Act = Deviation::Act;
+  const auto has = [this](Shape shape) { return std::ranges::find(shapes_, shape) != shapes_.end(); };
+  const auto percent = [this](std::uint64_t least, std::uint64_t end) {
+    return static_cast<std::uint8_t>(least + random_.below(end - least));
+  };
+  const Duration spread = std::max(draw_timeout() / 4, hop_);
+  const AgentSet all = everybody(roster_);
+  schedule.push_back({.act = Act::reorder, .others = all, .by = spread, .percent = percent(60, 100)});
+  if (chance(50)) schedule.push_back({.act = Act::lose, .others = all, .percent = percent(5, 40)});
+  if (chance(30)) schedule.push_back({.act = Act::reorder, .others = all, .by = spread * 8, .percent = percent(5, 40)});
+  const AgentRange agents = adversary_.group.agents;
+  const AgentId middle = agents[random_.below(agents.count)];
+  if (agents.count > 2 && chance(50)) {
+    AgentId rival = middle;
+    while (rival == middle) rival = agents[random_.below(agents.count)];
+    schedule.push_back({.act = Act::part, .agent = rival, .others = set_of(agents) & ~only(rival) & ~only(middle)});
+  }
+  if (chance(35)) return;
+  const bool power = has(Shape::power) && chance(75);
+  for (Time at = draw_step(kStartOfRun).at; schedule.size() < kDeviationsMax;) {
+    at += hop_ + draw_between(spread / 4, spread);
+    schedule.push_back(
+        power ? Deviation{.act = Act::power_failure, .others = only(middle), .nth = {0}, .at = at, .by = hop_ / 2}
+              : Deviation{.act = Act::restart, .agent = middle, .at = at, .by = hop_ / 2});
+  }
 }
 
 /// Random faults move the steps of an execution, so these faults begin within a timeout or so of a step, not at it.

@@ -40,6 +40,7 @@ class TimedFaults {
   enum class Shape { isolate, split, cut, mute, deafen, drop, hold, duplicate, restart, pause, power };
 
   void add_noise(Schedule& schedule, Time start);
+  void add_races(Schedule& schedule);
   void add_scattered(Schedule& schedule);
   void add_sequence(Schedule& schedule, Time start);
   void add_at(Schedule& schedule, const NotableStep& step);

@@ -48,6 +48,47 @@ class ViewByView {
     return std::move(schedule_);
   }
 
+  /// The liar conceals what it learns in one view: its twin hears nothing of that view, and speaks to the replicas in
+  /// it and in the next. Few others know as much. Afterwards the first instance speaks again.
+  std::optional<Schedule> conceal() {
+    using Act = Deviation::Act;
+    if (adversary_.byzantine == 0 || group_.agents.count < 3 || slotted_.empty()) return std::nullopt;
+    liar_ = any(adversary_.candidates);
+    const NumberFilter view{first_view_ + (chance(70) ? 0 : 1 + random_.below(2))}, next{view.number + 1};
+    const AgentSet honest = replicas_ & ~only(liar_);
+    AgentSet heard = honest;
+    for (const Request& request : requests_) heard |= only(request.from);
+    add({.act = Act::miss, .agent = liar_, .others = heard, .view = view});
+    add({.act = Act::tell, .agent = liar_, .others = honest, .view = view, .further_views = chance(75) ? 1u : 2u});
+    // One replica misses the view, mostly the next leader if leaders rotate. Another is left out of the next quorums.
+    const AgentId in_turn = group_.agents[next.number % group_.agents.count];
+    const AgentId deaf = in_turn != liar_ && chance(60) ? in_turn : member_of(honest);
+    const AgentId unheard = member_of(honest & ~only(deaf));
+    if (chance(85)) add({.act = Act::lose, .others = only(deaf), .view = view});
+    if (chance(85))
+      add({.act = Act::lose,
+           .agent = unheard,
+           .others = replicas_ & ~only(unheard),
+           .view = next,
+           .further_views = random_.below(2)});
+    if (!requests_.empty() && chance(70))  // so that the leaders see the requests in different orders
+      add({.act = Act::lose, .agent = any(requests_).from, .others = replicas_, .nth = {1}});
+    if (chance(60)) stall(next);
+    // The view's last phases reach only the liar, or one replica.
+    const std::vector<const RecordType*> phases = slotted(&InjectionPoint::kind);
+    const AgentSet missing = chance(75) ? honest : all_but_one();
+    for (std::size_t i = 1 + random_.below(std::max<std::size_t>(phases.size() - 1, 1)); i < phases.size(); i++)
+      add({.act = Act::lose, .others = missing, .kind = phases[i], .view = view});
+    return std::move(schedule_);
+  }
+
+  std::optional<Schedule> stall_in(const Schedule& schedule) {
+    if (slotted_.empty() || schedule.size() >= kDeviationsMax) return std::nullopt;
+    schedule_ = schedule;
+    stall(any(slotted(&InjectionPoint::view)));
+    return std::move(schedule_);
+  }
+
  private:
   /// All Byzantine agents fork together. Up to some view their first instances work with one side of the honest
   /// replicas. Their twins hear nothing of that, and from the next view on they work with the other side.
@@ -84,6 +125,21 @@ class ViewByView {
       if (missed_request) act(*missed_request);
     }
     return std::move(schedule_);
+  }
+
+  /// The view gets as far as some slot, and then has to end.
+  void stall(NumberFilter view) {
+    add({.act = Deviation::Act::lose, .others = replicas_, .view = view, .slot = any(slotted(&InjectionPoint::slot))});
+  }
+
+  /// The first few distinct values that the messages with a view and a slot have, in the order of the execution.
+  template <class T>
+  std::vector<T> slotted(T InjectionPoint::*property) const {
+    std::vector<T> values;
+    for (const InjectionPoint* point : slotted_)
+      if (values.size() < kViewsOfInterest && std::ranges::find(values, point->*property) == values.end())
+        values.push_back(point->*property);
+    return values;
   }
 
   /// One leader after the other is cut off, for a view or a few, mostly for as many as the one before, and nothing else
@@ -152,6 +208,7 @@ class ViewByView {
   };
 
   void learn(const InjectionPoint& injection_point) {
+    if (!injection_point.view.any() && !injection_point.slot.any()) slotted_.push_back(&injection_point);
     if (!group_.agents.contains(injection_point.from)) {
       requests_.push_back({injection_point.from, injection_point.kind, injection_point.count});
     } else if (!injection_point.view.any()) {
@@ -211,6 +268,11 @@ class ViewByView {
   /// A decision that one alone has seen is what the others can undo.
   AgentSet all_but_one() { return replicas_ & ~one(); }
   AgentSet one() { return only(group_.agents[random_.below(group_.agents.count)]); }
+  /// Requires a replica in the set.
+  AgentId member_of(AgentSet among) {
+    for (;;)
+      if (const AgentId id = group_.agents[random_.below(group_.agents.count)]; (among & only(id)) != 0) return id;
+  }
   AgentSet some(AgentSet among) { return draw_some(among, random_); }
   template <class T>
   const T& any(const std::vector<T>& list) {
@@ -224,8 +286,9 @@ class ViewByView {
   const AgentSet replicas_;
   Random& random_;
   AgentId liar_ = kNobody;
-  std::vector<const RecordType*> phases_;  ///< kinds that speak of a view
-  std::vector<Request> requests_;          ///< what others say to the group
+  std::vector<const RecordType*> phases_;       ///< kinds that speak of a view
+  std::vector<Request> requests_;               ///< what others say to the group
+  std::vector<const InjectionPoint*> slotted_;  ///< of messages with a view and a slot
   std::uint64_t first_view_ = 0;
   bool first_seen_ = false;
   Schedule schedule_;
@@ -237,6 +300,16 @@ Schedule draw_view_by_view(const std::vector<InjectionPoint>& injection_points, 
                            Random& random, Vocabulary vocabulary, const Schedule* beginning) {
   ViewByView views(injection_points, adversary, random, vocabulary);
   return beginning ? views.go_on(*beginning) : views.draw();
+}
+
+std::optional<Schedule> draw_concealment(const std::vector<InjectionPoint>& injection_points,
+                                         const Adversary& adversary, Random& random) {
+  return ViewByView(injection_points, adversary, random, Vocabulary::all).conceal();
+}
+
+std::optional<Schedule> with_stalled_view(const Schedule& schedule, const std::vector<InjectionPoint>& injection_points,
+                                          const Adversary& adversary, Random& random) {
+  return ViewByView(injection_points, adversary, random, Vocabulary::all).stall_in(schedule);
 }
 
 }  // namespace conclave

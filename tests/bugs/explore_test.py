@@ -43,6 +43,11 @@ class Explore(CliTest):
         checks = self.run_json("found.yaml", code=CHECK_FAILED)["checks"]
         self.assertEqual("fail", next(check["verdict"] for check in checks if check["name"] == "agreement"))
 
+    def test_a_concealed_certificate_is_found(self):
+        found = self.explore(DBFT.with_name("zyzzyva.yaml"), "--schedules", 10000, code=CHECK_FAILED)["found"]
+        self.assertEqual(("agreement", True), (found["check"], found["confirmed"]))
+        self.assertIn("second_self", "".join(found["faults"]))
+
     def test_the_repaired_protocol_is_quiet(self):
         report = self.explore(DBFT, "--schedules", 5000, "--set", "agents.replica.dbft.rule=repaired", code=OK)
         self.assertEqual(5000, report["schedules"])
@@ -89,6 +94,7 @@ class Planted(CliTest):
                 ("planted_paxos", "accept_not_synced", "power_failure", "planted_paxos.timeout=10s"),
                 ("planted_raft", "counts_copies", "duplicate", "count=5"),
                 ("planted_raft", "figure_8", "link", "planted_raft.timeout=15s"),
+                ("planted_raft", "restart_clears_vote", "crash_recover"),
                 ("commit", "counts_copies", "duplicate"),
                 ("synod", "first_value", "link")):
             with self.subTest(name=name, bug=bug, settings=settings):
