@@ -192,8 +192,9 @@ class Search(DiskTest):
         return json.loads(self.expect(code, self.conclave("explore", scenario, "--json", "--set", "heal_at=1s", *arguments)).stdout)
 
     def test_an_acknowledgement_before_the_sync_is_found_and_reproduced(self):
-        report = self.explore(CHECK_FAILED, "--set", "agents.replica.raft.fsync=periodic", "--set", "checks=[durability]")
-        [fault] = report["found"]["faults"]
+        unsafe = ("--set", "agents.replica.raft.fsync=periodic", "--set", "checks=[durability]")
+        self.assertIn("behaviour: power_failure", " ".join(self.explore(CHECK_FAILED, *unsafe)["found"]["faults"]))
+        [fault] = self.explore(CHECK_FAILED, *unsafe, "--method", "single", "-o", "found.yaml")["found"]["faults"]
         self.assertIn("behaviour: power_failure", fault)
         self.assertIn("acknowledged at", self.run_json("found.yaml", code=CHECK_FAILED)["checks"][0]["detail"])
         self.run_json("found_good.yaml")
