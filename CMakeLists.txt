@@ -11,13 +11,7 @@ if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release or RelWithDebInfo" FORCE)
 endif()
 
-option(CONCLAVE_CCACHE "Use ccache if it is installed" ON)
-find_program(CCACHE_PROGRAM ccache)
-if(CONCLAVE_CCACHE AND CCACHE_PROGRAM AND PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  # Without this setting, ccache does not cache files that use precompiled headers.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-                                  ${CCACHE_PROGRAM})
-endif()
+include(src/cmake/compiler_resources.cmake)
 
 option(CONCLAVE_SANITIZE "Build with the address and undefined-behaviour sanitizers" OFF)
 option(CONCLAVE_SANITIZE_THREADS "Build with ThreadSanitizer" OFF)
@@ -48,6 +42,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
 endif()
 target_include_directories(conclave_options INTERFACE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/src/compat)
 target_link_libraries(conclave_options INTERFACE fmt::fmt PkgConfig::SODIUM PkgConfig::XXHASH Threads::Threads)
+if(NOT CMAKE_COMPILE_WARNING_AS_ERROR)  # `make check` and CI check format strings when they compile; other builds save that time
+  target_compile_definitions(conclave_options INTERFACE FMT_CONSTEVAL=)
+endif()
 if(CONCLAVE_FUZZ)
   set(CONCLAVE_SANITIZE ON)
   target_compile_options(conclave_options INTERFACE -fsanitize=fuzzer-no-link)
@@ -72,12 +69,12 @@ add_library(conclave_core OBJECT ${CORE_SOURCES})
 target_link_libraries(conclave_core PUBLIC conclave_options nlohmann_json::nlohmann_json)
 conclave_unity_build(conclave_core)
 
-# Components that know nothing of the contract of protocols are in a library of their own: a change there does not compile
-# them again.
+# Protocols are fully optimised. The other components take a small part of a run, and are in a library of their own.
 file(GLOB_RECURSE PLAIN_SOURCES CONFIGURE_DEPENDS src/words/*.cpp src/observe/*.cpp src/links/*.cpp src/checkers/*.cpp
-     src/outcomes/*.cpp src/protocols/*/mechanisms/*.cpp src/protocols/*/scoring/*.cpp src/protocols/*/contexts/*.cpp src/protocols/*/workloads/*.cpp)
+     src/outcomes/*.cpp src/behaviours/*.cpp src/protocols/*/mechanisms/*.cpp src/protocols/*/scoring/*.cpp
+     src/protocols/*/contexts/*.cpp src/protocols/*/workloads/*.cpp)
 add_library(conclave_plain_components OBJECT ${PLAIN_SOURCES})
-file(GLOB_RECURSE COMPONENT_SOURCES CONFIGURE_DEPENDS src/protocols/*.cpp src/behaviours/*.cpp src/programs/*.cpp)
+file(GLOB_RECURSE COMPONENT_SOURCES CONFIGURE_DEPENDS src/protocols/*.cpp src/programs/*.cpp)
 list(REMOVE_ITEM COMPONENT_SOURCES ${PLAIN_SOURCES})
 add_library(conclave_components OBJECT ${COMPONENT_SOURCES})
 # A component is a small file under large headers: half the time of a whole build without the precompiled ones.
@@ -121,7 +118,7 @@ conclave_part(sweep "${SOURCES}" SQLiteCpp Boost::headers)
 file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/explorer/*.cpp)
 set_source_files_properties(src/explorer/exploration.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
                             COMPILE_DEFINITIONS CONCLAVE_VERSION="${PROJECT_VERSION}")
-conclave_part(explorer "${SOURCES}")
+conclave_part(explorer "${SOURCES}" Boost::headers)  # its precompiled header was made with their flags
 file(GLOB SOURCES CONFIGURE_DEPENDS src/report/*.cpp)
 conclave_part(report "${SOURCES}" Boost::headers)  # its precompiled header was made with their flags
 file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/python/*.cpp)
@@ -136,21 +133,16 @@ set_source_files_properties(src/cli/allocator.cpp PROPERTIES COMPILE_OPTIONS $<$
 set_source_files_properties(src/cli/allocator.cpp src/cli/main.cpp src/cli/command.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 conclave_unity_build(conclave)
 
-# Parts that are optimised alike share a precompiled header.
-foreach(target conclave_core conclave_scenario)
-  target_precompile_headers(${target} PRIVATE <chrono> <fstream> <set> <sstream> <variant> <fmt/format.h> <nlohmann/json.hpp>)
-endforeach()
-target_precompile_headers(conclave_engine PRIVATE <simgrid/s4u.hpp>)
-foreach(target conclave_trace conclave_explorer)
-  target_precompile_headers(${target} REUSE_FROM conclave_core)
-endforeach()
+# A precompiled header pays for itself from four units on, so only these parts, which are optimised alike, share one.
+target_precompile_headers(conclave_scenario PRIVATE <chrono> <fstream> <set> <sstream> <variant> <fmt/format.h> <nlohmann/json.hpp>)
+target_precompile_headers(conclave_explorer REUSE_FROM conclave_scenario)
 set(CONCLAVE_TOOLS conclave conclave_process conclave_run conclave_regression conclave_sweep conclave_report)
 foreach(target ${CONCLAVE_TOOLS})
   target_precompile_headers(${target} REUSE_FROM conclave_scenario)
   target_compile_definitions(${target} PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
 endforeach()
-foreach(target conclave_scenario ${CONCLAVE_TOOLS})
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)  # no speed is needed here
+foreach(target conclave_scenario conclave_plain_components conclave_explorer conclave_python ${CONCLAVE_TOOLS})
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)  # little of a run is spent here
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     target_compile_options(${target} PRIVATE -Wno-maybe-uninitialized)  # GCC 12 alarms falsely on std::string with -O1
   endif()

@@ -1,11 +1,13 @@
 find_package(doctest REQUIRED)
 include(doctest OPTIONAL)
 
-# There are about 200 test programs, and mold links each in a tenth of the usual time.
+# mold links each test program in a tenth of the usual time.
 include(CheckLinkerFlag)
 check_linker_flag(CXX -fuse-ld=mold CONCLAVE_HAS_MOLD)
 if(CONCLAVE_HAS_MOLD)
   add_link_options(-fuse-ld=mold)
+else()
+  unset(CONCLAVE_HAS_MOLD CACHE)  # `make test` installs it after `make run` has configured
 endif()
 
 # Tests are read once and run in seconds: what counts is how fast they compile.

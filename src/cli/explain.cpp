@@ -2,7 +2,7 @@
 // or
 // `--reference` it prints Markdown (reference.hpp).
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <functional>
@@ -16,6 +16,7 @@
 #include "cli/reference.hpp"
 #include "cli/style.hpp"
 #include "core/component.hpp"
+#include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
@@ -81,7 +82,7 @@ void print_family(const std::string& family, const Style& style) {
     std::vector<std::string_view> names;
     for (const ComponentInfo& component : components)
       if (component.kind == kind) names.push_back(component.name);
-    if (!names.empty()) fmt::print("{}\n", paragraph(fmt::format("{}: {}", style.bold(kind), fmt::join(names, ", "))));
+    if (!names.empty()) fmt::print("{}\n", paragraph(fmt::format("{}: {}", style.bold(kind), join_text(names, ", "))));
   }
   fmt::print("\n  {}\n", style.dim(fmt::format("`conclave list {}` summarises each of them", family)));
 }

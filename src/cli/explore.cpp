@@ -1,6 +1,6 @@
 // conclave explore FILE: searches for a schedule that violates a check, and writes the counterexample as a scenario.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <array>
 #include <chrono>
@@ -9,6 +9,7 @@
 #include "cli/commands.hpp"
 #include "cli/progress.hpp"
 #include "cli/style.hpp"
+#include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "explorer/exploration.hpp"
 #include "explorer/schedule_runner.hpp"
@@ -65,8 +66,8 @@ std::string not_tried_text(const Json& report) {
   for (const auto& [fault, reason] : report["not_tried"].items()) by_reason[reason.get<std::string>()].push_back(fault);
   std::vector<std::string> parts;
   for (const auto& [reason, faults] : by_reason.items())
-    parts.push_back(fmt::format("{} ({})", fmt::join(faults.get<std::vector<std::string>>(), ", "), reason));
-  return fmt::format("not tried: {}", fmt::join(parts, "; "));
+    parts.push_back(fmt::format("{} ({})", join_text(faults.get<std::vector<std::string>>(), ", "), reason));
+  return fmt::format("not tried: {}", join_text(parts, "; "));
 }
 
 /// "faults until 2 s; timers from 0.05 s to 0.3 s"
@@ -87,7 +88,7 @@ void print(const Json& report) {
   fmt::print("{}\n", time_text(report["fault_model"]));
   if (!report.contains("found")) fmt::print("{}\n", not_tried_text(report));
   if (!report.contains("found") && !report["relaxed"].empty())
-    fmt::print("not enforced: {}\n", fmt::join(report["relaxed"].get<std::vector<std::string>>(), ", "));
+    fmt::print("not enforced: {}\n", join_text(report["relaxed"].get<std::vector<std::string>>(), ", "));
   std::size_t goal = 0;
   if (!report["fault_model"]["f"].is_null())  // the situations are those of consensus
     for (const Json& count : report["situations"])

@@ -1,6 +1,6 @@
 // conclave list [KIND]: the components that a scenario can name; all, or those of one kind or family.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <memory>
@@ -10,6 +10,7 @@
 #include "cli/component_text.hpp"
 #include "cli/families.hpp"
 #include "cli/style.hpp"
+#include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "scenario/python_files.hpp"
 
@@ -54,7 +55,7 @@ int list(const std::string& wanted, bool json) {
       const std::string near = nearest(wanted, kinds_and_families());
       fmt::print(stderr, "conclave: error: unknown kind `{}`\n      = {}\n", wanted,
                  near.empty() ? fmt::format("{}; or a family: {}", suggestion(wanted, component_kinds()),
-                                            fmt::join(family_names(), ", "))
+                                            join_text(family_names(), ", "))
                               : fmt::format("did you mean `{}`?", near));
       return kExitUsage;
     }

@@ -17,6 +17,7 @@
 #include "cli/run_summary.hpp"
 #include "cli/style.hpp"
 #include "core/diagnostics.hpp"
+#include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "core/user_error.hpp"
 #include "process/interrupt.hpp"
@@ -147,7 +148,7 @@ std::string repeat_command(const MaelstromCommand& command, const MaelstromTest&
     if (value != by_default) text += fmt::format(" {} {}", name, shell_word(value));
   };
   option("--node-count", command.nodes, "");
-  option("--nodes", fmt::format("{}", fmt::join(test.names, ",")), "");
+  option("--nodes", join_text(test.names, ","), "");
   option("--disk", test.disk, MaelstromTest().disk);
   option("--concurrency", command.concurrency, "");
   option("--time-limit", command.time_limit, "60");

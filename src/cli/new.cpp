@@ -3,7 +3,6 @@
 // it gets its name. docs/templates/python/ has the same folders for projects in Python.
 
 #include <fmt/core.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -13,6 +12,7 @@
 
 #include "cli/commands.hpp"
 #include "core/component.hpp"
+#include "core/join_text.hpp"
 #include "core/user_error.hpp"
 #include "process/shell_word.hpp"
 #include "scenario/shipped.hpp"
@@ -119,7 +119,7 @@ std::vector<fs::path> templates_of(const std::string& family, bool python) {
       families.empty()
           ? fmt::format("the templates are missing: expected share/conclave/docs/templates beside the program")
           : fmt::format("--family: there is no template for `{}`\n      = expected one of: {}", family,
-                        fmt::join(families, ", ")));
+                        join_text(families, ", ")));
 }
 
 std::string adapted(std::string text, const NewCommand& command) {

@@ -2,7 +2,7 @@
 
 #include "engine/run.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -19,6 +19,7 @@
 #include "cli/run_summary.hpp"
 #include "cli/style.hpp"
 #include "core/hash.hpp"
+#include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "engine/cores.hpp"
@@ -76,7 +77,7 @@ std::string repeat_command(const RunCommand& command, const Scenario& scenario) 
 std::filesystem::path results_folder(const RunCommand& command, const Scenario& scenario) {
   if (!command.out.empty()) return command.out;
   std::string name = fmt::format("{}-{}", scenario.name, scenario.seed);
-  if (!command.set.empty()) name += "-" + hash128(fmt::format("{}", fmt::join(command.set, "\n"))).text().substr(0, 8);
+  if (!command.set.empty()) name += "-" + hash128(join_text(command.set, "\n")).text().substr(0, 8);
   return std::filesystem::path("results") / name;
 }
 

@@ -28,7 +28,7 @@ using Json = nlohmann::ordered_json;
 
 constexpr double kConfidence = 0.95;
 /// Seeds that failed and are named in text: after that many, they are counted.
-constexpr std::size_t kFailuresShown = 10;
+constexpr std::size_t kFailedSeedsShown = 10;
 
 /// Times with the unit that suits them.
 std::string number_text(const std::string& path, double value) {
@@ -74,7 +74,7 @@ class SeedsPrinter {
                                   command_.first + command_.count - 1);
     std::size_t shown = 0;
     for (const std::uint64_t number : results_.failed) {
-      if (shown++ == kFailuresShown) break;
+      if (shown++ == kFailedSeedsShown) break;
       for (const Json& check : results_.runs[number]["failed"])
         out += fmt::format("  {} {}  {}\n", style.red("✘"), check["name"].get<std::string>(),
                            check["detail"].get<std::string>());

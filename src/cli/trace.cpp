@@ -1,6 +1,6 @@
 // conclave trace export DIR --format FORMAT [-o FILE]
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <filesystem>
 #include <memory>
@@ -8,6 +8,7 @@
 
 #include "cli/commands.hpp"
 #include "core/diagnostics.hpp"
+#include "core/join_text.hpp"
 #include "run/output_guard.hpp"
 #include "trace/exporters.hpp"
 #include "trace/trace_reader.hpp"
@@ -54,7 +55,7 @@ void add_trace(const Command& app) {
   const Command command = trace.add("export", "export the trace of a run for Perfetto or ShiViz");
   const auto options = std::make_shared<TraceExport>();
   command.option("folder", options->folder, "the run folder").of("DIR").required();
-  command.option("--format", options->format, fmt::format("one of: {}", fmt::join(export_formats(), ", ")))
+  command.option("--format", options->format, fmt::format("one of: {}", join_text(export_formats(), ", ")))
       .of("FORMAT")
       .required();
   command

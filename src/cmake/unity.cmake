@@ -1,29 +1,92 @@
-# Unity builds: the files of one folder form one translation unit. Most files are small and include large headers, so this
-# takes a third of the time. Names in unnamed namespaces must therefore be unique within a folder.
-option(CONCLAVE_TOGETHER "Compile the files of each folder as one translation unit" ON)
+# Unity builds. Most files are small and instantiate the same templates from large headers, so several folders are compiled as
+# one translation unit. Names in unnamed namespaces must therefore be unique within a unit.
+#
+# A large unit takes up to a minute. Once one of its source files is edited, a build tree compiles it as one unit per folder.
+option(CONCLAVE_TOGETHER "Compile several files as one translation unit" ON)
 
-# Sets `result` to the unity group of a source file: its folder, as an identifier.
-function(conclave_unity_group source result)
+# The large units, as NAME:REGEX. The first match of a file's path below src/ counts. Any other folder is a unit of its own.
+set(OBSERVERS "(words|observe|checkers|outcomes)")
+set(CONCLAVE_UNITS
+    "auction_observers:${OBSERVERS}/auction/"
+    "job_observers:${OBSERVERS}/(hierarchy|models)/"
+    "peer_observers:${OBSERVERS}/(maelstrom|gossip|overlay|membership|coded)/"
+    "other_observers:${OBSERVERS}/"
+    "behaviours:behaviours/"
+    "strategies:(links|protocols/.*/(mechanisms|scoring|contexts|workloads))/"
+    "auction:protocols/auction/"
+    "hierarchy:protocols/hierarchy/"
+    "delivery:protocols/delivery/"
+    "chained_consensus:protocols/consensus/(hotstuff|simplex|mysticeti)/"
+    "raft_and_tendermint:protocols/consensus/(raft|tendermint)/"
+    "consensus:protocols/consensus/"
+    "other_protocols:(protocols|programs)/"
+    "engine:engine/"
+    "import:scenario/import/"
+    "scenario:scenario/"
+    "sweep:sweep/"
+    "python:python/"
+    "cli:cli/")
+
+# Source files that are newer than this one have been edited. Remove it to return to the large units.
+set(CONCLAVE_UNEDITED ${PROJECT_BINARY_DIR}/unedited_sources)
+if(NOT EXISTS ${CONCLAVE_UNEDITED})
+  file(TOUCH ${CONCLAVE_UNEDITED})
+endif()
+
+# Sets `result` to the folder of a source file, as an identifier.
+function(conclave_folder_unit source result)
   get_filename_component(folder ${source} ABSOLUTE)
   get_filename_component(folder ${folder} DIRECTORY)
   file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${folder})
-  string(MAKE_C_IDENTIFIER ${folder} group)
-  set(${result} ${group} PARENT_SCOPE)
+  string(MAKE_C_IDENTIFIER ${folder} unit)
+  set(${result} ${unit} PARENT_SCOPE)
+endfunction()
+
+# Sets `result` to the large unit of a source file, or to its folder if it has none.
+function(conclave_large_unit source result)
+  conclave_folder_unit(${source} unit)
+  get_filename_component(path ${source} ABSOLUTE)
+  file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR}/src ${path})
+  foreach(entry ${CONCLAVE_UNITS})
+    string(REGEX MATCH "^([a-z_]+):(.*)" entry "${entry}")
+    set(name ${CMAKE_MATCH_1})
+    if(path MATCHES "^${CMAKE_MATCH_2}")
+      set(unit ${name})
+      break()
+    endif()
+  endforeach()
+  set(${result} ${unit} PARENT_SCOPE)
+endfunction()
+
+# Assigns a unit to each source file of a target that has none. Each file remembers it as its property UNITY_GROUP.
+function(conclave_assign_units target)
+  get_target_property(sources ${target} SOURCES)
+  set(edited_units "")
+  foreach(source ${sources})
+    get_source_file_property(separate ${source} SKIP_UNITY_BUILD_INCLUSION)
+    get_source_file_property(assigned ${source} UNITY_GROUP)
+    get_filename_component(path ${source} ABSOLUTE)
+    if(separate OR assigned)
+      list(REMOVE_ITEM sources ${source})
+    elseif(NOT ${CONCLAVE_UNEDITED} IS_NEWER_THAN ${path})
+      conclave_large_unit(${source} unit)
+      list(APPEND edited_units ${unit})
+    endif()
+  endforeach()
+  foreach(source ${sources})
+    conclave_large_unit(${source} unit)
+    if(unit IN_LIST edited_units)
+      conclave_folder_unit(${source} unit)
+    endif()
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
+  endforeach()
 endfunction()
 
 function(conclave_unity_build target)
   if(NOT CONCLAVE_TOGETHER)
     return()
   endif()
-  get_target_property(sources ${target} SOURCES)
-  foreach(source ${sources})
-    get_source_file_property(separate ${source} SKIP_UNITY_BUILD_INCLUSION)
-    get_source_file_property(assigned ${source} UNITY_GROUP)
-    if(NOT separate AND NOT assigned)
-      conclave_unity_group(${source} group)
-      set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
-    endif()
-  endforeach()
+  conclave_assign_units(${target})
   # Each file registers its components through a variable named `registered`. The build gives that identifier a different
   # name in each file, so use it for nothing else.
   set_target_properties(

@@ -1,10 +1,11 @@
 #include "core/diagnostics.hpp"
 
 #include <fmt/core.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <tuple>
+
+#include "core/join_text.hpp"
 
 namespace conclave {
 
@@ -123,7 +124,7 @@ std::string suggestion(std::string_view wanted, const std::vector<std::string>& 
   constexpr std::size_t kListed = 40, kSimilarListed = 5, kCompared = 64;
   if (const std::string near = nearest(wanted, names); !near.empty()) return fmt::format("did you mean `{}`?", near);
   if (names.empty()) return {};
-  if (names.size() <= kListed) return fmt::format("expected one of: {}", fmt::join(names, ", "));
+  if (names.size() <= kListed) return fmt::format("expected one of: {}", join_text(names, ", "));
   wanted = wanted.substr(0, kCompared);
   // A name that contains the wanted one, or is a part of it, comes first.
   std::vector<std::tuple<bool, std::size_t, std::string_view>> ranked;
@@ -134,7 +135,7 @@ std::string suggestion(std::string_view wanted, const std::vector<std::string>& 
   std::partial_sort(ranked.begin(), ranked.begin() + kSimilarListed, ranked.end());
   std::vector<std::string_view> similar(kSimilarListed);
   for (std::size_t i = 0; i < kSimilarListed; i++) similar[i] = std::get<2>(ranked[i]);
-  return fmt::format("expected one of {} names; the most similar are: {}", names.size(), fmt::join(similar, ", "));
+  return fmt::format("expected one of {} names; the most similar are: {}", names.size(), join_text(similar, ", "));
 }
 
 }  // namespace conclave

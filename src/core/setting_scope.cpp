@@ -1,12 +1,13 @@
 #include "core/setting_scope.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <charconv>
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/join_text.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {
@@ -99,7 +100,7 @@ std::string setting_test_text(const SettingTest& test) {
   std::vector<std::string_view> choices = pieces_of(test.operand, "|");
   std::string listed = fmt::format("`{}`", choices.back());
   choices.pop_back();
-  if (!choices.empty()) listed = fmt::format("`{}` or {}", fmt::join(choices, "`, `"), listed);
+  if (!choices.empty()) listed = fmt::format("`{}` or {}", join_text(choices, "`, `"), listed);
   switch (test.form) {
     case Form::is: return fmt::format("`{}` is {}", test.key, listed);
     case Form::is_not: return fmt::format("`{}` is not {}", test.key, listed);
@@ -208,9 +209,9 @@ std::string condition_text(std::string_view condition) {
     std::vector<std::string> tests;
     for (const std::string_view test : pieces_of(alternative, " and "))
       tests.push_back(setting_test_text(parse_setting_test(test)));
-    alternatives.push_back(fmt::format("{}", fmt::join(tests, " and ")));
+    alternatives.push_back(join_text(tests, " and "));
   }
-  return fmt::format("{}", fmt::join(alternatives, ", or if "));
+  return join_text(alternatives, ", or if ");
 }
 
 std::string condition_text(const ParamTable::Param& option) {
@@ -226,7 +227,7 @@ std::string reads_text(std::string_view reads) {
     shared_setting_text(name);  // throws if it is unknown
     entries.push_back(fmt::format("`{}`{}{}", name, condition.empty() ? "" : " if ", condition_text(condition)));
   }
-  return fmt::format("{}", fmt::join(entries, ", "));
+  return join_text(entries, ", ");
 }
 
 }  // namespace conclave

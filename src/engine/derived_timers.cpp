@@ -1,6 +1,6 @@
 #include "engine/derived_timers.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <memory>
@@ -9,6 +9,7 @@
 
 #include "core/clock_tolerance.hpp"
 #include "core/derivation.hpp"
+#include "core/join_text.hpp"
 #include "core/offers.hpp"
 #include "core/relay_estimate.hpp"
 
@@ -124,7 +125,7 @@ std::optional<std::string> long_timer_note(const std::vector<DerivedTimer>& time
   std::vector<std::string> causes = causes_of(*first, derive, estimate, roster);
   if (causes.empty()) causes.emplace_back("the other options and the size of the group");
   std::string note = fmt::format("`{}` is {} instead of its default of {}, because of {}", first->path,
-                                 text(first->value), text(*first->plain), fmt::join(causes, ", and "));
+                                 text(first->value), text(*first->plain), join_text(causes, ", and "));
   for (auto other = first + 1; other != timers.end(); ++other)
     if (is_far_above_default(*other))
       note += fmt::format("; `{}` is {}", other->path.substr(other->path.rfind('.') + 1), text(other->value));

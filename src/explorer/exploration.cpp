@@ -1,6 +1,6 @@
 #include "explorer/exploration.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <bit>
@@ -8,6 +8,7 @@
 #include <stdexcept>
 
 #include "core/hash.hpp"
+#include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "core/stake.hpp"
 #include "explorer/counterexample_file.hpp"
@@ -88,7 +89,7 @@ std::string page(const ExplorationOptions& request, const Value& document) {
 SearchName name_of_search(const ExplorationOptions& request, const Scenario& scenario, const Adversary& adversary) {
   const std::string settings =
       fmt::format("{} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method,
-                  adversary.group.name, fmt::join(adversary.excluded, ","));
+                  adversary.group.name, join_text(adversary.excluded, ","));
   return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash128(settings + scenario.python_hash).text()};
 }
 

@@ -1,5 +1,7 @@
 #include "host/clock_options.hpp"
 
+#include <fmt/core.h>
+
 namespace conclave {
 
 std::optional<SignedDuration> ParamType<SignedDuration>::read(const Value& value, Diagnostics& diagnostics) {

@@ -1,11 +1,12 @@
 #include "python/options.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <charconv>
 #include <cmath>
 
+#include "core/join_text.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "scenario/yaml.hpp"
@@ -146,7 +147,7 @@ void OptionTable::add(const Object& declaration) {
   const auto& [type, json_type] = kFormNames[static_cast<std::size_t>(option.form)];
   Param& param = params_.back();
   param.type = fmt::format("{}{}", option.list ? "list of: " : "",
-                           option.choices.empty() ? type : fmt::format("{}", fmt::join(option.choices, " | ")));
+                           option.choices.empty() ? type : join_text(option.choices, " | "));
   param.schema = fmt::format(R"({{"type":"{}"}})", option.list ? "array" : json_type);
   param.limits = limits_text(option);
   param.condition = declaration["only_if"].as<std::string>();

@@ -1,9 +1,10 @@
 #include "regression/test_suite.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <map>
 
+#include "core/join_text.hpp"
 #include "core/user_error.hpp"
 #include "process/shell_word.hpp"
 #include "regression/test_difference.hpp"
@@ -65,7 +66,7 @@ std::map<fs::path, Folder> read_folders(const ScenarioSelection& selection, bool
   std::map<fs::path, Folder> folders;
   std::vector<std::string> problems;
   for (const fs::path& folder : selection.folders()) folders[folder].expected = read_expectations(folder, problems);
-  if (!problems.empty() && !update) throw UserError(fmt::format("{}", fmt::join(problems, "\n")));
+  if (!problems.empty() && !update) throw UserError(join_text(problems, "\n"));
   return folders;
 }
 

@@ -1,6 +1,6 @@
 // The data of a sweep's report: its points, and the result and the metrics of each run (web/src/sweep.js).
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <cmath>
@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "report/columns.hpp"
 #include "report/report_page.hpp"
@@ -116,10 +117,10 @@ class SweepPages {
       if (!sweep.precision.empty()) notes.push_back(prefix + precision_summary(sweep.plan, sweep.precision));
       for (const std::string& note : sweep.plan.notes) notes.push_back(prefix + note);
     }
-    const std::string title = fmt::format("{}", fmt::join(titles, ", ")), sentence = table_.summary(points_);
+    const std::string title = join_text(titles, ", "), sentence = table_.summary(points_);
     Json about{{"of", "sweep"}, {"title", title}, {"sentence", sentence}, {"paths", paths_}, {"notes", notes}};
     about["points"] = std::move(points);
-    about["scenario"] = fmt::format("{}", fmt::join(scenarios, ", "));
+    about["scenario"] = join_text(scenarios, ", ");
     return {title, sentence, table_.pack(std::move(about))};
   }
 

@@ -1,10 +1,12 @@
 #include "run/cause_summary.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
+
+#include "core/join_text.hpp"
 
 namespace conclave {
 
@@ -21,7 +23,7 @@ std::string faults_in_words(const SummaryJson& positions, const SummaryJson& fau
     named.push_back(fmt::format("{} ({})", fault.at("text").get<std::string>(), fault.at("entry").get<std::string>()));
   }
   if (positions.size() > named.size()) named.push_back(fmt::format("and {} more", positions.size() - named.size()));
-  return fmt::format("{}", fmt::join(named, "; "));
+  return join_text(named, "; ");
 }
 
 /// Checks with the same conclusion, which is that of the first.
@@ -49,7 +51,7 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
   const SummaryJson &check = *group.first, &faults = test.at("faults");
   if (check.at("result") == "undecided") return;
   const std::string fail =
-      fmt::format("{} {}", fmt::join(group.names, ", "), group.names.size() > 1 ? "fail" : "fails");
+      fmt::format("{} {}", join_text(group.names, ", "), group.names.size() > 1 ? "fail" : "fails");
   if (faults.empty()) return lines.push_back(fmt::format("tested: {} without any fault; the scenario has none", fail));
   const std::string runs = fmt::format("{} of at most {} repeated runs", test.at("runs").get<std::uint64_t>(),
                                        test.at("runs_most").get<std::uint64_t>());

@@ -1,13 +1,15 @@
 #include "run/disk_use.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <span>
 
 #include "core/disk_events.hpp"
 #include "core/estimate.hpp"
 #include "core/fault_events.hpp"
+#include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "core/value.hpp"
 
@@ -26,8 +28,8 @@ constexpr std::size_t kDisksNamed = 3;
 std::string disks_of(const std::vector<std::string>& agents) {
   if (agents.size() == 1) return fmt::format("{}'s disk", agents.front());
   const bool all = agents.size() <= kDisksNamed;
-  const auto listed = static_cast<std::ptrdiff_t>(std::min(agents.size(), kDisksNamed) - 1);
-  return fmt::format("the disks of {} and {}", fmt::join(agents.begin(), agents.begin() + listed, ", "),
+  const std::size_t listed = std::min(agents.size(), kDisksNamed) - 1;
+  return fmt::format("the disks of {} and {}", join_text(std::span(agents).first(listed), ", "),
                      all ? agents.back() : fmt::format("{} others", agents.size() - (kDisksNamed - 1)));
 }
 

@@ -1,10 +1,11 @@
 #include "run/fault_list.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <optional>
 #include <string_view>
 
+#include "core/join_text.hpp"
 #include "core/params.hpp"
 #include "core/units.hpp"
 #include "scenario/yaml.hpp"
@@ -18,7 +19,7 @@ std::string plain_text(const Value& value, std::string_view separator) {
   std::vector<std::string> items;
   items.reserve(value.items.size());
   for (const Value& item : value.items) items.push_back(plain_text(item, ", "));
-  return fmt::format("{}", fmt::join(items, separator));
+  return join_text(items, separator);
 }
 
 /// Empty if the key is missing or has an empty value.

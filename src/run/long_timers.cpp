@@ -1,9 +1,10 @@
 #include "run/long_timers.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <vector>
 
+#include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "engine/derived_timers.hpp"
 
@@ -19,7 +20,7 @@ std::optional<std::string> long_timers_warning(const Scenario& scenario, const V
       if (timer.value >= scenario.stop_at) found.push_back(fmt::format("`{}` is {}", timer.path, text(timer.value)));
   if (found.empty()) return std::nullopt;
   return fmt::format("derived timers cannot expire before `stop_at` ({}): {}; raise `stop_at`, or set them",
-                     text(scenario.stop_at), fmt::join(found, ", "));
+                     text(scenario.stop_at), join_text(found, ", "));
 }
 
 }  // namespace conclave

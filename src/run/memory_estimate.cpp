@@ -1,6 +1,6 @@
 #include "run/memory_estimate.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 #include <sys/resource.h>
 
 #include <algorithm>
@@ -17,6 +17,7 @@
 #include <malloc.h>
 #endif
 
+#include "core/join_text.hpp"
 #include "engine/run.hpp"
 #include "process/jobs.hpp"
 
@@ -99,7 +100,7 @@ std::optional<std::string> fewer_hosts(const Platform& platform, double fraction
   sizes.resize(regions->names.size(), regions->hosts);
   if (std::accumulate(sizes.begin(), sizes.end(), 0u) <= kTrialHostsMax) return std::nullopt;
   for (std::uint32_t& size : sizes) size = part(size);
-  return fmt::format("platform.regions.sizes=[{}]", fmt::join(sizes, ", "));
+  return fmt::format("platform.regions.sizes=[{}]", join_text(sizes, ", "));
 }
 
 std::optional<Sample> run_trial(const GivenScenario& given, Overrides overrides, std::int64_t until_ns) {

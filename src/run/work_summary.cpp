@@ -1,12 +1,13 @@
 #include "run/work_summary.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <string_view>
 #include <vector>
 
+#include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "run/fault_log.hpp"
 #include "run/report.hpp"
@@ -34,7 +35,7 @@ std::string incomplete_warning(const WorkCount& work) {
   if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));
   if (work.open() > 0) parts.push_back(fmt::format("{} still open at the end", work.open()));
   return fmt::format("{} of {} {} completed: {}", work.completed == 0 ? "none" : fmt::format("only {}", work.completed),
-                     work.offered, kind_in_words(work.kind), fmt::join(parts, ", "));
+                     work.offered, kind_in_words(work.kind), join_text(parts, ", "));
 }
 
 /// Names the busiest saturated resource. The agents of a host have one link each, so their shares add up.
@@ -94,7 +95,7 @@ void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
       parts.push_back(fmt::format("{} {}", count, kReasons[reason]));
   if (!parts.empty())
     causes.push_back(fmt::format("{} of {} messages were dropped: {}", metrics.dropped(),
-                                 metrics.messages_sent + metrics.messages_duplicated, fmt::join(parts, ", ")));
+                                 metrics.messages_sent + metrics.messages_duplicated, join_text(parts, ", ")));
 }
 
 }  // namespace

@@ -1,10 +1,11 @@
 #include "scenario/disk_settings.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <vector>
 
+#include "core/join_text.hpp"
 #include "scenario/draft.hpp"
 
 namespace conclave {
@@ -24,7 +25,7 @@ std::string persisting_components() {
   std::vector<std::string_view> names;
   for (const ComponentInfo& component : all_components())
     if (component.persists) names.push_back(component.name);
-  return fmt::format("components that declare `persists`: {}", fmt::join(names, ", "));
+  return fmt::format("components that declare `persists`: {}", join_text(names, ", "));
 }
 
 }  // namespace

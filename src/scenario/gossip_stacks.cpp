@@ -1,12 +1,13 @@
 #include "scenario/gossip_stacks.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/join_text.hpp"
 #include "core/overlay.hpp"
 #include "scenario/stack_rules.hpp"
 
@@ -59,7 +60,7 @@ void check_layers_around(Draft& draft, const GroupSection& group, const LayerCat
       const auto per_hop = layers_with([](const StackTraits& traits) { return traits.per_hop; });
       draft.diagnostics.error(
           at, fmt::format("`{}` cannot order messages that `{}` relays", layer.name, gossip.name),
-          fmt::format("expected only these delivery layers, before `{}`: {}", gossip.name, fmt::join(per_hop, ", ")));
+          fmt::format("expected only these delivery layers, before `{}`: {}", gossip.name, join_text(per_hop, ", ")));
     } else if (&layer > &gossip) {
       draft.diagnostics.error(
           at,
@@ -78,7 +79,7 @@ std::string gossip_wire_format(const GroupSection& group) {
   for (const LayerCatalog::Chosen* layer = group.layers.data(); layer <= gossip; layer++)
     if (layer == gossip || layer_is_of(*layer, "delivery")) names.push_back(layer->name);
   const Value* sign = gossip->options.is_map() ? gossip->options.find("sign") : nullptr;
-  return fmt::format("[{}]{}", fmt::join(names, ", "), sign && sign->text == "false" ? " with `sign: false`" : "");
+  return fmt::format("[{}]{}", join_text(names, ", "), sign && sign->text == "false" ? " with `sign: false`" : "");
 }
 
 void check_overlay_members(Draft& draft, const Overlay& overlay) {

@@ -1,12 +1,13 @@
 #include "scenario/maelstrom_scenario.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <numeric>
 
+#include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "core/random.hpp"
 
@@ -149,7 +150,7 @@ std::string checks(const MaelstromTest& test) {
   if (test.rate == 0 && checker != "set_full" && checker != "counter" && checker != "transactions") return "[programs]";
   if (checker == "transactions")
     checker = fmt::format("{{ transactions: {{ isolation: {} }} }}",
-                          fmt::join(test.consistency, " } }, { transactions: { isolation: "));
+                          join_text(test.consistency, " } }, { transactions: { isolation: "));
   return fmt::format("[programs, {}, {}]", work, checker);
 }
 

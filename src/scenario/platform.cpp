@@ -1,9 +1,10 @@
 // `platform`: exactly one kind, of a bearable size. What a platform file holds is for the engine to judge.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 
+#include "core/join_text.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/round_trip_table.hpp"
 #include "scenario/named_file.hpp"
@@ -105,7 +106,7 @@ void check_region_sizes(const RegionsPlatform& regions, const Value& sizes, Diag
   if (regions.sizes.size() != sizes.items.size() || regions.names.empty()) return;  // already reported
   if (regions.sizes.size() != regions.names.size())
     return diagnostics.error(sizes.at, fmt::format("{} sizes for {} regions", sizes.items.size(), regions.names.size()),
-                             fmt::format("expected one for each of: {}", fmt::join(regions.names, ", ")));
+                             fmt::format("expected one for each of: {}", join_text(regions.names, ", ")));
   std::uint64_t total = 0;
   for (std::size_t i = 0; i < regions.sizes.size(); i++) {
     total += regions.sizes[i];

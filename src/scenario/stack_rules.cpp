@@ -1,8 +1,10 @@
 #include "scenario/stack_rules.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
+
+#include "core/join_text.hpp"
 
 namespace conclave {
 namespace {
@@ -60,7 +62,7 @@ void check_stack_order(const Value& entry, const Value& stack, Diagnostics& diag
     const std::string what =
         fmt::format("`{}` must come before `{}`, because only messages that arrive can be ordered", *inside, *outside);
     std::rotate(outside, inside, inside + 1);
-    return diagnostics.error(at, what, fmt::format("reliability outside, order inside: [{}]", fmt::join(order, ", ")));
+    return diagnostics.error(at, what, fmt::format("reliability outside, order inside: [{}]", join_text(order, ", ")));
   }
   const std::string& protocol = order.back();
   const StackTraits& traits = traits_of(ProtocolKind::kName, protocol).stack;
@@ -68,7 +70,7 @@ void check_stack_order(const Value& entry, const Value& stack, Diagnostics& diag
   if (asks && std::ranges::none_of(order, is_reliability)) {
     const auto reliable = layers_with([](const StackTraits& layer) { return layer.role == StackRole::reliability; });
     diagnostics.error(asks->at, "no layer in this stack tracks the delivery of a message",
-                      fmt::format("put `{}` around `{}`", fmt::join(reliable, "` or `"), protocol));
+                      fmt::format("put `{}` around `{}`", join_text(reliable, "` or `"), protocol));
   }
   const Value* to = written_option(entry.find(protocol), traits.receivers);
   const Value* group = entry.find("group");
@@ -91,7 +93,7 @@ void check_receiver_stacks(std::span<const GroupSection> groups, Diagnostics& di
     if (!sent.known || !expected.known || sent.envelopes == expected.envelopes) continue;
     diagnostics.error(to->at,
                       fmt::format("`{}` has the layers [{}], so it cannot read messages sent through [{}]",
-                                  receiver->name, fmt::join(expected.names, ", "), fmt::join(sent.names, ", ")),
+                                  receiver->name, join_text(expected.names, ", "), join_text(sent.names, ", ")),
                       "expected the same delivery layers in both stacks");
   }
 }

@@ -1,6 +1,6 @@
 #include "scenario/stake_section.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <cmath>
@@ -9,6 +9,7 @@
 
 #include "core/distribution.hpp"
 #include "core/hash.hpp"
+#include "core/join_text.hpp"
 #include "core/stake.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/stake_table.hpp"
@@ -142,7 +143,7 @@ bool check_counts_stake(const GroupSection& group, Diagnostics& diagnostics) {
   diagnostics.error(group.stake->written.at,
                     fmt::format("`{}` cannot use `stake`: {}", protocol->name,
                                 traits.why_no_stake.empty() ? "it has no weighted votes" : traits.why_no_stake),
-                    fmt::format("protocols that declare `counts_stake`: {}", fmt::join(names, ", ")));
+                    fmt::format("protocols that declare `counts_stake`: {}", join_text(names, ", ")));
   return false;
 }
 

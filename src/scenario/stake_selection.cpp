@@ -1,6 +1,6 @@
 #include "scenario/stake_selection.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/hash.hpp"
+#include "core/join_text.hpp"
 #include "core/stake.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/selection.hpp"
@@ -226,7 +227,7 @@ class StakeSelector {
     std::uint64_t weight = 0;
     for (std::uint32_t rank = 0; rank < stake.members(); rank++) weight += selected[rank] ? stake.weight(rank) : 0;
     const std::string members = names.size() <= kNamesListed
-                                    ? fmt::format("{}", fmt::join(names, ", "))
+                                    ? join_text(names, ", ")
                                     : fmt::format("{} members", std::ranges::count(selected, true));
     draft_.diagnostics.note(
         fmt::format("`{}` selects {}, with a stake of {}", term.text, members, stake_text(weight, stake.total())));

@@ -1,6 +1,6 @@
 #include "scenario/unused_settings.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <deque>
@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/join_text.hpp"
 #include "core/overlay.hpp"
 #include "core/setting_scope.hpp"
 #include "scenario/draft.hpp"
@@ -87,7 +88,7 @@ class UnusedSettings {
                                                     : false;
       if (unread)
         diagnostics_.warn(fmt::format("`{}{}` has no effect, because nothing in the stack [{}] reads it", prefix,
-                                      param.name, fmt::join(group.stack, ", ")));
+                                      param.name, join_text(group.stack, ", ")));
       else
         visit_option(prefix, param, entry_of(position), {&scope, 1});
     }

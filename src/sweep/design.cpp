@@ -1,9 +1,10 @@
 #include "sweep/design.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 
+#include "core/join_text.hpp"
 #include "scenario/file_kind.hpp"
 #include "scenario/input_files.hpp"
 #include "scenario/shipped.hpp"
@@ -298,7 +299,7 @@ std::vector<std::string> Point::settings() const {
 std::string Point::key() const {
   std::vector<std::string> sorted = settings();
   std::sort(sorted.begin(), sorted.end());
-  return fmt::format("{}", fmt::join(sorted, "\n"));
+  return join_text(sorted, "\n");
 }
 
 const std::string* Point::find(std::string_view path) const {

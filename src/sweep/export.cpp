@@ -1,11 +1,12 @@
 #include "sweep/export.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <map>
 #include <nlohmann/json.hpp>
 
 #include "core/csv.hpp"
+#include "core/join_text.hpp"
 #include "core/json.hpp"
 
 namespace conclave {
@@ -65,8 +66,7 @@ class Exporter {
     const Provenance& from = plan_.provenance;
     std::vector<std::string> cells{run.key, from.version, from.program, scenario_of(run), from.content};
     if (options_.times) cells.insert(cells.end(), {fmt::format("{:.6f}", run.wall_time_s), run.host});
-    cells.insert(cells.end(), {failed_check_names(run), fmt::format("{}", fmt::join(run.warnings, " | ")),
-                               fmt::format("{}", fmt::join(run.notes, " | "))});
+    cells.insert(cells.end(), {failed_check_names(run), join_text(run.warnings, " | "), join_text(run.notes, " | ")});
     return cells;
   }
 

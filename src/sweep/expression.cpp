@@ -1,12 +1,13 @@
 #include "sweep/expression.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 
 #include "core/diagnostics.hpp"
+#include "core/join_text.hpp"
 #include "core/utf8.hpp"
 #include "sweep/paths.hpp"
 
@@ -152,7 +153,7 @@ class Expression::Parser {
     const bool binary = std::find(kBinaryFunctions.begin(), kBinaryFunctions.end(), name) != kBinaryFunctions.end();
     if (!binary && std::find(kUnaryFunctions.begin(), kUnaryFunctions.end(), name) == kUnaryFunctions.end())
       throw ExpressionError(fmt::format("unknown function `{}`; expected one of: {}, {}", name,
-                                        fmt::join(kUnaryFunctions, ", "), fmt::join(kBinaryFunctions, ", ")));
+                                        join_text(kUnaryFunctions, ", "), join_text(kBinaryFunctions, ", ")));
     sum(depth + 1);
     if (binary && !take(",")) fail("`,`");
     if (binary) sum(depth + 1);

@@ -1,12 +1,13 @@
 #include "sweep/run_point.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 #include <unistd.h>
 
 #include <nlohmann/json.hpp>
 #include <utility>
 
 #include "core/diagnostics.hpp"
+#include "core/join_text.hpp"
 #include "engine/platform/platform.hpp"
 #include "run/judged_run.hpp"
 #include "sweep/named_inputs.hpp"
@@ -59,7 +60,7 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
 std::string given_keys(const Value& options) {
   std::set<std::string> keys;
   for (const Value::Entry& entry : options.entries) keys.insert(entry.key + '{' + given_keys(entry.value) + '}');
-  return fmt::format("{}", fmt::join(keys, ","));
+  return join_text(keys, ",");
 }
 
 /// An option that is not set may be derived from the platform, so setting it to its default makes a different run.

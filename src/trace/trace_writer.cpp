@@ -1,12 +1,13 @@
 #include "trace/trace_writer.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <array>
 #include <cstring>
 #include <stdexcept>
 #include <vector>
 
+#include "core/join_text.hpp"
 #include "core/stake.hpp"
 
 namespace conclave {
@@ -165,8 +166,8 @@ std::string agents_json(const Roster& roster) {
     if (!roster.honest(id)) faulty.push_back(index(id));
     if (!roster.truthful(id)) byzantine.push_back(index(id));
   }
-  out += fmt::format("],\"faulty\":[{}]", fmt::join(faulty, ","));
-  return faulty.empty() ? out : out + fmt::format(",\"byzantine\":[{}]", fmt::join(byzantine, ","));
+  out += fmt::format("],\"faulty\":[{}]", join_text(faulty, ","));
+  return faulty.empty() ? out : out + fmt::format(",\"byzantine\":[{}]", join_text(byzantine, ","));
 }
 
 }  // namespace

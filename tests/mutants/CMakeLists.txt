@@ -6,9 +6,8 @@
 #   set(checker NAME)         the check that must fail; others may as well
 #   set(explored FILE NAME)   optional: a scenario without faults, from which `explore` must find a violation of that check
 #
-# The mutated file is compiled and linked with all the other files of the program. The adversaries of this folder are
-# in the mutants, and in `conclave_unmutated`, which must pass every scenario that kills a mutant: otherwise the kill
-# would prove nothing.
+# One program, `conclave_unmutated`, holds all mutants and the adversaries of this folder; combine_mutants.py says how. It must pass
+# every scenario that kills a mutant: otherwise the kill would prove nothing. The script `conclave_mutant_NAME` runs it as a mutant.
 
 set(LIBRARIES "")
 foreach(part ${CONCLAVE_PARTS})
@@ -16,7 +15,6 @@ foreach(part ${CONCLAVE_PARTS})
   list(APPEND LIBRARIES ${libraries})
 endforeach()
 list(REMOVE_DUPLICATES LIBRARIES)
-set(OBJECTS $<TARGET_OBJECTS:conclave> ${CONCLAVE_OBJECTS})
 
 macro(replace)  # matters when the card is applied, see src/cmake/apply_mutation.cmake
 endmacro()
@@ -26,81 +24,87 @@ set(MUTATED "")
 foreach(card ${CARDS})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${card})
   include(${card})
-  list(APPEND MUTATED ${PROJECT_SOURCE_DIR}/${source})
+  list(APPEND MUTATED ${source})
+  list(APPEND CARDS_OF_${source} ${card})
 endforeach()
 list(REMOVE_DUPLICATES MUTATED)
 
-file(GLOB_RECURSE ADVERSARIES CONFIGURE_DEPENDS *.cpp)
-add_library(conclave_adversaries OBJECT ${ADVERSARIES})
-target_include_directories(conclave_adversaries PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(conclave_adversaries PRIVATE conclave_options)
-# What runs for a moment: what counts is compiling it.
-set(OPTIONS -O0 $<TARGET_PROPERTY:conclave_components,COMPILE_OPTIONS>)
-target_compile_options(conclave_adversaries PRIVATE ${OPTIONS})
-target_precompile_headers(conclave_adversaries PRIVATE <algorithm> <deque> <map> <set> <fmt/format.h> [["core/behaviour.hpp"]])
-conclave_unity_build(conclave_adversaries)
-
-# The program has one object for each folder, and a mutant must leave out a single file. So the folders that hold mutated
-# files are compiled again here: those files separately, and the others as one unit. A mutant takes only its own folder
-# from here, because these objects are not optimised.
-if(CONCLAVE_TOGETHER)
-  set(RECOMPILED "")
-  foreach(source ${MUTATED})
-    get_filename_component(folder ${source} DIRECTORY)
-    file(GLOB neighbours ${folder}/*.cpp)
-    list(APPEND RECOMPILED ${neighbours})
-  endforeach()
-  list(REMOVE_DUPLICATES RECOMPILED)
-  set_source_files_properties(${MUTATED} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-  add_library(conclave_mutable_folders OBJECT ${RECOMPILED})
-  target_link_libraries(conclave_mutable_folders PRIVATE ${LIBRARIES})
-  target_compile_options(conclave_mutable_folders PRIVATE ${OPTIONS})
-  target_precompile_headers(conclave_mutable_folders REUSE_FROM conclave_adversaries)
-  conclave_unity_build(conclave_mutable_folders)
-endif()
-
-# Sets `result` to the objects of the program without that of one source file.
-function(objects_without source result)
-  set(objects "${OBJECTS}")
-  if(CONCLAVE_TOGETHER)
-    conclave_unity_group(${PROJECT_SOURCE_DIR}/${source} group)
-    get_filename_component(folder ${source} DIRECTORY)
-    set(objects "$<FILTER:${OBJECTS},EXCLUDE,/unity_${group}_cxx>"
-                "$<FILTER:$<TARGET_OBJECTS:conclave_mutable_folders>,INCLUDE,/unity_${group}_cxx|/${folder}/[^/]*$>")
+# Sets `result` to the unit of the product that holds a source file, or to the file if it is compiled separately.
+function(unit_of source result)
+  get_source_file_property(unit ${source} DIRECTORY ${PROJECT_SOURCE_DIR} UNITY_GROUP)
+  if(unit)
+    set(${result} unity_${unit}_cxx PARENT_SCOPE)
+  else()
+    file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${source})
+    set(${result} ${path} PARENT_SCOPE)
   endif()
-  string(REPLACE "." "\\." original "/${source}.o")
-  set(${result} "$<FILTER:${objects},EXCLUDE,${original}$>" PARENT_SCOPE)
 endfunction()
 
-add_executable(conclave_unmutated $<TARGET_OBJECTS:conclave_adversaries> ${OBJECTS})
+set(MUTATED_UNITS "")
+foreach(source ${MUTATED})
+  unit_of(${PROJECT_SOURCE_DIR}/${source} unit)
+  list(APPEND MUTATED_UNITS ${unit})
+endforeach()
+list(REMOVE_DUPLICATES MUTATED_UNITS)
+
+# Those units are compiled again, with a copy of each mutated file in its place.
+set(RECOMPILED "")
+foreach(part ${CONCLAVE_PARTS})
+  get_target_property(sources ${part} SOURCES)
+  foreach(file ${sources})
+    unit_of(${file} unit)
+    if(NOT unit IN_LIST MUTATED_UNITS)
+      continue()
+    endif()
+    get_source_file_property(group ${file} DIRECTORY ${PROJECT_SOURCE_DIR} UNITY_GROUP)
+    file(RELATIVE_PATH source ${PROJECT_SOURCE_DIR} ${file})
+    if(source IN_LIST MUTATED)
+      add_custom_command(
+        OUTPUT ${source}
+        COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/combine_mutants.py ${CMAKE_COMMAND} ${file}
+                ${CMAKE_CURRENT_BINARY_DIR}/${source} ${CARDS_OF_${source}}
+        DEPENDS ${file} ${CARDS_OF_${source}} combine_mutants.py ${PROJECT_SOURCE_DIR}/src/cmake/apply_mutation.cmake
+        COMMENT "Combining the mutants of ${source}"
+        VERBATIM)
+      set(file ${CMAKE_CURRENT_BINARY_DIR}/${source})
+    endif()
+    set_source_files_properties(${file} PROPERTIES UNITY_GROUP ${group})
+    list(APPEND RECOMPILED ${file})
+  endforeach()
+endforeach()
+
+file(GLOB_RECURSE ADVERSARIES CONFIGURE_DEPENDS *.cpp)
+add_library(conclave_mutated_units OBJECT ${RECOMPILED} ${ADVERSARIES})
+target_include_directories(conclave_mutated_units PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(conclave_mutated_units PRIVATE ${LIBRARIES})
+target_compile_options(conclave_mutated_units PRIVATE -O0 -w)  # each mutant runs for a moment
+target_precompile_headers(conclave_mutated_units PRIVATE <algorithm> <deque> <map> <set> <fmt/format.h> [["core/behaviour.hpp"]])
+conclave_unity_build(conclave_mutated_units)
+
+# The unoptimised objects come last, so that the linker keeps the optimised copy of each inline function.
+list(JOIN CONCLAVE_OBJECTS "$<SEMICOLON>" KEPT)
+foreach(unit ${MUTATED_UNITS})
+  set(KEPT "$<FILTER:${KEPT},EXCLUDE,/${unit}[.]>")
+endforeach()
+add_executable(conclave_unmutated $<TARGET_OBJECTS:conclave> ${KEPT} $<TARGET_OBJECTS:conclave_mutated_units>)
 target_link_libraries(conclave_unmutated PRIVATE ${LIBRARIES})
-conclave_finds_files(conclave_unmutated ${PROJECT_SOURCE_DIR})  # and so do the mutants beside it
+conclave_finds_files(conclave_unmutated ${PROJECT_SOURCE_DIR})
 
 set(CHECKERS "")
 foreach(card ${CARDS})
   get_filename_component(name ${card} NAME_WE)
   unset(explored)
   include(${card})
-  set(mutated ${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp)
-  add_custom_command(
-    OUTPUT ${mutated}
-    COMMAND ${CMAKE_COMMAND} -DCARD=${card} -DROOT=${PROJECT_SOURCE_DIR} -DOUTPUT=${mutated} -P
-            ${PROJECT_SOURCE_DIR}/src/cmake/apply_mutation.cmake
-    DEPENDS ${card} ${PROJECT_SOURCE_DIR}/${source} ${PROJECT_SOURCE_DIR}/src/cmake/apply_mutation.cmake
-    COMMENT "Mutating ${source}: ${name}"
-    VERBATIM)
-  objects_without(${source} others)
-  add_executable(conclave_mutant_${name} "${others}" ${mutated} $<TARGET_OBJECTS:conclave_adversaries>)
-  target_compile_options(conclave_mutant_${name} PRIVATE ${OPTIONS})
-  target_precompile_headers(conclave_mutant_${name} REUSE_FROM conclave_adversaries)
-  target_link_libraries(conclave_mutant_${name} PRIVATE ${LIBRARIES})
+  set(mutant ${CMAKE_CURRENT_BINARY_DIR}/conclave_mutant_${name})
+  file(GENERATE OUTPUT ${mutant} CONTENT "#!/bin/sh\nCONCLAVE_MUTANT=${name} exec \"$(dirname \"$0\")/conclave_unmutated\" \"$@\"\n"
+       FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
   add_test(NAME "mutant: ${name}"
-           COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/src/cmake/mutant_test.py $<TARGET_FILE:conclave_mutant_${name}>
+           COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/src/cmake/mutant_test.py ${mutant}
                    $<TARGET_FILE:conclave_unmutated> ${scenario} ${checker}
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   if(explored)
     add_test(NAME "mutant: ${name}, found by explore"
-             COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/explore_test.py $<TARGET_FILE:conclave_mutant_${name}>
+             COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/explore_test.py ${mutant}
                      $<TARGET_FILE:conclave_unmutated> ${explored}
              WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   endif()

@@ -5,7 +5,7 @@
 //
 // Random loss, Byzantine neighbours and a disconnected overlay excuse nobody: tolerating them is the purpose of gossip.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
@@ -19,6 +19,7 @@
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
 #include "core/estimate.hpp"
+#include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/gossip/coverage_ledger.hpp"
@@ -244,7 +245,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     std::vector<std::string> named;
     for (std::size_t i = 0; i < std::min(agents.size(), kMissedNamed); i++) named.push_back(roster_.name(agents[i]));
     const std::size_t others = agents.size() - named.size();
-    return fmt::format("{}{}", fmt::join(named, ", "), others > 0 ? fmt::format(" and {} more", others) : "");
+    return fmt::format("{}{}", join_text(named, ", "), others > 0 ? fmt::format(" and {} more", others) : "");
   }
 
   /// Why the first of `missed` did not have the message in time.

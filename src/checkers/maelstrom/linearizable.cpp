@@ -5,6 +5,7 @@
 
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/maelstrom/register_search.hpp"
+#include "core/join_text.hpp"
 
 namespace conclave {
 namespace {
@@ -83,7 +84,7 @@ class Linearizable final : public HistoryChecker {
     std::vector<std::string> possible;
     for (const std::uint32_t value : found.values) possible.push_back(key.values[value]);
     std::string out = fmt::format("key {}: {} fits no order of the operations: the key held {}", name, text(last),
-                                  fmt::join(possible, " or "));
+                                  join_text(possible, " or "));
     const HistoryOperation* written = nullptr;  // the last change that had ended before
     for (const HistoryOperation* each : key.told)
       if (each->function != "read" && each->ok() && each->ended < last.begun &&

@@ -9,6 +9,7 @@
 #include "checkers/maelstrom/dependencies.hpp"
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/violation.hpp"
+#include "core/join_text.hpp"
 
 namespace conclave {
 
@@ -139,7 +140,7 @@ class Transactions final : public HistoryChecker {
       if (!std::equal(order.begin(), order.begin() + static_cast<std::ptrdiff_t>(std::min(order.size(), read.size())),
                       read.begin()))
         fail(rules_.forbids_dirty_reads(), "incompatible orders",
-             fmt::format("key {} was read as [{}] and in {}", exact_json_line(step[1]), fmt::join(order, ","),
+             fmt::format("key {} was read as [{}] and in {}", exact_json_line(step[1]), join_text(order, ","),
                          text(transaction)),
              transaction, about.order_read_by);
       if (read.size() > order.size()) order = std::move(read), about.order_read_by = transaction;

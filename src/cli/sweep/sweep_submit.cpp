@@ -1,9 +1,10 @@
 // conclave sweep submit FILE --jobs N: submits a sweep to Slurm and returns. conclave sweep cancel: cancels its jobs.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
+#include "core/join_text.hpp"
 #include "run/output_guard.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/cluster/submit.hpp"
@@ -42,7 +43,7 @@ int execute(const SweepSubmitCommand& command) {
     fmt::print("{}", result.script);
   } else {
     fmt::print("submitted {} of {} parts as job{} {}; job {} merges them into {}\n", result.parts_submitted,
-               result.parts, result.arrays.size() > 1 ? "s" : "", fmt::join(result.arrays, ", "), result.merge,
+               result.parts, result.arrays.size() > 1 ? "s" : "", join_text(result.arrays, ", "), result.merge,
                options.database.string());
   }
   return kExitOk;

@@ -1,10 +1,11 @@
 #include "engine/platform/platform_file.hpp"
 
 #include <fmt/core.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
+
+#include "core/join_text.hpp"
 
 namespace conclave {
 
@@ -36,11 +37,11 @@ class Tidier {
     }
     if (!settings_.empty()) {
       out_.notes.push_back(fmt::format("settings of the platform file that are not about its machines are left out: {}",
-                                       fmt::join(settings_, ", ")));
+                                       join_text(settings_, ", ")));
     }
     if (!missing_.empty()) {
       out_.notes.push_back(
-          fmt::format("profiles are left out, for their files are not there: {}", fmt::join(missing_, ", ")));
+          fmt::format("profiles are left out, for their files are not there: {}", join_text(missing_, ", ")));
     }
     if (links_connected_) {  // it aborts on them
       out_.notes.push_back(

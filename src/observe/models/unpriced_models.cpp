@@ -1,11 +1,12 @@
 // The note that a run's cost is incomplete, because models without prices served some of its calls.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
 #include <set>
 
+#include "core/join_text.hpp"
 #include "core/reporting.hpp"
 #include "words/models/events.hpp"
 #include "words/models/provider_options.hpp"
@@ -33,7 +34,7 @@ class UnpricedModels final : public WarningSource {
       }
     }
     if (!any_priced || unpriced.empty()) return {};
-    return {fmt::format("the cost leaves out models without prices: {}", fmt::join(unpriced, ", "))};
+    return {fmt::format("the cost leaves out models without prices: {}", join_text(unpriced, ", "))};
   }
 
  private:

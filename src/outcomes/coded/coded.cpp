@@ -1,6 +1,6 @@
 // The results of coded dissemination: reach over time, uploads, useless fragments and repairs.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
@@ -9,6 +9,7 @@
 
 #include "core/component.hpp"
 #include "core/estimate.hpp"
+#include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
@@ -181,14 +182,14 @@ class CodedOutcome final : public Outcome {
       if (!times.empty() && times.size() < reach_.broadcasts().size())
         parts.back() += fmt::format(" ({})", times.size());
     }
-    return fmt::format("\nmedian time to {} {}", measure.name, fmt::join(parts, " · "));
+    return fmt::format("\nmedian time to {} {}", measure.name, join_text(parts, " · "));
   }
 
   std::string limits_text() const {
     std::vector<std::string> parts;
     parts.reserve(limits_.size());
     for (const auto& [limit, count] : limits_) parts.push_back(fmt::format("`{}` {} times", limit, count));
-    return fmt::format("members that lacked fragments reached limits: {}", fmt::join(parts, ", "));
+    return fmt::format("members that lacked fragments reached limits: {}", join_text(parts, ", "));
   }
 
   template <class Entries, class ToValue>

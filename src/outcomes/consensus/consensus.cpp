@@ -15,7 +15,7 @@
 // A round that fails says in which phase and why: the first reason for which a replica refused its proposal, or that it
 // timed out, or that the run ended. Its phases count the honest replicas that saw a quorum in each.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
@@ -29,6 +29,7 @@
 
 #include "core/component.hpp"
 #include "core/group_stake.hpp"
+#include "core/join_text.hpp"
 #include "core/packed_table.hpp"
 #include "core/percentile.hpp"
 #include "core/quorum.hpp"
@@ -130,7 +131,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     if (views_ > 0) text += fmt::format(" · reached view {}", views_);
     text += overload(end.at);
     if (!caught_.empty())
-      text += fmt::format(" · detected as Byzantine: {}", fmt::join(ranges({caught_.begin(), caught_.end()}), ", "));
+      text += fmt::format(" · detected as Byzantine: {}", join_text(ranges({caught_.begin(), caught_.end()}), ", "));
     return text;
   }
 
@@ -491,7 +492,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   RequestSummary workload_;
   ConsensusDiagnosis diagnosis_;
   IssuedRequests requests_;
-  std::map<Digest, std::string> refused_;  ///< requests that replicas would not keep, and the first reason
+  std::map<Digest, std::string> refused_;            ///< requests that replicas would not keep, and the first reason
   std::map<AgentId, PackedTable<Figures>> figures_;  ///< by the first agent of the group, and slot
   std::map<Slot, Round> listed_;
   Slot last_listed_;

@@ -1,6 +1,6 @@
 // The results of dissemination layers: coverage, its course over time, hops, duplicates and bytes.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
@@ -8,6 +8,7 @@
 #include <string>
 
 #include "core/component.hpp"
+#include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
@@ -15,6 +16,7 @@
 #include "outcomes/gossip/gossip_traffic.hpp"
 #include "outcomes/gossip/gossip_work.hpp"
 #include "outcomes/gossip/spread.hpp"
+#include "outcomes/optional_duration.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {
@@ -22,10 +24,6 @@ namespace {
 
 constexpr std::size_t kMessagesListedMax = 1000;
 constexpr std::int64_t kCoverageSteps = 100;
-
-OrderedJson nanoseconds_or_null(std::optional<Duration> time) {
-  return time ? OrderedJson(time->count()) : OrderedJson();
-}
 
 OrderedJson ratio_or_null(std::uint64_t part, std::uint64_t whole) {
   return whole > 0 ? OrderedJson(static_cast<double>(part) / static_cast<double>(whole)) : OrderedJson();
@@ -177,7 +175,7 @@ class GossipOutcome final : public Outcome {
   std::string limits_text() const {
     std::vector<std::string> parts;
     for (const auto& [limit, count] : limits_) parts.push_back(fmt::format("`{}` {} times", limit, count));
-    return fmt::format("peers reached limits of the layer: {}", fmt::join(parts, ", "));
+    return fmt::format("peers reached limits of the layer: {}", join_text(parts, ", "));
   }
 
   static std::uint64_t lost_with_origin(const GossipSpread& all) {

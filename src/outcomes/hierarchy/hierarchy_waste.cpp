@@ -1,11 +1,12 @@
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <vector>
 
 #include "core/fault_events.hpp"
+#include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/events.hpp"
@@ -129,7 +130,7 @@ std::string HierarchyWaste::summary(std::uint64_t unplaced) const {
   add(repeated_, "repeated execution");
   add(unplaced, "member", " without a place");
   add(fallbacks_, "fallback execution");
-  return losses.empty() ? text : fmt::format("{} · waste: {}", text, fmt::join(losses, ", "));
+  return losses.empty() ? text : fmt::format("{} · waste: {}", text, join_text(losses, ", "));
 }
 
 }  // namespace conclave

@@ -1,14 +1,16 @@
 // Counts how jobs have changed while they ran.
 #pragma once
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <cstdint>
+#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -30,7 +32,7 @@ class JobChanges {
     }
   }
 
-  void add_to(OrderedJson& outcome) const {
+  void add_to(nlohmann::ordered_json& outcome) const {
     if (created_.empty() && failed_.empty() && preemptions_ == 0) return;
     outcome["changes"] = {{"created", children_},      {"reviews", reviews_},         {"failed_attempts", failures_},
                           {"rejections", rejections_}, {"preemptions", preemptions_}, {"stopped_by_limit", refused_}};
@@ -48,7 +50,7 @@ class JobChanges {
     add(rejections_, "rejection");
     add(preemptions_, "preemption");
     add(refused_, "task", " stopped by `created_most`");
-    return parts.empty() ? "" : fmt::format(" · {}", fmt::join(parts, ", "));
+    return parts.empty() ? "" : fmt::format(" · {}", join_text(parts, ", "));
   }
 
  private:

@@ -1,10 +1,11 @@
 #include "outcomes/hierarchy/job_progress.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <utility>
 
+#include "core/join_text.hpp"
 #include "core/params.hpp"
 #include "core/units.hpp"
 
@@ -218,7 +219,7 @@ void JobProgress::explain_failures(std::vector<std::string>& causes) const {
       roles.reserve(vacancies_.size());
       for (const auto& [role, why] : vacancies_) roles.push_back(fmt::format("`{}`", role));
       causes.push_back(fmt::format("{} tasks failed because no member could take the role {} (`roles`, `fallback`)",
-                                   tasks, fmt::join(roles, " or ")));
+                                   tasks, join_text(roles, " or ")));
     } else if (reason == "given up by those in charge") {
       causes.push_back(fmt::format("{} tasks failed in every attempt (`retries`)", tasks));
     } else if (reason == kFailedEveryAttempt) {

@@ -1,7 +1,7 @@
 // What a run reports of its failure detector: how long detections and rejoins took, how often it was wrong, and what it
 // cost. docs/reference/membership-rules.md defines each value.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <map>
@@ -12,12 +12,14 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/membership/model.hpp"
 #include "observe/work_account.hpp"
+#include "outcomes/optional_duration.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {
@@ -48,10 +50,6 @@ class AwaitedMembers {
   std::vector<bool> awaited_;
   std::uint32_t count_ = 0;
 };
-
-OrderedJson nanoseconds_or_null(std::optional<Duration> duration) {
-  return duration ? OrderedJson(duration->count()) : OrderedJson();
-}
 
 OrderedJson duration_statistics(const DurationSummary& summary) {
   const OrderedJson all = summary.value();
@@ -137,7 +135,7 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     add_median("first declaration", durations(&Failure::first_declaration));
     add_median("all informed", informed);
     add_median("rejoin", rejoin_account_.latency(end.at));
-    if (!medians.empty()) text += fmt::format("\nmedian time to {}", fmt::join(medians, ", "));
+    if (!medians.empty()) text += fmt::format("\nmedian time to {}", join_text(medians, ", "));
     const Step total = totals();
     return text + fmt::format("\n{}, {} · {:.2f} messages and {:.0f} B per member and period",
                               counted(total.false_suspicions, "false suspicion"),

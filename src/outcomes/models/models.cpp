@@ -1,12 +1,13 @@
 // What a run reports of its calls to language models: cost, tokens, refusals, times, and how many results are right.
 // docs/reference/model-rules.md defines each value.
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
 
 #include "core/component.hpp"
+#include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "core/result_detail.hpp"
 #include "outcomes/models/conversation_log.hpp"
@@ -95,7 +96,7 @@ class ModelsOutcome final : public Outcome {
     }
     lines.insert(lines.end(), models.begin(), models.end());
     if (!correctness_.empty()) lines.push_back(correctness_.summary(totals.cost.value()));
-    return fmt::format("{}", fmt::join(lines, "\n"));
+    return join_text(lines, "\n");
   }
 
   std::vector<const WorkAccount*> work_accounts() const override { return {&request_account_, &conversation_account_}; }

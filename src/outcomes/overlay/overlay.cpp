@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/component.hpp"
+#include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "outcomes/values.hpp"
 
@@ -49,7 +50,7 @@ class OverlayOutcome final : public Outcome {
                                   graph.components == 1 ? "" : "s", graph.distance_mean(), graph.diameter,
                                   graph.sampled ? " (sampled)" : ""));
     }
-    return fmt::format("{}", fmt::join(parts, "; "));
+    return join_text(parts, "; ");
   }
 
  private:

@@ -15,7 +15,7 @@ namespace {
 constexpr std::uint32_t kMeshDegreeMax = 1000;
 constexpr std::uint32_t kCacheHeartbeatsMax = 10'000;
 /// The envelope, the publication and their signatures.
-constexpr std::uint64_t kEnvelopeBytes = 256;
+constexpr std::uint64_t kGossipSubEnvelopeBytes = 256;
 /// The defaults of go-libp2p-pubsub: the outbound queue of a peer, and the concurrent validations of a topic.
 constexpr std::uint32_t kLibp2pOutboundQueue = 32;
 constexpr std::uint32_t kLibp2pValidations = 1024;
@@ -156,7 +156,7 @@ void derive_gossipsub(GossipSubOptions& options, const Deployment& deployment, D
     if (!options.validation_queue && options.validation_delay > Duration::zero())
       options.validation_queue = kLibp2pValidations;
   }
-  const MessageEstimate copy{.bytes = largest_payload(deployment) + kEnvelopeBytes, .signatures = 1};
+  const MessageEstimate copy{.bytes = largest_payload(deployment) + kGossipSubEnvelopeBytes, .signatures = 1};
   const Duration serve = path.message() + path.broadcast(copy, options.d + 1);
   const Duration round_trip = path.round_trip();
   // A message is cached for at least this many heartbeats after it was first advertised.

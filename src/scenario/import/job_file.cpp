@@ -1,13 +1,13 @@
 #include "scenario/import/job_file.hpp"
 
 #include <fmt/core.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <set>
 
+#include "core/join_text.hpp"
 #include "core/utf8.hpp"
 #include "scenario/import/workflow.hpp"
 #include "scenario/named_file.hpp"
@@ -76,7 +76,7 @@ void match_roles(Workflow& workflow, const Value* roles) {
   if (matched || offered.empty() || unmatched.empty()) return;
   workflow.warnings.push_back(fmt::format(
       "no task has the skill of a role (`{}`), so any worker executes any task; the tasks' skills include `{}`",
-      fmt::join(offered, "`, `"), fmt::join(unmatched, "`, `")));
+      join_text(offered, "`, `"), join_text(unmatched, "`, `")));
 }
 
 /// The tasks in the form of the option `graph`. Properties that no file gives come from `job`.

@@ -1,12 +1,12 @@
 // Tables with one record per row and one key per column, such as the tasks of an auction.
 
 #include <fmt/core.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <optional>
 #include <utility>
 
+#include "core/join_text.hpp"
 #include "core/utf8.hpp"
 #include "scenario/import/sheet_numbers.hpp"
 #include "scenario/import/table_options.hpp"
@@ -95,7 +95,7 @@ class RecordTable {
       if (const std::size_t known = keys_in(*row); known > most) header = row, most = known;
     if (header == rows.end())
       throw TableError(fmt::format("the table has no header: expected a row with some of the titles {}",
-                                   fmt::join(keys_.names(), ", ")));
+                                   join_text(keys_.names(), ", ")));
     header_ = std::move(*header);
     rows.erase(rows.begin(), header + 1);
   }

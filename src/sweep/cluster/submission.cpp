@@ -16,17 +16,17 @@ namespace fs = std::filesystem;
 
 namespace {
 
-using Json = nlohmann::ordered_json;
+using SubmissionJson = nlohmann::ordered_json;
 
 /// Earlier versions wrote only `arrays` and `merge`.
-std::vector<SubmittedJob> submitted_jobs_of(const Json& record) {
+std::vector<SubmittedJob> submitted_jobs_of(const SubmissionJson& record) {
   std::vector<SubmittedJob> jobs;
   if (record.contains("jobs")) {
-    for (const Json& job : record.at("jobs"))
+    for (const SubmissionJson& job : record.at("jobs"))
       jobs.push_back({job.at("id"), job.at("cluster"), job.at("campaign"), job.at("merge"), job.at("offset")});
     return jobs;
   }
-  for (const Json& id : record.at("arrays")) jobs.push_back({.id = id});
+  for (const SubmissionJson& id : record.at("arrays")) jobs.push_back({.id = id});
   if (const auto merge = record.at("merge").get<std::string>(); !merge.empty())
     jobs.push_back({.id = merge, .merge = true});
   return jobs;
@@ -42,7 +42,7 @@ std::optional<Submission> read_submission(const fs::path& database) {
   const fs::path file = submission_file(database);
   std::error_code failed;
   if (!fs::exists(file, failed)) return std::nullopt;
-  const Json record = parse_json<Json>(*read_input(file).text, BadJson::discarded);
+  const SubmissionJson record = parse_json<SubmissionJson>(*read_input(file).text, BadJson::discarded);
   try {
     Submission submission{.parts = record.at("parts"),
                           .journals = record.at("journals"),
@@ -50,20 +50,20 @@ std::optional<Submission> read_submission(const fs::path& database) {
                           .options = record.value("options", std::vector<std::string>()),
                           .max_running = record.value("max_running", 0u)};
     if (submission.parts > 0) return submission;
-  } catch (const Json::exception&) {  // reported below
+  } catch (const SubmissionJson::exception&) {  // reported below
   }
   throw UserError(fmt::format("{}: this is not a record of submitted jobs: remove it, or give the sweep another name",
                               file.string()));
 }
 
 void write_submission(const fs::path& database, const Submission& submission) {
-  Json record{{"parts", submission.parts},
-              {"journals", submission.journals},
-              {"arrays", Json::array()},  // this key and the next are for earlier versions
-              {"merge", ""},
-              {"jobs", Json::array()},
-              {"options", submission.options},
-              {"max_running", submission.max_running}};
+  SubmissionJson record{{"parts", submission.parts},
+                        {"journals", submission.journals},
+                        {"arrays", SubmissionJson::array()},  // this key and the next are for earlier versions
+                        {"merge", ""},
+                        {"jobs", SubmissionJson::array()},
+                        {"options", submission.options},
+                        {"max_running", submission.max_running}};
   for (const SubmittedJob& job : submission.jobs) {
     if (job.merge) record["merge"] = job.id;
     if (!job.merge) record["arrays"].push_back(job.id);

@@ -1,10 +1,11 @@
 #include "sweep/cluster/submit.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <charconv>
 #include <numeric>
 
+#include "core/join_text.hpp"
 #include "core/utf8.hpp"
 #include "process/shell_word.hpp"
 #include "sweep/cluster/sbatch_options.hpp"
@@ -117,7 +118,7 @@ class SweepSubmitter {
     if (!options_.reset_options) sbatch_ = SbatchOptions(former_.options);
     sbatch_.update(given);
     if (sbatch_.words() != given.words())
-      note_(fmt::format("sbatch options, with those of the previous submission: {}", fmt::join(sbatch_.words(), " ")));
+      note_(fmt::format("sbatch options, with those of the previous submission: {}", join_text(sbatch_.words(), " ")));
     SbatchOptions kept = sbatch_;
     for (const std::string_view name : kOptionsNotKept) kept.take(name);
     next_.options = kept.words();
@@ -270,7 +271,7 @@ class SweepSubmitter {
           "{}\n      = {} {} queued and will run, but {} not submitted\n"
           "      = repeat `sweep submit` to add only what is missing, or run `{} sweep cancel {}`",
           error.what(),
-          fmt::format("the array{} {}", result_.arrays.size() > 1 ? "s" : "", fmt::join(result_.arrays, ", ")),
+          fmt::format("the array{} {}", result_.arrays.size() > 1 ? "s" : "", join_text(result_.arrays, ", ")),
           result_.arrays.size() > 1 ? "are" : "is",
           merge ? "the merge job was" : "the other parts and the merge job were", program_name(),
           shell_word(options_.database.string())));

@@ -1,4 +1,4 @@
-// Selects one of the engine's mutants when the program starts.
+// Selects one mutant when the program starts.
 #pragma once
 
 #include <cstdlib>

@@ -153,7 +153,7 @@ class HotStuffInvestigation final : public Investigation {
   std::map<AgentId, Accused> caught_;  ///< with two votes of one view
 };
 
-const bool declared =
+const bool registered =
     declare_forensics("hotstuff", [](Court& court, AgentRange replicas) -> std::unique_ptr<Investigation> {
       return std::make_unique<HotStuffInvestigation>(court, replicas);
     });

@@ -14,7 +14,7 @@ std::pair<std::uint64_t, std::uint32_t> round_and_author(const MysticetiRef& ref
   return {ref.round, ref.author};
 }
 
-const bool enacted = Law::add<MysticetiBlock>();
+const bool mysticeti_laws = Law::add<MysticetiBlock>();
 
 }  // namespace
 

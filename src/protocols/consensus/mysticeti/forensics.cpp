@@ -54,7 +54,7 @@ class MysticetiInvestigation final : public Investigation {
   Statements statements_;
 };
 
-const bool declared =
+const bool registered =
     declare_forensics("mysticeti", [](Court& court, AgentRange replicas) -> std::unique_ptr<Investigation> {
       return std::make_unique<MysticetiInvestigation>(court, replicas);
     });

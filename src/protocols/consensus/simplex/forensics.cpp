@@ -99,11 +99,11 @@ class SimplexInvestigation final : public Investigation {
   std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> views_;     ///< of blocks, by height and digest
 };
 
-const bool enacted = Law::add<SimplexBlock>() && Law::add<SimplexNotarize>() && Law::add<SimplexFinalize>() &&
-                     Law::add<SimplexNullify>() && Law::add<SimplexNotarization>() && Law::add<SimplexFinalization>() &&
-                     Law::add<SimplexNullification>();
+const bool simplex_laws = Law::add<SimplexBlock>() && Law::add<SimplexNotarize>() && Law::add<SimplexFinalize>() &&
+                          Law::add<SimplexNullify>() && Law::add<SimplexNotarization>() &&
+                          Law::add<SimplexFinalization>() && Law::add<SimplexNullification>();
 
-const bool declared =
+const bool registered =
     declare_forensics("simplex", [](Court& court, AgentRange replicas) -> std::unique_ptr<Investigation> {
       return std::make_unique<SimplexInvestigation>(court, replicas);
     });

@@ -126,7 +126,7 @@ const bool registered = ProtocolCatalog::add<Simplex>({.name = "simplex",
                                                                               .rotates_leader = true,
                                                                               .orders_reads = true,
                                                                               .counts_stake = true}}});
-const bool leads = declare_weighted_leader_order(
+const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<SimplexOrder>(resolved_options<SimplexOptions>(written), group);
     });

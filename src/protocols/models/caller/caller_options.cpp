@@ -1,10 +1,11 @@
 #include "protocols/models/caller/caller_options.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <set>
 
+#include "core/join_text.hpp"
 #include "words/models/provider_options.hpp"
 
 namespace conclave {
@@ -89,7 +90,7 @@ void check_same_layers(const Deployment& deployment, const Group& peers, Locatio
     diagnostics.error(
         at,
         fmt::format("`{}` has the layers [{}], so it cannot exchange calls with `{}`, which has [{}]",
-                    deployment.group.name, fmt::join(own.names, ", "), peers.name, fmt::join(theirs.names, ", ")),
+                    deployment.group.name, join_text(own.names, ", "), peers.name, join_text(theirs.names, ", ")),
         "expected the same delivery layers in both stacks");
 }
 

@@ -1,11 +1,12 @@
 #include "scenario/import/recordings/call_selection.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <set>
 #include <utility>
 
+#include "core/join_text.hpp"
 #include "core/utf8.hpp"
 #include "scenario/import/recordings/call_spans.hpp"
 
@@ -21,7 +22,7 @@ std::string listed_names(const std::vector<std::string>& names) {
   std::vector<std::string> listed;
   for (std::size_t i = 0; i < std::min(names.size(), kListedMax); i++)
     listed.push_back(fmt::format("`{}`", cut_off(names[i], kNameMax)));
-  return fmt::format("{}{}", fmt::join(listed, ", "), names.size() > kListedMax ? " and more" : "");
+  return fmt::format("{}{}", join_text(listed, ", "), names.size() > kListedMax ? " and more" : "");
 }
 
 bool is_answered(const MeasuredCall& call) {
@@ -114,7 +115,7 @@ std::string CallSelection::expected_names(CallField field) const {
   std::vector<std::string> names = file_.format == CallFormat::spans ? span_attributes_of(field) : usual_titles(field);
   if (names.empty()) return fmt::format("for `{}`", field_name(field));
   names.resize(std::min(names.size(), kShownMax));
-  return fmt::format("`{}`", fmt::join(names, "` or `"));
+  return fmt::format("`{}`", join_text(names, "` or `"));
 }
 
 void CallSelection::require(CallField field) const {

@@ -1,11 +1,12 @@
 #include "scenario/import/recordings/call_spans.hpp"
 
-#include <fmt/format.h>
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <initializer_list>
 #include <utility>
 
+#include "core/join_text.hpp"
 #include "core/utf8.hpp"
 
 namespace conclave {
@@ -196,7 +197,7 @@ void CallSpans::add(const Value& span) {
 void CallSpans::finish() {
   std::vector<std::string> operations;
   for (const auto& [name, count] : skipped_operations_) operations.push_back(fmt::format("{} `{}`", count, name));
-  const std::string among = operations.empty() ? "" : fmt::format(" (among them {})", fmt::join(operations, ", "));
+  const std::string among = operations.empty() ? "" : fmt::format(" (among them {})", join_text(operations, ", "));
   std::size_t kept = 0;
   for (std::size_t i = 0; i < ids_.size(); i++)
     if (!parents_.contains(ids_[i])) into_.calls[kept++] = into_.calls[i];
