@@ -6,7 +6,7 @@ TYPE ?= Release
 # For us: a warning of a compiler that we do not know is no reason to fail.
 STRICT := -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
 JOBS ?= $(shell nproc)
-# Mutants take longer to build than everything else, so only the targets that run them turn this on.
+# Mutants need a second build of the protocols, so only the targets that run them turn this on.
 MUTANTS := OFF
 S ?= scenarios/consensus/pbft_4.yaml
 # Bash counts up a SECONDS of its own, so only one given to make itself is meant.
@@ -42,7 +42,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters outside outside-tools container test test-slow test-all test-times test-packages races bench peer scaling swarm explore bugs chaos published lint check matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 define install
@@ -119,6 +119,10 @@ test-packages:
 	-$(call install,$(CLUSTER))
 	-$(call install,$(GO))
 
+# What the steps of .ci/run install.
+ci-packages: test-packages tools
+	$(call install,$(WHEEL_TOOLS) file debootstrap)
+
 test: test-packages build ## build and test every feature, without the mutants and the slow tests (R=regex selects any tests)
 	@$(CTEST) $(if $(R),-R '$(value R)',-LE slow)
 
@@ -194,7 +198,11 @@ published: build ## the published figures of HotStuff and PBFT beside ours (docs
 	@/usr/bin/python3 analysis/published.py --program $(BUILD)/conclave
 
 check: CMAKE_FLAGS += $(STRICT)
-check: lint test-all ## lint and run all tests
+check: large-units lint test-all ## lint and run all tests
+
+# Names can clash between folders that an edit has separated (src/cmake/unity.cmake).
+large-units:
+	@rm -f $(BUILD)/unedited_sources
 
 # Files that are new since the last release; moved and copied ones are not.
 RELEASED := fdddf99
@@ -203,7 +211,7 @@ lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new s
 	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so new files cannot be identified: git fetch --unshallow"; exit 1; }
 	@$(NEW) '*.cpp' '*.hpp' | xargs -r clang-format --dry-run --Werror
 	@cmake -S . -B build-tidy -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON -DCONCLAVE_TOGETHER=OFF -DBUILD_TESTING=ON >/dev/null
-	@/usr/bin/python3 tests/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp' 'tests/*.cpp' 'tests/*.hpp')
+	@/usr/bin/python3 tests/tidy.py build-tidy $(JOBS) $$($(NEW) 'src/*.cpp' 'src/*.hpp' 'tests/*.cpp' 'tests/*.hpp')
 	@$(NEW) '*.py' | xargs -r flake8 --max-line-length 132
 	@$(NEW) 'analysis/*.py' | xargs -r mypy --strict --ignore-missing-imports
 	@mypy --strict src/wheel

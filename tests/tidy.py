@@ -3,11 +3,12 @@
     tidy.py BUILD JOBS FILE...
 
 BUILD has the compile_commands.json of files that are compiled one by one. Findings count in all headers of src/, and in
-the headers of tests/ that are among the files.
+the headers of tests/ that are among the files. A header that none of the given sources includes is checked like a source.
 """
 
 import concurrent.futures
 import json
+import os
 import pathlib
 import re
 import shlex
@@ -20,6 +21,8 @@ INCLUDE = '#define registered registered_{number}\n#include "{file}"  // NOLINT(
 # Its flags serve for the files that this build does not compile, such as the fuzzers.
 ANY_TEST = TESTS / "lab/notebook.cpp"
 FILES_MAX = 40
+INCLUDED = re.compile(r'^#include "(.*)"', re.MULTILINE)
+HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864"}
 DEFINITION = re.compile(r"^(?:(?:struct|class|enum class|enum|using) |(?!namespace|template)\w[^(={\n]*[ &*])"
                         r"(\w+)(?=[ ({\[])(?! *::)", re.MULTILINE)
 COMPILER_ERROR = re.compile(r"^(\S+?):\d+:\d+: error: .*\[clang-diagnostic-error\]$", re.MULTILINE)
@@ -38,6 +41,19 @@ def units_of(files):
     return [unit[0] for unit in units]
 
 
+def included_by(sources):
+    """The project's headers that the sources include, directly or not."""
+    found, pending = set(), list(sources)
+    while pending:
+        file = pending.pop()
+        folders = (file.parent, TESTS.parent / "src", TESTS)
+        paths = (folder / name for name in INCLUDED.findall(file.read_text()) for folder in folders)
+        new = {path for path in paths if path.is_file()} - found
+        found |= new
+        pending += new
+    return found
+
+
 class Tidy:
     def __init__(self, build, files):
         self.folder = build / "together"
@@ -53,11 +69,11 @@ class Tidy:
         return ["-std=c++20", "-ferror-limit=0", "-Wreserved-identifier", *dict.fromkeys(words)]
 
     def run(self, files):
-        unit = self.folder / str(files[0].relative_to(TESTS.parent)).replace("/", "_")
+        unit = self.folder / str(files[0].relative_to(TESTS.parent)).replace("/", "_").replace(".hpp", "_hpp.cpp")
         unit.write_text("".join(INCLUDE.format(number=number, file=file) for number, file in enumerate(files)))
         config = TESTS / ".clang-tidy" if TESTS in files[0].parents else TESTS.parent / ".clang-tidy"
         return subprocess.run(["clang-tidy", "--quiet", f"--header-filter={self.header_filter}", f"--config-file={config}", unit,
-                               "--", *self.flags(files)], capture_output=True, text=True)
+                               "--", *self.flags(files)], capture_output=True, text=True, env=os.environ | HUGE_PAGES)
 
     def findings(self, files):
         """Compiler errors may only mean that two files clash, so the files with errors get units of their own."""
@@ -78,6 +94,8 @@ class Tidy:
 def main(build, jobs, names):
     files = sorted(pathlib.Path(name).resolve() for name in names)
     sources = [file for file in files if file.suffix == ".cpp"]
+    included = included_by(sources)
+    sources += [file for file in files if file.suffix == ".hpp" and file not in included]
     tests = [file for file in sources if TESTS in file.parents]
     units = units_of(file for file in sources if file not in tests) + units_of(tests)
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:

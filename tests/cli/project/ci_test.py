@@ -27,7 +27,7 @@ class Ci(CliTest):
         self.assertEqual("100% tests passed, 0 tests failed out of 3", output.splitlines()[-1])
 
     def test_each_step_can_fail_and_can_be_skipped_by_name(self):
-        steps = {"page": "page", "lint": "lint", "packages": "outside", "sanitizers": "fetched", "tests": "test",
+        steps = {"build": "build", "page": "page", "lint": "lint", "packages": "outside", "sanitizers": "fetched", "tests": "test",
                  "slow": "test-slow", "tables": "tables", "interpreters": "interpreters"}
         for step, target in steps.items():
             self.assertRegex(self.expect(1, self.ci(BROKEN=target)).stdout, f"{step} +FAILED")
