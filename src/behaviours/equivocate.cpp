@@ -12,7 +12,6 @@
 
 #include <algorithm>
 
-#include "core/opaque_layer.hpp"
 #include "core/own_statement.hpp"
 
 namespace conclave {
@@ -108,7 +107,6 @@ class Equivocate final : public Behaviour {
   const Stream camps_;  ///< the same for all liars of a run
 };
 
-const bool alters_fields = declare_altering_behaviour("equivocate");
 const bool registered = BehaviourCatalog::add<Equivocate>(
     {.name = "equivocate",
      .family = "any",
@@ -118,7 +116,8 @@ const bool registered = BehaviourCatalog::add<Equivocate>(
               "and make the same alteration, so they collude. The named `fields` are altered; by default the "
               "digests, or else the strings, or else the numbers. This is the Byzantine fault that quorums are "
               "designed for.",
-     .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }"});
+     .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }",
+     .traits = {.fault = {.alters_fields = true}}});
 
 }  // namespace
 }  // namespace conclave

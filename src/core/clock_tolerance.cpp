@@ -18,9 +18,7 @@ Time bounded_reading(ToleranceProduct reading_ns) {
 }  // namespace
 
 ClockTolerance::ClockTolerance(const NetworkEstimate& estimate)
-    : clocks_(dynamic_cast<const DeclaredClocks*>(&estimate)) {
-  if (clocks_ && clocks_->perfect_clocks()) clocks_ = nullptr;
-}
+    : clocks_(estimate.perfect_clocks() ? nullptr : &estimate) {}
 
 Time ClockTolerance::latest_wall(AgentId agent, Time reading, AgentId other) const {
   if (perfect()) return reading;

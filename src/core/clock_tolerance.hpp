@@ -13,7 +13,7 @@ struct ClockBounds {
   std::uint64_t drift_ppm = 0;  ///< below 10^6
 };
 
-/// The engine's NetworkEstimate also implements this interface.
+/// For estimates that were written against earlier releases. NetworkEstimate has these functions itself.
 class DeclaredClocks {
  public:
   virtual ~DeclaredClocks() = default;
@@ -38,7 +38,7 @@ class ClockTolerance {
   Time earliest_monotonic(AgentId agent, Time reading, AgentId other) const;
 
  private:
-  const DeclaredClocks* clocks_;
+  const NetworkEstimate* clocks_;
 };
 
 }  // namespace conclave

@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/clock_tolerance.hpp"
+#include "core/offers.hpp"
+#include "core/recording.hpp"
+#include "core/relay_estimate.hpp"
 #include "core/tcp.hpp"
 
 namespace conclave {
@@ -93,6 +97,30 @@ PathEstimate NetworkEstimate::between(AgentRange senders, AgentRange receivers) 
 
 const Value* NetworkEstimate::options(std::string_view /*group*/, std::string_view /*component*/) const {
   return nullptr;
+}
+
+Duration NetworkEstimate::latency(AgentId /*from*/, AgentId /*to*/) const {
+  return Duration::zero();
+}
+
+OfferSchedule NetworkEstimate::offers(AgentId /*id*/) const {
+  return {};
+}
+
+const OfferedLoad* NetworkEstimate::load(AgentId /*id*/) const {
+  return nullptr;
+}
+
+ClockBounds NetworkEstimate::clock_bounds(AgentId /*id*/) const {
+  return {};
+}
+
+std::optional<BulkEstimate> NetworkEstimate::bulk(const Group& /*group*/) const {
+  return std::nullopt;
+}
+
+std::span<const RecordedTokens> OfferedLoad::tokens(std::uint32_t /*rank*/) const {
+  return {};
 }
 
 const NetworkEstimate& ideal_network() {

@@ -17,6 +17,12 @@
 
 namespace conclave {
 
+class OfferedLoad;
+struct BulkEstimate;
+struct ClockBounds;
+struct Group;
+struct OfferSchedule;
+
 /// Costs and workload of a set of agents. Each cost is that of the slowest agent in the set.
 struct AgentsEstimate {
   std::uint32_t count = 0;
@@ -81,9 +87,25 @@ class NetworkEstimate {
 
   virtual AgentsEstimate of(AgentRange agents) const;
   virtual PathEstimate between(AgentRange senders, AgentRange receivers) const;
+  /// One way between two agents, without relays; kLongestDuration if there is no route.
+  virtual Duration latency(AgentId from, AgentId to) const;
   /// The options, defaults included, of a protocol or layer in a group's stack; nullptr if it is not there. While
   /// options are being derived, these are the values before derivation. Afterwards they are the final values.
   virtual const Value* options(std::string_view group, std::string_view component) const;
+
+  /// The workload of an agent (core/offers.hpp), and of its group. The second is null if the group has no requests.
+  virtual OfferSchedule offers(AgentId id) const;
+  virtual const OfferedLoad* load(AgentId id) const;
+
+  /// What the agent's group declares under `clock` (core/clock_tolerance.hpp).
+  virtual ClockBounds clock_bounds(AgentId id) const;
+  /// True if the run has neither a `clock` nor a clock fault.
+  virtual bool perfect_clocks() const { return true; }
+
+  /// The estimate for messages that no layer relays (core/relay_estimate.hpp).
+  virtual const NetworkEstimate& direct() const { return *this; }
+  /// Nothing unless a layer of the group relays only large broadcasts.
+  virtual std::optional<BulkEstimate> bulk(const Group& group) const;
 };
 
 /// `duration` times `count`, saturating at kLongestDuration.

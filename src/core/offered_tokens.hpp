@@ -9,17 +9,10 @@
 
 namespace conclave {
 
-/// The engine's OfferedLoad also implements this interface.
-class OfferedTokens {
- public:
-  virtual ~OfferedTokens() = default;
-  virtual std::span<const RecordedTokens> tokens(std::uint32_t rank) const = 0;
-};
-
 /// Entry `n - 1` belongs to the agent's request `n`. Empty unless the group's workload replays a table with token
 /// counts and its stack reads `workload.tokens`. It borrows from the estimate.
 inline std::span<const RecordedTokens> offered_tokens(const NetworkEstimate& estimate, AgentRange group, AgentId id) {
-  const auto* load = dynamic_cast<const OfferedTokens*>(offered_load(estimate, group));
+  const OfferedLoad* load = offered_load(estimate, group);
   return load ? load->tokens(group.rank(id)) : std::span<const RecordedTokens>();
 }
 

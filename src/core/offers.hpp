@@ -12,6 +12,8 @@
 
 namespace conclave {
 
+struct RecordedTokens;
+
 /// The workload of one agent; the agents of a group can differ. Requests are numbered from 1, and several can have the
 /// same time. It borrows from the estimate that made it.
 struct OfferSchedule {
@@ -70,9 +72,11 @@ class OfferedLoad {
   virtual Time last_offer() const = 0;
   /// True if the workload models arrival times, so that a client should issue each request as it arrives.
   virtual bool open_loop() const = 0;
+  /// The token counts of one agent's requests; see core/offered_tokens.hpp.
+  virtual std::span<const RecordedTokens> tokens(std::uint32_t rank) const;
 };
 
-/// The engine's NetworkEstimate also implements this interface.
+/// For estimates that were written against earlier releases. NetworkEstimate has these functions itself.
 class OfferSchedules {
  public:
   virtual ~OfferSchedules() = default;
@@ -83,14 +87,12 @@ class OfferSchedules {
 
 /// Has no requests if the agent has no workload, or if the estimate is not the engine's.
 inline OfferSchedule offer_schedule(const NetworkEstimate& estimate, AgentId id) {
-  const auto* schedules = dynamic_cast<const OfferSchedules*>(&estimate);
-  return schedules ? schedules->offers(id) : OfferSchedule{};
+  return estimate.offers(id);
 }
 
 /// Of a whole group. Null if it has no requests, or if the estimate is not the engine's.
 inline const OfferedLoad* offered_load(const NetworkEstimate& estimate, AgentRange group) {
-  const auto* schedules = dynamic_cast<const OfferSchedules*>(&estimate);
-  return schedules && group.count > 0 ? schedules->load(group.first) : nullptr;
+  return group.count > 0 ? estimate.load(group.first) : nullptr;
 }
 
 }  // namespace conclave

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/offers.hpp"
+#include "core/forwarding_estimate.hpp"
 #include "core/overlay.hpp"
 #include "core/roster.hpp"
 
@@ -37,7 +37,7 @@ std::uint64_t serial_transmissions(const RelayProfile& profile) {
   return profile.origin_copies + std::uint64_t{std::max(profile.hops, 1u) - 1} * std::max(profile.copies, 1u);
 }
 
-class RelayedEstimate final : public NetworkEstimate, public OfferSchedules {
+class RelayedEstimate final : public ForwardingEstimate {
  public:
   /// A relay layer in the stack of one group.
   struct Relay {
@@ -49,16 +49,9 @@ class RelayedEstimate final : public NetworkEstimate, public OfferSchedules {
   };
 
   RelayedEstimate(std::shared_ptr<const NetworkEstimate> direct, const Roster& roster, std::vector<Relay> relays)
-      : direct_(std::move(direct)), roster_(roster), relays_(std::move(relays)) {}
+      : ForwardingEstimate(*direct), direct_(std::move(direct)), roster_(roster), relays_(std::move(relays)) {}
 
-  const NetworkEstimate& direct() const { return *direct_; }
-
-  AgentsEstimate of(AgentRange agents) const override { return direct_->of(agents); }
-  const Value* options(std::string_view group, std::string_view component) const override {
-    return direct_->options(group, component);
-  }
-  OfferSchedule offers(AgentId id) const override { return offer_schedule(*direct_, id); }
-  const OfferedLoad* load(AgentId id) const override { return offered_load(*direct_, {id, 1}); }
+  const NetworkEstimate& direct() const override { return *direct_; }
 
   PathEstimate between(AgentRange senders, AgentRange receivers) const override {
     const PathEstimate path = direct_->between(senders, receivers);
@@ -74,7 +67,7 @@ class RelayedEstimate final : public NetworkEstimate, public OfferSchedules {
     return slowest;
   }
 
-  std::optional<BulkEstimate> bulk(const Group& group) const {
+  std::optional<BulkEstimate> bulk(const Group& group) const override {
     const std::scoped_lock lock(mutex_);
     for (Relay& relay : relays_) {
       if (relay.group->name != group.name) continue;
@@ -141,8 +134,7 @@ std::shared_ptr<const NetworkEstimate> with_relays(std::shared_ptr<const Network
 }
 
 const NetworkEstimate& direct_estimate(const NetworkEstimate& estimate) {
-  const auto* relayed = dynamic_cast<const RelayedEstimate*>(&estimate);
-  return relayed ? relayed->direct() : estimate;
+  return estimate.direct();
 }
 
 Duration BulkEstimate::broadcast(MessageEstimate largest) const {
@@ -151,8 +143,7 @@ Duration BulkEstimate::broadcast(MessageEstimate largest) const {
 }
 
 std::optional<BulkEstimate> bulk_estimate(const NetworkEstimate& estimate, const Group& group) {
-  const auto* relayed = dynamic_cast<const RelayedEstimate*>(&estimate);
-  return relayed ? relayed->bulk(group) : std::nullopt;
+  return estimate.bulk(group);
 }
 
 PathEstimate relayed_path(const PathEstimate& direct, const RelayProfile& profile) {

@@ -1,12 +1,10 @@
 #include "core/stack.hpp"
 
 #include <algorithm>
-#include <set>
 #include <stdexcept>
 #include <string_view>
 
 #include "core/fault_traits.hpp"
-#include "core/opaque_layer.hpp"
 
 namespace conclave {
 
@@ -31,22 +29,12 @@ std::string_view family_of(std::string_view name, bool behaviour) {
   return {};
 }
 
-std::set<std::string_view>& opaque_layers() {
-  static std::set<std::string_view> names;
-  return names;
-}
-
-std::set<std::string_view>& altering_behaviours() {
-  static std::set<std::string_view> names;
-  return names;
-}
-
 /// How many layers of the stack are inside of a behaviour.
 std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vector<std::string>& stack) {
   const Value* wraps = behaviour.options.is_map() ? behaviour.options.find("wraps") : nullptr;
   if (wraps && wraps->text == "protocol") return 0;
-  if (altering_behaviours().contains(behaviour.name)) {
-    const auto is_opaque = [](const std::string& layer) { return opaque_layers().contains(layer); };
+  if (traits_of(BehaviourKind::kName, behaviour.name).fault.alters_fields) {
+    const auto is_opaque = [](const std::string& layer) { return traits_of(LayerKind::kName, layer).stack.opaque; };
     const auto opaque = std::find_if(stack.rbegin() + 1, stack.rend(), is_opaque);
     if (opaque != stack.rend()) return static_cast<std::size_t>(opaque - stack.rbegin()) - 1;
   }
@@ -58,14 +46,6 @@ std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vecto
 }
 
 }  // namespace
-
-bool declare_opaque_layer(std::string_view layer) {
-  return opaque_layers().insert(layer).second;
-}
-
-bool declare_altering_behaviour(std::string_view behaviour) {
-  return altering_behaviours().insert(behaviour).second;
-}
 
 StackPlan with_behaviours(const StackPlan& honest, const std::vector<std::string>& stack,
                           const std::vector<const BehaviourCatalog::Chosen*>& behaviours,

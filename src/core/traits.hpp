@@ -53,6 +53,8 @@ struct ReplicaTraits {
   std::string_view why_no_stake{};  ///< the reason that the rejection gives
   /// Every replica puts the requests that it receives into blocks of its own, so a client sends to one replica.
   bool every_replica_proposes = false;
+  /// The option that says when the log is synced. With `periodic` or `never`, a power failure can lose decisions.
+  std::string_view sync_option{};
 };
 
 /// What a layer does, which determines its place in a stack.
@@ -73,6 +75,10 @@ struct StackTraits {
   bool needs_dissemination = false;  ///< a protocol that publishes to all groups of its overlay through such a layer
   std::string_view receivers{};      ///< the option of a protocol that names the group to which it sends
   std::string_view needs_reliability{};  ///< the option of a protocol that requires a reliability layer
+  /// A layer whose messages hide the fields of those that they carry, as the fragments of an erasure code do.
+  bool opaque = false;
+  bool sells_work = false;        ///< a layer that has other agents perform the computations of the protocol inside
+  bool awaits_consensus = false;  ///< a layer that holds messages back until a replica group has decided them
 };
 
 enum class PropertyKind : std::uint8_t {
@@ -111,6 +117,7 @@ struct FaultTraits {
   bool stops_clock = false;         ///< a clock fault with the rate 0
   std::string_view state_option{};  ///< the option of a restart that says `kept`, `lost` or `disk`
   std::string_view factors{};       ///< an option whose value is a factor that a swarm may draw from a range
+  bool alters_fields = false;       ///< it changes what messages say, so it is placed inside an opaque layer
 };
 
 struct Traits {

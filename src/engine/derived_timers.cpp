@@ -7,10 +7,9 @@
 #include <string_view>
 #include <utility>
 
-#include "core/clock_tolerance.hpp"
 #include "core/derivation.hpp"
+#include "core/forwarding_estimate.hpp"
 #include "core/join_text.hpp"
-#include "core/offers.hpp"
 #include "core/relay_estimate.hpp"
 
 namespace conclave {
@@ -22,13 +21,13 @@ constexpr TimerCause kTimerCauses[] = {TimerCause::latency, TimerCause::bandwidt
                                        TimerCause::disks, TimerCause::concurrency};
 
 /// The deployment as it would be without one cause of delay.
-class EstimateWithout final : public NetworkEstimate, public OfferSchedules, public DeclaredClocks {
+class EstimateWithout final : public ForwardingEstimate {
  public:
-  EstimateWithout(const NetworkEstimate& real, TimerCause cause) : real_(real), clocks_(real), cause_(cause) {}
+  EstimateWithout(const NetworkEstimate& real, TimerCause cause) : ForwardingEstimate(real), cause_(cause) {}
 
-  AgentsEstimate of(AgentRange agents) const override { return without(real_.of(agents)); }
+  AgentsEstimate of(AgentRange agents) const override { return without(ForwardingEstimate::of(agents)); }
   PathEstimate between(AgentRange senders, AgentRange receivers) const override {
-    PathEstimate path = real_.between(senders, receivers);
+    PathEstimate path = ForwardingEstimate::between(senders, receivers);
     path.senders = without(path.senders);
     path.receivers = without(path.receivers);
     if (cause_ == TimerCause::latency) path.worst = path.typical = Duration::zero();
@@ -36,12 +35,8 @@ class EstimateWithout final : public NetworkEstimate, public OfferSchedules, pub
     return path;
   }
   const Value* options(std::string_view group, std::string_view component) const override {
-    return cause_ == TimerCause::disks && component == "disk" ? nullptr : real_.options(group, component);
+    return cause_ == TimerCause::disks && component == "disk" ? nullptr : ForwardingEstimate::options(group, component);
   }
-  OfferSchedule offers(AgentId id) const override { return offer_schedule(real_, id); }
-  const OfferedLoad* load(AgentId id) const override { return offered_load(real_, {id, 1}); }
-  ClockBounds clock_bounds(AgentId id) const override { return clocks_.of(id); }
-  bool perfect_clocks() const override { return clocks_.perfect(); }
 
  private:
   AgentsEstimate without(AgentsEstimate agents) const {
@@ -52,8 +47,6 @@ class EstimateWithout final : public NetworkEstimate, public OfferSchedules, pub
     return agents;
   }
 
-  const NetworkEstimate& real_;
-  ClockTolerance clocks_;
   TimerCause cause_;
 };
 

@@ -10,7 +10,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/agent_latency.hpp"
 #include "core/clock_tolerance.hpp"
 #include "core/estimate.hpp"
 #include "core/offers.hpp"
@@ -20,10 +19,7 @@
 
 namespace conclave {
 
-class PlatformEstimate final : public NetworkEstimate,
-                               public OfferSchedules,
-                               public DeclaredClocks,
-                               public AgentLatencies {
+class PlatformEstimate final : public NetworkEstimate {
  public:
   struct Host {
     double speed;  ///< operations per second of one core

@@ -9,6 +9,7 @@
 #include "core/disk_events.hpp"
 #include "core/estimate.hpp"
 #include "core/fault_events.hpp"
+#include "core/group_stack.hpp"
 #include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "core/value.hpp"
@@ -180,7 +181,7 @@ DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, Time end,
     use.lost_writes.push_back(name);
     const Group& group = facts.roster.group_of(id);
     const Value* options = facts.estimate.options(group.name, group.protocol);
-    const Value* fsync = options ? options->find("fsync") : nullptr;
+    const Value* fsync = options ? options->find(traits_of(ProtocolKind::kName, group.protocol).replica.sync_option) : nullptr;
     if (fsync && (fsync->text == "periodic" || fsync->text == "never")) use.unsafe_fsync = fsync->text;
   }
   use.bottleneck = use.utilisation >= kDiskBusy && (hosts.empty() || use.utilisation >= hosts.front().most());

@@ -15,6 +15,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/group_stack.hpp"
 #include "core/run_end.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/configured.hpp"
@@ -45,9 +46,8 @@ class Deadlock final : public Checker {
         timeline_(facts),
         layered_(facts.roster.size()) {
     for (const Group& group : roster_.groups())
-      for (const ComponentInfo& layer : all_components())
-        if (layer.kind == LayerKind::kName && facts.estimate.options(group.name, layer.name))
-          for (const AgentId id : group.agents) layered_[index(id)] = true;
+      if (!stack_layers(facts.estimate, group).empty())
+        for (const AgentId id : group.agents) layered_[index(id)] = true;
   }
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }

@@ -13,7 +13,7 @@ namespace conclave {
 
 /// Random times and sizes are sampled in advance, from streams that are keyed by the group's name and the agent's rank.
 /// So they depend on no other group, and raising `count` leaves those of the first agents as they were.
-class GroupWorkload final : public OfferedLoad, public OfferedTokens {
+class GroupWorkload final : public OfferedLoad {
  public:
   /// Borrows the group, which must have a workload with requests.
   GroupWorkload(const GroupSection& group, std::uint64_t seed, Time stop_at);

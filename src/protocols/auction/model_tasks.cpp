@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/derivation.hpp"
+#include "core/group_stack.hpp"
 #include "core/offered_tokens.hpp"
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
@@ -24,12 +25,7 @@ bool has_calls(const TaskOptions& plan) {
 
 /// Empty unless the group's protocol is `bidder`.
 std::optional<BidderOptions> bidder_options_of(const Deployment& deployment, const std::string& group) {
-  const Value* written = deployment.estimate.options(group, "bidder");
-  if (!written) return std::nullopt;
-  BidderOptions options;
-  Diagnostics reported_by_bidder;
-  BidderOptions::params().read(*written, &options, reported_by_bidder);
-  return options;
+  return stack_options<BidderOptions>(deployment.estimate, group, "bidder");
 }
 
 Duration capped_sum(Duration a, Duration b) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/derivation.hpp"
+#include "core/group_stack.hpp"
 #include "protocols/auction/bidder_options.hpp"
 
 namespace conclave {
@@ -13,13 +14,6 @@ namespace {
 constexpr std::uint32_t kLimitDoublingsMax = 8;
 constexpr Duration kDefaultLimitMax = std::chrono::hours(24 * 365);
 
-template <class Type>
-std::optional<Type> bidder_option(const Value* options, std::string_view key) {
-  const Value* value = options && options->is_map() ? options->find(key) : nullptr;
-  Diagnostics already_checked;
-  return value && value->is_scalar() ? ParamType<Type>::read(*value, already_checked) : std::nullopt;
-}
-
 }  // namespace
 
 TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deployment) {
@@ -28,13 +22,13 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
   for (const std::string& group : options.bidders.names) {
     const Value* bidder = deployment.estimate.options(group, "bidder");
     const ComputeSpeed host = deployment.estimate.of(deployment.roster.find(group)->agents).speed;
-    ComputeSpeed speed = bidder_option<ComputeSpeed>(bidder, "speed").value_or(host.flops > 0 ? host : kUnknownHost);
+    ComputeSpeed speed = option_in<ComputeSpeed>(bidder, "speed").value_or(host.flops > 0 ? host : kUnknownHost);
     if (const Value* members = bidder ? bidder->find("members") : nullptr)
       for (const Value& member : members->items)
-        speed = std::min(speed, bidder_option<ComputeSpeed>(&member, "speed").value_or(speed));
-    const Factor slack = bidder_option<Factor>(bidder, "slack").value_or(plain.slack);
+        speed = std::min(speed, option_in<ComputeSpeed>(&member, "speed").value_or(speed));
+    const Factor slack = option_in<Factor>(bidder, "slack").value_or(plain.slack);
     seconds_per_operation_ = std::max(seconds_per_operation_, slack.value() / static_cast<double>(speed.flops));
-    margin_ = std::max(margin_, bidder_option<Duration>(bidder, "margin").value_or(plain.margin));
+    margin_ = std::max(margin_, option_in<Duration>(bidder, "margin").value_or(plain.margin));
   }
 }
 

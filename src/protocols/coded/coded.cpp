@@ -21,7 +21,6 @@
 #include "core/backoff.hpp"
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
-#include "core/opaque_layer.hpp"
 #include "protocols/coded/buffer.hpp"
 #include "protocols/coded/options.hpp"
 #include "words/coded/events.hpp"
@@ -339,7 +338,7 @@ class Coded final : public Layer {
 };
 
 const bool registered =
-    declare_relay_layer("coded", CodingPlan::relay_profile) && declare_opaque_layer("coded") &&
+    declare_relay_layer("coded", CodingPlan::relay_profile) &&
     LayerCatalog::add<Coded>(
         {.name = "coded",
          .family = "coded",
@@ -350,7 +349,7 @@ const bool registered =
                   "groups go directly.",
          .example = "- { group: replica, count: 31, stack: [coded, tendermint], coded: { relays: by_stake } }",
          .traits = {
-             .reads = "crypto", .replica = {.counts_stake = true}, .stack = {.role = StackRole::dissemination}}});
+             .reads = "crypto", .replica = {.counts_stake = true}, .stack = {.role = StackRole::dissemination, .opaque = true}}});
 
 }  // namespace
 }  // namespace conclave

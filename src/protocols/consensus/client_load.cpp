@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/group_stack.hpp"
 #include "core/offers.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/consensus/configured.hpp"
@@ -33,13 +34,6 @@ struct Clients {
 };
 
 constexpr MessageEstimate kVoteEstimate{.bytes = 140, .signatures = 1};
-
-template <class T>
-std::optional<T> option_in(const Value* options, std::string_view name) {
-  const Value* value = options ? options->find(name) : nullptr;
-  Diagnostics already_checked;
-  return value ? ParamType<T>::read(*value, already_checked) : std::nullopt;
-}
 
 /// The time that a request spends in syncs. Each can wait for one that is in progress.
 Duration sync_latency(const Deployment& deployment, const Group& replicas) {

@@ -25,7 +25,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/agent_latency.hpp"
 #include "core/catalog.hpp"
 #include "core/derivation.hpp"
 #include "core/quorum.hpp"
@@ -71,7 +70,7 @@ std::optional<ReplicaChoice> choice_of_replicas(Asked ask, Duration retry, const
   std::vector<Duration> distances(replicas.count);
   const NetworkEstimate& direct = direct_estimate(deployment.estimate);
   for (std::uint32_t rank = 0; ask == Asked::nearest && rank < replicas.count; rank++)
-    distances[rank] = agent_latency(direct, deployment.self, replicas[rank]);
+    distances[rank] = direct.latency(deployment.self, replicas[rank]);
   return ReplicaChoice(std::move(distances), deployment.group.agents.rank(deployment.self), retry);
 }
 

@@ -6,6 +6,7 @@
 #include <functional>
 #include <set>
 
+#include "core/group_stack.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/member/member_options.hpp"
 
@@ -198,7 +199,7 @@ void report_unused_call_options(const JobSection& job, const Group& members, con
   note_if("`work`", [&](const TaskRules&, const TaskSection* own) {
     return own && !own->calls && !job.file && own->work.flops != TaskSection().work.flops;
   });
-  if (estimate.options(members.name, "auctioned"))
+  if (layer_with(estimate, members, &StackTraits::sells_work))
     derivation.note("job", "has tasks with `calls`, which `auctioned` does not sell: the members make these calls");
 }
 

@@ -6,6 +6,7 @@
 #include <functional>
 #include <set>
 
+#include "core/group_stack.hpp"
 #include "core/roster.hpp"
 
 namespace conclave {
@@ -137,7 +138,7 @@ void report_unused_job_options(const JobSection& job, bool has_model, const Grou
   if (!job.workers.empty() && !any_times(job)) derivation.note("job.workers", "has no effect without `times`");
   if (const Value* member = estimate.options(members.name, "hierarchy_member"))
     report_beside_members(job, *member, derivation);
-  if (estimate.options(members.name, "auctioned")) report_inside_auctioned(job, derivation);
+  if (layer_with(estimate, members, &StackTraits::sells_work)) report_inside_auctioned(job, derivation);
 }
 
 }  // namespace conclave

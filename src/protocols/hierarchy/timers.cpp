@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/group_stack.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/structure.hpp"
@@ -96,11 +97,7 @@ void derive_heartbeat(MemberOptions& options, const PathEstimate& path, std::uin
 /// The time for which a lost message holds up the heartbeats and probes behind it. A layer that orders messages needs
 /// about two round trips for a repair, and the first repair may be lost too.
 Duration ordering_stall(const Deployment& deployment, Duration round_trip) {
-  const auto orders_here = [&](const ComponentInfo& info) {
-    return info.kind == LayerKind::kName && traits_of(info.kind, info.name).stack.role == StackRole::order &&
-           deployment.estimate.options(deployment.group.name, info.name);
-  };
-  return std::ranges::any_of(all_components(), orders_here) ? repeated(round_trip, 4) : Duration();
+  return layer_with(deployment.estimate, deployment.group, StackRole::order) ? repeated(round_trip, 4) : Duration();
 }
 
 void derive_failure_detection(MemberOptions& options, Duration round_trip, Duration burst, Duration stall,

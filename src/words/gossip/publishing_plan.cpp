@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/group_stack.hpp"
+
 namespace conclave {
 
 const ParamTable& PublishingPlan::params() {
@@ -23,12 +25,7 @@ const ParamTable& PublishingPlan::params() {
 }
 
 std::optional<PublishingPlan> PublishingPlan::of(const Group& group, const NetworkEstimate& estimate) {
-  const Value* options = estimate.options(group.name, "gossip_peer");
-  if (!options) return std::nullopt;
-  PublishingPlan plan;
-  Diagnostics reported_at_load;
-  params().read(*options, &plan, reported_at_load);
-  return plan;
+  return stack_options<PublishingPlan>(estimate, group.name, "gossip_peer");
 }
 
 std::uint32_t PublishingPlan::publisher_count(std::uint32_t group_size) const {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/group_stack.hpp"
+
 namespace conclave {
 
 namespace {
@@ -88,13 +90,8 @@ std::uint32_t SwimOptions::updates_per_packet() const {
 }
 
 std::optional<SwimOptions> swim_options_of(const NetworkEstimate& estimate, const Group& group) {
-  const Value* written = estimate.options(group.name, "swim");
-  if (!written) written = estimate.options(group.name, "swim_layer");
-  if (!written) return std::nullopt;
-  SwimOptions options;
-  Diagnostics about_layer_options;
-  SwimOptions::params().read(*written, &options, about_layer_options);
-  return options;
+  const std::optional<SwimOptions> protocol = stack_options<SwimOptions>(estimate, group.name, "swim");
+  return protocol ? protocol : stack_options<SwimOptions>(estimate, group.name, "swim_layer");
 }
 
 }  // namespace conclave

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/group_stack.hpp"
+
 namespace conclave {
 
 std::optional<ModelTime> ParamType<ModelTime>::read(const Value& value, Diagnostics& diagnostics) {
@@ -111,12 +113,7 @@ const ModelOptions* ProviderOptions::find(std::string_view model) const {
 }
 
 std::optional<ProviderOptions> provider_options(const NetworkEstimate& estimate, const Group& group) {
-  const Value* written = group.protocol == kModelProvider ? estimate.options(group.name, group.protocol) : nullptr;
-  if (!written) return std::nullopt;
-  ProviderOptions options;
-  Diagnostics reported_elsewhere;
-  ProviderOptions::params().read(*written, &options, reported_elsewhere);
-  return options;
+  return stack_options<ProviderOptions>(estimate, group.name, kModelProvider);
 }
 
 }  // namespace conclave

@@ -157,7 +157,8 @@ const bool registered = ProtocolCatalog::add<Raft>({.name = "raft",
                                                                            .votes = VotePattern::to_leader,
                                                                            .phases = 1,
                                                                            .syncs = 1,
-                                                                           .why_no_stake = kWhyRaftHasNoStake}}});
+                                                                           .why_no_stake = kWhyRaftHasNoStake,
+                                                                           .sync_option = "fsync"}}});
 
 }  // namespace
 }  // namespace conclave

@@ -42,6 +42,7 @@
 
 #include <algorithm>
 
+#include "core/group_stack.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/model_caller.hpp"
@@ -53,7 +54,7 @@ namespace {
 /// A worker cuts a long task into pieces by its machine's speed. A task that is sold is sold whole, so a member inside
 /// the `auctioned` layer works with no known speed.
 Profile labour_profile(Profile profile, const Deployment& deployment) {
-  if (deployment.estimate.options(deployment.group.name, "auctioned")) profile.machine.speed = 0;
+  if (layer_with(deployment.estimate, deployment.group, &StackTraits::sells_work)) profile.machine.speed = 0;
   return profile;
 }
 
@@ -111,7 +112,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
   derive_timers(options, deployment, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
   // A sale cannot be cancelled, and the root's estimates do not include the auction.
-  if (!derivation.given("speculate") && deployment.estimate.options(deployment.group.name, "auctioned"))
+  if (!derivation.given("speculate") && layer_with(deployment.estimate, deployment.group, &StackTraits::sells_work))
     options.speculate = false;
   // Calls are usually late because of a rate limit. A copy would wait for the same limit, and be paid for as well.
   if (!derivation.given("speculate") && options.caller) options.speculate = false;

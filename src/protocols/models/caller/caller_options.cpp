@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/group_stack.hpp"
 #include "core/join_text.hpp"
 #include "words/models/provider_options.hpp"
 
@@ -28,11 +29,10 @@ struct EnvelopeLayers {
   std::multiset<std::string_view> envelopes;
 
   EnvelopeLayers(const Group& group, const NetworkEstimate& estimate) {
-    for (const ComponentInfo& layer : all_components()) {
-      if (layer.kind != LayerKind::kName || layer.traits.stack.envelope.empty()) continue;
-      if (!estimate.options(group.name, layer.name)) continue;
-      names.push_back(layer.name);
-      envelopes.insert(layer.traits.stack.envelope);
+    for (const ComponentInfo* layer : stack_layers(estimate, group)) {
+      if (layer->traits.stack.envelope.empty()) continue;
+      names.push_back(layer->name);
+      envelopes.insert(layer->traits.stack.envelope);
     }
   }
 };
@@ -75,16 +75,13 @@ void check_prices(const CallerOptions& caller, const Deployment& deployment, Loc
 }  // namespace
 
 void check_same_layers(const Deployment& deployment, const Group& peers, Location at, Diagnostics& diagnostics) {
-  for (const ComponentInfo& layer : all_components()) {
-    if (layer.kind != LayerKind::kName || layer.traits.stack.role != StackRole::total_order) continue;
-    for (const Group* group : {&deployment.group, &peers})
-      if (deployment.estimate.options(group->name, layer.name))
-        return diagnostics.error(
-            at,
-            fmt::format("`{}` cannot exchange calls with `{}`, because `{}` passes messages only within `{}`",
-                        deployment.group.name, peers.name, layer.name, group->name),
-            fmt::format("remove `{}` from that stack", layer.name));
-  }
+  for (const Group* group : {&deployment.group, &peers})
+    if (const ComponentInfo* layer = layer_with(deployment.estimate, *group, StackRole::total_order))
+      return diagnostics.error(
+          at,
+          fmt::format("`{}` cannot exchange calls with `{}`, because `{}` passes messages only within `{}`",
+                      deployment.group.name, peers.name, layer->name, group->name),
+          fmt::format("remove `{}` from that stack", layer->name));
   const EnvelopeLayers own(deployment.group, deployment.estimate), theirs(peers, deployment.estimate);
   if (own.envelopes != theirs.envelopes)
     diagnostics.error(

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/group_stack.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
 
@@ -17,12 +18,7 @@ Location place_of_option(const Value& written, std::string_view option) {
 
 /// Empty if the estimate has no options.
 std::optional<VoterOptions> voter_options(const Deployment& deployment, const std::string& group) {
-  const Value* resolved = deployment.estimate.options(group, kModelVoter);
-  if (!resolved) return std::nullopt;
-  VoterOptions options;
-  Diagnostics already_checked;
-  VoterOptions::params().read(*resolved, &options, already_checked);
-  return options;
+  return stack_options<VoterOptions>(deployment.estimate, group, kModelVoter);
 }
 
 void check_voter_group(const RequesterOptions& options, const std::string& name, const Deployment& deployment,
