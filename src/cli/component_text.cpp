@@ -55,6 +55,8 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   add("reads", reads_text(traits.reads));
   add("quorum", kQuorumTexts[static_cast<std::size_t>(traits.replica.quorum)]);
   if (traits.replica.counts_stake) add("stake", "quorums and leaders follow the group's `stake`");
+  if (traits.replica.rotates_leader) add("leaders", "change in turn, also without a fault");
+  if (traits.replica.every_replica_proposes) add("proposers", "all replicas, each with the requests that it receives");
   if (!traits.replica.leader_timeout.empty()) add("leader timeout", fmt::format("`{}`", traits.replica.leader_timeout));
   if (traits.links != LinkAssumption::lossy)
     add("assumes", fmt::format("{}{}{}", kLinkTexts[static_cast<std::size_t>(traits.links)],

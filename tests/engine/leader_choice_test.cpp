@@ -5,6 +5,7 @@
 
 #include "core/fault_events.hpp"
 #include "engine/stage.hpp"
+#include "lab/consensus_protocols.hpp"
 
 namespace conclave::stage {
 namespace {
@@ -40,7 +41,7 @@ constexpr std::string_view kTwoCrashes = R"({ behaviour: crash, agents: "replica
                                          R"({ behaviour: crash, agents: "replica[leader]", at: 9050ms })";
 
 TEST_CASE("exactly the leader crashes at the given time, in every protocol and executor") {
-  for (const char* protocol : {"raft", "pbft", "hotstuff", "tendermint"}) {
+  for (const std::string& protocol : lab::consensus_protocols(lab::has_one_proposer)) {
     const std::string yaml = replicas_with(protocol, kTwoCrashes);
     const std::string crashes = crashes_in(yaml + "executor: exact\n");
     CAPTURE(crashes);

@@ -5,11 +5,11 @@ import math
 import unittest
 
 from coded_known_answers import ROWS
+from consensus_protocols import BYZANTINE, ROTATING_PROPOSER
 from support import CHECK_FAILED, OK, PROGRAM, USAGE, CliTest
 
 RELAYING = ["coded_relay", "coded_repair"]
 SAFETY = ["agreement", "validity", "integrity", "total_order"]
-PROTOCOLS = ("pbft", "tendermint", "hotstuff", "simplex", "mysticeti")
 ITEM_BYTES = 8  # that `gossip_peer` adds to its payload
 
 
@@ -214,7 +214,7 @@ class Protocols(CodedTest):
     def test_each_completes_its_requests_despite_faults(self):
         faults = [{"behaviour": "crash_recover", "agents": "replica[2]", "at": "1005ms", "until": "2s", "state": "lost"},
                   {"behaviour": "invalid_codeword", "agents": "replica[0]"}, {"link": "loss", "probability": "1%"}]
-        for protocol in PROTOCOLS:
+        for protocol in BYZANTINE:
             for outer, network in (([], {}), ([], {"transport": "tcp"}), (["exactly_once"], {})):
                 with self.subTest(protocol=protocol, outer=outer, network=network):
                     content = replicas([*outer, "coded", protocol], faults, "50kB", network=network)
@@ -222,7 +222,7 @@ class Protocols(CodedTest):
                     self.assertEqual(4, self.simulate(content)["outcome"]["consensus"]["requests_completed"])
 
     def test_small_messages_are_unchanged(self):
-        for protocol in PROTOCOLS:
+        for protocol in BYZANTINE:
             direct, coded = (self.simulate(replicas([*layer, protocol], payload="1kB")) for layer in ([], ["coded"]))
             self.assertEqual(direct["fingerprint"], coded["fingerprint"])
         self.assertIn("no broadcast was coded", self.conclave("run", "s.yaml", "--no-trace").stdout)
@@ -260,7 +260,7 @@ class Protocols(CodedTest):
 
     def test_derived_batches_are_as_large_as_two_hops_allow(self):
         """In a quarter of 4 s, a link of 100 Mbit/s carries 12.5 MB: 18 copies of 690 kB, or 3 + 3 of 2 MB."""
-        for protocol in ("tendermint", "hotstuff", "simplex"):
+        for protocol in ROTATING_PROPOSER:
             with self.subTest(protocol):
                 options = {"timeout": "4s", **({"gossip": "2s"} if protocol == "tendermint" else {})}
                 self.assertRegex(self.saturated(protocol, "20kB", "100Mbps", 1, **options)[1], r"batch_bytes: (2MB|2000kB)")

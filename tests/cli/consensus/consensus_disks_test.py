@@ -1,14 +1,14 @@
-"""PBFT, HotStuff and Tendermint with disks: syncs per decision, compaction, slow disks, and reads after a restart."""
+"""Byzantine fault-tolerant protocols with disks: syncs per decision, compaction, slow disks, and reads after a restart."""
 
 import json
 import statistics
 import unittest
 
+from consensus_protocols import BYZANTINE, for_each, with_option
 from consensus_support import ConsensusTest, scenario
 
-SYNCS_PER_REQUEST = {"pbft": 3, "hotstuff": 4, "tendermint": 3, "simplex": 3}
-SHORT_LOGS = {"pbft": {"checkpoint": 4, "window": 8}, "hotstuff": {"history": 8}, "tendermint": {"history": 8},
-              "simplex": {"history": 8}}
+SYNCS_PER_REQUEST = for_each(BYZANTINE, pbft=3, hotstuff=4, tendermint=3, simplex=3, mysticeti=5)  # one for each round
+SHORT_LOGS = {name: {"history": 8} if name in with_option("history") else {"checkpoint": 4, "window": 8} for name in BYZANTINE}
 
 
 def with_disks(content, sync, *faults):
@@ -69,7 +69,7 @@ class DisksTest(ConsensusTest):
     def test_a_replica_with_a_stalled_disk_still_executes(self):
         for protocol in SYNCS_PER_REQUEST:
             with self.subTest(protocol):
-                options = {} if protocol == "pbft" else {"leaders": [0]}
+                options = {"leaders": [0]} if protocol in with_option("leaders") else {}
                 stall = {"behaviour": "disk_stall", "agents": "replica[3]", "at": "1us", "until": "1h"}
                 content = with_disks(scenario(protocol, 4, {"requests": 5, "every": "50ms"}, options=options), "1ms", stall)
                 self.assertEqual(4 * 5, len(self.emitted(content, "executed")))

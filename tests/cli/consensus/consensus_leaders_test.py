@@ -3,10 +3,10 @@
 import json
 import unittest
 
+from consensus_protocols import BYZANTINE, ONE_PROPOSER, PROTOCOLS, for_each
 from consensus_support import ConsensusTest, scenario
 from support import USAGE
 
-PROTOCOLS = ("pbft", "hotstuff", "tendermint", "simplex", "raft")
 FEW = {"requests": 6, "every": "200ms", "start": "100ms"}
 
 
@@ -19,7 +19,7 @@ class TracedTest(ConsensusTest):
 
 class FirstLeader(TracedTest):
     def test_the_chosen_replica_proposes_first(self):
-        for protocol in PROTOCOLS:
+        for protocol in ONE_PROPOSER:
             for rank in (0, 2, 3):
                 with self.subTest(protocol=protocol, rank=rank):
                     content = scenario(protocol, 4, FEW, options={"first_leader": rank}, stop_at="2s")
@@ -32,8 +32,9 @@ class FirstLeader(TracedTest):
                 self.assertEqual(6, result["sent"]["request"])
 
     def test_a_fault_finds_it_and_the_next_in_turn_takes_over(self):
-        for protocol, moment in (("pbft", {"view": 0}), ("hotstuff", {"view": 1}), ("tendermint", {"view": 0, "slot": 1}),
-                                 ("simplex", {"view": 1})):
+        moments = for_each(set(ONE_PROPOSER) & set(BYZANTINE), pbft={"view": 0}, hotstuff={"view": 1},
+                           tendermint={"view": 0, "slot": 1}, simplex={"view": 1})
+        for protocol, moment in moments.items():
             with self.subTest(protocol):
                 content = scenario(protocol, 4, FEW, options={"first_leader": 3}, stop_at="20s",
                                    faults=[{"behaviour": "crash", "agents": "replica[leader]", "when": moment}])

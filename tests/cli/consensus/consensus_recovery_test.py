@@ -2,10 +2,11 @@
 
 import unittest
 
+from consensus_protocols import BYZANTINE, ROTATING, ROTATING_PROPOSER, for_each, with_option
 from consensus_support import ConsensusTest, scenario
 
 CHECKS = ["agreement", "validity", "integrity", "total_order", "certificates", "accountability", "belief"]
-SNAPSHOT = {"hotstuff": "state_content", "tendermint": "state_content", "simplex": "state_content", "raft": "install_snapshot"}
+SNAPSHOT = {name: "state_content" if name in BYZANTINE else "install_snapshot" for name in with_option("history")}
 
 
 def absence(protocol, state="kept", options=None, faults=(), **sections):
@@ -51,7 +52,7 @@ class StateTransfer(ConsensusTest):
 
     def test_a_long_transfer_does_not_stop_the_group_and_is_not_repeated(self):
         """The transfer takes over 8 s, in which more than `history` decisions pass. The last ones need replica[3]."""
-        for protocol in ("hotstuff", "tendermint", "simplex"):
+        for protocol in ROTATING:
             for faults in ([], [{"link": "loss", "probability": "10%", "kinds": ["state_chunk", "state_chunk_fetch"]}]):
                 with self.subTest(protocol=protocol, faults=faults):
                     content = absence(protocol, options={"state": "10MB"}, faults=faults,
@@ -81,14 +82,14 @@ class LargeRequests(ConsensusTest):
     WORKLOAD = {"requests": 1, "payload": "500kB"}
 
     def test_timeouts_do_not_carry_a_request_that_all_have(self):
-        for protocol, leader in (("hotstuff", 0), ("tendermint", 1), ("simplex", 0)):
+        for protocol, leader in for_each(ROTATING_PROPOSER, hotstuff=0, tendermint=1, simplex=0).items():
             with self.subTest(protocol):
                 result = self.complete(scenario(protocol, 7, self.WORKLOAD, client={"retry": "1min"},
                                                 faults=[{"behaviour": "silent", "agents": f"replica[{leader}]"}]))
                 self.assertLess(result["bytes"], (7 + 6 + 1) * 500e3)  # from the client, and in the proposal
 
     def test_a_request_that_one_replica_has_reaches_the_others(self):
-        for protocol in ("hotstuff", "tendermint", "simplex"):
+        for protocol in ROTATING_PROPOSER:
             with self.subTest(protocol):
                 lost = {"link": "loss", "probability": "100%", "senders": "client", "receivers": "replica[0..2]"}
                 result = self.complete(scenario(protocol, 4, self.WORKLOAD, faults=[lost]))

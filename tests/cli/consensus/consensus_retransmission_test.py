@@ -2,6 +2,7 @@
 
 import unittest
 
+from consensus_protocols import BYZANTINE, ONE_PROPOSER, PROTOCOLS
 from consensus_support import ConsensusTest, scenario
 
 MB = 10**6
@@ -93,10 +94,8 @@ class Tendermint(ConsensusTest):
 
 
 class EveryProtocol(ConsensusTest):
-    PROTOCOLS = ("pbft", "hotstuff", "tendermint", "simplex", "raft")
-
     def test_a_replica_catches_up_on_large_requests(self):
-        for protocol in self.PROTOCOLS:
+        for protocol in PROTOCOLS:
             with self.subTest(protocol):
                 content = scenario(protocol, 4, {"requests": 60, "every": "1s", "payload": "1MB"}, stop_at="150s",
                                    star={"bandwidth": "100Mbps"}, outages=[{"host": "host-3", "at": "2s", "until": "30s"}],
@@ -106,14 +105,14 @@ class EveryProtocol(ConsensusTest):
                 self.assertEqual(1, result["consensus"]["rounds"][20]["confidence"])
 
     def test_many_clients_with_large_requests_survive_a_leader_crash(self):
-        for protocol in self.PROTOCOLS:
+        for protocol in PROTOCOLS:
             with self.subTest(protocol):
                 content = scenario(protocol, 16, {"requests": 2, "every": "20s", "payload": "500kB"}, clients=40, stop_at="120s",
                                    faults=[{"behaviour": "crash", "agents": "replica[0]", "at": "10s"}])
                 self.assertLess(self.complete(content)["bytes"], 4 * 80 * 16 * 0.5 * MB)
 
     def test_batch_bytes_limits_a_batch_but_not_a_single_request(self):
-        for protocol in self.PROTOCOLS[:-1]:
+        for protocol in sorted(set(BYZANTINE) & set(ONE_PROPOSER)):  # elsewhere a slot holds several blocks
             for limit, largest in (("35kB", 3), ("1B", 1)):
                 with self.subTest(protocol, limit=limit):
                     content = scenario(protocol, 4, {"requests": 1, "payload": "10kB"}, clients=40, options={"batch_bytes": limit})

@@ -5,10 +5,9 @@ import json
 import re
 import unittest
 
+from consensus_protocols import STAKED
 from consensus_support import ConsensusTest, scenario
 from support import CHECK_FAILED, OK, PROJECT, USAGE, unwrapped
-
-PROTOCOLS = ("tendermint", "hotstuff", "simplex", "mysticeti")
 
 
 def staked(protocol, stake, requests=5, n=None, faults=(), **keys):
@@ -51,7 +50,7 @@ class StakeTest(ConsensusTest):
 
 class Thresholds(StakeTest):
     def test_the_crash_of_34_percent_halts_the_chain_and_that_of_33_does_not(self):
-        for protocol in PROTOCOLS:
+        for protocol in STAKED:
             with self.subTest(protocol):
                 halted = self.simulate(staked(protocol, [34, 22, 22, 22], faults=[crash("replica[0]")], checks=[], stop_at="10s"))
                 self.assertEqual(0, halted["consensus"]["rounds_decided"])
@@ -62,19 +61,19 @@ class Thresholds(StakeTest):
                 self.complete(staked(protocol, [33, 23, 22, 22], faults=[crash("replica[0]")]))
 
     def test_exactly_two_thirds_are_no_quorum(self):
-        for protocol in PROTOCOLS:
+        for protocol in STAKED:
             content = staked(protocol, [33, 22, 22, 22], faults=[crash("replica[0]")], checks=[], stop_at="10s")
             self.assertEqual(0, self.simulate(content)["consensus"]["rounds_decided"])
 
     def test_70_percent_go_on_alone(self):
-        for protocol in PROTOCOLS:
+        for protocol in STAKED:
             with self.subTest(protocol):
                 self.complete(staked(protocol, [70, 10, 10, 10], 12, faults=[crash("replica[1..3]")]))
 
     def test_twins_of_34_percent_fork_and_those_of_32_do_not(self):
         faults = [{"behaviour": "twins", "agents": "replica[0]"},
                   {"link": "partition", "between": [["replica[2]", "client[0]"], ["replica[1]", "client[1]"]], "until": "5s"}]
-        for protocol in PROTOCOLS:
+        for protocol in STAKED:
             with self.subTest(protocol):
                 keys = {"faults": faults, "clients": 2, "checks": ["agreement", "certificates", "forensics"]}
                 checks = self.simulate(staked(protocol, [34, 33, 33], **keys), CHECK_FAILED)["checks"]
@@ -92,7 +91,7 @@ class Thresholds(StakeTest):
     def test_a_snapshot_from_one_heavy_peer_is_enough(self):
         faults = [{"behaviour": "crash_recover", "agents": "replica[3]", "at": "100ms", "until": "10s"},
                   {"link": "loss", "probability": "100%", "senders": "replica[1..2]", "kinds": ["state_offer"]}]
-        for protocol in PROTOCOLS:
+        for protocol in STAKED:
             content = staked(protocol, [40, 25, 25, 10], 30, faults=faults, options={"history": 4})
             content["agents"][1]["workload"]["every"] = "500ms"
             self.assertGreater(self.complete(content)["sent"]["state_content"], 0)

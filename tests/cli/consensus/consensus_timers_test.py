@@ -4,16 +4,19 @@ import json
 import re
 import unittest
 
+from consensus_protocols import PROTOCOLS, for_each
 from consensus_support import COSTS, ConsensusTest, scenario
 from support import PROJECT, USAGE
 
-DEFAULTS = {"pbft": {"view_timeout": 2, "resend": 0.5},
-            "hotstuff": {"timeout": 1, "timeout_max": 60},
-            "tendermint": {"timeout": 1, "timeout_step": 0.5, "timeout_max": 60, "gossip": 0.5},
-            "simplex": {"timeout": 1, "timeout_max": 60},
-            "raft": {"election_timeout": 0.15, "election_spread": 0.15, "heartbeat": 0.05}}
+DEFAULTS = for_each(PROTOCOLS,
+                    pbft={"view_timeout": 2, "resend": 0.5},
+                    hotstuff={"timeout": 1, "timeout_max": 60},
+                    tendermint={"timeout": 1, "timeout_step": 0.5, "timeout_max": 60, "gossip": 0.5},
+                    simplex={"timeout": 1, "timeout_max": 60},
+                    mysticeti={"timeout": 1, "resend": 0.25},
+                    raft={"election_timeout": 0.15, "election_spread": 0.15, "heartbeat": 0.05})
 RETRANSMISSIONS = {"status", "view_change", "hotstuff_new_view", "hotstuff_fetch", "hotstuff_status", "tendermint_status",
-                   "simplex_status", "simplex_nullify", "simplex_fetch"}
+                   "simplex_status", "simplex_nullify", "simplex_fetch", "mysticeti_fetch", "mysticeti_status"}
 FEW = {"requests": 3, "every": "100ms"}
 
 

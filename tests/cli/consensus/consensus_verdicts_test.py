@@ -3,10 +3,10 @@
 import json
 import unittest
 
+from consensus_protocols import BYZANTINE, ROTATING
 from consensus_support import ConsensusTest, scenario
 from support import CHECK_FAILED, USAGE
 
-BYZANTINE = ("pbft", "hotstuff", "tendermint", "simplex")
 PROGRESS = {"progress": {"within": "1s"}}
 
 
@@ -114,7 +114,7 @@ class Causes(ConsensusTest):
 
 class OptionsFollowTheProtocol(ConsensusTest):
     def test_reads_are_ordered_at_once(self):
-        for protocol in ("hotstuff", "tendermint", "raft"):
+        for protocol in (*ROTATING, "raft"):
             with self.subTest(protocol):
                 result = self.complete(scenario(protocol, 4, {"requests": 20, "start": "1s"}, client={"read_only": "80%"},
                                                 stop_at="5s"))

@@ -6,6 +6,7 @@ import statistics
 import sys
 import unittest
 
+from consensus_protocols import BYZANTINE
 from consensus_support import ConsensusTest, scenario
 from support import CHECK_FAILED, OK, PROGRAM, PROJECT, USAGE
 
@@ -59,7 +60,7 @@ class Reads(ConsensusTest):
             self.assertGreater(self.complete(mixed({"reads": reads}, n=1))["consensus"]["reads_completed"], 0)
 
     def test_other_protocols_order_reads(self):
-        for protocol in ("pbft", "hotstuff", "tendermint"):
+        for protocol in BYZANTINE:
             with self.subTest(protocol):
                 result = self.complete(mixed({}, protocol, 4, {"reads": "ordered"}))
                 self.assertGreater(result["consensus"]["reads_completed"], 0)

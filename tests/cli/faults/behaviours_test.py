@@ -10,6 +10,7 @@ import re
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
+from consensus_protocols import PROTOCOLS
 from support import CHECK_FAILED, OK, CliTest
 
 # The first leader crashes, so that views change.
@@ -25,7 +26,6 @@ agents:
 """
 WORKLOAD = "workload: { requests: 60, every: 50ms }"
 CLIENTS = f"  - {{ group: client, count: 2, stack: [consensus_client], {WORKLOAD} }}\n"
-PROTOCOLS = ("pbft", "hotstuff", "tendermint", "simplex", "mysticeti", "raft", "bracha")
 
 # Where a behaviour finds nothing to do, and why.
 NO_VIEWS = "Bracha's broadcast has neither views nor timers"
@@ -172,7 +172,7 @@ class Behaviours(CliTest):
         behaviours = [entry["name"] for entry in json.loads(self.conclave("list", "behaviour", "--json").stdout)
                       if entry["family"] in ("consensus", "any") and entry["name"] not in ELSEWHERE]
         self.assertGreaterEqual(len(behaviours), 20)
-        pairs = [(behaviour, protocol) for behaviour in behaviours for protocol in PROTOCOLS
+        pairs = [(behaviour, protocol) for behaviour in behaviours for protocol in (*PROTOCOLS, "bracha")
                  if protocol != "bracha" or behaviour not in OF_DISKS]
         with ThreadPoolExecutor(os.cpu_count()) as pool:
             warnings = dict(zip(pairs, pool.map(lambda pair: self.missed_in_consensus(*pair), pairs)))

@@ -3,6 +3,7 @@
 import json
 import unittest
 
+from consensus_protocols import PROTOCOLS
 from support import OK, USAGE, CliTest
 
 MS = 1_000_000
@@ -222,7 +223,7 @@ class SmallConcepts(FaultModelTest):
             self.assertEqual(found[4], self.fingerprint(entry % "distribution: pareto, alpha: 1.5"))
 
     def test_pace_sets_the_older_option_of_each_component(self):
-        cases = [(f"[{name}]", "replica", name, "retransmit: eager") for name in ("raft", "pbft", "hotstuff", "tendermint")]
+        cases = [(f"[{name}]", "replica", name, "retransmit: eager") for name in PROTOCOLS]
         cases += [("[raft]", "client", "consensus_client", "retransmit: eager"),
                   ("[exactly_once, raft]", "replica", "exactly_once", "congestion_control: false")]
         for stack, group, component, resolved in cases:

@@ -5,6 +5,7 @@ import json
 import unittest
 
 from python_support import PythonTest
+from consensus_protocols import PROTOCOLS
 from support import PROJECT, USAGE
 
 S = 1_000_000_000
@@ -89,7 +90,7 @@ class Churn(PythonTest):
 
     def test_consensus_finishes_its_work_and_all_replicas_stay_honest(self):
         fault = "faults=[{behaviour: churn, agents: replica, up: 300ms, down: 100ms, until: 2s}]"
-        for protocol in ("pbft", "raft", "hotstuff", "tendermint"):
+        for protocol in PROTOCOLS:
             with self.subTest(protocol):
                 result = self.run_json(self.write("s.yaml"), "--set", f"agents.replica.stack=[{protocol}]", "--set", fault,
                                        "--set", "agents.client.workload.requests=20", "--set", "stop_at=60s",

@@ -3,9 +3,10 @@
 import re
 import unittest
 
+from consensus_protocols import BYZANTINE, for_each
 from gossipsub_support import GossipSubTest
 
-PROTOCOLS = {"tendermint": 1, "pbft": 0, "hotstuff": 1, "simplex": 0}  # with the rank of the first leader
+FIRST_LEADERS = for_each(BYZANTINE, tendermint=1, pbft=0, hotstuff=1, simplex=0, mysticeti=1)
 LAN = {"latency": "100us", "bandwidth": "10Gbps"}
 WAN = {"latency": "75ms", "bandwidth": "20Mbps"}
 RING = {"small_world": {"degree": 2, "rewire": "0%"}}
@@ -35,20 +36,20 @@ class Consensus(GossipSubTest):
         return len(trace.events("emitted", "phase_timed_out"))
 
     def test_no_timeout_fires_without_faults(self):
-        for protocol in PROTOCOLS:
+        for protocol in BYZANTINE:
             for network, overlay, payload in ((LAN, SPARSE, "1kB"), (WAN, None, "1kB"), (WAN, RING, "1kB"), (WAN, SPARSE, "500kB")):
                 with self.subTest(protocol=protocol, network=network, overlay=overlay, payload=payload):
                     self.assertEqual(0, self.completes(replicas(protocol, network, overlay, payload=payload)))
 
     def test_the_first_leader_has_crashed(self):
-        for protocol, leader in PROTOCOLS.items():
+        for protocol, leader in FIRST_LEADERS.items():
             for network in (LAN, WAN):
                 with self.subTest(protocol=protocol, network=network):
                     crash = {"behaviour": "crash", "agents": f"replica[{leader}]", "at": "0s"}
                     self.assertGreater(self.completes(replicas(protocol, network, SPARSE, faults=[crash])), 0)
 
     def test_loss(self):
-        for protocol in PROTOCOLS:
+        for protocol in BYZANTINE:
             with self.subTest(protocol=protocol):
                 self.completes(replicas(protocol, WAN, SPARSE, faults=[{"link": "loss", "probability": "10%"}]))
 

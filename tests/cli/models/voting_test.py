@@ -3,6 +3,7 @@
 import json
 import unittest
 
+from consensus_protocols import PROTOCOLS
 from support import CHECK_FAILED, OK, USAGE, CliTest
 from voting_support import (CALLS, PRICE, VARIED, among_voters, answers, own_samples, polls, provider, requester, scenario,
                             simulate, through_consensus, voters)
@@ -117,15 +118,11 @@ class Byzantine(CliTest):
 
 
 class Consensus(CliTest):
-    def protocols(self):
-        listed = {entry["name"] for entry in json.loads(self.conclave("list", "protocol", "--json").stdout)}
-        return ["pbft", "hotstuff", "tendermint", "raft", *sorted(listed & {"simplex", "mysticeti"})]
-
     def test_replicas_agree_on_the_same_wrong_answers_as_a_plain_vote(self):
         plain = counts(simulate(among_voters(30, 5, FALLIBLE)))
         self.assertEqual(plain, counts(simulate(own_samples(30, 5, FALLIBLE))))
         self.assertGreater(plain[1], 0)
-        for protocol in self.protocols():
+        for protocol in PROTOCOLS:
             with self.subTest(protocol):
                 report = simulate({**through_consensus(protocol, 30, 5, FALLIBLE), "stop_at": "15s"})
                 self.assertEqual(plain, counts(report))
@@ -133,7 +130,7 @@ class Consensus(CliTest):
                                  (polls(report)["agreed_by_replicas"], polls(report)["agreed_by_replicas_wrong"]))
 
     def test_a_crashed_leader_and_a_crashed_voter(self):
-        for protocol in self.protocols():
+        for protocol in PROTOCOLS:
             with self.subTest(protocol):
                 faults = [crash("voter[0]"), {"behaviour": "crash", "agents": "board[0]", "at": "450ms"}]
                 report = simulate({**through_consensus(protocol, 10, 3, PERFECT, faults, deadline="10s"), "stop_at": "30s"})

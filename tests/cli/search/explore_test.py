@@ -3,6 +3,7 @@
 import json
 import unittest
 
+from consensus_protocols import BYZANTINE, PROTOCOLS
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 CONSENSUS = PROJECT / "scenarios/consensus"
@@ -10,8 +11,8 @@ CONSENSUS = PROJECT / "scenarios/consensus"
 
 class Quiet(CliTest):
     def test_no_alarm_about_shipped_protocols(self):
-        for name, *options in (("pbft_4",), ("hotstuff_4",), ("tendermint_4",), ("simplex_4",), ("raft_5",),
-                               ("bracha_7", "--reliable", "--set", "faults=[]")):
+        smallest = [(f"{name}_{4 if name in BYZANTINE else 5}",) for name in PROTOCOLS]
+        for name, *options in (*smallest, ("bracha_7", "--reliable", "--set", "faults=[]")):
             with self.subTest(name):
                 result = self.conclave("explore", CONSENSUS / f"{name}.yaml", "--schedules", 2500, "--json", *options)
                 report = json.loads(self.expect(OK, result).stdout)

@@ -3,6 +3,7 @@
 import re
 import unittest
 
+from consensus_protocols import PROTOCOLS
 from workload_support import WorkloadTest
 
 ETCD = {"heartbeat": "100ms", "election_timeout": "1s", "election_spread": "1s"}
@@ -56,7 +57,7 @@ class OpenLoop(WorkloadTest):
 
     def test_an_open_loop_needs_no_number_of_sessions(self):
         workload = {"arrivals": "poisson", "every": "10ms", "start": "3s", "duration": "2s"}
-        for protocol in ("pbft", "hotstuff", "tendermint", "simplex", "raft"):
+        for protocol in PROTOCOLS:
             with self.subTest(protocol):
                 report = self.report(cluster(protocol, workload, clients=2, latency="40ms"), "--no-trace", "--strict")
                 self.assertEqual(0, report["work_timing"]["requests"]["wait_ns"]["p99"] // 1_000_000)

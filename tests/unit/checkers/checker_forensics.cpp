@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <string>
 
+#include "lab/consensus_protocols.hpp"
 #include "lab/rehearsal.hpp"
 
 namespace conclave {
@@ -41,9 +42,9 @@ Trial play(const std::string& protocol, std::uint32_t n, std::uint32_t liars, st
 }  // namespace
 
 TEST_CASE("forensics: at least t + 1 of the liars are convicted when agreement breaks, and nobody honest") {
-  for (const char* protocol : {"pbft{view_timeout=200ms, resend=50ms}", "hotstuff{timeout=50ms, timeout_max=2s}",
-                               "hotstuff{timeout=50ms, timeout_max=2s, certificates=list, proposals=digests}",
-                               "tendermint{timeout=50ms, timeout_step=20ms, gossip=50ms}"}) {
+  std::vector<std::string> protocols = lab::byzantine_protocols_with_short_timers();
+  protocols.emplace_back("hotstuff{timeout=50ms, timeout_max=2s, certificates=list, proposals=digests}");
+  for (const std::string& protocol : protocols) {
     CAPTURE(protocol);
     int broken = 0;
     for (std::uint64_t seed = 1; seed <= 12; seed++) {

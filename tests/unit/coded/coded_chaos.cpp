@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "lab/consensus_protocols.hpp"
 #include "lab/rehearsal.hpp"
 #include "words/coded/events.hpp"
 
@@ -50,14 +51,12 @@ std::string coded_misdeed(Random& random) {
 }
 
 void play_coded(std::uint64_t seed, CodedTally& tally) {
-  constexpr std::array kProtocols{"pbft{view_timeout=200ms, resend=50ms, checkpoint=4, window=8}",
-                                  "hotstuff{timeout=50ms, timeout_max=2s}",
-                                  "tendermint{timeout=50ms, timeout_step=20ms, gossip=50ms}"};
+  const std::vector<std::string> protocols = lab::byzantine_protocols_with_short_timers();
   constexpr std::array kVariants{"", ", buffer=2", ", relays=by_stake, fragments=8, slice=300B",
                                  ", relays=by_stake, fragments=4, merge=false"};
   Random random(Stream(seed, "coded chaos"));
   const std::string stack = fmt::format("coded{{threshold=200B{}}}, {}", kVariants[random.below(kVariants.size())],
-                                        kProtocols[seed % kProtocols.size()]);
+                                        protocols[seed % protocols.size()]);
   CAPTURE(seed);
   CAPTURE(stack);
   const std::uint32_t f = random.below(4) == 0 ? 2 : 1;
@@ -98,7 +97,7 @@ std::uint64_t number_from_environment(const char* name, std::uint64_t usual) {
 
 TEST_CASE("chaos: coded") {
   const std::uint64_t first = number_from_environment("CHAOS_FIRST", 1);
-  const std::uint64_t count = number_from_environment("CHAOS_SEEDS", 60);
+  const std::uint64_t count = number_from_environment("CHAOS_SEEDS", 100);
   CodedTally tally;
   for (std::uint64_t seed = first; seed < first + count; seed++) play_coded(seed, tally);
   MESSAGE(fmt::format("coded: {} runs from seed {} on, {} repaired deliveries, {} rejections", count, first,

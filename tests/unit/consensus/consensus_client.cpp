@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <string>
 
+#include "lab/consensus_protocols.hpp"
 #include "lab/rehearsal.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/consensus/events.hpp"
@@ -36,7 +37,7 @@ void check_all(const Rehearsal& rehearsal) {
 }  // namespace
 
 TEST_CASE("client: as many requests as it may have are under way, and none is lost when others overtake it") {
-  for (const char* protocol : {"pbft", "hotstuff", "tendermint", "raft"}) {
+  for (const std::string& protocol : lab::consensus_protocols()) {
     CAPTURE(protocol);
     Rehearsal rehearsal;
     rehearsal.add("replica", 4, protocol);
@@ -82,10 +83,10 @@ TEST_CASE("client: its sessions are part of the state that a replica gets from o
 }
 
 TEST_CASE("client: who may not ask is refused by every replica, with the reason") {
-  for (const char* protocol : {"pbft", "hotstuff", "tendermint"}) {
+  for (const std::string& protocol : lab::consensus_protocols(lab::tolerates_byzantine)) {
     CAPTURE(protocol);
     Rehearsal rehearsal;
-    rehearsal.add("replica", 4, std::string(protocol) + "{context={only_clients={groups=[client]}}}");
+    rehearsal.add("replica", 4, protocol + "{context={only_clients={groups=[client]}}}");
     const AgentRange clients = rehearsal.add("client", 1, "consensus_client{ask=all}");
     const AgentRange guests = rehearsal.add("guest", 1, "consensus_client{ask=all}");
     rehearsal.start();

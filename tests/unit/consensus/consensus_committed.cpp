@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "lab/consensus_protocols.hpp"
 #include "lab/rehearsal.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/auction/events.hpp"
@@ -43,7 +44,7 @@ std::size_t done(const Rehearsal& rehearsal) {
 }  // namespace
 
 TEST_CASE("committed: awards that a board has agreed on are let in, whichever protocol it runs") {
-  for (const char* board : {"pbft", "hotstuff", "tendermint", "raft"}) {
+  for (const std::string& board : lab::consensus_protocols()) {
     CAPTURE(board);
     Rehearsal rehearsal;
     const AgentRange seller = cast(rehearsal, board);

@@ -37,6 +37,8 @@ const ParamTable& MysticetiOptions::params() {
           .add("retransmit", &Options::retransmit,
                "`paced`: `resend` starts when the link is idle and grows with each retry; answers have a byte limit, "
                "and a congested validator gives none. `eager`: retries at a fixed rate, which can cause a retry storm")
+          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
+                                                                    "false is the same as `retransmit: eager`")
           .add("leaders_per_round", &Options::leaders_per_round,
                "number of leader slots in each round. By default 2, or 1 in a group of one", {.least = 1})
           .add("first_leader", &Options::first_leader,
