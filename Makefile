@@ -156,9 +156,11 @@ peer: ## the same voting in the event loop of ns-3, which this installs (libns3-
 	@$(BUILD)/tests/conclave_bench "broadcast rounds"
 
 SCENARIOS ?= 10000
+SUSTAINED ?= 350
 envelope: TARGET := --target conclave
-envelope: build ## generated scenarios at default options (SCENARIOS=10000): all work completes, traffic is bounded
+envelope: build ## generated scenarios at default options (SCENARIOS=10000), and six laws under sustained load (SUSTAINED=350)
 	@/usr/bin/python3 tests/envelope/envelope.py $(BUILD)/conclave --count $(SCENARIOS) --jobs $(JOBS)
+	@/usr/bin/python3 tests/envelope/sustained.py $(BUILD)/conclave --count $(SUSTAINED) --jobs $(JOBS)
 
 MESSAGES ?= 1000000
 closed-forms: TARGET := --target conclave

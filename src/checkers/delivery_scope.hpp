@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "observe/fault_timeline.hpp"
 
@@ -20,8 +21,7 @@ class ConversationScope {
  public:
   ConversationScope(const RunFacts& facts, std::initializer_list<std::string_view> orders) {
     for (const Group& group : facts.roster.groups()) {
-      const Value* options = facts.estimate.options(group.name, "conversations");
-      const Value* written = options ? options->find("orders") : nullptr;
+      const Value* written = orders_of(facts.estimate, group);
       if (!written) continue;
       std::vector<bool> covered;
       for (const Value& order : written->items)
@@ -38,6 +38,16 @@ class ConversationScope {
   }
 
  private:
+  /// The option `orders` of the group's ordering layer; null if it has none.
+  static const Value* orders_of(const NetworkEstimate& estimate, const Group& group) {
+    for (const ComponentInfo& layer : all_components()) {
+      if (layer.traits.stack.role != StackRole::order) continue;
+      const Value* options = estimate.options(group.name, layer.name);
+      if (const Value* orders = options ? options->find("orders") : nullptr) return orders;
+    }
+    return nullptr;
+  }
+
   std::vector<std::pair<AgentRange, std::vector<bool>>> groups_;
 };
 

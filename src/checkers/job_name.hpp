@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 
+#include "core/component.hpp"
 #include "core/roster.hpp"
 
 namespace conclave {
@@ -18,7 +19,7 @@ inline std::uint64_t job_number(std::uint64_t job) {
 /// For example "job 2 of owner[0]".
 inline std::string job_name(const Roster& roster, std::uint64_t job) {
   const AgentId owner = agent(static_cast<std::uint32_t>(job >> 32));
-  if (index(owner) >= roster.size() || roster.group_of(owner).protocol != "job_owner")
+  if (index(owner) >= roster.size() || traits_of(ProtocolKind::kName, roster.group_of(owner).protocol).serves != "jobs")
     return fmt::format("job {}", job);
   return fmt::format("job {} of {}", job_number(job), roster.name(owner));
 }

@@ -72,6 +72,8 @@ std::string work_line(const Report& report, const WorkCount& work) {
 }
 
 std::string series_text(const nlohmann::ordered_json& series) {
+  if (series.at("done_per_s").is_null())
+    return fmt::format("nothing to measure from {}", rounded_ns(series.at("from_ns")));
   const auto& mean = series.at("latency_ns").at("mean");
   return fmt::format("{:.4g} completed per second, {:.4g} open on average, {} mean latency, measured from {} to {}",
                      series.at("done_per_s").get<double>(), series.at("open").get<double>(),

@@ -12,6 +12,9 @@ struct Downtime {
   bool state_lost = false;  ///< the agent restarted without its state at `window.until`
   /// When the cause began. A pause can begin before `window`, which starts at the first input that it holds back.
   Time began = window.from;
+  /// Which units of its work the agent still has at `window.until`. A protocol that persists stores those it starts.
+  enum class WorkKept { all, started, none };
+  WorkKept work_kept = WorkKept::all;
 };
 
 }  // namespace conclave

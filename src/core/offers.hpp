@@ -22,6 +22,7 @@ struct OfferSchedule {
   std::uint32_t payload = 0;               ///< in bytes, of the requests that `sizes` does not list
   std::span<const Time> times{};           ///< of all requests; empty if they follow from `start` and `every`
   std::span<const std::uint32_t> sizes{};  ///< in bytes
+  Time until{};                            ///< the end of the period that the group's workload declares
 
   Time at(std::uint64_t number) const {
     if (times.empty()) return start + repeated(every, number - 1);

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "core/checker.hpp"
+#include "core/component.hpp"
 #include "core/fault_traits.hpp"
 #include "observe/fault_recorder.hpp"
 
@@ -18,9 +19,9 @@ bool FaultTimeline::observe(const Event& event) {
   if (effect == FaultEffect::none) return false;
   if (shared_) return true;
   if (effect == FaultEffect::host_off) downtimes_[event.agent].push_back({Cause::host_off, {event.time, kNever}});
-  if (effect == FaultEffect::host_on) end(event.agent, Cause::host_off, event.time, false);
+  if (effect == FaultEffect::host_on) end(event.agent, Cause::host_off, event.time, effect);
   if (effect == FaultEffect::crashed) downtimes_[event.agent].push_back({Cause::crash, {event.time, kNever}});
-  if (is_process_restart(effect)) end(event.agent, Cause::crash, event.time, loses_state(event));
+  if (is_process_restart(effect)) end(event.agent, Cause::crash, event.time, effect);
   if (effect == FaultEffect::paused) begin_pause(event);
   if (effect == FaultEffect::slowed || effect == FaultEffect::cut_off || effect == FaultEffect::other)
     note_impairment(event);
@@ -53,15 +54,20 @@ void FaultTimeline::note_impairment(const Event& event) {
     impairments_[event.agent].push_back({kind, planned[*latest].window, event.time});
 }
 
-void FaultTimeline::end(AgentId id, Downtime::Cause cause, Time at, bool state_lost) {
+void FaultTimeline::end(AgentId id, Downtime::Cause cause, Time at, FaultEffect restart) {
   std::vector<Downtime>& all = downtimes_[id];
   const auto open = std::find_if(all.rbegin(), all.rend(), [cause](const Downtime& downtime) {
     return downtime.cause == cause && downtime.window.until == kNever;
   });
   Downtime& ended = open == all.rend() ? all.emplace_back(Downtime{cause, {at, at}}) : *open;
   ended.window.until = at;
-  ended.state_lost = state_lost;
-  if (!state_lost) return;
+  if (restart == FaultEffect::restarted_from_disk) {
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster_->group_of(id).protocol);
+    ended.work_kept = protocol && protocol->persists ? Downtime::WorkKept::started : Downtime::WorkKept::none;
+  }
+  if (restart != FaultEffect::restarted_without_state) return;
+  ended.state_lost = true;
+  ended.work_kept = Downtime::WorkKept::none;
   // The crashes of behaviours further inside end with their instances. A new instance reports one that still lasts.
   for (Downtime& inner : all)
     if (inner.cause == cause && inner.window.until == kNever) inner.window.until = at;

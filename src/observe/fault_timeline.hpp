@@ -70,7 +70,7 @@ class FaultTimeline {
  private:
   void begin_pause(const Event& event);
   void note_impairment(const Event& event);
-  void end(AgentId id, Downtime::Cause cause, Time at, bool state_lost);
+  void end(AgentId id, Downtime::Cause cause, Time at, FaultEffect restart);
 
   const Roster* roster_;
   const FaultTimeline* shared_ = nullptr;  ///< the run's timeline, if this is a view

@@ -18,22 +18,42 @@ class KeyedUnits {
   /// A former unit with this key stays unfinished.
   void start(const Key& key, const WorkUnit& unit) {
     open_[key] = units_.size();
-    units_.push_back(unit);
+    add(unit);
   }
   /// Has no effect unless the unit is open.
   void end(const Key& key, Time at, bool completed) {
-    if (const auto open = open_.extract(key)) units_[open.mapped()].end(at, completed);
+    const auto open = open_.extract(key);
+    if (!open) return;
+    units_[open.mapped()].ended = at;
+    units_[open.mapped()].state = completed ? WorkState::completed : WorkState::failed;
   }
   /// For a unit that has ended already.
-  void add(const WorkUnit& unit) { units_.push_back(unit); }
+  void add(const WorkUnit& unit) {
+    units_.push_back({unit.owner, unit.peer, unit.number, unit.part, unit.offered, unit.started, unit.ended,
+                      unit.event.number, unit.state, unit.event.agent != kNobody});
+  }
 
   /// In the order of their starts.
   void each(const WorkAccount::Visit& visit) const {
-    for (const WorkUnit& unit : units_) visit(unit);
+    for (const Row& row : units_) {
+      WorkUnit unit{row.owner, row.number, row.part, row.peer, row.offered, row.started, row.ended, row.state};
+      if (row.has_event) unit.started_in(row.event);
+      visit(unit);
+    }
   }
 
  private:
-  std::deque<WorkUnit> units_;
+  /// A unit that has started, in less memory.
+  struct Row {
+    AgentId owner, peer;
+    std::uint64_t number, part;
+    Time offered, started, ended;
+    std::uint64_t event;
+    WorkState state;
+    bool has_event;
+  };
+
+  std::deque<Row> units_;
   std::map<Key, std::size_t> open_;
 };
 

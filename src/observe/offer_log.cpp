@@ -74,7 +74,12 @@ void OfferLog::each_unserved(AgentId id, const ServedRequests& served, std::uint
   const OfferSchedule schedule = offer_schedule(estimate_, id);
   for (const std::uint64_t due = schedule.before(end); number <= due;) {
     const std::uint64_t requests = schedule.burst() ? due - number + 1 : 1;
-    visit({.owner = id, .number = number, .offered = schedule.at(number), .taken_up = false, .count = requests * size});
+    visit({.owner = id,
+           .number = number,
+           .offered = schedule.at(number),
+           .taken_up = false,
+           .count = requests * size,
+           .deferred = schedule.burst()});
     number += requests;
   }
 }

@@ -1,4 +1,6 @@
 // The offered requests that an agent has not taken up yet.
+//
+// Kept for checkers written against earlier releases. The built-in ones read the work ledger.
 #pragma once
 
 #include <algorithm>

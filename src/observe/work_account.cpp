@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/packed_table.hpp"
+#include "observe/served_work.hpp"
 
 namespace conclave {
 
@@ -66,16 +67,44 @@ DurationSummary summary_of_packed(const PackedTable<Duration>& values) {
   return summary;
 }
 
+/// Requires a downtime of the owner that ends after the offer.
+bool is_lost_in(const WorkUnit& unit, const Downtime& downtime) {
+  using Kept = Downtime::WorkKept;
+  if (downtime.cause == Downtime::Cause::pause) return false;
+  if (!unit.taken_up) return true;
+  if (unit.started == kNever) return downtime.work_kept != Kept::all;
+  return downtime.work_kept == Kept::none && unit.started < downtime.window.until;
+}
+
 }  // namespace
 
 std::optional<Time> lost_by_owner(const WorkUnit& unit, const FaultTimeline& faults, Time end) {
   if (unit.owner == kNobody) return std::nullopt;
   for (const Downtime& downtime : faults.downtimes(unit.owner)) {
     if (downtime.cause == Downtime::Cause::pause || downtime.window.until <= unit.offered) continue;
-    const bool forgets = downtime.state_lost && (unit.started == kNever || unit.started < downtime.window.until);
-    if (!unit.taken_up || forgets || downtime.window.until > end) return std::max(unit.offered, downtime.window.from);
+    if (is_lost_in(unit, downtime) || downtime.window.until > end) return std::max(unit.offered, downtime.window.from);
   }
   return std::nullopt;
+}
+
+Time work_deadline(const WorkUnit& unit, Duration within, Time heal_at, const FaultTimeline& faults, AgentId partner) {
+  if (unit.deferred) return kNever;
+  Time due = std::max(unit.offered, heal_at) + within;
+  for (Time before = kNever; due != before;) {
+    before = due;
+    for (const AgentId id : {unit.owner, partner})
+      for (const Downtime& downtime : faults.downtimes(id)) {
+        const auto [from, until] = downtime.window;
+        if (from > due || from >= unit.ended || until <= unit.offered) continue;
+        if (until == kNever || (id == unit.owner && is_lost_in(unit, downtime))) return kNever;
+        due = std::max(due, until + within);
+      }
+  }
+  return due;
+}
+
+void WorkAccount::declare(std::optional<TimeWindow> period) {
+  kind_.declared = covering(kind_.declared, period);
 }
 
 void WorkAccount::each(Time end, const Visit& visit) const {
@@ -109,21 +138,56 @@ DurationSummary WorkAccount::summary(WorkSpan span, Time end, Time after) const 
   return summary_of_packed(found);
 }
 
-TimeWindow WorkAccount::period(Time end, Time after) const {
-  Time first = kNever, last_end = kStartOfRun;
+TimeWindow WorkAccount::offer_period(Time end) const {
+  Time first = kNever;
   std::optional<Time> last, last_but_one;  // the two latest distinct times of offers
-  each(end, [&](const WorkUnit& unit) {
+  source_(end, [&](const WorkUnit& unit) {
     first = std::min(first, unit.offered);
-    last_end = std::max(last_end, unit.state == WorkState::open ? std::max(end, unit.offered) : unit.ended);
     if (!last || unit.offered > *last)
       last_but_one = std::exchange(last, unit.offered);
     else if (unit.offered < *last)
       last_but_one = std::max(last_but_one.value_or(kStartOfRun), unit.offered);
   });
-  if (!last) return {after, after};
-  const Time next_offer = *last + (*last - last_but_one.value_or(*last));
-  const Time from = std::max(first, after);
-  return {from, std::max({from, last_end, std::min(next_offer, end)})};
+  TimeWindow period{kStartOfRun, kStartOfRun};
+  if (kind_.declared)
+    period = {std::min(kind_.declared->from, first), kind_.declared->until};
+  else if (last)
+    period = {first, *last + (*last - last_but_one.value_or(*last))};
+  return {period.from, std::max(period.from, std::min(period.until, end))};
+}
+
+TimeWindow WorkAccount::period(Time end, Time after) const {
+  __extension__ using Product = __int128;
+  const TimeWindow offers = offer_period(end);
+  const Time from = std::max(offers.from, after), until = std::max(offers.until, from);
+  Product all = 0, inside = 0;
+  Time last = until;
+  source_(end, [&](const WorkUnit& unit) {
+    if (unit.state != WorkState::completed || unit.ended < from) return;
+    all += unit.count;
+    if (unit.ended <= until) inside += unit.count;
+    last = std::max(last, unit.ended);
+  });
+  if (all == 0) return {from, std::max(until, active_until(end))};
+  const bool lowers_rate = all * (until - from).count() < inside * (last - from).count();
+  return {from, until > from && 2 * inside >= all && lowers_rate ? until : last};
+}
+
+std::uint64_t WorkAccount::completed_in(TimeWindow period, Time end) const {
+  std::uint64_t count = 0;
+  source_(end, [&](const WorkUnit& unit) {
+    if (unit.state == WorkState::completed && unit.ended >= period.from && unit.ended <= period.until)
+      count += unit.count;
+  });
+  return count;
+}
+
+Time WorkAccount::active_until(Time end) const {
+  Time last = kStartOfRun;
+  each(end, [&](const WorkUnit& unit) {
+    last = std::max(last, unit.state == WorkState::open ? std::max(end, unit.offered) : unit.ended);
+  });
+  return last;
 }
 
 }  // namespace conclave

@@ -33,7 +33,15 @@ struct WorkUnit {
   WorkState state = WorkState::open;
   bool taken_up = true;     ///< false if the offer has not reached its owner while that was up
   std::uint64_t count = 1;  ///< more only for units that were offered together and never started
+  bool deferred = false;    ///< the rest of a burst, whose latency and deadline count only once it is taken up
+  EventPlace event{};       ///< the event that started it, if the source keeps that for verdicts
 
+  /// Sets `event` to the owner's event with this number, at `started`.
+  void started_in(std::uint64_t event_number) {
+    event.time = started;
+    event.agent = owner;
+    event.number = event_number;
+  }
   void end(Time at, bool completed) {
     ended = at;
     state = completed ? WorkState::completed : WorkState::failed;
@@ -51,6 +59,10 @@ struct WorkKind {
   std::string definition;  ///< one sentence for the results: what a unit is, and when it ends
   WorkRole role = WorkRole::workload;
   std::string alias{};  ///< a second key in `over_time`
+  /// When the scenario's workloads offer it (observe/served_work.hpp); nothing if none declares that.
+  std::optional<TimeWindow> declared{};
+  /// The family's own limits, which are the bottleneck of a growing backlog if no link, processor or disk is.
+  std::string limits{};
 };
 
 enum class WorkSpan : std::uint8_t { latency, wait, service };
@@ -69,15 +81,27 @@ class WorkAccount {
   WorkAccount& operator=(const WorkAccount&) = delete;
 
   const WorkKind& kind() const { return kind_; }
+  /// Adds the period of another workload that offers this kind.
+  void declare(std::optional<TimeWindow> period);
+  /// The source's units as it lists them, for work_deadline().
+  void each_listed(Time end, const Visit& visit) const { source_(end, visit); }
   /// The source's units. An open one is reported as failed if its owner has lost it.
   void each(Time end, const Visit& visit) const;
   WorkCount count(Time end) const;
   /// Of the completed units that were offered at or after `after`.
   DurationSummary summary(WorkSpan span, Time end, Time after = kStartOfRun) const;
   DurationSummary latency(Time end) const { return summary(WorkSpan::latency, end); }
-  /// The period that rates refer to. It begins with the first offer, but not before `after`. If a unit is open, it
-  /// lasts until `end`. Otherwise it lasts until the last unit has ended and the next offer would have been due.
+  /// The period in which work was offered: the declared one, or else from the first offer until the next one after the
+  /// last would have been due. It ends with the run at the latest.
+  TimeWindow offer_period(Time end) const;
+  /// The period that rates refer to: offer_period() from `after` on. It is extended to the last completion, unless the
+  /// later completions are at most half of all and would lower the rate. If nothing completes, it lasts while work is
+  /// open.
   TimeWindow period(Time end, Time after = kStartOfRun) const;
+  /// The units that were completed in the period, including both its ends.
+  std::uint64_t completed_in(TimeWindow period, Time end) const;
+  /// When the last unit ended; `end` if one is open.
+  Time active_until(Time end) const;
 
  private:
   WorkKind kind_;
@@ -86,8 +110,13 @@ class WorkAccount {
 };
 
 /// When the owner of an unfinished unit lost it; nothing if it has not. An owner loses all its units when it goes down
-/// and then restarts without state or is still down at the end. Any crash or outage loses those that it has not taken
-/// up.
+/// and then restarts without them or is still down at the end. A restart from disk loses those that it has not started,
+/// and any crash or outage those that it has not taken up.
 std::optional<Time> lost_by_owner(const WorkUnit& unit, const FaultTimeline& faults, Time end);
+
+/// When a unit must have ended: `within` after its offer, after `heal_at`, and after each downtime of its owner or of
+/// `partner` that begins before then. kNever if such a downtime has no end or loses the unit, or if it is deferred.
+Time work_deadline(const WorkUnit& unit, Duration within, Time heal_at, const FaultTimeline& faults,
+                   AgentId partner = kNobody);
 
 }  // namespace conclave

@@ -33,6 +33,7 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
              .links = static_cast<LinkAssumption>(choice("links")),
              .links_if = condition("links_if"),
              .client = flag("client"),
+             .serves = kept("serves"),
              .replica = {.quorum = static_cast<QuorumRule>(choice("quorum")),
                          .leader_timeout = option("leader_timeout"),
                          .leader_timeout_spread = option("leader_timeout_spread"),

@@ -43,7 +43,7 @@ nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, co
     for (const WorkUnit& unit : units) visit(unit);
   });
   const WorkCount count = account.count(end);
-  const Time until = account.period(end).until;
+  const Time until = std::max(account.period(end).until, account.active_until(end));
   const auto parts =
       static_cast<std::int64_t>(std::clamp(count.offered / kUnitsPerPlotStep, kPlotStepsMin, kPlotStepsMax));
   const Duration every = std::max(Duration(1), (until - kStartOfRun + Duration(parts - 1)) / parts);
@@ -74,7 +74,9 @@ nlohmann::ordered_json work_plots(const std::filesystem::path& folder, const nlo
     if (const auto& timed = timing.at(kind).at("latency_ns").at("count"); timed != completed)
       throw UserError(fmt::format("{}: damaged: it has {} completed units of `{}`, and the run had {}", file.native(),
                                   completed, kind, timed.get<std::uint64_t>()));
-    out[kind] = plots_of(units[kind], Time(Duration(timing.at(kind).at("until_ns").get<std::int64_t>())), trace);
+    const auto& figures = timing.at(kind);
+    const auto& until_ns = figures.at(figures.contains("active_until_ns") ? "active_until_ns" : "until_ns");
+    if (!units[kind].empty()) out[kind] = plots_of(units[kind], Time(Duration(until_ns.get<std::int64_t>())), trace);
   }
   return out;
 }

@@ -17,13 +17,14 @@
 #include "core/signature_count.hpp"
 #include "core/streamed_outcome.hpp"
 #include "observe/fault_recorder.hpp"
+#include "observe/user_work.hpp"
+#include "observe/work_recorder.hpp"
 #include "run/cause_tester.hpp"
 #include "run/cost_notes.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
 #include "run/long_timers.hpp"
 #include "run/streamed_run.hpp"
-#include "run/user_work.hpp"
 #include "run/work_ledger.hpp"
 #include "run/work_summary.hpp"
 #include "run/work_table.hpp"
@@ -76,8 +77,8 @@ void add_checker_warnings(const CheckerSet& checkers, Report& report) {
 }
 
 /// Requires the report's checks and work.
-void add_long_timers(const Run& run, Report& report) {
-  const auto open = [](const WorkCount& work) { return work.open() > 0; };
+void add_long_timers(const Run& run, const WorkLedger& ledger, Report& report) {
+  const auto open = [&](const WorkCount& work) { return ledger.has_overdue(work); };
   const auto vacuous = [](const CheckResult& check) { return check.vacuity == Vacuity::failed; };
   if (report.result.end.interrupted) return;
   if (std::ranges::none_of(report.work, open) && std::ranges::none_of(report.checks, vacuous)) return;
@@ -151,10 +152,11 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty()) options.observers.push_back(&strikes);
   FaultRecorder recorder(roster);
-  options.observers.insert(options.observers.begin(), &recorder);
+  WorkRecorder work;
+  options.observers.insert(options.observers.begin(), {&recorder, &work});
   const RunFacts facts{
       roster,         scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
-      run.estimate(), &recorder};
+      run.estimate(), &recorder,     &work};
   CheckerSet checkers(scenario, facts);
   const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
   checkers.subscribe(options.observers);
@@ -165,8 +167,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   for (const WarningSourceInfo& source : warning_sources())
     if (has_family(scenario, source.family)) options.observers.push_back(sources.emplace_back(source.make()).get());
 
-  UserWork user_work(facts);
-  options.observers.push_back(&user_work);
+  const UserWork& user_work = work.source<UserWork>(facts);
 
   std::optional<DiskObserver> disks;
   if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
@@ -204,7 +205,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   summarise_work(ledger, observed, faults, report);
-  add_long_timers(run, report);
+  add_long_timers(run, ledger, report);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }

@@ -11,6 +11,25 @@ namespace {
 /// Sums of durations, which can exceed 64 bits.
 __extension__ using NanosecondSum = __int128;
 
+double mean_open(NanosecondSum open, Duration period) {
+  return period > Duration::zero() ? static_cast<double>(open) / static_cast<double>(period.count()) : 0;
+}
+
+/// What happened in the measurement period, including both its ends.
+struct PeriodTotals {
+  TimeWindow period;
+  std::uint64_t begun = 0, done = 0, failed = 0;
+  NanosecondSum open = 0;
+
+  void add(const WorkUnit& unit) {
+    const auto inside = [&](Time at) { return period.from <= at && at <= period.until; };
+    if (inside(unit.offered)) begun += unit.count;
+    if (inside(unit.ended)) (unit.state == WorkState::completed ? done : failed) += unit.count;
+    const Duration overlap = std::min(unit.ended, period.until) - std::max(unit.offered, period.from);
+    if (overlap > Duration::zero()) open += static_cast<NanosecondSum>(unit.count) * overlap.count();
+  }
+};
+
 class WorkSeries {
  public:
   WorkSeries(Time after, Duration every, Time until)
@@ -31,26 +50,16 @@ class WorkSeries {
     step.longest = std::max(step.longest, unit.ended - unit.offered);
   }
 
-  /// Adds the totals for a period of this length, and returns the steps.
-  nlohmann::ordered_json conclude(Duration period, nlohmann::ordered_json& out) const {
+  nlohmann::ordered_json value() const {
     auto list = nlohmann::ordered_json::array();
-    Step total;
+    NanosecondSum throughout = 0;
     for (std::size_t i = 0; i < steps_.size(); i++) {
       const Step& step = steps_[i];
       const Duration length = std::min(every_, until_ - start_of(i));
-      total.throughout += step.throughout;
-      const NanosecondSum open = step.open + total.throughout * length.count();
-      total.open += open;
-      total.begun += step.begun;
-      total.done += step.done;
-      total.failed += step.failed;
-      if (length > Duration::zero()) list.push_back(step_value(step, start_of(i), length, open));
+      throughout += step.throughout;
+      if (length > Duration::zero())
+        list.push_back(step_value(step, start_of(i), length, step.open + throughout * length.count()));
     }
-    out["begun"] = total.begun;
-    out["done"] = total.done;
-    out["failed"] = total.failed;
-    out["done_per_s"] = rate_per_second(total.done, period);
-    out["open"] = mean_open(total.open, period);
     return list;
   }
 
@@ -84,10 +93,6 @@ class WorkSeries {
     steps_[last].open += units * (until - start_of(last)).count();
   }
 
-  static double mean_open(NanosecondSum open, Duration period) {
-    return period > Duration::zero() ? static_cast<double>(open) / static_cast<double>(period.count()) : 0;
-  }
-
   static nlohmann::ordered_json step_value(const Step& step, Time start, Duration length, NanosecondSum open) {
     nlohmann::ordered_json mean, longest;
     if (step.timed > 0) {
@@ -114,16 +119,26 @@ class WorkSeries {
 
 nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Duration every, Time end) {
   const TimeWindow period = account.period(end, after);
-  WorkSeries series(after, every, period.until);
-  account.each(end, [&](const WorkUnit& unit) { series.add(unit); });
-  nlohmann::ordered_json out{{"definition", account.kind().definition},
-                             {"from_ns", nanoseconds(period.from)},
-                             {"until_ns", nanoseconds(period.until)}};
-  nlohmann::ordered_json steps = series.conclude(period.until - period.from, out);
-  out["latency_ns"] = account.summary(WorkSpan::latency, end, after).value();
-  out["service_ns"] = account.summary(WorkSpan::service, end, after).value();
-  out["steps"] = std::move(steps);
-  return out;
+  const Duration length = period.until - period.from;
+  PeriodTotals totals{period};
+  WorkSeries series(after, every, std::max(period.until, account.active_until(end)));
+  account.each(end, [&](const WorkUnit& unit) {
+    totals.add(unit);
+    series.add(unit);
+  });
+  nlohmann::ordered_json rate;
+  if (length > Duration::zero()) rate = rate_per_second(totals.done, length);
+  return {{"definition", account.kind().definition},
+          {"from_ns", nanoseconds(period.from)},
+          {"until_ns", nanoseconds(period.until)},
+          {"begun", totals.begun},
+          {"done", totals.done},
+          {"failed", totals.failed},
+          {"done_per_s", std::move(rate)},
+          {"open", mean_open(totals.open, length)},
+          {"latency_ns", account.summary(WorkSpan::latency, end, after).value()},
+          {"service_ns", account.summary(WorkSpan::service, end, after).value()},
+          {"steps", series.value()}};
 }
 
 }  // namespace conclave

@@ -13,8 +13,9 @@ inline double rate_per_second(std::uint64_t count, Duration period) {
   return period > Duration::zero() ? static_cast<double>(count) * 1e9 / static_cast<double>(period.count()) : 0;
 }
 
-/// A member of `over_time`. Its steps begin at `after`, and the last one ends with the account's period, so it may be
-/// shorter than `every`. Latencies are those of the units that were offered from `after` on.
+/// A member of `over_time`. Its totals are those of the account's period. Its steps begin at `after` and go on while
+/// work is open, so the last one may be shorter than `every`. Latencies are those of the units that were offered from
+/// `after` on.
 nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Duration every, Time end);
 
 }  // namespace conclave

@@ -3,7 +3,9 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <cmath>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -30,12 +32,84 @@ std::string kind_in_words(std::string kind) {
   return kind;
 }
 
-std::string incomplete_warning(const WorkCount& work) {
+Advisory incomplete_warning(const WorkCount& work) {
   std::vector<std::string> parts;
   if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));
   if (work.open() > 0) parts.push_back(fmt::format("{} still open at the end", work.open()));
-  return fmt::format("{} of {} {} completed: {}", work.completed == 0 ? "none" : fmt::format("only {}", work.completed),
-                     work.offered, kind_in_words(work.kind), join_text(parts, ", "));
+  return {
+      "incomplete_work",
+      fmt::format("{} of {} {} completed: {}", work.completed == 0 ? "none" : fmt::format("only {}", work.completed),
+                  work.offered, kind_in_words(work.kind), join_text(parts, ", ")),
+      {{"work", work.kind},
+       {"offered", work.offered},
+       {"completed", work.completed},
+       {"failed", work.failed},
+       {"open", work.open()}}};
+}
+
+struct BusiestResource {
+  std::string name;
+  double share = 0;
+};
+
+/// The share is that of the time under load, because a run can be idle for long before and after it.
+BusiestResource busiest_resource(const Report& report, Duration loaded) {
+  const double scale = seconds(report.result.last_event) / seconds(loaded);
+  BusiestResource busiest;
+  const auto consider = [&](double share, std::string_view owner, std::string_view resource) {
+    if (share > busiest.share) busiest = {fmt::format("{}{}", owner, resource), share};
+  };
+  for (const HostUse& host : report.result.metrics.hosts) {
+    const double agents = std::max(host.agents, 1u);
+    consider(scale * host.sending / agents, host.host, "'s uplink");
+    consider(scale * host.receiving / agents, host.host, "'s downlink");
+    consider(scale * host.handling / agents, host.host, "'s message handling");
+    consider(scale * host.computing, host.host, "'s CPU");
+  }
+  for (const TrunkUse& link : report.result.metrics.links) consider(scale * link.mean, "the link ", link.link);
+  if (report.disk) consider(report.disk->utilisation_under_load, report.disk->busiest_under_load, "'s disk");
+  busiest.share = std::min(busiest.share, 1.0);
+  return busiest;
+}
+
+/// Also names the bottleneck in `work_timing`. Kinds with the same bottleneck share the note of the first.
+void note_saturation(const WorkLedger& ledger, Report& report) {
+  constexpr double kBottleneckLeast = 0.8;
+  std::set<std::string> noted;
+  for (const WorkLedger::Entry& entry : ledger.entries()) {
+    if (entry.backlog.saturated != true) continue;
+    const BusiestResource busiest = busiest_resource(report, entry.backlog.loaded);
+    const std::string& limits = entry.account->kind().limits;
+    const bool busy = busiest.share >= kBottleneckLeast;
+    const std::string bottleneck = busy ? busiest.name : limits.empty() ? "a limit of the protocol" : limits;
+    report.work_timing[entry.name]["bottleneck"] = bottleneck;
+    if (!noted.insert(bottleneck).second) continue;
+    const std::string reason =
+        busy ? fmt::format("The bottleneck is {}, busy for {:.0f}% of the time", bottleneck, busiest.share * 100)
+             : fmt::format(
+                   "No link, processor or disk was busy for more than {:.0f}% of the time, so the bottleneck "
+                   "is probably {}",
+                   std::ceil(busiest.share * 100), bottleneck);
+    report.notes.push_back(
+        {"saturated",
+         fmt::format("the backlog of {} kept growing, by {:.3g} per second, so the latencies depend on the length of "
+                     "the run. {}",
+                     kind_in_words(entry.name), entry.backlog.growth_per_s, reason),
+         {{"work", entry.name}, {"backlog_growth_per_s", entry.backlog.growth_per_s}, {"bottleneck", bottleneck}}});
+  }
+}
+
+/// Requires the report's `over_time`.
+void warn_of_empty_period(Report& report) {
+  const auto measured = [](const nlohmann::ordered_json& series) { return !series.at("done_per_s").is_null(); };
+  const auto& steps = report.scenario.over_time;
+  if (!steps || steps->after == Duration::zero() || report.over_time.empty()) return;
+  if (std::any_of(report.over_time.begin(), report.over_time.end(), measured)) return;
+  report.warnings.push_back({"empty_period",
+                             fmt::format("`over_time` has no rates: all work had ended by `after` ({}); lower it, or "
+                                         "lengthen the workload",
+                                         text(steps->after)),
+                             {{"after_ns", steps->after}}});
 }
 
 /// Names the busiest saturated resource. The agents of a host have one link each, so their shares add up.
@@ -118,14 +192,16 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
       report.work.push_back(work);
     }
   report.work_timing = ledger.timing_value();
+  note_saturation(ledger, report);
   if (end.interrupted) return;
+  warn_of_empty_period(report);
 
   bool incomplete = false, open = false;
   for (const WorkCount& work : required) {
-    if (work.failed == 0 && work.open() == 0) continue;
+    if (work.failed == 0 && !ledger.has_overdue(work)) continue;
     report.warnings.push_back(incomplete_warning(work));
     incomplete = true;
-    open = open || work.open() > 0;
+    open = open || ledger.has_overdue(work);
   }
   const auto violated = [](const CheckResult& check) { return !check.verdict.holds; };
   const bool violation = std::any_of(report.checks.begin(), report.checks.end(), violated);

@@ -13,7 +13,8 @@ class FaultLog;
 class WorkLedger;
 struct Report;
 
-/// Sets `work`, `work_timing` and `causes`, and adds the warnings. Requires the report's result and checks.
+/// Sets `work`, `work_timing` and `causes`, and adds the warnings and notes. Requires the report's result, checks, disk
+/// and `over_time`.
 void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const FaultLog& faults,
                     Report& report);
 

@@ -7,6 +7,7 @@ import collections
 import json
 import math
 import statistics
+from fractions import Fraction
 
 NEVER = math.inf
 Unit = collections.namedtuple("Unit", "offered started ended state")
@@ -225,11 +226,36 @@ def orders(trace):
             for agent, number, time in trace.offers("customer")]
 
 
-def period(units, end, after=0):
+def declared(trace):
+    """The period of the scenario's workloads, which all begin at 0."""
+    ends = []
+    for group in trace.scenario["agents"]:
+        if workload := group.get("workload"):
+            every, requests = nanoseconds(workload["every"]), workload["requests"]
+            if "arrivals" in workload:  # until the first agent has had all its requests
+                last = [trace.requested[agent].get(requests, NEVER) for agent in trace.groups[group["group"]]]
+                ends.append(min(last) + every // group["count"])
+            else:
+                ends.append(requests * every)
+    return (0, max(ends)) if ends else None
+
+
+def active_until(units, end):
+    return end if any(unit.state == "open" for unit in units) else max(unit.ended for unit in units)
+
+
+def period(units, end, workload, after=0):
+    """`workload` is the declared period, or None."""
     offers = sorted({unit.offered for unit in units})
-    next_offer = 2 * offers[-1] - offers[-2:][0]
-    last = end if any(unit.state == "open" for unit in units) else max(unit.ended for unit in units)
-    return max(offers[0], after), max(last, min(next_offer, end), after)
+    start, stop = workload or (offers[0], 2 * offers[-1] - offers[-2:][0])
+    start = max(start, after)
+    stop = max(start, min(stop, end))
+    ends = [unit.ended for unit in units if unit.state == "completed" and unit.ended >= start]
+    if not ends:
+        return start, max(stop, active_until(units, end))
+    inside, last = sum(time <= stop for time in ends), max(stop, *ends)
+    lowers_rate = stop > start and Fraction(len(ends), last - start) < Fraction(inside, stop - start)
+    return start, stop if lowers_rate and 2 * inside >= len(ends) else last
 
 
 def times(units, since="offered", until="ended"):

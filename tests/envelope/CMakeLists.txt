@@ -2,9 +2,15 @@
 set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1)
 add_test(NAME "envelope: generator" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generator_test.py)
 set(count 1100 --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json)
+set(seeds 14)
 if(CONCLAVE_SANITIZE)
   set(count 35)
+  set(seeds 2)
 endif()
 add_test(NAME "envelope: scenarios"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count ${count} --jobs 1)
-set_tests_properties("envelope: generator" "envelope: scenarios" PROPERTIES ENVIRONMENT "${environment}")
+add_test(NAME "envelope: laws" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/laws_test.py)
+add_test(NAME "envelope: sustained load"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/sustained.py $<TARGET_FILE:conclave> --count ${seeds} --jobs 1)
+set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
+                     PROPERTIES ENVIRONMENT "${environment}")

@@ -36,16 +36,21 @@ def write_files(folder: pathlib.Path, case: Case) -> None:
         (folder / name).write_text(text, encoding="utf-8")
 
 
+def simulate(program: pathlib.Path, folder: pathlib.Path, scenario: Json, *options: str) -> tuple[str, Json]:
+    """Returns why the run gave no result, or else an empty text and its report. The run folder is `results`."""
+    (folder / "scenario.yaml").write_text(json.dumps(scenario), encoding="utf-8")
+    command = ["prlimit", f"--cpu={CPU_SECONDS}", str(program), "run", "scenario.yaml", "--json", "--no-trace",
+               "--cause-runs=0", "--threads", "1", "--out", "results", *options]
+    finished = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    if finished.returncode == -signal.SIGKILL:
+        return f"killed; the limit is {CPU_SECONDS} CPU seconds", {}
+    if finished.returncode not in (0, 1):
+        return f"exit code {finished.returncode}: {(finished.stderr or finished.stdout).strip()[:400]}", {}
+    return "", json.loads(finished.stdout)
+
+
 def run(program: pathlib.Path, case: Case) -> Result:
     with tempfile.TemporaryDirectory() as folder:
-        pathlib.Path(folder, "scenario.yaml").write_text(json.dumps(case.scenario), encoding="utf-8")
         write_files(pathlib.Path(folder), case)
-        command = ["prlimit", f"--cpu={CPU_SECONDS}", str(program), "run", "scenario.yaml", "--json", "--no-trace",
-                   "--cause-runs=0", "--threads", "1", "--out", "results"]
-        finished = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
-    if finished.returncode == -signal.SIGKILL:
-        return Result(case, [f"killed; the limit is {CPU_SECONDS} CPU seconds"], {})
-    if finished.returncode not in (0, 1):
-        return Result(case, [f"exit code {finished.returncode}: {(finished.stderr or finished.stdout).strip()[:400]}"], {})
-    report = json.loads(finished.stdout)
-    return Result(case, problems_in(case, report), report)
+        problem, report = simulate(program, pathlib.Path(folder), case.scenario)
+    return Result(case, [problem] if problem else problems_in(case, report), report)

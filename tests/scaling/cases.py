@@ -366,7 +366,7 @@ def model_calls(size: int, length: int) -> dict:
     client = {"caller": {"timeout": "2s", "budget": 100}, "calls": {"turns": 2, "input_tokens": 1000, "output_tokens": 100}}
     return world([group("provider", 1, "model_provider", model_provider=provider),
                   group("user", size, "model_client", model_client=client, workload=workload(20 * length, 1000))],
-                 20_000 * length + 20_000, ["model_limits", "model_budgets", "model_accounting"], LOSSY)
+                 20_000 * length + 20_000, ["model_limits", "model_budgets", "model_accounting", "model_progress"], LOSSY)
 
 
 def with_provider(content: dict, *checks: str) -> dict:

@@ -1,8 +1,8 @@
 // Progress: every request of an honest client completes within a bound. The bound counts from the moment the workload
-// offers it (request_ledger.hpp), or from heal_at when the network was still broken then. It starts again when the
+// offers it (request_work.hpp), or from heal_at when the network was still broken then. It starts again when the
 // client is back from being down, and nothing is owed for a request that a crash has lost. Requests whose bound lies
 // beyond the end of the run are not judged, and that is said; a run in which nothing could be judged does not hold, for
-// it has shown nothing.
+// it has shown nothing. If replicas have a workload of their own, its units are judged instead of their bundles.
 //
 // Theory counts such bounds in Δ, the longest that a message takes once the network is well. With `delta` and `deltas`
 // the bound is their product, and the premise is checked too: a message that was sent after heal_at and took longer
@@ -11,13 +11,19 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <optional>
+#include <set>
+#include <vector>
 
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/fault_traits.hpp"
-#include "observe/consensus/request_ledger.hpp"
-#include "observe/offer_schedule.hpp"
+#include "core/join_text.hpp"
+#include "observe/consensus/request_work.hpp"
+#include "observe/served_work.hpp"
+#include "observe/user_work.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 namespace {
@@ -47,8 +53,14 @@ class Progress final : public Checker {
         heal_at_(facts.heal_at),
         delta_(options.delta),
         within_(options.deltas > 0 ? options.delta * std::int64_t{options.deltas} : options.within),
-        ledger_(facts),
-        backlog_(facts) {}
+        requests_(facts) {
+    for (const Group& group : roster_.groups()) {
+      const bool bundles = bundles_its_work(group) && offered_load(facts.estimate, group.agents);
+      bundling_.insert(bundling_.end(), group.agents.count, bundles);
+      if (bundles) bundled_kinds_.insert(served_by(group));
+    }
+    if (!bundled_kinds_.empty()) bundled_.emplace(facts);
+  }
 
   static void check(const Options& options, const RunFacts&, const Value& written, Diagnostics& diagnostics) {
     if ((options.deltas > 0) == (options.delta > Duration::zero())) return;
@@ -58,18 +70,17 @@ class Progress final : public Checker {
   }
 
   EventKinds interests() const override {
-    return RequestLedger::kInterests | (delta_ > Duration::zero() ? EventKinds{EventKind::delivered} : EventKinds{});
+    return requests_->interests() | (delta_ > Duration::zero() ? EventKinds{EventKind::delivered} : EventKinds{});
   }
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::delivered) return note_delay(event);
-    backlog_.observe(event);
-    if (const auto request = ledger_.observe(event).completed) judge(*request, event.time, true);
+    requests_.observe(event);
+    if (bundled_) bundled_->observe(event);
   }
 
   Verdict conclude(const RunEnd& end) override {
-    for (const auto& [name, request] : ledger_.incomplete()) judge(request, end.at, false);
-    judge_backlog(end.at);
+    const std::string kinds = judge_all(end.at);
     if (delta_ > Duration::zero() && slowest_ > delta_)
       return {false,
               fmt::format("a message to {} took {} after the network was to be well, more than Δ = {}",
@@ -78,13 +89,15 @@ class Progress final : public Checker {
               {{slowest_to_}, {}, {}}};
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
-      verdict.detail = fmt::format("{} of {} requests: {}", late_, judged_, verdict.detail);
+      verdict.detail = fmt::format("{} of {} {}: {}", late_, judged_, kinds, verdict.detail);
+      verdict.values.emplace_back("count", late_);
       return verdict;
     }
     if (judged_ == 0) return {false, "no request could be judged: none was issued early enough before the end", 0};
-    std::string detail = fmt::format("{} requests within {}", judged_, rounded(within_));
+    std::string detail = fmt::format("{} {} within {}", judged_, kinds, rounded(within_));
     if (delta_ > Duration::zero())
       detail += fmt::format(" = {} Δ, the slowest after {:.1f} Δ", within_ / delta_, seconds(worst_) / seconds(delta_));
+    if (refused_ > 0) detail += fmt::format("; {} of them were refused", refused_);
     if (unjudged_ > 0) detail += fmt::format("; {} others were issued too late to judge", unjudged_);
     return {true, std::move(detail), judged_};
   }
@@ -96,7 +109,7 @@ class Progress final : public Checker {
     if (event.time - took < heal_at_ || took <= slowest_) return;
     if (!roster_.truthful(event.agent) || !roster_.truthful(event.peer)) return;
     const TimeWindow in_flight{event.time - took, event.time};
-    if (ledger_.timeline().was_down(event.agent, in_flight) || is_slow(event.agent, in_flight)) return;
+    if (requests_->timeline().was_down(event.agent, in_flight) || is_slow(event.agent, in_flight)) return;
     slowest_ = took;
     slowest_to_ = event.agent;
   }
@@ -109,74 +122,75 @@ class Progress final : public Checker {
     });
   }
 
-  /// When the bound of the request starts; kNever if its client has lost it or has stayed down.
-  Time start_of(const RequestLedger::Entry& request, Time until) const {
-    Time start = std::max(request.offered, heal_at_);
-    for (const Downtime& downtime : ledger_.timeline().downtimes(request.name.first)) {
-      if (downtime.window.until <= request.offered || downtime.window.from >= std::min(start + within_, until))
-        continue;
-      const bool offered_meanwhile = downtime.window.from <= request.offered;
-      if (downtime.window.until == kNever || (request.lost && (offered_meanwhile || downtime.state_lost)))
-        return kNever;
-      start = std::max(start, downtime.window.until);
+  /// Returns the kinds of work that it has judged, in words.
+  std::string judge_all(Time end) {
+    std::vector<std::string> kinds;
+    requests_->each(end, [&](const WorkUnit& unit) {
+      if (!bundling_[index(unit.owner)]) judge(kRequestsWork, unit, end);
+    });
+    if (judged_ > 0) kinds.emplace_back(kRequestsWork);
+    for (const std::string_view kind : bundled_kinds_) {
+      const std::uint64_t before = judged_;
+      (*bundled_)->account(kind)->each_listed(end, [&](const WorkUnit& unit) { judge(kind, unit, end); });
+      if (judged_ > before) kinds.emplace_back(kind);
     }
-    return start;
+    return join_text(kinds, " and ");
   }
 
-  void judge(const RequestLedger::Entry& request, Time until, bool completed) {
-    const Time start = start_of(request, until);
-    if (start == kNever) return;
-    const Time due = start + within_;
-    if (!completed && due > until) {
-      unjudged_++;
+  /// A unit that its owner has refused has its answer too.
+  void judge(std::string_view kind, const WorkUnit& unit, Time end) {
+    const Time due = work_deadline(unit, within_, heal_at_, requests_->timeline());
+    if (due == kNever) return;
+    const bool open = unit.state == WorkState::open;
+    if (open && due > end) {
+      unjudged_ += unit.count;
       return;
     }
-    judged_++;
-    worst_ = std::max(worst_, until - start);
-    if (completed && until <= due) return;
-    late_++;
-    if (violation_) return;
-    const auto& [client, number] = request.name;
-    violation_.note(fmt::format("request {} of {}, {}, {} by {:.6f} s", number, roster_.name(client), history(request),
-                                completed ? "had not completed" : "never completed, due", seconds(due)),
-                    {{client}, {{"request", number}}, {request.event}});
+    judged_ += unit.count;
+    if (unit.state == WorkState::failed) refused_ += unit.count;
+    worst_ = std::max(worst_, (open ? end : unit.ended) - (due - within_));
+    if (unit.ended <= due) return;
+    late_ += unit.count;
+    if (!violation_) report(kind, unit, due);
   }
 
-  /// Checks the oldest request that each busy client has not taken up.
-  void judge_backlog(Time end) {
-    for (const Group& group : roster_.groups()) {
-      if (group.protocol != "consensus_client") continue;
-      for (const AgentId id : group.agents) {
-        if (!roster_.truthful(id) || ledger_.closed_loop(id)) continue;
-        const auto offer = backlog_.oldest(id, ledger_.timeline(), end);
-        if (!offer || std::max(offer->at, heal_at_) + within_ >= end) continue;
-        judged_++;
-        late_++;
-        violation_.note(fmt::format("request {} of {}, offered at {:.6f} s, was never taken up", offer->number,
-                                    roster_.name(id), seconds(offer->at)),
-                        {{id}, {{"request", offer->number}}, {}});
-      }
-    }
+  void report(std::string_view kind, const WorkUnit& unit, Time due) {
+    const bool open = unit.state == WorkState::open, has_event = unit.event.agent != kNobody;
+    const std::string fate =
+        unit.taken_up || has_event
+            ? fmt::format("{}, {} by {:.6f} s", history(unit), open ? "never completed, due" : "had not completed",
+                          seconds(due))
+            : fmt::format("offered at {:.6f} s, was never taken up", seconds(unit.offered));
+    Subject subject{{unit.owner}, {{"request", unit.number}}, {}};
+    if (has_event) subject.events.push_back(unit.event);
+    NamedValues values{{"work", kind}, {"within_ns", within_}, {"deadline_ns", due}};
+    if (!open) values.emplace_back("latency_ns", unit.ended - unit.offered);
+    const std::string_view unfinished = has_event ? kUnfinishedWork : kUnstartedWork;
+    violation_.note(fmt::format("request {} of {}, {}", unit.number, roster_.name(unit.owner), fate),
+                    std::move(subject), open ? unfinished : kLateWork, std::move(values));
   }
 
-  static std::string history(const RequestLedger::Entry& request) {
-    if (!request.issued) return fmt::format("offered at {:.6f} s and never issued", seconds(request.offered));
-    const std::string issued = fmt::format("issued at {:.6f} s", seconds(*request.issued));
-    if (*request.issued - request.offered < std::chrono::milliseconds(1)) return issued;
-    return fmt::format("offered at {:.6f} s, {}", seconds(request.offered), issued);
+  static std::string history(const WorkUnit& unit) {
+    if (unit.started == kNever) return fmt::format("offered at {:.6f} s and never issued", seconds(unit.offered));
+    const std::string issued = fmt::format("issued at {:.6f} s", seconds(unit.started));
+    if (unit.started - unit.offered < std::chrono::milliseconds(1)) return issued;
+    return fmt::format("offered at {:.6f} s, {}", seconds(unit.offered), issued);
   }
 
   const Roster& roster_;
   const Time heal_at_;
   const Duration delta_;  ///< zero where the bound is not in Δ
   const Duration within_;
-  RequestLedger ledger_;
-  OfferBacklog backlog_;
+  WorkView<RequestWork> requests_;
+  std::vector<bool> bundling_;  ///< by agent: its requests are bundles of its own workload
+  std::set<std::string_view> bundled_kinds_;
+  std::optional<WorkView<UserWork>> bundled_;  ///< has those kinds
   Duration slowest_{};  ///< the longest delay of a message since heal_at, where Δ is given
   AgentId slowest_to_ = kNobody;
   Duration worst_{};  ///< the longest that a request took of its bound
   std::uint64_t judged_ = 0;
   std::uint64_t late_ = 0;
+  std::uint64_t refused_ = 0;
   std::uint64_t unjudged_ = 0;
   Violation violation_;
 };

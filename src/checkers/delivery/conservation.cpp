@@ -9,9 +9,9 @@
 
 #include "checkers/delivery_checker.hpp"
 #include "core/units.hpp"
-#include "observe/delivery/copy_book.hpp"
-#include "observe/delivery/traffic_offers.hpp"
-#include "observe/fault_timeline.hpp"
+#include "observe/delivery/message_work.hpp"
+#include "observe/served_work.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 namespace {
@@ -38,43 +38,31 @@ class Conservation final : public DeliveryChecker {
         complete_(options.complete),
         excuses_(!options.faulty),
         heal_at_(facts.heal_at),
-        timeline_(facts),
-        offers_(facts) {}
+        work_(facts) {}
 
-  EventKinds interests() const override { return TrafficOffers::kInterests; }
+  EventKinds interests() const override { return work_->interests(); }
 
   void observe(const Event& event) override {
-    const Time offered = offers_.observe(event, timeline_);
-    if (timeline_.observe(event) || event.kind != EventKind::emitted || !judges(event.agent)) return;
-    if (const auto* submitted = event.record->as<MessageSubmitted>()) {
-      book_.submit(event.agent, *submitted, {event.time, offered, static_cast<std::uint32_t>(event.number)});
-    } else if (const auto* received = event.record->as<MessageReceived>()) {
-      Copy* copy = book_.find(received->message, event.agent);
-      if (!copy) return;
-      check_time(event, received->message, event.agent, *copy, "received");
-      *copy = {.received = true};  // nothing else matters any more, and equal marks take no memory
-    } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
-      const MessageName message{event.agent, settled->life, settled->number};
-      Copy* copy = book_.find(message, settled->to);
-      if (!copy || !judges(settled->to)) return;
-      check_time(event, message, settled->to, *copy, "given up");
-      copy->given_up = true;
-      const TimeWindow open{copy->at, event.time + Duration(1)};
-      copy->excused = excuses_ && event.time <= deadline(event.agent, settled->to, copy->offered) &&
-                      (timeline_.was_down(event.agent, open) || timeline_.was_down(settled->to, open));
-    }
+    work_.observe(event);
+    if (event.kind != EventKind::emitted) return;
+    if (const auto* received = event.record->as<MessageReceived>())
+      check_time(event, received->message, event.agent, "received");
+    else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered")
+      check_time(event, {event.agent, settled->life, settled->number}, settled->to, "given up");
   }
 
   Verdict conclude(const RunEnd& end) override {
     Totals totals;
-    book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
-      if (judges(to)) count(message, to, copy, end.at, totals);
+    work_->book().each([&](const MessageName& message, AgentId to, const MessageWork::Copy& copy) {
+      if (judges(message.author) && judges(to)) count(work_->unit_of(message, to, copy), end.at, totals);
     });
     check_backlog(end.at);
     if (totals.submitted == 0 && !failed()) return {false, "no message was submitted", 0};
     if (late_ > 0) {
       Verdict first = first_late_.verdict({});
-      fail(late_ == 1 ? first.detail : fmt::format("{} ({} were late)", first.detail, late_), std::move(first.subject));
+      first.values.emplace_back("count", late_);
+      fail(late_ == 1 ? first.detail : fmt::format("{} ({} were late)", first.detail, late_), std::move(first.subject),
+           kLateWork, std::move(first.values));
     }
     std::string detail = fmt::format("{} submitted = {} received + {} given up + {} in flight", totals.submitted,
                                      totals.received, totals.given_up, totals.in_flight);
@@ -86,89 +74,89 @@ class Conservation final : public DeliveryChecker {
   }
 
  private:
-  struct Copy {
-    Time at{};
-    Time offered{};           ///< by the workload; earlier than `at` if its author was busy
-    std::uint32_t event = 0;  ///< the author's, in which it was submitted
-    bool received = false;
-    bool given_up = false;
-    bool excused = false;  ///< it was given up because its sender or receiver was down
-    bool padding = false;
-  };
   struct Totals {
     std::uint64_t submitted = 0, received = 0, given_up = 0, in_flight = 0, excused = 0;
   };
 
-  static Subject subject(const MessageName& message, AgentId to, const Copy& copy) {
-    return {{message.author, to}, {{"message", message.number}}, {place_of(copy.at, message.author, copy.event)}};
+  static Subject subject(const WorkUnit& copy) {
+    return {{copy.owner, copy.peer}, {{"message", copy.number}}, {copy.event}};
   }
 
-  static std::string history(const Copy& copy) {
-    const std::string submitted = fmt::format("submitted at {:.6f} s", seconds(copy.at));
-    if (copy.at - copy.offered < std::chrono::milliseconds(1)) return submitted;
+  NamedValues values(Time due) const { return {{"work", kMessagesWork}, {"within_ns", within_}, {"deadline_ns", due}}; }
+
+  std::string name(const WorkUnit& copy) const {
+    return fmt::format("{} to {}", text({copy.owner, copy.part, copy.number}), roster().name(copy.peer));
+  }
+
+  static std::string history(const WorkUnit& copy) {
+    const std::string submitted = fmt::format("submitted at {:.6f} s", seconds(copy.started));
+    if (copy.started - copy.offered < std::chrono::milliseconds(1)) return submitted;
     return fmt::format("offered at {:.6f} s, {}", seconds(copy.offered), submitted);
   }
 
+  /// Reports the oldest overdue request of each sender.
   void check_backlog(Time end) {
-    for (const AgentId id : AgentRange{agent(0), roster().size()}) {
-      const auto offer = judges(id) ? offers_.oldest_waiting(id, timeline_, end) : std::nullopt;
-      if (offer && std::max(offer->at, heal_at_) + within_ < end)
-        fail(fmt::format("request {} of {}, offered at {:.6f} s, was never submitted", offer->number, roster().name(id),
-                         seconds(offer->at)),
-             {{id}, {{"request", offer->number}}, {}});
-    }
+    AgentId reported = kNobody;
+    work_->each_unsubmitted(end, [&](const WorkUnit& request) {
+      if (request.owner == reported || !judges(request.owner)) return;
+      const Time due = work_deadline(request, within_, heal_at_, work_->timeline());
+      if (due >= end) return;
+      reported = request.owner;
+      fail(fmt::format("request {} of {}, offered at {:.6f} s, was never submitted", request.number,
+                       roster().name(request.owner), seconds(request.offered)),
+           {{request.owner}, {{"request", request.number}}, {}}, kUnstartedWork, values(due));
+    });
   }
 
-  /// kNever if the copy need not arrive. Downtime that begins after the deadline does not extend it.
-  Time deadline(AgentId author, AgentId to, Time submitted) const {
-    Time due = std::max(submitted, heal_at_) + within_;
-    for (Time before = kNever; excuses_ && due != before;) {
-      before = due;
-      for (const AgentId end : {author, to})
-        for (const Downtime& downtime : timeline_.downtimes(end)) {
-          if (downtime.window.from > due || downtime.window.until <= submitted) continue;
-          if (downtime.window.until == kNever || (end == author && downtime.state_lost)) return kNever;
-          due = std::max(due, downtime.window.until + within_);
-        }
-    }
-    return due;
+  /// kNever if the copy need not arrive.
+  Time deadline(const WorkUnit& copy) const {
+    if (!excuses_) return std::max(copy.offered, heal_at_) + within_;
+    return work_deadline(copy, within_, heal_at_, work_->timeline(), copy.peer);
   }
 
   /// The copy is received or given up in this event. Only the first of the two must meet the deadline.
-  void check_time(const Event& event, const MessageName& message, AgentId to, const Copy& copy, std::string_view how) {
-    if (copy.received || copy.given_up || event.time <= copy.offered + within_) return;
-    const Time due = deadline(message.author, to, copy.offered);
+  void check_time(const Event& event, const MessageName& message, AgentId to, std::string_view how) {
+    const std::optional<MessageWork::Copy>& before = work_->before();
+    if (!before || !before->is_open() || !judges(message.author) || !judges(to)) return;
+    const WorkUnit copy = work_->unit_of(message, to, *before);
+    if (event.time <= copy.offered + within_) return;
+    const Time due = deadline(copy);
     if (event.time <= due || late_++ > 0) return;
-    Subject about = subject(message, to, copy);
+    Subject about = subject(copy);
     about.events.emplace_back(event);
-    first_late_.note(fmt::format("{} to {}, {}, was {} at {:.6f} s, but `within` allows {:.6f} s", text(message),
-                                 roster().name(to), history(copy), how, seconds(event.time), seconds(due)),
-                     std::move(about));
+    first_late_.note(fmt::format("{}, {}, was {} at {:.6f} s, but `within` allows {:.6f} s", name(copy), history(copy),
+                                 how, seconds(event.time), seconds(due)),
+                     std::move(about), kLateWork, values(due));
   }
 
-  void count(const MessageName& message, AgentId to, const Copy& copy, Time end, Totals& totals) {
+  /// True if the copy was given up in time because its sender or receiver was down.
+  bool is_excused(const WorkUnit& copy) const {
+    const TimeWindow open{copy.started, copy.ended + Duration(1)};
+    const FaultTimeline& faults = work_->timeline();
+    return excuses_ && copy.ended <= deadline(copy) &&
+           (faults.was_down(copy.owner, open) || faults.was_down(copy.peer, open));
+  }
+
+  void count(const WorkUnit& copy, Time end, Totals& totals) {
     totals.submitted++;
-    if (copy.received) return void(totals.received++);
-    if (copy.given_up) {
+    if (copy.state == WorkState::completed) return void(totals.received++);
+    if (copy.state == WorkState::failed) {
       totals.given_up++;
-      if (complete_ && copy.at >= heal_at_ && !copy.excused)
-        fail(fmt::format("{} to {} was given up", text(message), roster().name(to)), subject(message, to, copy));
+      if (complete_ && copy.started >= heal_at_ && !is_excused(copy))
+        fail(fmt::format("{} was given up", name(copy)), subject(copy), kFailedWork, {{"work", kMessagesWork}});
       return;
     }
-    const Time due = deadline(message.author, to, copy.offered);
+    const Time due = deadline(copy);
     if (due > end) return void((due == kNever ? totals.excused : totals.in_flight)++);
-    fail(fmt::format("{} to {}, {}, was neither received nor given up by {:.6f} s", text(message), roster().name(to),
-                     history(copy), seconds(due)),
-         subject(message, to, copy));
+    fail(fmt::format("{}, {}, was neither received nor given up by {:.6f} s", name(copy), history(copy), seconds(due)),
+         subject(copy), kUnfinishedWork, values(due));
   }
 
   const Duration within_;
   const bool complete_;
   const bool excuses_;  ///< downtime and lost state
   const Time heal_at_;
-  FaultTimeline timeline_;
-  TrafficOffers offers_;
-  CopyBook<Copy> book_;
+  WorkView<MessageWork> work_;
   std::uint64_t late_ = 0;
   Violation first_late_;
 };

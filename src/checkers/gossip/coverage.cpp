@@ -22,7 +22,9 @@
 #include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "observe/fault_recorder.hpp"
-#include "observe/gossip/coverage_ledger.hpp"
+#include "observe/gossip/publication_work.hpp"
+#include "observe/served_work.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 namespace {
@@ -58,7 +60,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("within", &Options::within, "time in which a message must arrive, from its publication",
+              .add("within", &Options::within, "time in which a message must arrive, from its offer to the origin",
                    {.least = Duration(1)})
               .add("share", &Options::share, "share of the live honest receivers that each message must reach")
               .add("catch_up", &Options::catch_up,
@@ -75,24 +77,27 @@ class CoverageChecker final : public Checker, public TcpStalls {
         roster_(facts.roster),
         estimate_(facts.estimate),
         heal_at_(options.ignore_heal_at ? kStartOfRun : facts.heal_at),
-        ledger_(facts),
+        work_(facts),
+        ledger_(work_->receipts()),
         activity_(facts.roster.size()),
         cuts_(facts) {}
 
-  EventKinds interests() const override { return CoverageLedger::kInterests | GossipActivity::kInterests; }
+  EventKinds interests() const override { return work_->interests() | GossipActivity::kInterests; }
 
   void observe(const Event& event) override {
     cuts_.observe(event);
     if (event.kind == EventKind::emitted && (event.record->as<GossipReceived>() || event.record->as<GossipPublished>()))
       activity_.note_acquired(event);
-    if (!GossipActivity::kInterests.contains(event.kind)) return ledger_.observe(event);
+    if (!GossipActivity::kInterests.contains(event.kind)) return work_.observe(event);
     activity_.observe(event);
     if (event.kind == EventKind::dropped && static_cast<DropReason>(event.amount) == DropReason::loss)
       lost_at_[event.agent].push_back(event.time);
   }
 
   Verdict conclude(const RunEnd& end) override {
-    for (const Entry* entry : ledger_.truthful_publications()) judge(*entry, end);
+    work_->each(
+        end.at, [&](const Entry& entry, Time offered) { judge(entry, offered, end); },
+        [&](const WorkUnit& message) { judge_unpublished(message, end.at); });
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
       verdict.detail = fmt::format("{} of {} messages: {}", failed_, judged_, verdict.detail);
@@ -157,10 +162,25 @@ class CoverageChecker final : public Checker, public TcpStalls {
             .in_transit = in_transit};
   }
 
-  void judge(const Entry& entry, const RunEnd& end) {
+  /// Only at an origin that was never down, because one that was can skip messages.
+  void judge_unpublished(const WorkUnit& message, Time end) {
+    const Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
+    if (due >= end || !ledger_.timeline().downtimes(message.owner).empty()) return;
+    judged_ += message.count;
+    failed_ += message.count;
+    if (violation_) return;
+    violation_.note(fmt::format("the message that was offered to {} at {:.6f} s was never published",
+                                roster_.name(message.owner), seconds(message.offered)),
+                    {{message.owner}, {{"request", message.number}}, {}}, kUnstartedWork,
+                    {{"work", kGossipWork}, {"within_ns", options_.within}, {"deadline_ns", due}});
+  }
+
+  void judge(const Entry& entry, Time offered, const RunEnd& end) {
     const Time published = entry.second.published->time;
     if (published < heal_at_ && !options_.catch_up) return void(before_healing_++);
-    const Time start = std::max(published, heal_at_), due = start + options_.within;
+    if (ledger_.timeline().was_down(entry.first.origin, {offered, published})) offered = published;
+    const Time start = std::max(published, heal_at_);
+    const Time due = std::max(start, std::max(offered, heal_at_) + options_.within);
     const Spreading spreading = spreading_of(entry, start);
     const TimeWindow period{start, std::min({due, end.at, spreading.last + spreading.margin}) + Duration(1)};
     if (ledger_.lost_with_origin(entry, {published, period.until})) return void(lost_with_origin_++);
@@ -186,11 +206,13 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (holds) return;
     failed_++;
     if (violation_) return;
-    const std::string note =
+    std::string note =
         due > end.at
             ? fmt::format(". The run ended within the bound, but the message had stopped spreading at {:.6f} s",
                           seconds(spreading.last))
             : "";
+    if (published - offered >= std::chrono::milliseconds(1))
+      note += fmt::format(". The bound counts from its offer at {:.6f} s", seconds(offered));
     report(entry, {start, due + Duration(1)}, coverage.reached.size(), excuses.missed, note);
   }
 
@@ -277,14 +299,16 @@ class CoverageChecker final : public Checker, public TcpStalls {
                     "{}, and needed {}. It missed {}. {} {}{}",
                     roster_.name(published.agent), seconds(published.time), reached, live, rounded(options_.within),
                     required(live), names(missed), roster_.name(missed.front()), reason(entry, bound, missed), note),
-        {{missed.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}});
+        {{missed.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}}, kUnfinishedWork,
+        {{"work", kGossipWork}, {"within_ns", options_.within}});
   }
 
   const Options options_;
   const Roster& roster_;
   const NetworkEstimate& estimate_;
   const Time heal_at_;
-  CoverageLedger ledger_;
+  WorkView<PublicationWork> work_;
+  const CoverageLedger& ledger_;
   GossipActivity activity_;
   CutsView cuts_;
   TimesByAgent lost_at_;  ///< drops by loss, at the receiver

@@ -24,8 +24,8 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/estimate.hpp"
-#include "observe/fault_timeline.hpp"
-#include "observe/offer_schedule.hpp"
+#include "observe/hierarchy/job_work.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -81,26 +81,25 @@ class Completion final : public Checker {
 
   Completion(const Options& options, const RunFacts& facts)
       : roster_(facts.roster),
-        faults_(facts),
-        calls_(roster_, faults_),
-        backlog_(facts),
+        work_(facts),
+        calls_(roster_, work_->timeline()),
         heal_at_(facts.heal_at),
         within_(options.within),
         failed_most_(options.failed_most) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::requested}; }
+  EventKinds interests() const override { return work_->interests(); }
 
   void observe(const Event& event) override {
-    if (backlog_.observe(event)) return;
-    const bool fault = faults_.observe(event);
+    work_.observe(event);
+    if (event.kind == EventKind::requested) return;
     calls_.observe(event);
-    if (fault || !roster_.truthful(event.agent) || violation_) return;
+    if (event.kind != EventKind::emitted || !roster_.truthful(event.agent) || violation_) return;
     if (!within_) measure_demand(*event.record);
     dispatch<JobSubmitted, JobStarted, TaskCreated, TaskSettled, JobFinished, JobAccepted>(
         *event.record, Overload{
                            [&](const JobSubmitted& job) {
                              const Duration calls = calls_.total(event.time);
-                             jobs_[job.job] = {event, offered_at(event, job.job), job.tasks, false, {}, calls};
+                             jobs_[job.job] = {event, job.tasks, false, {}, calls};
                            },
                            [&](const JobStarted& job) {
                              growth_.erase({job.job, job.epoch.term});
@@ -119,7 +118,7 @@ class Completion final : public Checker {
       if (due > end.at) continue;
       violation_.note(fmt::format("{}, of {} tasks, submitted at {:.6f} s, has not ended by {:.6f} s",
                                   job_name(roster_, id), job.tasks, seconds(job.since.time), seconds(due)),
-                      {{job.since.agent}, {{"job", id}}, {job.since}});
+                      {{job.since.agent}, {{"job", id}}, {job.since}}, kUnfinishedWork, values(due));
     }
     check_backlog(end.at);
     if (violation_) return violation_.verdict(accepted_);
@@ -135,7 +134,6 @@ class Completion final : public Checker {
 
   struct Job {
     EventPlace since;
-    Time offered;
     std::uint64_t tasks = 0;
     bool accepted = false;
     JobDemand demand;
@@ -150,9 +148,7 @@ class Completion final : public Checker {
     std::uint64_t tasks = 0;       ///< likewise, without further attempts
   };
 
-  Time offered_at(const Event& submitted, std::uint64_t job) const {
-    return backlog_.schedule(submitted.agent).counts_from(job_number(job), submitted.time);
-  }
+  static NamedValues values(Time due) { return {{"work", kJobsWork}, {"deadline_ns", due}}; }
 
   void measure_demand(const Record& record) {
     const auto with_demand = [&](std::uint64_t id, const auto& update) {
@@ -169,14 +165,13 @@ class Completion final : public Checker {
   }
 
   void check_backlog(Time end) {
-    const Duration within = within_.value_or(kWithinLeast);
-    for (const AgentId id : AgentRange{agent(0), roster_.size()}) {
-      if (!roster_.truthful(id) || roster_.group_of(id).protocol != "job_owner") continue;
-      if (const auto offer = backlog_.oldest(id, faults_, end); offer && std::max(offer->at, heal_at_) + within < end)
-        violation_.note(fmt::format("job {} of {}, offered at {:.6f} s, was never submitted", offer->number,
-                                    roster_.name(id), seconds(offer->at)),
-                        {{id}, {{"request", offer->number}}, {}});
-    }
+    work_->each_unsubmitted(end, [&](const WorkUnit& job) {
+      const Time due = work_deadline(job, within_.value_or(kWithinLeast), heal_at_, work_->timeline());
+      if (due < end && !violation_)
+        violation_.note(fmt::format("job {} of {}, offered at {:.6f} s, was never submitted", job.number,
+                                    roster_.name(job.owner), seconds(job.offered)),
+                        {{job.owner}, {{"request", job.number}}, {}}, kUnstartedWork, values(due));
+    });
   }
 
   /// A job can wait behind the calls of later jobs, which may overtake it. Those that are submitted long after its own
@@ -190,13 +185,7 @@ class Completion final : public Checker {
   Time deadline(std::uint64_t id, const Job& job, Time now) const {
     const Duration by_size = std::max(kWithinLeast, repeated(job.demand.total(), kDemandFactor));
     const Duration within = within_ ? *within_ : by_size + wait_for_models(id, job, now);
-    Time due = std::max(job.offered, heal_at_) + within;
-    for (const Downtime& down : faults_.downtimes(job.since.agent)) {
-      if (down.window.from > due || down.window.until <= job.offered) continue;
-      if (down.window.until == kNever || down.state_lost) return kNever;
-      due = std::max(due, down.window.until + within);
-    }
-    return due;
+    return work_deadline(work_->job(id), within, heal_at_, work_->timeline());
   }
 
   void on_created(const Event& event, const TaskCreated& task) {
@@ -245,14 +234,19 @@ class Completion final : public Checker {
       return fail(event, accepted.job,
                   fmt::format("accepts {} with results that do not add up", job_name(roster_, accepted.job)));
     if (failed_most_ && accepted.failed > *failed_most_)
-      return fail(event, accepted.job,
-                  fmt::format("is told that {} tasks of {} failed", accepted.failed, job_name(roster_, accepted.job)));
-    if (event.time > deadline(job->first, job->second, event.time))
-      fail(event, accepted.job,
-           fmt::format(
-               "hears of the end of {}, {} at {:.6f} s, too late", job_name(roster_, accepted.job),
-               job->second.since.time - job->second.offered < std::chrono::milliseconds(1) ? "submitted" : "offered",
-               seconds(job->second.offered)));
+      return violation_.note(
+          roster_, event,
+          fmt::format("is told that {} tasks of {} failed", accepted.failed, job_name(roster_, accepted.job)),
+          {{}, {{"job", accepted.job}}, {job->second.since}}, kFailedWork,
+          {{"work", kJobsWork}, {"count", accepted.failed}});
+    const Time due = deadline(job->first, job->second, event.time);
+    if (event.time <= due) return;
+    const WorkUnit& unit = work_->job(accepted.job);
+    violation_.note(roster_, event,
+                    fmt::format("hears of the end of {}, {} at {:.6f} s, too late", job_name(roster_, accepted.job),
+                                unit.started - unit.offered < std::chrono::milliseconds(1) ? "submitted" : "offered",
+                                seconds(unit.offered)),
+                    {{}, {{"job", accepted.job}}, {job->second.since}}, kLateWork, values(due));
   }
 
   void fail(const Event& event, std::uint64_t job, const std::string& what, std::vector<EventPlace> earlier = {}) {
@@ -261,9 +255,8 @@ class Completion final : public Checker {
   }
 
   const Roster& roster_;
-  FaultTimeline faults_;
+  WorkView<JobWork> work_;
   CallTime calls_;
-  OfferBacklog backlog_;
   const Time heal_at_;
   const std::optional<Duration> within_;
   const std::optional<std::uint32_t> failed_most_;

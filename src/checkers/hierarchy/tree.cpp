@@ -140,13 +140,13 @@ class Tree final : public Checker, public TcpStalls {
   Time root_possible_since(Time end) const {
     if (root_ == kNobody) return {};
     const Group& group = roster_.group_of(root_);
-    const Value* options = estimate_.options(group.name, "hierarchy_member");
-    if (!options) return {};
-    const Value* count = options->find("electors");
+    const Value* options = estimate_.options(group.name, group.protocol);
+    const Value* count = options ? options->find("electors") : nullptr;
+    if (!count) return {};
     const Value* election = options->find("election");
     Diagnostics none;  // the members have read it already
     const std::uint32_t electors =
-        std::min(group.agents.count, count ? ParamType<std::uint32_t>::read(*count, none).value_or(3) : 3);
+        std::min(group.agents.count, ParamType<std::uint32_t>::read(*count, none).value_or(3));
     std::vector<Time> up;
     for (std::uint32_t i = 0; i < electors; i++) up.push_back(faults_.up_since(group.agents[i], end));
     std::sort(up.begin(), up.end());
@@ -162,7 +162,7 @@ class Tree final : public Checker, public TcpStalls {
 
   Duration outside_most(const Group& group) const {
     if (outside_most_) return *outside_most_;
-    const Value* options = estimate_.options(group.name, "hierarchy_member");
+    const Value* options = estimate_.options(group.name, group.protocol);
     const auto option = [&](std::string_view name, Duration otherwise) {
       const Value* value = options ? options->find(name) : nullptr;
       Diagnostics none;  // the members have read it already

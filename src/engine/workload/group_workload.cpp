@@ -92,6 +92,33 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
   if (section_.sizes) sample_sizes(Stream(seed, "sizes of " + group.name), stop_at);
   for (const Listed& agent : agents_)
     if (!agent.times.empty()) last_offer_ = std::max(last_offer_, agent.times.back());
+  declared_end_ = periodic_.start + declared_length();
+}
+
+// Each request stands for one mean interval, so a steady workload reads as its own rate.
+Duration GroupWorkload::declared_length() const {
+  if (!lists_times_) return repeated(section_.every, section_.requests);
+  Duration length = section_.duration.value_or(kLongestDuration);
+  if (section_.replay) {
+    const std::vector<Duration>& times = section_.replay->table.times;
+    const auto gaps = std::max<std::int64_t>(std::ssize(times) - 1, 1);
+    return std::min(length, times.back() + (times.back() - times.front()) / gaps);
+  }
+  if (!section_.requests_max) return length;
+  const RateProfile profile(section_.profile);
+  const auto end_at = [&](double nominal) {
+    length = Duration(std::llround(std::min(profile.time_of(nominal), static_cast<double>(length.count()))));
+  };
+  if (section_.arrivals != ArrivalPattern::poisson) {
+    end_at(static_cast<double>(*section_.requests_max) * static_cast<double>(section_.every.count()));
+    return length;
+  }
+  // The group has its declared rate only until the first agent has had all its requests.
+  for (const Listed& agent : agents_)
+    if (agent.times.size() == *section_.requests_max)
+      end_at(profile.nominal_at(static_cast<double>((agent.times.back() - periodic_.start).count())) +
+             arrival_interval(section_) / count_);
+  return length;
 }
 
 void GroupWorkload::deal_rows() {

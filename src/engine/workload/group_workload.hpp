@@ -19,9 +19,10 @@ class GroupWorkload final : public OfferedLoad, public OfferedTokens {
   GroupWorkload(const GroupSection& group, std::uint64_t seed, Time stop_at);
 
   OfferSchedule schedule(std::uint32_t rank) const {
-    if (agents_.empty()) return periodic_;
-    const Listed& own = agents_[rank];
     OfferSchedule schedule = periodic_;
+    schedule.until = declared_end_;
+    if (agents_.empty()) return schedule;
+    const Listed& own = agents_[rank];
     if (lists_times_) schedule.requests = own.times.size();
     schedule.times = own.times;
     schedule.sizes = own.sizes;
@@ -47,6 +48,8 @@ class GroupWorkload final : public OfferedLoad, public OfferedTokens {
   };
 
   void deal_rows();
+  /// Requires the listed times.
+  Duration declared_length() const;
   void sample_sizes(const Stream& draws, Time stop_at);
 
   const WorkloadSection& section_;
@@ -56,6 +59,7 @@ class GroupWorkload final : public OfferedLoad, public OfferedTokens {
   std::vector<Listed> agents_;  ///< by rank; empty if all follow `periodic_`
   std::uint64_t largest_payload_bytes_;
   Time last_offer_;
+  Time declared_end_;
 
   mutable std::mutex mutex_;
   mutable std::map<Duration, std::uint64_t> most_within_;  ///< every agent's constructor asks for the same windows

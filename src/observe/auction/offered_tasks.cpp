@@ -1,17 +1,18 @@
 #include "observe/auction/offered_tasks.hpp"
 
 #include <algorithm>
-#include <string>
 
 #include "core/estimate.hpp"
-#include "observe/offer_schedule.hpp"
+#include "core/offers.hpp"
+#include "core/params.hpp"
+#include "observe/served_work.hpp"
 #include "words/auction/events.hpp"
 
 namespace conclave {
 
 void OfferedTasks::observe(const Event& event) {
   if (event.kind == EventKind::requested) {
-    if (roster_->group_of(event.agent).protocol == "auctioneer")
+    if (served_by(roster_->group_of(event.agent)) == kAuctionedWork)
       workloads_[event.agent].requests.emplace(event.message, event);
     return;
   }
@@ -22,8 +23,12 @@ void OfferedTasks::observe(const Event& event) {
 }
 
 std::uint64_t OfferedTasks::lot(AgentId auctioneer) const {
-  if (const Value* options = estimate_->options(roster_->group_of(auctioneer).name, "auctioneer"))
-    return std::stoull(options->find("lot")->text);
+  const Group& group = roster_->group_of(auctioneer);
+  const Value* options = estimate_->options(group.name, group.protocol);
+  if (const Value* lot = options ? options->find("lot") : nullptr) {
+    Diagnostics already_checked;
+    return std::max(ParamType<std::uint32_t>::read(*lot, already_checked).value_or(1), 1U);
+  }
   const auto found = workloads_.find(auctioneer);
   return found == workloads_.end() ? 1 : found->second.largest_lot;
 }

@@ -4,6 +4,7 @@
 
 #include "core/fault_events.hpp"
 #include "core/fault_traits.hpp"
+#include "observe/served_work.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
@@ -12,13 +13,13 @@ namespace conclave {
 RequestLedger::RequestLedger(const RunFacts& facts)
     : roster_(facts.roster), estimate_(facts.estimate), timeline_(facts) {
   for (const Group& group : roster_.groups()) {
-    if (group.protocol != "consensus_client" || group.agents.count == 0) continue;
+    if (served_by(group) != kRequestsWork || group.agents.count == 0) continue;
     const AgentsEstimate load = facts.estimate.of(group.agents);
     const std::uint64_t requests = load.requests / group.agents.count;
     const OfferSchedule first = offer_schedule(facts.estimate, group.agents.first);
     const bool all_at_once = first.requests > 0 ? first.burst() : requests > 1 && load.every <= kClosedLoopEvery;
     if (configured_option<bool>(facts.estimate, group, "closed_loop").value_or(all_at_once))
-      has_closed_loop_ = true;
+      closed_loops_.insert(group.agents.first);
     else
       workloads_.emplace(group.agents.first, Workload{load.every, requests});
   }
@@ -111,8 +112,7 @@ RequestLedger::Unseen RequestLedger::unseen(Time end) const {
 }
 
 bool RequestLedger::closed_loop(AgentId id) const {
-  const Group& group = roster_.group_of(id);
-  return group.protocol == "consensus_client" && !workloads_.contains(group.agents.first);
+  return closed_loops_.contains(roster_.group_of(id).agents.first);
 }
 
 }  // namespace conclave

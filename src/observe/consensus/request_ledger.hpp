@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/checker.hpp"
@@ -62,7 +63,7 @@ class RequestLedger {
   /// True if the agent is a client whose requests count from the workload's schedule.
   bool open_loop(AgentId id) const { return workloads_.contains(roster_.group_of(id).agents.first); }
   /// True if some group of clients is a closed loop.
-  bool has_closed_loop() const { return has_closed_loop_; }
+  bool has_closed_loop() const { return !closed_loops_.empty(); }
 
  private:
   /// Of a group of clients that is no closed loop.
@@ -85,10 +86,10 @@ class RequestLedger {
   const NetworkEstimate& estimate_;
   FaultTimeline timeline_;
   std::map<AgentId, Workload> workloads_;  ///< by the first agent of the group
+  std::set<AgentId> closed_loops_;         ///< likewise
   std::map<AgentId, Client> clients_;
   std::map<Name, Entry> incomplete_;
   std::uint64_t skipped_ = 0;  ///< numbers that a workload has passed without an event
-  bool has_closed_loop_ = false;
 };
 
 }  // namespace conclave

@@ -1,10 +1,13 @@
 // Relates the messages that `traffic` submits to the requests of its workload.
+//
+// The work ledger asks only for the sizes. The rest is kept for checkers written against earlier releases.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
 #include <vector>
 
+#include "core/component.hpp"
 #include "core/fault_events.hpp"
 #include "core/params.hpp"
 #include "observe/offer_schedule.hpp"
@@ -24,7 +27,8 @@ class TrafficOffers {
 
   explicit TrafficOffers(const RunFacts& facts) : backlog_(facts), senders_(facts.roster.size()) {
     for (const Group& group : facts.roster.groups()) {
-      const Value* options = group.protocol == "traffic" ? facts.estimate.options(group.name, "traffic") : nullptr;
+      if (traits_of(ProtocolKind::kName, group.protocol).serves != "messages") continue;
+      const Value* options = facts.estimate.options(group.name, group.protocol);
       if (!options) continue;
       const Value *named = options->find("to"), *pattern = options->find("pattern"), *burst = options->find("burst");
       const Group* target = named ? facts.roster.find(named->text) : nullptr;

@@ -16,8 +16,8 @@ CallChange CallTracker::observe(const Event& event) {
     return at_provider(event, closed->caller, closed->id, stage, {closed->cost});
   }
   if (const auto* began = record.as<ConversationBegan>()) {
-    auto conversation = std::make_shared<TrackedConversation>(
-        TrackedConversation{event.agent, std::static_pointer_cast<const ConversationBegan>(event.record), event.time});
+    auto conversation = std::make_shared<TrackedConversation>(TrackedConversation{
+        event.agent, std::static_pointer_cast<const ConversationBegan>(event.record), event.time, event.number});
     callers_[index(event.agent)].conversations[{began->session, began->conversation}] = conversation;
     return {.conversation = std::move(conversation)};
   }

@@ -19,6 +19,7 @@ struct TrackedConversation {
   AgentId caller = kNobody;
   std::shared_ptr<const ConversationBegan> began;
   Time began_at{};
+  std::uint64_t began_in = 0;  ///< the number of the caller's event
   Time first_served = kNever;  ///< when the first call that got a reply was sent
   Duration served{};           ///< from sending to the reply, of all calls that got one
   Money billed{};

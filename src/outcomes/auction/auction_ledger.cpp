@@ -31,37 +31,14 @@ std::string_view contract_cause(ContractEnd end) {
 
 }  // namespace
 
-AuctionLedger::AuctionLedger(const RunFacts& facts)
-    : roster_(facts.roster),
-      faults_(facts),
-      offered_(facts),
-      offers_(facts, faults_),
-      account_({.name = "auctioned_tasks",
-                .definition = "a task offered to an auctioneer, started at the first call for bids and ended when the "
-                              "auctioneer closes it"},
-               faults_, [this](Time end, const WorkAccount::Visit& visit) {
-                 for (const auto& [name, task] : tasks_) visit(task.unit);
-                 each_uncalled(end, visit);
-               }) {}
-
 void AuctionLedger::observe(const Event& event) {
-  faults_.observe(event);
-  // The size of lots needs only the first request.
-  if (event.kind != EventKind::requested || !offered_.workloads().contains(event.agent)) offered_.observe(event);
-  if (roster_.group_of(event.agent).protocol == "auctioneer") offers_.observe(event);
+  work_.observe(event);
   if (event.kind != EventKind::emitted) return;
-  const auto not_done = [&](const auto& said) -> Task& {
-    on_called(event, said.task);
-    Task& task = tasks_.at({event.agent, said.task});
-    task.auction = said.auction;
-    task.reason = said.reason;
-    return task;
-  };
+  const auto not_done = [&](const auto& said) { setbacks_[{event.agent, said.task}] = {said.auction, said.reason}; };
   dispatch<AuctionOpened, BidTaken, BidRefused, TaskPutOff, TaskClosed, ContractEnded, PricesCutOff>(
       *event.record, Overload{
                          [&](const AuctionOpened& opened) {
                            auctions_.try_emplace({event.agent, opened.auction});
-                           for (const AuctionTask& task : opened.tasks) on_called(event, task.number);
                          },
                          [&](const BidTaken& taken) { on_bid(event, taken.auction, taken.bidder, false); },
                          [&](const BidRefused& refused) {
@@ -70,9 +47,7 @@ void AuctionLedger::observe(const Event& event) {
                          },
                          [&](const TaskPutOff& later) { not_done(later); },
                          [&](const TaskClosed& closed) {
-                           WorkUnit& unit = not_done(closed).unit;
-                           unit.end(event.time, closed.done);
-                           if (closed.done) unit.peer = closed.bidder;
+                           if (!closed.done) not_done(closed);
                          },
                          [&](const ContractEnded& ended) { ends_[ended.end]++; },
                          [&](const PricesCutOff&) { cut_off_++; },
@@ -95,33 +70,9 @@ std::uint64_t AuctionLedger::late_bids(AgentId auctioneer, std::uint64_t auction
   return found == auctions_.end() ? 0 : found->second.late;
 }
 
-void AuctionLedger::on_called(const Event& event, std::uint64_t task) {
-  const auto [entry, first] = tasks_.try_emplace({event.agent, task});
-  if (!first) return;
-  WorkUnit& unit = entry->second.unit;
-  unit = {.owner = event.agent, .number = task, .offered = event.time, .started = event.time};
-  if (!offers_.has(event.agent, 1)) return;  // an auctioneer that is embedded in a layer has no workload
-  const std::uint64_t request = (task - 1) / offered_.lot(event.agent) + 1;
-  if (!offers_.has(event.agent, request)) return;
-  unit.offered = offers_.offered(event.agent, request);
-  served_.add(event.agent, request);
-}
-
-void AuctionLedger::each_uncalled(Time end, const WorkAccount::Visit& visit) const {
-  for (const Group& group : roster_.groups())
-    for (const AgentId auctioneer : group.agents) {
-      if (group.protocol != "auctioneer" || !roster_.truthful(auctioneer)) continue;
-      const std::uint64_t lot = offered_.lot(auctioneer);
-      offers_.each_unserved(auctioneer, served_, lot, end, [&](WorkUnit unit) {
-        unit.number = (unit.number - 1) * lot + 1;
-        visit(unit);
-      });
-    }
-}
-
-std::string AuctionLedger::cause_of_failure(const Key& name, const Task& task) const {
-  const auto says = [&](std::string_view part) { return task.reason.find(part) != std::string::npos; };
-  const bool failed = task.unit.state == WorkState::failed;
+std::string AuctionLedger::cause_of_failure(const WorkUnit& task, const Setback& setback) const {
+  const auto says = [&](std::string_view part) { return setback.reason.find(part) != std::string::npos; };
+  const bool failed = task.state == WorkState::failed;
   const std::string_view retries = !failed        ? ""
                                    : says(" due") ? " before `due`"
                                                   : " and ran out of retries (`reawards`, `recalls`)";
@@ -129,7 +80,7 @@ std::string AuctionLedger::cause_of_failure(const Key& name, const Task& task) c
     return fmt::format("had no acceptable bid (`reserve`, `within`, `quality_least`, `criteria`){}",
                        says(" due") ? retries : "");
   if (says("no bids of")) {
-    if (late_bids(name.first, task.auction) > 0) return fmt::format("got bids only after `bid_window`{}", retries);
+    if (late_bids(task.owner, setback.auction) > 0) return fmt::format("got bids only after `bid_window`{}", retries);
     if (says(" busy"))
       return fmt::format("found no bidder with free `capacity`{}", !failed || !says("called for") ? ""
                                                                    : says(" due")
@@ -144,12 +95,14 @@ std::string AuctionLedger::cause_of_failure(const Key& name, const Task& task) c
   return fmt::format("had only failed contracts{}", retries);
 }
 
-std::string AuctionLedger::cause_of(const Key& name, const Task& task, Time end) const {
-  if (task.unit.state == WorkState::completed) return {};
-  if (task.unit.state == WorkState::open && lost_by_owner(task.unit, faults_, end))
-    return faults_.down(name.first, end) ? "remained with an auctioneer that is down"
-                                         : "vanished when an auctioneer lost its state";
-  return task.reason.empty() ? std::string() : cause_of_failure(name, task);
+std::string AuctionLedger::cause_of(const WorkUnit& task, Time end) const {
+  if (task.state == WorkState::completed) return {};
+  if (task.state == WorkState::open && lost_by_owner(task, faults(), end))
+    return faults().down(task.owner, end) ? "remained with an auctioneer that is down"
+                                          : "vanished when an auctioneer lost its state";
+  const auto setback = setbacks_.find({task.owner, task.number});
+  if (setback == setbacks_.end() || setback->second.reason.empty()) return {};
+  return cause_of_failure(task, setback->second);
 }
 
 std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
@@ -159,11 +112,12 @@ std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
     all.push_back(
         fmt::format("`bid_window` ended {} of {} auctions while prices still fell", cut_off_, auctions_.size()));
   std::map<std::string, std::uint64_t> tasks;
-  for (const auto& [name, task] : tasks_)
-    if (std::string cause = cause_of(name, task, end.at); !cause.empty()) tasks[std::move(cause)]++;
-  each_uncalled(end.at, [&](const WorkUnit& unit) {
-    tasks[lost_by_owner(unit, faults_, end.at) ? "reached an auctioneer while it was down"
-                                               : "still waited for the first call (`earliest`)"] += unit.count;
+  for (const auto& [name, task] : work_->called())
+    if (std::string cause = cause_of(task, end.at); !cause.empty()) tasks[std::move(cause)]++;
+  work_->each_uncalled(end.at, [&](const WorkUnit& unit) {
+    tasks[lost_by_owner(unit, faults(), end.at)
+              ? "reached an auctioneer while it was down"
+              : "still waited for the first call (`earliest`, or older tasks that wait for `capacity`)"] += unit.count;
   });
   for (const auto& [cause, count] : tasks) all.push_back(fmt::format("{} {}", tasks_text(count), cause));
   std::uint64_t contracts = 0;

@@ -1,5 +1,4 @@
-// Counts the tasks of all auctioneers from the moment they are offered, and collects the evidence of why some are not
-// done.
+// Collects the evidence of why some auctioned tasks are not done.
 #pragma once
 
 #include <cstdint>
@@ -10,23 +9,22 @@
 #include <vector>
 
 #include "core/outcome.hpp"
-#include "observe/auction/offered_tasks.hpp"
-#include "observe/offer_log.hpp"
-#include "observe/work_account.hpp"
+#include "observe/auction/task_work.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/auction/events.hpp"
 
 namespace conclave {
 
 class AuctionLedger {
  public:
-  static constexpr EventKinds kInterests = FaultTimeline::kInterests | OfferedTasks::kInterests;
+  static constexpr EventKinds kInterests = OfferLog::kInterests;
 
-  explicit AuctionLedger(const RunFacts& facts);
+  explicit AuctionLedger(const RunFacts& facts) : roster_(facts.roster), work_(facts) {}
 
   void observe(const Event& event);
 
-  const WorkAccount& account() const { return account_; }
-  const FaultTimeline& faults() const { return faults_; }
+  const WorkAccount& account() const { return work_->account(); }
+  const FaultTimeline& faults() const { return work_->timeline(); }
   std::vector<std::string> causes(const RunEnd& end) const;
   /// Truthful bidders whose bid reached this auction only after its deadline.
   std::uint64_t late_bids(AgentId auctioneer, std::uint64_t auction) const;
@@ -40,32 +38,25 @@ class AuctionLedger {
     std::vector<bool> heard;  ///< by agent: one of its bids has arrived
     std::uint64_t late = 0;
   };
-  struct Task {
-    WorkUnit unit;
-    std::uint64_t auction = 0;  ///< the last one that ended without the task being done
-    std::string reason;         ///< why that one ended so
+  /// The last auction that ended without a task being done.
+  struct Setback {
+    std::uint64_t auction = 0;
+    std::string reason;
   };
 
   void on_bid(const Event& event, std::uint64_t auction, AgentId bidder, bool late);
   /// Completes "3 tasks ". Empty if there is no evidence.
-  std::string cause_of(const Key& name, const Task& task, Time end) const;
-  std::string cause_of_failure(const Key& name, const Task& task) const;
-  void on_called(const Event& event, std::uint64_t task);
-  /// Visits the tasks that were offered to an auctioneer and never called for.
-  void each_uncalled(Time end, const WorkAccount::Visit& visit) const;
+  std::string cause_of(const WorkUnit& task, Time end) const;
+  std::string cause_of_failure(const WorkUnit& task, const Setback& setback) const;
 
   const Roster& roster_;
-  FaultTimeline faults_;
-  OfferedTasks offered_;  ///< asked only for the size of lots
-  OfferLog offers_;
-  ServedRequests served_;
+  WorkView<AuctionTaskWork> work_;
   std::map<Key, Bidding> auctions_;
-  std::map<Key, Task> tasks_;
+  std::map<Key, Setback> setbacks_;  ///< by task
   std::map<ContractEnd, std::uint64_t> ends_;
   std::uint64_t timely_ = 0;
   std::uint64_t late_ = 0;
   std::uint64_t cut_off_ = 0;
-  WorkAccount account_;
 };
 
 }  // namespace conclave

@@ -6,6 +6,7 @@
 #include <iterator>
 
 #include "core/units.hpp"
+#include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
 #include "words/auction/ability.hpp"
 #include "words/auction/missed.hpp"
@@ -98,7 +99,7 @@ void AuctionWaste::on_closed(const Event& event, const TaskClosed& closed) {
   if (!computed) return;
   first_call_ = std::min(first_call_, task.called);
   last_done_ = event.time;
-  subcontracted_ = subcontracted_ || roster_->group_of(event.agent).protocol != "auctioneer";
+  subcontracted_ = subcontracted_ || served_by(roster_->group_of(event.agent)) != kAuctionedWork;
   operations_ += static_cast<double>(task.operations);
   const auto later = critical_.lower_bound(task.called);
   if (later != critical_.end() && later->second >= task.operations) return;

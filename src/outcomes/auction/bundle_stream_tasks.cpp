@@ -6,7 +6,7 @@
 namespace conclave {
 
 bool BundleStreamTasks::observe(const Event& event) {
-  if (roster_.group_of(event.agent).protocol != "cbba") return false;
+  if (!members_.contains(event.agent)) return false;
   offers_.observe(event);
   return event.kind == EventKind::emitted && log_.observe(event);
 }

@@ -7,6 +7,7 @@
 
 #include "observe/auction/bundle_stream_log.hpp"
 #include "observe/offer_log.hpp"
+#include "observe/served_work.hpp"
 
 namespace conclave {
 
@@ -21,7 +22,11 @@ class BundleStreamTasks {
 
   /// Borrows the timeline.
   BundleStreamTasks(const RunFacts& facts, const FaultTimeline& faults)
-      : roster_(facts.roster), faults_(faults), log_(facts.roster), offers_(facts, faults) {}
+      : roster_(facts.roster),
+        members_(facts.roster, kBundleWork),
+        faults_(faults),
+        log_(facts.roster),
+        offers_(facts, faults) {}
 
   /// Takes the events of OfferLog::kInterests, after the timeline. True for an emitted event of such a group.
   bool observe(const Event& event);
@@ -34,6 +39,7 @@ class BundleStreamTasks {
   std::string_view cause_of(const BundleStreamLog::Task& task, Time end, WorkUnit& unit) const;
 
   const Roster& roster_;
+  const ServingAgents members_;
   const FaultTimeline& faults_;
   BundleStreamLog log_;
   OfferLog offers_;

@@ -34,7 +34,9 @@ class Bundles final : public Outcome {
         stream_(facts, faults_),
         tasks_({.name = "bundle_tasks",
                 .definition = "a task of a group that bids for bundles, offered when the bidding begins or by its "
-                              "request, and completed when an agent has executed it"},
+                              "request, and completed when an agent has executed it",
+                .declared = declared_period(facts, kBundleWork),
+                .limits = "the agents' `capacity`"},
                faults_,
                [this](Time end, const WorkAccount::Visit& visit) {
                  each_task(end, [&](Fate, const WorkUnit& unit) { visit(unit); });

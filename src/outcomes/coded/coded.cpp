@@ -13,6 +13,7 @@
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
+#include "observe/served_work.hpp"
 #include "outcomes/coded/reach.hpp"
 #include "outcomes/values.hpp"
 #include "words/coded/messages.hpp"
@@ -148,18 +149,22 @@ class CodedOutcome final : public Outcome {
     }
   }
 
+  bool has_layer(const Group& group) const {
+    return std::ranges::any_of(layers_of(estimate_, group),
+                               [](const StackedLayer& layer) { return layer.info->family == "coded"; });
+  }
   /// Of all groups that have the layer; all agents if the estimate does not know the stacks.
   std::vector<AgentId> members() const {
     std::vector<AgentId> all;
     for (const Group& group : roster_.groups())
-      if (estimate_.options(group.name, "coded")) all.insert(all.end(), group.agents.begin(), group.agents.end());
+      if (has_layer(group)) all.insert(all.end(), group.agents.begin(), group.agents.end());
     const AgentRange everybody{AgentId{}, roster_.size()};
     if (all.empty()) all.assign(everybody.begin(), everybody.end());
     return all;
   }
   bool in_use() const {
-    const auto has_layer = [this](const Group& group) { return estimate_.options(group.name, "coded") != nullptr; };
-    return !reach_.broadcasts().empty() || byzantine_ > 0 || std::ranges::any_of(roster_.groups(), has_layer);
+    const auto is_coded = [this](const Group& group) { return has_layer(group); };
+    return !reach_.broadcasts().empty() || byzantine_ > 0 || std::ranges::any_of(roster_.groups(), is_coded);
   }
   std::uint64_t mean_upload(const std::vector<AgentId>& all) const {
     return (dispersal_.bytes + relay_.bytes + repair_.bytes + requests_.bytes) / all.size();

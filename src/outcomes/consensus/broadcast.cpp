@@ -15,6 +15,7 @@
 #include "core/quorum.hpp"
 #include "core/units.hpp"
 #include "observe/offer_log.hpp"
+#include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/broadcast_events.hpp"
@@ -31,7 +32,8 @@ class BroadcastOutcome final : public Outcome {
         offers_(facts, timeline_),
         account_({.name = "broadcasts",
                   .definition = "a broadcast of an honest origin, completed at its last delivery once every honest "
-                                "agent has delivered it or is excused"},
+                                "agent has delivered it or is excused",
+                  .declared = declared_period(facts, kBroadcastsWork)},
                  timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
     for (const Group& group : roster_.groups())
       if (!replica_traits(group).executes_requests)

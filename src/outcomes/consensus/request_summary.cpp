@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 #include "core/units.hpp"
+#include "observe/served_work.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/commitment.hpp"
 #include "words/consensus/events.hpp"
@@ -20,33 +22,16 @@ OrderedJson summary_or_null(const DurationSummary& summary) {
 
 }  // namespace
 
-RequestSummary::RequestSummary(const RunFacts& facts)
-    : roster_(facts.roster),
-      ledger_(facts),
-      offers_(facts, ledger_.timeline()),
-      account_({.name = "requests",
-                .definition = "a request of an honest client, started when the client sends it and completed when the "
-                              "client accepts the result; in a closed loop and in the layer `committed` it is offered "
-                              "when it is sent",
-                .alias = "offered_requests"},
-               ledger_.timeline(), [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {}
-
 void RequestSummary::observe(const Event& event) {
-  const RequestLedger::Change change = ledger_.observe(event);
-  if (event.kind != EventKind::requested || change.offered) offers_.observe(event);
-  if (event.kind == EventKind::requested && change.offered) served_.add(event.agent, event.message);
+  work_.observe(event);
   if (event.kind == EventKind::emitted) observe_layer_client(event);
-  const auto& request = change.completed;
-  if (!request) return;
-  completed_.push_back({index(event.agent), request->read, request->name.second, event.time,
-                        event.time - request->offered, request->issued.value_or(request->offered) - request->offered});
-  worst_ = std::max(worst_, event.time - request->offered);
 }
 
 void RequestSummary::observe_layer_client(const Event& event) {
   const Record& record = *event.record;
   if (!record.as<RequestCompleted>() && !record.as<RequestIssued>() && !record.as<MessageCommitted>()) return;
-  if (!roster_.truthful(event.agent) || ledger_.open_loop(event.agent) || ledger_.closed_loop(event.agent)) return;
+  const RequestLedger& clients = work_->clients();
+  if (!roster_.truthful(event.agent) || clients.open_loop(event.agent) || clients.closed_loop(event.agent)) return;
   LayerClient& client = layer_clients_[event.agent];
   if (record.as<RequestCompleted>()) client.freed = event.number;
   if (record.as<RequestIssued>() && client.freed && *client.freed + 1 == event.number) client.waited++;
@@ -60,34 +45,20 @@ std::uint64_t RequestSummary::unmeasured_waits() const {
   return count;
 }
 
-void RequestSummary::list_units(Time end, const WorkAccount::Visit& visit) const {
-  completed_.each([&](std::uint64_t, const Completed& request) {
-    visit({.owner = agent(static_cast<std::uint32_t>(request.client)),
-           .number = request.number,
-           .offered = request.at - request.latency,
-           .started = request.at - request.latency + request.wait,
-           .ended = request.at,
-           .state = WorkState::completed});
+std::string_view RequestSummary::bundled_work() const {
+  std::set<const Group*> groups;
+  work_->completed().each([&](std::uint64_t, const Completed& request) {
+    groups.insert(&roster_.group_of(agent(static_cast<std::uint32_t>(request.client))));
   });
-  for (const auto& [name, request] : ledger_.incomplete()) {
-    const WorkUnit unit{.owner = name.first,
-                        .number = name.second,
-                        .offered = request.offered,
-                        .started = request.issued.value_or(kNever),
-                        .taken_up = request.issued || offers_.taken_up(name.first, name.second)};
-    // A closed loop always has requests in flight. They are open work only if it has stalled.
-    const bool in_flight =
-        !completed_.empty() && ledger_.closed_loop(name.first) && end - request.offered <= 2 * worst_;
-    if (!in_flight || lost_by_owner(unit, timeline(), end)) visit(unit);
-  }
-  for (const AgentId id : AgentRange{agent(0), roster_.size()})
-    if (roster_.truthful(id) && ledger_.open_loop(id)) offers_.each_unserved(id, served_, 1, end, visit);
+  const std::string_view kind = groups.empty() ? "" : served_by(**groups.begin());
+  const auto bundles = [&](const Group* group) { return served_by(*group) == kind && bundles_its_work(*group); };
+  return std::ranges::all_of(groups, bundles) ? kind : "";
 }
 
 DurationSummary RequestSummary::latency_of(bool reads) const {
   std::vector<Duration> chosen;
-  chosen.reserve(completed_.size());
-  completed_.each([&](std::uint64_t, const Completed& request) {
+  chosen.reserve(work_->completed().size());
+  work_->completed().each([&](std::uint64_t, const Completed& request) {
     if ((request.read != 0) == reads) chosen.push_back(request.latency);
   });
   return DurationSummary(std::move(chosen));
@@ -95,11 +66,12 @@ DurationSummary RequestSummary::latency_of(bool reads) const {
 
 /// Null while no request has completed.
 OrderedJson RequestSummary::settled_json(Time end) const {
-  if (completed_.empty()) return {};
-  const Time first = account_.period(end).from, last = completed_.get(completed_.size() - 1)->at;
+  if (work_->completed().empty()) return {};
+  const Time first = account().offer_period(end).from;
+  const Time last = work_->completed().get(work_->completed().size() - 1)->at;
   const Time middle = first + (last - first) / 2;
   std::vector<Duration> took;
-  completed_.each([&](std::uint64_t, const Completed& request) {
+  work_->completed().each([&](std::uint64_t, const Completed& request) {
     if (request.at > middle) took.push_back(request.latency);
   });
   if (took.empty()) return {};
@@ -114,23 +86,25 @@ OrderedJson RequestSummary::settled_json(Time end) const {
 
 void RequestSummary::add_figures(OrderedJson& out, Time end) const {
   const DurationSummary reads = latency_of(true);
-  out["request_latency_ns"] = summary_or_null(account_.latency(end));
+  out["request_latency_ns"] = summary_or_null(account().latency(end));
   out["reads_completed"] = reads.count;
   out["read_latency_ns"] = summary_or_null(reads);
   out["write_latency_ns"] = summary_or_null(latency_of(false));
-  out["client_wait_ns"] = summary_or_null(account_.summary(WorkSpan::wait, end));
+  out["client_wait_ns"] = summary_or_null(account().summary(WorkSpan::wait, end));
   out["client_waits_unmeasured"] = unmeasured_waits();
   out["requests_settled"] = settled_json(end);
 }
 
 std::string RequestSummary::latency_text(Time end) const {
-  if (completed_.empty()) return {};
-  const DurationSummary all = account_.latency(end), reads = latency_of(true);
-  const Duration longest_wait = account_.summary(WorkSpan::wait, end).max;
+  if (work_->completed().empty()) return {};
+  const DurationSummary all = account().latency(end), reads = latency_of(true);
+  const Duration longest_wait = account().summary(WorkSpan::wait, end).max;
   std::string text = fmt::format("request latency {} median, {} worst", rounded(all.p50), rounded(all.max));
-  if (longest_wait >= std::chrono::milliseconds(1))
+  if (const std::string_view kind = bundled_work(); !kind.empty())
+    text += fmt::format(", where a request is a bundle of {} from when it is proposed", kind);
+  else if (longest_wait >= std::chrono::milliseconds(1))
     text += fmt::format(", including up to {} in the client", rounded(longest_wait));
-  else if (ledger_.has_closed_loop())
+  else if (work_->clients().has_closed_loop())
     text += ", in a closed loop";
   if (reads.count > 0) text += fmt::format(" · read latency {} median", rounded(reads.p50));
   if (reads.count > 0 && reads.count < all.count)
@@ -142,13 +116,13 @@ std::string RequestSummary::latency_text(Time end) const {
 
 std::vector<std::string> RequestSummary::causes(Time end) const {
   std::vector<std::string> causes;
-  const WorkCount all = account_.count(end);
+  const WorkCount all = account().count(end);
   if (all.failed > 0)
     causes.push_back(fmt::format("{} of {} requests were lost because their client was down", all.failed, all.offered));
 
   std::uint64_t waited = 0, waiting = 0;
   Duration longest{};
-  account_.each(end, [&](const WorkUnit& request) {
+  account().each(end, [&](const WorkUnit& request) {
     if (request.state == WorkState::completed) {
       waited += request.started - request.offered > request.ended - request.started;  // the larger part of its latency
       longest = std::max(longest, request.started - request.offered);

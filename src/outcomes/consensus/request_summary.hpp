@@ -6,24 +6,23 @@
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "core/packed_table.hpp"
-#include "observe/consensus/request_ledger.hpp"
-#include "observe/offer_log.hpp"
-#include "observe/work_account.hpp"
+#include "observe/consensus/request_work.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 
 class RequestSummary {
  public:
-  explicit RequestSummary(const RunFacts& facts);
+  explicit RequestSummary(const RunFacts& facts) : roster_(facts.roster), work_(facts) {}
 
   /// Takes the events of RequestLedger::kInterests.
   void observe(const Event& event);
 
-  const FaultTimeline& timeline() const { return ledger_.timeline(); }
-  const WorkAccount& account() const { return account_; }
+  const FaultTimeline& timeline() const { return work_->timeline(); }
+  const WorkAccount& account() const { return work_->account(); }
   /// Adds the latencies of all requests, of reads and of writes, the wait in the client, and the settled throughput.
   void add_figures(nlohmann::ordered_json& out, Time end) const;
   /// For the console; empty if no request has completed.
@@ -32,11 +31,7 @@ class RequestSummary {
   std::vector<std::string> causes(Time end) const;
 
  private:
-  struct Completed {
-    std::uint64_t client, read, number;
-    Time at;
-    Duration latency, wait;
-  };
+  using Completed = RequestWork::Completed;
 
   /// The layer `committed` emits nothing when it hands a request to its client. That a request has waited for a session
   /// shows only in that it is issued directly after another one has completed.
@@ -49,18 +44,14 @@ class RequestSummary {
   void observe_layer_client(const Event& event);
   /// The issued requests whose latency lacks their wait for a session.
   std::uint64_t unmeasured_waits() const;
-  void list_units(Time end, const WorkAccount::Visit& visit) const;
+  /// The kind of work of which the completed requests are only bundles; empty if any of them is not.
+  std::string_view bundled_work() const;
   DurationSummary latency_of(bool reads) const;
   nlohmann::ordered_json settled_json(Time end) const;
 
   const Roster& roster_;
-  RequestLedger ledger_;
-  OfferLog offers_;
-  ServedRequests served_;
-  PackedTable<Completed> completed_;  ///< in the order of time
-  Duration worst_{};
+  WorkView<RequestWork> work_;
   std::map<AgentId, LayerClient> layer_clients_;
-  WorkAccount account_;
 };
 
 }  // namespace conclave

@@ -9,7 +9,6 @@
 #include <algorithm>
 #include <map>
 #include <string>
-#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -17,10 +16,10 @@
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
-#include "observe/delivery/copy_book.hpp"
-#include "observe/work_account.hpp"
+#include "observe/delivery/message_work.hpp"
+#include "observe/served_work.hpp"
+#include "observe/work_recorder.hpp"
 #include "outcomes/delivery/delivery_causes.hpp"
-#include "outcomes/delivery/message_offers.hpp"
 #include "outcomes/rates.hpp"
 #include "outcomes/values.hpp"
 #include "words/delivery/events.hpp"
@@ -64,48 +63,40 @@ class Moments {
 struct SenderStack {
   bool confirms = false;  ///< it reports each acknowledgement
   bool silent = false;    ///< it does not, and each message of its reliable layer is one copy
-  bool carries = false;   ///< the messages of another family
 
   SenderStack(const Group& group, const NetworkEstimate& estimate) {
-    const auto options = [&](std::string_view layer) { return estimate.options(group.name, layer); };
-    const auto is = [](const Value* layer, std::string_view key, std::string_view text) {
-      const Value* value = layer ? layer->find(key) : nullptr;
-      return value && value->text == text;
-    };
-    const Value* reliable = options("exactly_once") ? options("exactly_once") : options("at_least_once");
-    confirms = is(reliable, "confirm", "true");
-    silent = reliable && !confirms && !options("sequencer") && !options("atomic_broadcast") &&
-             !is(options("causal"), "algorithm", "acknowledged");
-    carries = options("witness") != nullptr;
+    bool reliable = false, sends_own = false;  // messages, beside the copies
+    for (const StackedLayer& layer : layers_of(estimate, group)) {
+      const auto is = [&](std::string_view key, std::string_view text) {
+        const Value* value = layer.options->find(key);
+        return value && value->text == text;
+      };
+      const StackRole role = layer.info->traits.stack.role;
+      reliable = reliable || role == StackRole::reliability;
+      confirms = confirms || (role == StackRole::reliability && is("confirm", "true"));
+      sends_own = sends_own || role == StackRole::total_order || is("algorithm", "acknowledged");
+    }
+    silent = reliable && !confirms && !sends_own;
   }
 };
 
 class DeliveryOutcome final : public Outcome {
  public:
-  DeliveryOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster),
-        timeline_(facts),
-        causes_(facts.roster),
-        offers_(facts, timeline_),
-        account_({.name = "messages",
-                  .definition = "a copy of a message between honest agents, started when it is submitted and completed "
-                                "at its first receipt; it has failed if it was given up and never received"},
-                 timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
-    for (const Group& group : roster_.groups())
+  DeliveryOutcome(const NoOptions&, const RunFacts& facts) : work_(facts), causes_(facts.roster) {
+    for (const Group& group : facts.roster.groups())
       stacks_.insert(stacks_.end(), group.agents.count, SenderStack(group, facts.estimate));
   }
 
-  EventKinds interests() const override { return OfferLog::kInterests; }
-  std::vector<const WorkAccount*> work_accounts() const override { return {&account_}; }
+  EventKinds interests() const override { return work_->interests(); }
+  std::vector<const WorkAccount*> work_accounts() const override { return {&work_->account()}; }
 
   void observe(const Event& event) override {
-    const bool fault = timeline_.observe(event);
-    offers_.observe(event);
-    if (fault || event.kind != EventKind::emitted) return;
+    work_.observe(event);
+    if (event.kind != EventKind::emitted || event.record->as<FaultInjected>()) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       on_submitted(event, *submitted);
-    } else if (const auto* received = event.record->as<MessageReceived>()) {
-      on_received(event, *received);
+    } else if (event.record->as<MessageReceived>()) {
+      on_received(event);
     } else if (const auto* settled = event.record->as<MessageSettled>()) {
       on_settled(event, *settled);
     } else {
@@ -150,21 +141,22 @@ class DeliveryOutcome final : public Outcome {
     std::string text = fmt::format("{} of {} copies delivered", delivered_, copies_);
     if (duplicates_ > 0) text += fmt::format(", {} of them again", duplicates_);
     text += fmt::format(" · {} retransmissions, {} given up", retransmissions_, given_up_);
-    if (const DurationSummary latency = account_.latency(end.at); latency.count > 0)
+    if (const DurationSummary latency = work_->account().latency(end.at); latency.count > 0)
       text += fmt::format(" · latency {} median, {} worst", rounded(latency.p50), rounded(latency.max));
     return text;
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
     MissingCopies missing;
-    list_units(end.at, [&](const WorkUnit& copy) {
+    const FaultTimeline& timeline = work_->timeline();
+    work_->account().each_listed(end.at, [&](const WorkUnit& copy) {
       if (copy.state != WorkState::open) return;
-      const bool lost = lost_by_owner(copy, timeline_, end.at).has_value();
+      const bool lost = lost_by_owner(copy, timeline, end.at).has_value();
       if (copy.started == kNever) {
         (lost ? missing.offered_while_down : missing.not_submitted) += copy.count;
-      } else if (timeline_.down(copy.peer, end.at)) {
+      } else if (timeline.down(copy.peer, end.at)) {
         missing.receiver_down++;
-      } else if (lost || timeline_.down(copy.owner, end.at)) {
+      } else if (lost || timeline.down(copy.owner, end.at)) {
         missing.sender_failed++;
       }
     });
@@ -172,18 +164,7 @@ class DeliveryOutcome final : public Outcome {
   }
 
  private:
-  struct Copy {
-    Time submitted;
-    Duration took{};  ///< until its first receipt, or else until it was given up
-    std::uint64_t received : 1 = 0;
-    std::uint64_t given_up : 1 = 0;
-    std::uint64_t confirmed : 62 = 0;
-
-    void end(Time at) { took = at - submitted; }
-  };
-  static_assert(std::has_unique_object_representations_v<Copy>, "the book packs only such marks");
-  /// A message of another family counts as missing after this time, or twice the worst latency if that is longer.
-  static constexpr Duration kInFlightFor = std::chrono::seconds(1);
+  using Copy = MessageWork::Copy;
   /// `ended`: received or given up, whatever came first.
   enum Kind : std::size_t { kWritten, kReceived, kRepeated, kGivenUp, kEnded, kKinds };
 
@@ -193,35 +174,22 @@ class DeliveryOutcome final : public Outcome {
     submitted.to.each(event.agent, [&](AgentId) { copies_++; });
     rates_.add(kWritten, event.time, copies_ - before);
     causes_.submitted(event.agent, copies_ - before);
-    book_.submit(event.agent, submitted, {event.time});
   }
 
-  void on_received(const Event& event, const MessageReceived& received) {
-    Copy* copy = book_.find(received.message, event.agent);
+  void on_received(const Event& event) {
+    const std::optional<Copy>& copy = work_->before();
     if (!copy) return;
     rates_.add(kReceived, event.time);
-    if (copy->received) return void(duplicates_++);
-    copy->received = true;
-    delivered_++;
-    if (!copy->given_up) rates_.add(kEnded, event.time);
-    copy->end(event.time);
-    longest_ = std::max(longest_, copy->took);
+    (copy->received ? duplicates_ : delivered_)++;
+    if (copy->is_open()) rates_.add(kEnded, event.time);
   }
 
   void on_settled(const Event& event, const MessageSettled& settled) {
     attempts_.add(settled.attempts);
-    Copy* copy = book_.find({event.agent, settled.life, settled.number}, settled.to);
-    if (settled.state == "delivered") {
-      if (copy) copy->confirmed = true;
-      return void(confirmed_++);
-    }
+    if (settled.state == "delivered") return void(confirmed_++);
     given_up_++;
     rates_.add(kGivenUp, event.time);
-    if (!copy || copy->given_up) return;
-    copy->given_up = true;
-    if (copy->received) return;
-    copy->end(event.time);
-    rates_.add(kEnded, event.time);
+    if (work_->before() && work_->before()->is_open()) rates_.add(kEnded, event.time);
   }
 
   void on_layer(const Event& event) {
@@ -257,7 +225,7 @@ class DeliveryOutcome final : public Outcome {
   /// Without `confirm` no event reports an acknowledgement, so the attempts follow from the retransmissions.
   Moments attempts() const {
     std::uint64_t count = 0;
-    book_.each([&](const MessageName& message, AgentId, const Copy& copy) {
+    work_->book().each([&](const MessageName& message, AgentId, const Copy& copy) {
       count += stacks_[index(message.author)].silent && !copy.given_up;
     });
     const auto with = [&](std::int64_t more) {
@@ -271,49 +239,27 @@ class DeliveryOutcome final : public Outcome {
   /// Copies that are neither given up nor confirmed. If their sender asks for no confirmations, receipt settles them.
   std::uint64_t unsettled() const {
     std::uint64_t count = 0;
-    book_.each([&](const MessageName& message, AgentId, const Copy& copy) {
+    work_->book().each([&](const MessageName& message, AgentId, const Copy& copy) {
       count += !copy.given_up && !copy.confirmed && (!copy.received || stacks_[index(message.author)].confirms);
     });
     return count;
   }
 
-  /// Another family reports its own work, and sends heartbeats until the run ends. So its missing messages count only
-  /// if they are overdue and neither end was down.
-  void list_units(Time end, const WorkAccount::Visit& visit) const {
-    const Duration in_flight_for = std::max(kInFlightFor, 2 * longest_);
-    book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
-      if (!roster_.truthful(message.author) || !roster_.truthful(to)) return;
-      if (!copy.received && stacks_[index(message.author)].carries) {
-        const TimeWindow since{copy.submitted, end + Duration(1)};
-        if (!copy.given_up && since.from + in_flight_for > end) return;
-        if (timeline_.was_down(to, since) || timeline_.was_down(message.author, since)) return;
-      }
-      WorkUnit unit{.owner = message.author,
-                    .number = message.number,
-                    .part = message.life,
-                    .peer = to,
-                    .offered = copy.submitted - offers_.wait(message),
-                    .started = copy.submitted};
-      if (copy.received || copy.given_up) unit.end(copy.submitted + copy.took, copy.received);
-      visit(unit);
-    });
-    offers_.each_unsubmitted(end, visit);
-  }
-
   OrderedJson latency_value(Time end) const {
     Moments moments;
-    list_units(end, [&](const WorkUnit& copy) {
+    work_->account().each_listed(end, [&](const WorkUnit& copy) {
       if (copy.state == WorkState::completed)
         moments.add(static_cast<std::uint64_t>((copy.ended - copy.offered).count()));
     });
-    const DurationSummary latency = account_.latency(end);
+    const DurationSummary latency = work_->account().latency(end);
     return {{"moments", moments.value()}, {"median", latency.p50.count()}, {"p90", latency.p90.count()},
             {"p99", latency.p99.count()}, {"worst", latency.max.count()},  {"quantiles_within", "0 %"}};
   }
 
   std::uint64_t given_up_but_delivered() const {
     std::uint64_t count = 0;
-    book_.each([&](const MessageName&, AgentId, const Copy& copy) { count += copy.given_up && copy.received; });
+    work_->book().each(
+        [&](const MessageName&, AgentId, const Copy& copy) { count += copy.given_up && copy.received; });
     return count;
   }
 
@@ -324,7 +270,7 @@ class DeliveryOutcome final : public Outcome {
     const auto close = [&] {
       if (last.second >= 0) complete.add(static_cast<std::uint64_t>(last.second));
     };
-    book_.each([&](const MessageName& message, AgentId, const Copy& copy) {
+    work_->book().each([&](const MessageName& message, AgentId, const Copy& copy) {
       const std::int64_t took = copy.received ? copy.took.count() : -1;
       if (message != last.first) {
         close();
@@ -353,24 +299,19 @@ class DeliveryOutcome final : public Outcome {
             {"in_flight", std::move(in_flight)}};
   }
 
-  const Roster& roster_;
-  FaultTimeline timeline_;
+  WorkView<MessageWork> work_;
   DeliveryCauses causes_;
-  MessageOffers offers_;
   std::vector<SenderStack> stacks_;  ///< by agent
   std::int64_t further_attempts_ = 0, further_squares_ = 0;
-  CopyBook<Copy> book_;
   Rates<kKinds> rates_;
   std::uint64_t messages_ = 0, copies_ = 0, delivered_ = 0, duplicates_ = 0;
   std::uint64_t retransmissions_ = 0, dead_lettered_ = 0, expired_ = 0, refused_ = 0;
   std::uint64_t confirmed_ = 0, given_up_ = 0;
   std::uint64_t held_ = 0, skipped_ = 0;
   Moments attempts_, held_wait_;
-  Duration longest_{};  ///< from a submission to its receipt
   std::map<std::string, std::uint64_t> violations_;
   std::map<std::string, std::uint64_t> buffers_;
   std::map<std::string, std::uint64_t> asked_;  ///< answers by state
-  WorkAccount account_;
 };
 
 const bool registered = OutcomeCatalog::add<DeliveryOutcome>(

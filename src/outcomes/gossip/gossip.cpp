@@ -13,6 +13,7 @@
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
 #include "core/units.hpp"
+#include "observe/work_recorder.hpp"
 #include "outcomes/gossip/gossip_traffic.hpp"
 #include "outcomes/gossip/gossip_work.hpp"
 #include "outcomes/gossip/spread.hpp"
@@ -62,7 +63,7 @@ std::string coverage_text(double coverage) {
 class GossipOutcome final : public Outcome {
  public:
   GossipOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), ledger_(facts), work_(facts, ledger_, [this](Time end) -> const GossipSpread& {
+      : roster_(facts.roster), source_(facts), work_(facts, *source_, [this](Time end) -> const GossipSpread& {
           return spread({end, false});
         }) {}
 
@@ -72,12 +73,11 @@ class GossipOutcome final : public Outcome {
   std::vector<const WorkAccount*> work_accounts() const override { return {&work_.messages(), &work_.receipts()}; }
 
   void observe(const Event& event) override {
-    if (event.kind == EventKind::requested) return work_.observe(event);
+    source_.observe(event);
+    if (event.kind == EventKind::requested) return;
     spread_.reset();
     observed_ = true;
     if (event.kind == EventKind::sent) return traffic_.observe(event);
-    ledger_.observe(event);
-    work_.observe(event);
     if (event.kind != EventKind::emitted) return;
     const Record& record = *event.record;
     receipts_ += record.as<GossipReceived>() != nullptr;
@@ -156,7 +156,7 @@ class GossipOutcome final : public Outcome {
 
  private:
   const GossipSpread& spread(const RunEnd& end) const {
-    if (!spread_) spread_.emplace(ledger_, end.at);
+    if (!spread_) spread_.emplace(source_->receipts(), end.at);
     return *spread_;
   }
 
@@ -221,7 +221,7 @@ class GossipOutcome final : public Outcome {
   }
 
   const Roster& roster_;
-  CoverageLedger ledger_;
+  WorkView<PublicationWork> source_;
   GossipWork work_;
   GossipTraffic traffic_;
   std::uint64_t receipts_ = 0;  ///< by all agents and of all origins; likewise the next three

@@ -3,10 +3,8 @@
 
 #include <cstdint>
 #include <functional>
-#include <map>
-#include <vector>
 
-#include "observe/offer_log.hpp"
+#include "observe/gossip/publication_work.hpp"
 #include "observe/work_account.hpp"
 #include "outcomes/gossip/spread.hpp"
 
@@ -16,11 +14,8 @@ class GossipWork {
  public:
   using SpreadAt = std::function<const GossipSpread&(Time end)>;
 
-  /// Borrows the ledger.
-  GossipWork(const RunFacts& facts, const CoverageLedger& ledger, SpreadAt spread_at);
-
-  /// Takes the events of OfferLog::kInterests, after the ledger has seen them.
-  void observe(const Event& event) { offers_.observe(event); }
+  /// Borrows the source.
+  GossipWork(const RunFacts& facts, const PublicationWork& source, SpreadAt spread_at);
 
   const WorkAccount& messages() const { return messages_; }
   const WorkAccount& receipts() const { return receipts_; }
@@ -28,18 +23,14 @@ class GossipWork {
   std::uint64_t lost_unpublished(Time end) const;
 
  private:
-  /// The messages that were due at an honest `gossip_peer`, by its plan or its workload, in the order of time.
-  std::map<AgentId, std::vector<WorkUnit>> due_messages(Time end) const;
   /// Offered at its publication.
   WorkUnit unit_of(const MessageSpread& message, Time end) const;
   void list_messages(Time end, const WorkAccount::Visit& visit) const;
   void list_receipts(Time end, const WorkAccount::Visit& visit) const;
 
-  const Roster& roster_;
-  const NetworkEstimate& estimate_;
+  const PublicationWork& source_;
   const CoverageLedger& ledger_;
   const SpreadAt spread_at_;
-  OfferLog offers_;
   WorkAccount messages_, receipts_;
 };
 

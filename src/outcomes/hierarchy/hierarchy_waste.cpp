@@ -8,6 +8,7 @@
 #include "core/fault_events.hpp"
 #include "core/join_text.hpp"
 #include "core/units.hpp"
+#include "observe/served_work.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/events.hpp"
 
@@ -46,7 +47,7 @@ void HierarchyWaste::observe(const Event& event) {
   };
   const auto on_bounded = [&](const MakespanBounded& bound) {
     const auto job = jobs_.find(bound.job);
-    if (job != jobs_.end() && !job->second.lower && !has_layer(event.agent, "auctioned"))
+    if (job != jobs_.end() && !job->second.lower && !has_layer(event.agent, kAuctionedWork))
       job->second.lower = bound.lower;
   };
   dispatch<TaskStarted, TaskFinished, PerformancePredicted, JobFinished, MakespanBounded, MemberAccused,
@@ -70,8 +71,8 @@ void HierarchyWaste::on_predicted(const Event& event, std::uint64_t id, bool bou
   const bool alone = open_.empty();
   void_bounds(kSharedWorkers);
   open_.insert(id), bounded_.insert(id);
-  if (has_layer(event.agent, "auctioned")) void_bounds("contractors do the work");
-  if (has_layer(event.agent, "committed")) void_bounds("messages wait for consensus");
+  if (has_layer(event.agent, kAuctionedWork)) void_bounds("contractors do the work");
+  if (has_layer(event.agent, kRequestsWork)) void_bounds("messages wait for consensus");
   if (!alone) void_bounds(kSharedWorkers);
   if (!bounded) void_bounds("the demands of the tasks are not bounded in advance");
   if (faults_) void_bounds(kAfterFault);
@@ -81,8 +82,8 @@ void HierarchyWaste::void_bounds(std::string_view reason) {
   for (const std::uint64_t id : std::exchange(bounded_, {})) jobs_.at(id).unbounded = reason;
 }
 
-bool HierarchyWaste::has_layer(AgentId member, std::string_view layer) const {
-  return estimate_.options(roster_.group_of(member).name, layer) != nullptr;
+bool HierarchyWaste::has_layer(AgentId member, std::string_view serving) const {
+  return has_layer_serving(estimate_, roster_.group_of(member), serving);
 }
 
 std::string_view HierarchyWaste::why_unbounded(std::uint64_t job) const {

@@ -50,7 +50,7 @@ class HierarchyWaste {
   void on_predicted(const Event& event, std::uint64_t id, bool bounded);
   /// The bound holds for no job that is open now.
   void void_bounds(std::string_view reason);
-  bool has_layer(AgentId member, std::string_view layer) const;
+  bool has_layer(AgentId member, std::string_view serving) const;
   /// The finished job whose makespan is the largest multiple of its lower bound.
   std::optional<Comparison> least_efficient() const;
 

@@ -14,33 +14,23 @@ namespace conclave {
 JobProgress::JobProgress(const RunFacts& facts)
     : roster_(facts.roster),
       estimate_(facts.estimate),
-      faults_(facts),
-      offers_(facts, faults_),
-      job_account_({.name = "jobs",
-                    .definition = "a job, started when its owner submits it and ended when the owner has the report; "
-                                  "it has failed if one of its tasks has"},
-                   faults_, [this](Time end, const WorkAccount::Visit& visit) { list_jobs(end, visit); }),
+      work_(facts),
       task_account_({.name = "job_tasks",
                      .definition = "a task of a job, counted once, started by its first execution and ended when a "
-                                   "root settles it"},
-                    faults_, [this](Time end, const WorkAccount::Visit& visit) { list_tasks(end, visit); }) {}
+                                   "root settles it",
+                     .declared = jobs().kind().declared,
+                     .limits = jobs().kind().limits},
+                    timeline(), [this](Time end, const WorkAccount::Visit& visit) { list_tasks(end, visit); }) {}
 
 void JobProgress::observe(const Event& event) {
-  const bool fault = faults_.observe(event);
-  if (roster_.group_of(event.agent).protocol == "job_owner") offers_.observe(event);
-  if (fault || event.kind != EventKind::emitted) return;
+  work_.observe(event);
+  if (event.kind != EventKind::emitted) return;
   note_job_event(event);
   note_organisation_event(event);
 }
 
-void JobProgress::on_submitted(const Event& event, const JobSubmitted& submitted) {
-  const std::uint64_t request = submitted.job & UINT32_MAX;
-  const bool requested = offers_.has(event.agent, request);
-  if (requested) served_.add(event.agent, request);
-  const Job job{.owner = event.agent,
-                .offered = requested ? offers_.offered(event.agent, request) : event.time,
-                .submitted = event.time};
-  Job& known = jobs_.try_emplace(submitted.job, job).first->second;
+void JobProgress::on_submitted(const JobSubmitted& submitted) {
+  Job& known = jobs_[submitted.job];
   known.written = submitted.tasks;
   for (auto number = static_cast<std::uint32_t>(known.tasks.size()); number < submitted.tasks; number++)
     known.tasks.push_back({.number = number, .latest = number});
@@ -98,7 +88,7 @@ JobProgress::Task* JobProgress::find_task(std::uint64_t job, std::uint32_t task)
 void JobProgress::note_job_event(const Event& event) {
   const Record& record = *event.record;
   if (const auto* submitted = record.as<JobSubmitted>()) {
-    on_submitted(event, *submitted);
+    on_submitted(*submitted);
   } else if (const auto* started = record.as<TaskStarted>()) {
     Task* task = find_task(started->job, started->task);
     if (task && task->state == WorkState::open) task->started = std::min(task->started, event.time);
@@ -122,7 +112,7 @@ void JobProgress::note_job_event(const Event& event) {
   } else if (const auto* accepted = record.as<JobAccepted>()) {
     const auto job = jobs_.find(accepted->job);
     if (job == jobs_.end() || job->second.accepted) return;
-    job->second.accepted = event.time;
+    job->second.accepted = true;
     job->second.failed = accepted->sound ? accepted->failed : job->second.tasks.size();
     apply_report(job->second, event.time);
   }
@@ -138,7 +128,7 @@ void JobProgress::note_organisation_event(const Event& event) {
   } else if (const auto* suspected = record.as<Suspected>()) {
     suspicions_++;
     live_suspects_ += roster_.truthful(suspected->suspect) &&
-                      !faults_.was_down(suspected->suspect, {event.time - suspected->silence, event.time});
+                      !timeline().was_down(suspected->suspect, {event.time - suspected->silence, event.time});
   } else if (const auto* role = record.as<RoleUnassigned>()) {
     if (role->fallback == "report") vacancies_[role->role] = role->reason;
   } else if (record.as<ElectionCalled>()) {
@@ -160,51 +150,34 @@ std::uint64_t JobProgress::job_size(const Group& group) const {
   return tasks ? ParamType<std::uint32_t>::read(*tasks, already_checked).value_or(0) : 0;
 }
 
-void JobProgress::each_unsubmitted(Time end, bool as_tasks, const WorkAccount::Visit& visit) const {
-  for (const Group& group : roster_.groups()) {
-    if (group.protocol != "job_owner") continue;
-    const std::uint64_t size = as_tasks ? job_size(group) : 1;
-    for (const AgentId id : group.agents)
-      if (roster_.truthful(id)) offers_.each_unserved(id, served_, size, end, visit);
-  }
-}
-
-WorkUnit JobProgress::unit_of(std::uint64_t id, const Job& job) {
-  WorkUnit unit{.owner = job.owner, .number = id & UINT32_MAX, .offered = job.offered, .started = job.submitted};
-  if (job.accepted) unit.end(*job.accepted, job.failed == 0);
-  return unit;
-}
-
-void JobProgress::list_jobs(Time end, const WorkAccount::Visit& visit) const {
-  for (const auto& [id, job] : jobs_) visit(unit_of(id, job));
-  each_unsubmitted(end, false, visit);
-}
-
 void JobProgress::list_tasks(Time end, const WorkAccount::Visit& visit) const {
-  for (const auto& [id, job] : jobs_)
-    for (const Task& task : job.tasks) {
-      visit({.owner = job.owner,
-             .number = id & UINT32_MAX,
+  for (const auto& [id, job] : jobs_) {
+    const WorkUnit& whole = work_->job(id);
+    for (const Task& task : job.tasks)
+      visit({.owner = whole.owner,
+             .number = whole.number,
              .part = task.number,
              .peer = task.worker,
-             .offered = task.created == kNever ? job.offered : task.created,
+             .offered = task.created == kNever ? whole.offered : task.created,
              .started = task.started,
              .ended = task.settled,
              .state = task.state});
-    }
-  each_unsubmitted(end, true, visit);
+  }
+  work_->each_unsubmitted(end, [&](WorkUnit tasks) {
+    tasks.count *= job_size(roster_.group_of(tasks.owner));
+    if (tasks.count > 0) visit(tasks);
+  });
 }
 
 std::optional<Duration> JobProgress::latency(std::uint64_t job) const {
   const auto known = jobs_.find(job);
-  if (known == jobs_.end()) return std::nullopt;
-  const std::optional<Time>& accepted = known->second.accepted;
-  return accepted ? std::optional(*accepted - known->second.offered) : std::nullopt;
+  if (known == jobs_.end() || !known->second.accepted) return std::nullopt;
+  return work_->job(job).ended - work_->job(job).offered;
 }
 
 std::vector<std::string> JobProgress::causes(const RunEnd& end) const {
   std::vector<std::string> causes;
-  if (job_account_.count(end.at).offered == 0) return causes;
+  if (jobs().count(end.at).offered == 0) return causes;
   explain_failures(causes);
   explain_unplaceable(causes);
   explain_open_jobs(end, causes);
@@ -257,12 +230,12 @@ void JobProgress::explain_unplaceable(std::vector<std::string>& causes) const {
 
 void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>& causes) const {
   std::uint64_t owner_down = 0, unreported = 0, waiting = 0, running = 0, overdue = 0, started = 0, queued = 0;
-  each_unsubmitted(end.at, false, [&](const WorkUnit& unit) {
-    (lost_by_owner(unit, faults_, end.at) ? owner_down : queued) += unit.count;
+  work_->each_unsubmitted(end.at, [&](const WorkUnit& unit) {
+    (lost_by_owner(unit, timeline(), end.at) ? owner_down : queued) += unit.count;
   });
   for (const auto& [id, job] : jobs_) {
     if (job.accepted) continue;
-    if (lost_by_owner(unit_of(id, job), faults_, end.at)) {
+    if (lost_by_owner(work_->job(id), timeline(), end.at)) {
       owner_down++;
     } else if (job.finished) {
       unreported++;
@@ -298,7 +271,7 @@ void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>&
 }
 
 void JobProgress::explain_organisation(const RunEnd& end, std::vector<std::string>& causes) const {
-  const bool rooted = root_ != kNobody && placed_.at(root_) && !faults_.down(root_, end.at);
+  const bool rooted = root_ != kNobody && placed_.at(root_) && !timeline().down(root_, end.at);
   if (electing_since_ && !rooted)
     causes.push_back(fmt::format("no root has been elected since {} (`electors`, `election`, `answer_within`)",
                                  rounded(*electing_since_ - kStartOfRun)));
@@ -306,7 +279,7 @@ void JobProgress::explain_organisation(const RunEnd& end, std::vector<std::strin
     causes.push_back(fmt::format("{} of {} suspicions concerned members that were up (`timeout`, `heartbeat`)",
                                  live_suspects_, suspicions_));
   const auto outside = std::count_if(placed_.begin(), placed_.end(), [&](const auto& member) {
-    return !member.second && faults_.live(member.first, end.at);
+    return !member.second && timeline().live(member.first, end.at);
   });
   if (designed_ && outside > 0)
     causes.push_back(fmt::format("{} of {} members were up but had no place at the end", outside, placed_.size()));

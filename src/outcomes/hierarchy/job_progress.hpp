@@ -1,4 +1,4 @@
-// Counts the jobs and tasks of a hierarchy from the moment the workload offers them, and explains unfinished ones.
+// Counts the tasks of a hierarchy's jobs from the moment the workload offers them, and explains unfinished jobs.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/outcome.hpp"
-#include "observe/offer_log.hpp"
-#include "observe/work_account.hpp"
+#include "observe/hierarchy/job_work.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -23,8 +23,8 @@ class JobProgress {
 
   void observe(const Event& event);
 
-  const FaultTimeline& timeline() const { return faults_; }
-  const WorkAccount& jobs() const { return job_account_; }
+  const FaultTimeline& timeline() const { return work_->timeline(); }
+  const WorkAccount& jobs() const { return work_->account(); }
   const WorkAccount& tasks() const { return task_account_; }
   /// From the workload's request until the owner has the result.
   std::optional<Duration> latency(std::uint64_t job) const;
@@ -42,27 +42,20 @@ class JobProgress {
     Time created = kNever;     ///< if its owner has not written it
   };
   struct Job {
-    AgentId owner = kNobody;
-    Time offered;
-    Time submitted;
     std::vector<Task> tasks{};
     std::size_t written = 0;
     std::map<std::uint32_t, std::size_t> positions{};  ///< in `tasks`, by the number of a created task or attempt
     std::optional<Time> began{};
     Duration predicted{};
     bool finished = false;  ///< at a root
-    std::optional<Time> accepted{};
+    bool accepted = false;
     std::uint64_t failed = 0;  ///< tasks, in the accepted report
   };
 
-  static WorkUnit unit_of(std::uint64_t id, const Job& job);
-  void list_jobs(Time end, const WorkAccount::Visit& visit) const;
   void list_tasks(Time end, const WorkAccount::Visit& visit) const;
-  /// Visits the jobs that the workload offered and their owner never submitted, or all their tasks.
-  void each_unsubmitted(Time end, bool as_tasks, const WorkAccount::Visit& visit) const;
   /// The tasks in each job of a group, by its options.
   std::uint64_t job_size(const Group& group) const;
-  void on_submitted(const Event& event, const JobSubmitted& submitted);
+  void on_submitted(const JobSubmitted& submitted);
   void on_created(const Event& event, const TaskCreated& created);
   void on_settled(const Event& event, const TaskSettled& settled);
   void explain_unplaceable(std::vector<std::string>& causes) const;
@@ -76,9 +69,7 @@ class JobProgress {
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
-  FaultTimeline faults_;
-  OfferLog offers_;
-  ServedRequests served_;
+  WorkView<JobWork> work_;
   std::map<std::uint64_t, Job> jobs_;
   std::map<std::string, std::uint64_t> failures_;  ///< by reason
   std::map<std::string, std::string> vacancies_;   ///< by role that has had no holder: the reason
@@ -93,7 +84,7 @@ class JobProgress {
   AgentId root_ = kNobody;
   std::optional<Time> electing_since_;
   Time last_result_;
-  WorkAccount job_account_, task_account_;
+  WorkAccount task_account_;
 };
 
 }  // namespace conclave

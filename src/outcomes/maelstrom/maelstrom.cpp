@@ -12,6 +12,7 @@
 #include "observe/maelstrom/final_reads.hpp"
 #include "observe/maelstrom/operation_faults.hpp"
 #include "observe/maelstrom/set_history.hpp"
+#include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
 #include "words/maelstrom/events.hpp"
 #include "words/maelstrom/messages.hpp"
@@ -22,7 +23,7 @@ namespace {
 class MaelstromOutcome final : public Outcome {
  public:
   MaelstromOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster),
+      : clients_(facts.roster, kOperationsWork),
         faults_(facts),
         timeline_(facts),
         account_({.name = "operations",
@@ -107,7 +108,7 @@ class MaelstromOutcome final : public Outcome {
     if (!event.record->innermost().as<NodeMessage>()) return;
     const auto* forwarded = event.record->as<ForwardedMessage>();
     messages_++;
-    between_servers_ += !is_client(forwarded ? forwarded->src : event.agent) && !is_client(event.peer);
+    between_servers_ += !clients_.contains(forwarded ? forwarded->src : event.agent) && !clients_.contains(event.peer);
   }
 
   void count_end(const Event& event, const OperationEnded& ended) {
@@ -126,12 +127,9 @@ class MaelstromOutcome final : public Outcome {
       failures.example = ", such as " + ended.problem.substr(colon + 2, kExampleBytesMax);
   }
 
-  bool is_client(AgentId agent) const {
-    return index(agent) < roster_.size() && roster_.group_of(agent).protocol == "maelstrom_client";
-  }
   double per_operation(std::uint64_t count) const { return static_cast<double>(count) / static_cast<double>(begun_); }
 
-  const Roster& roster_;
+  const ServingAgents clients_;
   OperationFaults faults_;
   FaultTimeline timeline_;
   KeyedUnits operations_;

@@ -5,11 +5,8 @@
 
 namespace conclave {
 
-ConversationLog::ConversationLog(const RunFacts& facts, const CallTracker& tracker, const FaultTimeline& faults)
-    : roster_(facts.roster), tracker_(tracker), offers_(facts, faults) {}
-
-void ConversationLog::observe(const Event& event, const CallChange& change) {
-  offers_.observe(event);
+void ConversationLog::observe(const Event& event) {
+  const CallChange& change = work_.change();
   if (!change.conversation) return;
   if (const auto* began = event.record->as<ConversationBegan>()) {
     begun_++;
@@ -19,38 +16,13 @@ void ConversationLog::observe(const Event& event, const CallChange& change) {
     purpose.tokens += closed->tokens;
     purpose.cost.add(Money{closed->cost});
   } else if (const auto* ended = event.record->as<ConversationEnded>()) {
-    const CallResult result = call_result_named(ended->result);
-    results_.add(result);
-    Row row = row_of(*change.conversation);
-    row.ended = event.time;
-    row.completed = result == CallResult::replied;
-    ended_.push_back(row);
+    results_.add(call_result_named(ended->result));
   }
-}
-
-ConversationLog::Row ConversationLog::row_of(const TrackedConversation& conversation) const {
-  const AgentId caller = conversation.caller;
-  const std::uint64_t named = conversation.began->request;
-  const std::uint64_t request = named != 0 && offers_.has(caller, named) ? named : 0;
-  return {index(caller),
-          conversation.began->conversation,
-          request,
-          request != 0 ? offers_.offered(caller, request) : conversation.began_at,
-          conversation.first_served,
-          kNever,
-          conversation.served,
-          0};
-}
-
-template <class Visit>
-void ConversationLog::each_row(const Visit& visit) const {
-  ended_.each([&](std::uint64_t, const Row& row) { visit(row); });
-  tracker_.each_conversation([&](const TrackedConversation& open) { visit(row_of(open)); });
 }
 
 DurationSummary ConversationLog::latency() const {
   std::vector<Duration> all;
-  each_row([&](const Row& row) {
+  work_.each_row([&](const ConversationWork::Row& row) {
     if (row.completed != 0) all.push_back(row.ended - row.offered);
   });
   return DurationSummary(std::move(all));
@@ -58,7 +30,7 @@ DurationSummary ConversationLog::latency() const {
 
 DurationSummary ConversationLog::waiting() const {
   std::vector<Duration> all;
-  each_row([&](const Row& row) {
+  work_.each_row([&](const ConversationWork::Row& row) {
     if (row.completed != 0) all.push_back(row.ended - row.offered - row.served);
   });
   return DurationSummary(std::move(all));
@@ -79,29 +51,6 @@ OrderedJson ConversationLog::purposes_value(bool priced) const {
                  {"cost", priced ? OrderedJson(purpose.cost.value()) : OrderedJson()},
                  {"tokens", tokens_value(purpose.tokens)}};
   return out;
-}
-
-WorkUnit ConversationLog::unit_of(const Row& row, std::uint64_t number) {
-  WorkUnit unit{.owner = agent(row.caller), .number = number, .offered = row.offered, .started = row.started};
-  if (row.ended != kNever) unit.end(row.ended, row.completed != 0);
-  return unit;
-}
-
-void ConversationLog::each_request(Time end, const WorkAccount::Visit& visit) const {
-  ServedRequests served;
-  each_row([&](const Row& row) {
-    if (row.request == 0 || roster_.group_of(agent(row.caller)).protocol != kModelClient) return;
-    if (served.contains(agent(row.caller), row.request)) return;  // a twin has served it too
-    served.add(agent(row.caller), row.request);
-    visit(unit_of(row, row.request));
-  });
-  for (const Group& group : roster_.groups())
-    if (group.protocol == kModelClient)
-      for (const AgentId client : group.agents) offers_.each_unserved(client, served, 1, end, visit);
-}
-
-void ConversationLog::each_conversation(const WorkAccount::Visit& visit) const {
-  each_row([&](const Row& row) { visit(unit_of(row, row.number)); });
 }
 
 }  // namespace conclave

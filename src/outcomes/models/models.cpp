@@ -10,6 +10,7 @@
 #include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "core/result_detail.hpp"
+#include "observe/work_recorder.hpp"
 #include "outcomes/models/conversation_log.hpp"
 #include "outcomes/models/correctness.hpp"
 #include "outcomes/models/provider_usage.hpp"
@@ -37,30 +38,15 @@ constexpr std::array<std::string_view, kCallResults> kFailureCauses{
 class ModelsOutcome final : public Outcome {
  public:
   ModelsOutcome(const NoOptions&, const RunFacts& facts)
-      : faults_(facts),
-        tracker_(facts.roster.size()),
-        usage_(facts),
-        conversations_(facts, tracker_, faults_),
-        correctness_(facts),
-        request_account_(
-            {.name = "model_requests",
-             .definition = "a request of a model client, started when its first call that gets a reply "
-                           "is sent, and completed by the reply to its last turn"},
-            faults_, [this](Time end, const WorkAccount::Visit& visit) { conversations_.each_request(end, visit); }),
-        conversation_account_(
-            {.name = "conversations",
-             .definition = "a sequence of model calls by any agent, completed by the reply to its last turn",
-             .role = WorkRole::auxiliary},
-            faults_, [this](Time, const WorkAccount::Visit& visit) { conversations_.each_conversation(visit); }) {}
+      : work_(facts), usage_(facts), conversations_(*work_), correctness_(facts) {}
 
-  EventKinds interests() const override { return OfferLog::kInterests; }
+  EventKinds interests() const override { return work_->interests(); }
 
   void observe(const Event& event) override {
-    faults_.observe(event);
-    if (event.kind != EventKind::emitted) return conversations_.observe(event, {});
-    const CallChange change = tracker_.observe(event);
-    usage_.observe(event, change);
-    conversations_.observe(event, change);
+    work_.observe(event);
+    if (event.kind != EventKind::emitted) return;
+    usage_.observe(event, work_->change());
+    conversations_.observe(event);
     correctness_.observe(event);
   }
 
@@ -99,7 +85,9 @@ class ModelsOutcome final : public Outcome {
     return join_text(lines, "\n");
   }
 
-  std::vector<const WorkAccount*> work_accounts() const override { return {&request_account_, &conversation_account_}; }
+  std::vector<const WorkAccount*> work_accounts() const override {
+    return {&work_->requests(), &work_->conversations()};
+  }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
     std::vector<std::string> found;
@@ -142,15 +130,15 @@ class ModelsOutcome final : public Outcome {
   /// Where the conversations stand that have not ended, unless their callers have crashed.
   void add_open_causes(const RunEnd& end, std::vector<std::string>& found) const {
     const auto is_lost = [&](AgentId id, Time since) {
-      return faults_.down(id, end.at) || faults_.lost_state(id, {since, kNever});
+      return work_->timeline().down(id, end.at) || work_->timeline().lost_state(id, {since, kNever});
     };
     std::uint64_t in_progress = 0, unanswered = 0, backing_off = 0;
-    tracker_.each_call([&](AgentId caller, CallId, const TrackedCall& call) {
+    work_->tracker().each_call([&](AgentId caller, CallId, const TrackedCall& call) {
       if (call.ended || is_lost(caller, call.sent_at)) return;
       (call.stage == TrackedCall::Stage::admitted && !is_lost(call.provider, call.sent_at) ? in_progress
                                                                                            : unanswered)++;
     });
-    tracker_.each_conversation([&](const TrackedConversation& open) {
+    work_->tracker().each_conversation([&](const TrackedConversation& open) {
       backing_off += open.calls_open == 0 && !is_lost(open.caller, open.began_at);
     });
     const auto add = [&](std::uint64_t count, std::string_view state) {
@@ -161,12 +149,10 @@ class ModelsOutcome final : public Outcome {
     add(backing_off, "were waiting to retry at the end (`stop_at`)");
   }
 
-  FaultTimeline faults_;
-  CallTracker tracker_;
+  WorkView<ConversationWork> work_;
   ProviderUsage usage_;
   ConversationLog conversations_;
   Correctness correctness_;
-  WorkAccount request_account_, conversation_account_;
 };
 
 const bool registered = OutcomeCatalog::add<ModelsOutcome>(

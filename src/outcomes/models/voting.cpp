@@ -10,6 +10,7 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "observe/offer_log.hpp"
+#include "observe/served_work.hpp"
 #include "outcomes/values.hpp"
 #include "words/models/answers.hpp"
 #include "words/models/vote_rule.hpp"
@@ -27,10 +28,12 @@ class VotingOutcome final : public Outcome {
         offers_(facts, timeline_),
         account_({.name = "polls",
                   .definition = "the vote on one task of an honest requester. It is completed when it has a result, or "
-                                "when the voters disagree; it fails if votes or the replicas' reports are missing"},
+                                "when the voters disagree; it fails if votes or the replicas' reports are missing",
+                  .declared = declared_period(facts, kPollsWork),
+                  .limits = "the providers' `limits`"},
                  timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
     for (const Group& group : roster_.groups())
-      if (group.protocol == kVoteRequester) requesters_.push_back(group.agents);
+      if (served_by(group) == kPollsWork) requesters_.push_back(group.agents);
   }
 
   EventKinds interests() const override { return requesters_.empty() ? EventKinds{} : OfferLog::kInterests; }

@@ -144,7 +144,7 @@ const bool registered = LayerCatalog::add<Auctioned>(
               "when its task is closed. See docs/pipeline.md.",
      .example = "- { group: lead, count: 7, stack: [auctioned, hierarchy_member], auctioned: { auctioneer: { bidders: "
                 "contractor } } }",
-     .traits = {.reads = "crypto, wall_clock"}});
+     .traits = {.reads = "crypto, wall_clock", .serves = "auctioned_tasks"}});
 
 }  // namespace
 }  // namespace conclave

@@ -630,7 +630,8 @@ const bool registered =
                                       .uses_host = true,
                                       .traits = {.reads = "workload, workload.tokens, crypto, wall_clock",
                                                  .links = LinkAssumption::timely,
-                                                 .links_if = "mechanism is bertsekas"}});
+                                                 .links_if = "mechanism is bertsekas",
+                                                 .serves = "auctioned_tasks"}});
 
 }  // namespace
 }  // namespace conclave

@@ -214,6 +214,7 @@ const bool registered = ProtocolCatalog::add<Bracha>(
      .summary = "reliable broadcast of every request (Bracha 1987)",
      .traits = {.reads = "workload, workload.payload",
                 .links = LinkAssumption::reliable,
+                .serves = "broadcasts",
                 .replica = {.executes_requests = false, .why_no_stake = kWhyBrachaHasNoStake}}});
 
 }  // namespace

@@ -464,7 +464,9 @@ const bool registered =
     ProtocolCatalog::add<ConsensusClient>({.name = "consensus_client",
                                            .family = "consensus",
                                            .summary = "sends the requests of its workload to a group of replicas",
-                                           .traits = {.reads = "workload, workload.payload, crypto", .client = true}});
+                                           .traits = {.reads = "workload, workload.payload, crypto",
+                                                      .client = true,
+                                                      .serves = "requests"}});
 
 }  // namespace
 }  // namespace conclave

@@ -300,7 +300,9 @@ const bool registered = ProtocolCatalog::add<Traffic>(
               "the times of the workload or of a Poisson process, and can answer those that it receives.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, traffic], traffic: { answers: 50% }, workload: { "
                 "requests: 100 } }",
-     .traits = {.reads = "workload, workload.payload", .stack = {.receivers = "to", .needs_reliability = "asks"}}});
+     .traits = {.reads = "workload, workload.payload",
+                .serves = "messages",
+                .stack = {.receivers = "to", .needs_reliability = "asks"}}});
 
 }  // namespace
 }  // namespace conclave

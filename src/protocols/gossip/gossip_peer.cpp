@@ -81,7 +81,9 @@ const bool registered = ProtocolCatalog::add<GossipPeer>(
               "Messages are addressed to all members of the overlay, or to the group if there is no overlay.",
      .example = "- { group: peer, count: 1000, stack: [flood, gossip_peer], overlay: { k_out: { k: 4 } }, "
                 "gossip_peer: { messages: 10, payload: 10kB } }",
-     .traits = {.reads = "workload, workload.payload, overlay", .stack = {.needs_dissemination = true}}});
+     .traits = {.reads = "workload, workload.payload, overlay",
+                .serves = "gossip_messages",
+                .stack = {.needs_dissemination = true}}});
 
 }  // namespace
 }  // namespace conclave

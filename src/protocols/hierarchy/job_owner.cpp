@@ -188,7 +188,9 @@ const bool registered =
     ProtocolCatalog::add<JobOwner>({.name = "job_owner",
                                     .family = "hierarchy",
                                     .summary = "submits jobs to a hierarchy and verifies their results",
-                                    .traits = {.reads = "workload, workload.tokens", .submits_jobs = true}});
+                                    .traits = {.reads = "workload, workload.tokens",
+                                               .submits_jobs = true,
+                                               .serves = "jobs"}});
 
 }  // namespace
 }  // namespace conclave

@@ -45,6 +45,7 @@ class Traits(NamedTuple):
     counts_stake: bool = False
     why_no_stake: str = ""
     every_replica_proposes: bool = False
+    serves: str = ""
 
     def _check(self) -> None:
         for name, value in self._asdict().items():

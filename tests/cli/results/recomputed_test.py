@@ -17,6 +17,7 @@ from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 os.environ["CONCLAVE_PYTHON"] = sys.executable
 
 AUXILIARY = {"tasks", "bundles", "gossip_receipts", "suspicions"}
+UNDECLARED = {"tasks", "bundles", "suspicions", "detections", "operations"}  # no workload offers them
 JITTER = {"link": "jitter", "mean": "1ms", "distribution": "exponential"}
 SHOP = """\
 import conclave
@@ -81,7 +82,7 @@ class Recomputed(CliTest):
         units = {kind: getattr(recount, kind)(self.trace) for kind in kinds}
         for kind in kinds:
             self.compare_rows(kind, units[kind])
-            self.compare_series(self.results["over_time"][kind], units[kind])
+            self.compare_series(kind, units[kind])
             if kind not in AUXILIARY:
                 self.compare_totals(kind, units[kind])
         return units
@@ -97,28 +98,35 @@ class Recomputed(CliTest):
         expected = collections.Counter(units)
         self.assertEqual(([], []), (list(expected - found)[:3], list(found - expected)[:3]), kind)
 
+    def period(self, kind, units, after=0):
+        return recount.period(units, self.trace.end, None if kind in UNDECLARED else recount.declared(self.trace), after)
+
     def compare_totals(self, kind, units):
         states = collections.Counter(unit.state for unit in units)
         counts = {"offered": len(units), **{state: states[state] for state in ("completed", "failed", "open")}}
         self.assertEqual(counts, self.results["verdict"]["work"][kind])
         self.assertIn(kind.replace("_", " ") + ": " + ", ".join(f"{count} {name}" for name, count in counts.items()), self.console)
         timing = self.results["verdict"]["work_timing"][kind]
-        start, stop = recount.period(units, self.trace.end)
+        start, stop = self.period(kind, units)
         self.assertEqual((start, stop), (timing["from_ns"], timing["until_ns"]))
-        self.assertAlmostEqual(states["completed"] * 1e9 / (stop - start), timing["completed_per_s"])
+        completed = sum(unit.state == "completed" and unit.ended <= stop for unit in units)
+        self.assertEqual(completed, timing["completed_in_period"])
+        self.assertAlmostEqual(completed * 1e9 / (stop - start), timing["completed_per_s"])
         self.assertEqual(recount.times(units), timing["latency_ns"])
         self.assertEqual(recount.times(units, until="started"), timing["wait_ns"])
         self.assertEqual(recount.times(units, since="started"), timing["service_ns"])
 
-    def compare_series(self, series, units):
+    def compare_series(self, kind, units):
+        series = self.results["over_time"][kind]
         every, after = (recount.nanoseconds(self.trace.scenario["over_time"][key]) for key in ("every", "after"))
-        start, stop = recount.period(units, self.trace.end, after)
+        start, stop = self.period(kind, units, after)
         self.assertEqual((start, stop), (series["from_ns"], series["until_ns"]))
         expected = recount.interval(units, start, stop, after, True, True)
-        self.assertEqual([expected[key] for key in ("begun", "done", "failed", "latency")],
-                         [series[key] for key in ("begun", "done", "failed", "latency_ns")])
+        self.assertEqual(*([totals[key] for key in ("begun", "done", "failed")] for totals in (expected, series)))
+        self.assertEqual(recount.times(unit for unit in units if unit.offered >= after), series["latency_ns"])
         self.assertAlmostEqual(expected["open"], series["open"])
         self.assertAlmostEqual(expected["done"] * 1e9 / (stop - start), series["done_per_s"])
+        stop = max(stop, recount.active_until(units, self.trace.end))
         borders = [*range(after, stop, every), stop]
         self.assertEqual(len(borders) - 1, len(series["steps"]))
         for step, since, until in zip(series["steps"], borders, borders[1:]):

@@ -6,7 +6,8 @@ import unittest
 
 from support import CliTest, OK, PROJECT
 
-GENERIC = ("core", "engine", "explorer", "host", "observe", "process", "regression", "report", "run", "scenario", "sweep", "trace")
+GENERIC = ("checkers", "core", "engine", "explorer", "host", "observe", "outcomes", "process", "regression", "report", "run",
+           "scenario", "sweep", "trace")
 
 # These files write scenarios, so they choose components by name as a user does.
 WRITERS = {"explorer/deviation.cpp", "explorer/schedule_runner.cpp", "scenario/maelstrom_scenario.cpp"}
@@ -14,6 +15,9 @@ WRITERS = {"explorer/deviation.cpp", "explorer/schedule_runner.cpp", "scenario/m
 # Texts that equal the name of a component and mean something else.
 OTHER_MEANINGS = {
     "bandwidth": "the key of platforms and disks, and the name of a type",
+    "checkers/delivery/causal_order.cpp causal": "a choice of the option `orders`",
+    "checkers/delivery/fifo_order.cpp causal": "a choice of the option `orders`",
+    "checkers/delivery/key_order.cpp per_key": "a choice of the option `orders`",
     "core/disk_events.hpp power_failure": "the text of an event that the disk layer emits",
     "core/event.cpp loss": "a reason for a drop",
     "core/event.cpp partition": "a reason for a drop",
@@ -21,6 +25,9 @@ OTHER_MEANINGS = {
     "engine/run.cpp fifo": "a queueing discipline",
     "explorer/exploration.hpp twins": "a search method",
     "host/disk_section.cpp jitter": "a key of disks",
+    "outcomes/auction/auction.cpp auctioneer": "a key of the results",
+    "outcomes/auction/auction.cpp bidder": "a key of the results",
+    "outcomes/consensus/stake_results.cpp witness": "a key of the results",
     "report/explanation_plain.cpp auctioneer": "a field of events",
     "report/explanation_plain.cpp bidder": "a field of events",
     "report/work_paths.cpp auctioneer": "a field of events",
@@ -40,8 +47,12 @@ OTHER_MEANINGS = {
 
 def generic_files():
     for folder in GENERIC:
-        root = PROJECT / "src" / folder
-        yield from root.glob("*.[ch]pp") if folder == "observe" else root.rglob("*.[ch]pp")  # observe/FAMILY/ is not generic
+        yield from (PROJECT / "src" / folder).rglob("*.[ch]pp")
+
+
+def code_of(file):
+    """Without comments, and without the names under which components register."""
+    return re.sub(r'//.*|\{\.name = "\w+"', "", file.read_text())
 
 
 class GenericCodeTest(CliTest):
@@ -55,9 +66,16 @@ class GenericCodeTest(CliTest):
         found = set()
         for file in generic_files():
             path = file.relative_to(PROJECT / "src").as_posix()
-            literals = set(re.findall(r'"(\w+)"', re.sub(r"//.*", "", file.read_text())))
+            literals = set(re.findall(r'"(\w+)"', code_of(file)))
             found |= {f"{path} {name}" for name in literals & names if path not in WRITERS and name not in OTHER_MEANINGS}
         self.assertEqual([], sorted(found - set(OTHER_MEANINGS)))
+
+    def test_observers_compare_no_name_of_a_protocol(self):
+        """A constant hides a name from the test above, as a family's name does."""
+        comparison = r'\.protocol *[!=]= *["k]|\.protocol\.starts_with|options\([^,()]*(?:\([^()]*\))?[^,()]*, *["k]'
+        found = [f"{file.name}: {match}" for folder in ("checkers", "observe", "outcomes")
+                 for file in (PROJECT / "src" / folder).rglob("*.[ch]pp") for match in re.findall(comparison, code_of(file))]
+        self.assertEqual([], found)
 
     def test_built_in_components_declare_their_traits(self):
         required = {"protocol": "reads", "layer": "reads", "checker": "property"}

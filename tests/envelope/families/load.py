@@ -19,6 +19,9 @@ ARRIVALS: dict[str, tuple[Callable[[float], Json], int]] = {
                                                                       {"for": duration(3 * period / 4), "factor": 0}]}, 4),
     "random sizes": (lambda period: {"arrivals": "poisson", "sizes": "exponential"}, 2),
 }
+# The checker that bounds the latency of each kind of work.
+LIVENESS = {"requests": "progress", "messages": "conservation", "auctioned_tasks": "auction_progress", "jobs": "completion",
+            "gossip_messages": "coverage"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -80,6 +83,7 @@ def finish(draft: Draft, load: Load, title: str, kind: str, latency_limit: float
         yield from more(report)
 
     title = f"{title}, {load.arrivals} at {load.utilisation:.0%}"
+    checks = [*checks, {LIVENESS[kind]: {"within": duration(latency_limit)}}]
     case = draft.finish(title, load.start + load.length + latency_limit, checks, lambda outcome: (), math.inf)
     return dataclasses.replace(case, report_oracle=oracle)
 
@@ -214,8 +218,7 @@ def gossip(draft: Draft) -> Case:
     in_rounds = layer in ("push", "rumour", "pull", "push_pull")
     latency_limit = 3 * load.longest_wait + (80 * max(0.1, 5 * hop) if in_rounds else 8 * hop)
     control = (load.start + load.length + latency_limit) * n * 10 * (200 + 12 * load.requests)
-    return finish(draft, load, f"{layer}, {n} peers, busy {bottleneck}", "gossip_messages", latency_limit,
-                  [{"coverage": {"within": duration(latency_limit)}}],
+    return finish(draft, load, f"{layer}, {n} peers, busy {bottleneck}", "gossip_messages", latency_limit, [],
                   1.5 * load.requests * n * copies * (payload + HEADER_BYTES) + control)
 
 

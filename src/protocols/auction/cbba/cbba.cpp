@@ -52,7 +52,9 @@ const bool registered =
                                 .family = "auction",
                                 .summary = "agents share out tasks without an auctioneer",
                                 .uses_host = true,
-                                .traits = {.reads = "overlay, workload", .links = LinkAssumption::timely}});
+                                .traits = {.reads = "overlay, workload",
+                                           .links = LinkAssumption::timely,
+                                           .serves = "bundle_tasks"}});
 
 }  // namespace
 }  // namespace conclave

@@ -302,6 +302,7 @@ const bool registered =
                                      .summary = "Mysticeti-C: consensus on an uncertified DAG of blocks (2024)",
                                      .persists = true,
                                      .traits = {.reads = "workload, workload.payload, crypto",
+                                                .serves = "transactions",
                                                 .replica = {.quorum = QuorumRule::two_thirds,
                                                             .leader_timeout = "timeout",
                                                             .rotates_leader = true,

@@ -93,7 +93,7 @@ const bool registered = ProtocolCatalog::add<ModelClient>(
               "backoff, can fall back to other providers and models, and keeps its budgets. It accepts the answer of "
               "the last call. This is the single agent with which teams are compared.",
      .example = "model_client: { calls: { turns: 20, input_tokens: 2000, output_tokens: 300, growth: 500 } }",
-     .traits = {.reads = "workload, workload.tokens"}});
+     .traits = {.reads = "workload, workload.tokens", .serves = "model_requests"}});
 
 }  // namespace
 }  // namespace conclave

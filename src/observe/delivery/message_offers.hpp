@@ -34,8 +34,7 @@ class MessageOffers {
 
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const {
     for (const AgentId id : AgentRange{agent(0), roster_.size()})
-      if (roster_.truthful(id))
-        offers_.each_unserved(id, served_, sizes_.messages_per_request(id) * sizes_.copies_per_message(id), end, visit);
+      offers_.each_unserved(id, served_, sizes_.messages_per_request(id) * sizes_.copies_per_message(id), end, visit);
   }
 
  private:

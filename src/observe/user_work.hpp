@@ -29,7 +29,10 @@ class UserWork final : public Observer, private WorkLog {
 
   /// In the order of their names.
   std::vector<const WorkAccount*> accounts() const;
-  std::vector<std::string> warnings() const;
+  /// Null if there is no such kind.
+  const WorkAccount* account(std::string_view kind) const;
+  const FaultTimeline& timeline() const { return faults_; }
+  std::vector<Advisory> warnings() const;
 
  private:
   struct Kind {
@@ -47,8 +50,11 @@ class UserWork final : public Observer, private WorkLog {
   void on_started(const WorkUnitStarted& started);
   /// Makes the kind at its first use.
   Kind& kind_called(std::string_view name, WorkRole role);
+  /// From now on, all requests of the group are work of this kind.
+  void add_workload(Kind& kind, const Group& group);
   void list_units(const Kind& kind, Time until, const WorkAccount::Visit& visit) const;
 
+  const RunFacts facts_;
   const Roster& roster_;
   FaultTimeline faults_;
   OfferLog offers_;

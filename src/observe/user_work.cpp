@@ -1,8 +1,10 @@
-#include "run/user_work.hpp"
+#include "observe/user_work.hpp"
 
 #include <fmt/core.h>
 
 #include <utility>
+
+#include "observe/served_work.hpp"
 
 namespace conclave {
 
@@ -18,8 +20,16 @@ UserWork::Kind::Kind(const UserWork& work, WorkKind about)
     : account(std::move(about), work.faults_,
               [&work, this](Time until, const WorkAccount::Visit& visit) { work.list_units(*this, until, visit); }) {}
 
-UserWork::UserWork(const RunFacts& facts) : roster_(facts.roster), faults_(facts), offers_(facts, faults_) {
+UserWork::UserWork(const RunFacts& facts)
+    : facts_(facts), roster_(facts.roster), faults_(facts), offers_(facts, faults_) {
   for (const MakeWorkSource make : work_sources()) sources_.push_back(make(facts));
+  for (const Group& group : roster_.groups())
+    if (const std::string_view kind = served_by(group); is_marked_by_work_events(kind) && group.agents.count > 0)
+      add_workload(kind_called(kind, WorkRole::workload), group);
+}
+
+void UserWork::add_workload(Kind& kind, const Group& group) {
+  if (kind.groups.insert(group.agents.first).second) kind.account.declare(declared_period(facts_, group));
 }
 
 EventKinds UserWork::interests() const {
@@ -49,10 +59,11 @@ void UserWork::on_started(const WorkUnitStarted& started) {
   const Key key{index(now_.agent), started.number};
   if (kind.units.is_open(key)) return;
   WorkUnit unit{.owner = now_.agent, .number = started.number, .offered = now_.time, .started = now_.time};
+  unit.event = now_;
   if (offers_.has(now_.agent, started.request)) {
     unit.offered = offers_.offered(now_.agent, started.request);
     kind.served.add(now_.agent, started.request);
-    kind.groups.insert(roster_.group_of(now_.agent).agents.first);
+    add_workload(kind, roster_.group_of(now_.agent));
   } else if (started.request > 0) {
     unknown_requests_++;
   }
@@ -98,19 +109,26 @@ std::vector<const WorkAccount*> UserWork::accounts() const {
   return all;
 }
 
-std::vector<std::string> UserWork::warnings() const {
-  std::vector<std::string> all;
+const WorkAccount* UserWork::account(std::string_view kind) const {
+  const auto known = kinds_.find(kind);
+  return known == kinds_.end() ? nullptr : &known->second.account;
+}
+
+std::vector<Advisory> UserWork::warnings() const {
+  Advisories all;
   if (ignored_ > 0)
-    all.push_back(
-        fmt::format("{} units of work are not counted, because a run has at most {} kinds (`kind` of "
-                    "`work_unit_started`)",
-                    ignored_, kKindsMax));
+    all.warn("too_many_work_kinds",
+             fmt::format("{} units of work are not counted, because a run has at most {} kinds (`kind` of "
+                         "`work_unit_started`)",
+                         ignored_, kKindsMax),
+             {{"units", ignored_}, {"kinds_max", kKindsMax}});
   if (unknown_requests_ > 0)
-    all.push_back(
-        fmt::format("{} units of work name a `request` that their agent had not been given, so their latency "
-                    "counts from their start",
-                    unknown_requests_));
-  return all;
+    all.warn("unknown_request",
+             fmt::format("{} units of work name a `request` that their agent had not been given, so their latency "
+                         "counts from their start",
+                         unknown_requests_),
+             {{"units", unknown_requests_}});
+  return all.warnings;
 }
 
 }  // namespace conclave

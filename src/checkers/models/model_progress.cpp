@@ -1,0 +1,112 @@
+// Model progress: every request of an honest model client ends within a bound, by its last reply or by a failure that
+// the client reports. The bound counts from the offer, so it includes the wait for a free conversation, refusals and
+// backoff. It starts again at heal_at and after the client's downtime. A request that the client has lost is excused.
+
+#include <fmt/core.h>
+
+#include <string>
+
+#include "checkers/violation.hpp"
+#include "core/component.hpp"
+#include "core/units.hpp"
+#include "observe/models/conversation_work.hpp"
+#include "observe/work_recorder.hpp"
+
+namespace conclave {
+namespace {
+
+class ModelProgress final : public Checker {
+ public:
+  struct Options {
+    Duration within = std::chrono::minutes(10);
+    bool complete = false;
+    static const ParamTable& params() {
+      static const auto table =
+          Params<Options>()
+              .add("within", &Options::within,
+                   "time from its offer in which a request must complete or fail; it restarts at `heal_at` and after "
+                   "downtime of the client",
+                   {.least = Duration(1)})
+              .add("complete", &Options::complete, "also require that no request offered from `heal_at` on fails");
+      return table;
+    }
+  };
+
+  ModelProgress(const Options& options, const RunFacts& facts)
+      : roster_(facts.roster), options_(options), heal_at_(facts.heal_at), work_(facts) {}
+
+  EventKinds interests() const override { return work_->interests(); }
+  void observe(const Event& event) override { work_.observe(event); }
+
+  Verdict conclude(const RunEnd& end) override {
+    work_->requests().each_listed(end.at, [&](const WorkUnit& request) {
+      if (roster_.truthful(request.owner)) judge(request, end.at);
+    });
+    if (violation_) {
+      Verdict verdict = violation_.verdict(judged_);
+      verdict.detail = fmt::format("{} of {} requests: {}", missed_, judged_, verdict.detail);
+      verdict.values.emplace_back("count", missed_);
+      return verdict;
+    }
+    if (judged_ == 0) return {true, "no request of a model client ended or was due before the end", 0};
+    std::string detail = fmt::format("{} requests ended within {}", judged_, rounded(options_.within));
+    if (failed_ > 0) detail += fmt::format(", {} of them with a failure", failed_);
+    if (not_due_ > 0) detail += fmt::format("; {} others are not due before the end", not_due_);
+    if (excused_ > 0) detail += fmt::format("; {} others were lost with their client", excused_);
+    return {true, std::move(detail), judged_};
+  }
+
+ private:
+  void judge(const WorkUnit& request, Time end) {
+    const Time due = work_deadline(request, options_.within, heal_at_, work_->timeline());
+    const bool open = request.state == WorkState::open, failed = request.state == WorkState::failed;
+    if (open && due > end) {
+      (due == kNever && !request.deferred ? excused_ : not_due_) += request.count;
+      return;
+    }
+    judged_ += request.count;
+    if (failed) failed_ += request.count;
+    if (open)
+      miss(request, request.event.agent == kNobody ? kUnstartedWork : kUnfinishedWork,
+           fmt::format("had not ended by {:.6f} s", seconds(due)));
+    else if (request.ended > due)
+      miss(request, kLateWork,
+           fmt::format("ended at {:.6f} s, but `within` allows {:.6f} s", seconds(request.ended), seconds(due)));
+    else if (failed && options_.complete && request.offered >= heal_at_)
+      miss(request, kFailedWork, fmt::format("failed at {:.6f} s", seconds(request.ended)));
+  }
+
+  void miss(const WorkUnit& request, std::string_view kind, const std::string& fate) {
+    missed_ += request.count;
+    if (violation_) return;
+    Subject subject{{request.owner}, {{"request", request.number}}, {}};
+    if (request.event.agent != kNobody) subject.events.push_back(request.event);
+    violation_.note(fmt::format("request {} of {}, offered at {:.6f} s, {}", request.number,
+                                roster_.name(request.owner), seconds(request.offered), fate),
+                    std::move(subject), kind, {{"work", kModelRequestsWork}, {"within_ns", options_.within}});
+  }
+
+  const Roster& roster_;
+  const Options options_;
+  const Time heal_at_;
+  WorkView<ConversationWork> work_;
+  std::uint64_t judged_ = 0;
+  std::uint64_t failed_ = 0;
+  std::uint64_t missed_ = 0;
+  std::uint64_t not_due_ = 0;
+  std::uint64_t excused_ = 0;
+  Violation violation_;
+};
+
+const bool registered = CheckerCatalog::add<ModelProgress>(
+    {.name = "model_progress",
+     .family = "models",
+     .summary = "requests of honest model clients end within a bound",
+     .about = "It judges the units of `work.model_requests` from their offer, so the wait for a free conversation, "
+              "refusals and backoff count. A failure that the client reports ends a request too, unless `complete` is "
+              "set. A search leaves it out, because one lost reply costs the caller's whole `timeout`.",
+     .example = "checks: [{ model_progress: { within: 30s, complete: true } }]",
+     .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}}});
+
+}  // namespace
+}  // namespace conclave

@@ -1,0 +1,64 @@
+#include "observe/consensus/request_work.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "observe/served_work.hpp"
+
+namespace conclave {
+
+RequestWork::RequestWork(const RunFacts& facts)
+    : roster_(facts.roster),
+      clients_(facts),
+      offers_(facts, clients_.timeline()),
+      account_({.name = std::string(kRequestsWork),
+                .definition = "a request of an honest client, started when the client sends it and completed when the "
+                              "client accepts the result; in a closed loop and in the layer `committed` it is offered "
+                              "when it is sent",
+                .alias = "offered_requests",
+                .declared = declared_period(facts, kRequestsWork),
+                .limits = "the clients' sessions (`outstanding`) or the size of batches"},
+               clients_.timeline(), [this](Time end, const WorkAccount::Visit& visit) {
+                 each(end, [&](const WorkUnit& unit) {
+                   if (!is_in_running_loop(unit, end)) visit(unit);
+                 });
+               }) {}
+
+void RequestWork::observe(const Event& event) {
+  const RequestLedger::Change change = clients_.observe(event);
+  if (event.kind != EventKind::requested || change.offered) offers_.observe(event);
+  if (event.kind == EventKind::requested && change.offered) served_.add(event.agent, event.message);
+  const auto& request = change.completed;
+  if (!request) return;
+  completed_.push_back({index(event.agent), request->read, request->name.second, request->event.number, event.time,
+                        event.time - request->offered, request->issued.value_or(request->offered) - request->offered});
+  worst_ = std::max(worst_, event.time - request->offered);
+}
+
+void RequestWork::each(Time end, const WorkAccount::Visit& visit) const {
+  completed_.each([&](std::uint64_t, const Completed& request) {
+    WorkUnit unit{.owner = agent(static_cast<std::uint32_t>(request.client)),
+                  .number = request.number,
+                  .offered = request.at - request.latency,
+                  .started = request.at - request.latency + request.wait};
+    unit.started_in(request.event);
+    unit.end(request.at, true);
+    visit(unit);
+  });
+  for (const auto& [name, request] : clients_.incomplete())
+    visit({.owner = name.first,
+           .number = name.second,
+           .offered = request.offered,
+           .started = request.issued.value_or(kNever),
+           .taken_up = request.issued || offers_.taken_up(name.first, name.second),
+           .event = request.event});
+  for (const AgentId id : AgentRange{agent(0), roster_.size()})
+    if (roster_.truthful(id) && clients_.open_loop(id)) offers_.each_unserved(id, served_, 1, end, visit);
+}
+
+bool RequestWork::is_in_running_loop(const WorkUnit& unit, Time end) const {
+  return unit.state == WorkState::open && !completed_.empty() && clients_.closed_loop(unit.owner) &&
+         end - unit.offered <= 2 * worst_ && !lost_by_owner(unit, timeline(), end);
+}
+
+}  // namespace conclave

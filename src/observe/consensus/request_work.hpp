@@ -1,0 +1,47 @@
+// The source of `requests` in the work ledger: the requests of honest clients, from the moment they are offered.
+#pragma once
+
+#include <cstdint>
+
+#include "core/packed_table.hpp"
+#include "observe/consensus/request_ledger.hpp"
+#include "observe/offer_log.hpp"
+#include "observe/work_account.hpp"
+
+namespace conclave {
+
+class RequestWork final : public Observer {
+ public:
+  struct Completed {
+    std::uint64_t client, read, number, event;
+    Time at;
+    Duration latency, wait;
+  };
+
+  explicit RequestWork(const RunFacts& facts);
+
+  EventKinds interests() const override { return RequestLedger::kInterests; }
+  void observe(const Event& event) override;
+
+  const WorkAccount& account() const { return account_; }
+  /// The account's units, and also those that a closed loop has in flight at the end.
+  void each(Time end, const WorkAccount::Visit& visit) const;
+  /// In the order of time.
+  const PackedTable<Completed>& completed() const { return completed_; }
+  const RequestLedger& clients() const { return clients_; }
+  const FaultTimeline& timeline() const { return clients_.timeline(); }
+
+ private:
+  /// A closed loop always has requests in flight. They are open work only if it has stalled.
+  bool is_in_running_loop(const WorkUnit& unit, Time end) const;
+
+  const Roster& roster_;
+  RequestLedger clients_;
+  OfferLog offers_;
+  ServedRequests served_;
+  PackedTable<Completed> completed_;
+  Duration worst_{};
+  WorkAccount account_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,92 @@
+#include "observe/delivery/message_work.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "observe/served_work.hpp"
+
+namespace conclave {
+
+MessageWork::MessageWork(const RunFacts& facts)
+    : roster_(facts.roster),
+      timeline_(facts),
+      offers_(facts, timeline_),
+      account_({.name = std::string(kMessagesWork),
+                .definition = "a copy of a message between honest agents, started when it is submitted and completed "
+                              "at its first receipt; it has failed if it was given up and never received",
+                .declared = declared_period(facts, kMessagesWork),
+                .limits = "the windows of the layers or of TCP"},
+               timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
+  for (const Group& group : roster_.groups())
+    carries_.insert(carries_.end(), group.agents.count, has_layer_serving(facts.estimate, group, kMessagesWork));
+}
+
+void MessageWork::observe(const Event& event) {
+  const bool fault = timeline_.observe(event);
+  offers_.observe(event);
+  if (fault || event.kind != EventKind::emitted) return;
+  if (const auto* submitted = event.record->as<MessageSubmitted>())
+    book_.submit(event.agent, *submitted, {.submitted = event.time, .event = event.number});
+  else if (const auto* received = event.record->as<MessageReceived>())
+    on_received(event, *received);
+  else if (const auto* settled = event.record->as<MessageSettled>())
+    on_settled(event, *settled);
+}
+
+MessageWork::Copy* MessageWork::find(const MessageName& message, AgentId to) {
+  Copy* const copy = book_.find(message, to);
+  before_ = copy ? std::optional(*copy) : std::nullopt;
+  return copy;
+}
+
+void MessageWork::on_received(const Event& event, const MessageReceived& received) {
+  Copy* const copy = find(received.message, event.agent);
+  if (!copy || copy->received) return;
+  copy->received = true;
+  copy->took = event.time - copy->submitted;
+  copy->event = 0;
+  longest_ = std::max(longest_, copy->took);
+}
+
+void MessageWork::on_settled(const Event& event, const MessageSettled& settled) {
+  Copy* const copy = find({event.agent, settled.life, settled.number}, settled.to);
+  if (!copy) return;
+  if (settled.state == "delivered") {
+    copy->confirmed = true;
+    return;
+  }
+  if (copy->is_open()) copy->took = event.time - copy->submitted;
+  copy->given_up = true;
+}
+
+WorkUnit MessageWork::unit_of(const MessageName& message, AgentId to, const Copy& copy) const {
+  WorkUnit unit{.owner = message.author,
+                .number = message.number,
+                .part = message.life,
+                .peer = to,
+                .offered = copy.submitted - offers_.wait(message),
+                .started = copy.submitted};
+  if (!copy.received) unit.started_in(copy.event);
+  if (!copy.is_open()) unit.end(copy.submitted + copy.took, copy.received);
+  return unit;
+}
+
+/// Another family reports its own work, and sends heartbeats until the run ends. So its missing messages count only if
+/// they are overdue and neither end was down.
+void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
+  const Duration in_flight_for = std::max<Duration>(std::chrono::seconds(1), 2 * longest_);
+  book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
+    if (!roster_.truthful(message.author) || !roster_.truthful(to)) return;
+    if (!copy.received && carries_[index(message.author)]) {
+      const TimeWindow since{copy.submitted, end + Duration(1)};
+      if (!copy.given_up && since.from + in_flight_for > end) return;
+      if (timeline_.was_down(to, since) || timeline_.was_down(message.author, since)) return;
+    }
+    visit(unit_of(message, to, copy));
+  });
+  each_unsubmitted(end, [&](const WorkUnit& unit) {
+    if (roster_.truthful(unit.owner)) visit(unit);
+  });
+}
+
+}  // namespace conclave

@@ -1,0 +1,50 @@
+#include "observe/hierarchy/job_work.hpp"
+
+#include <string>
+
+#include "words/hierarchy/events.hpp"
+
+namespace conclave {
+
+JobWork::JobWork(const RunFacts& facts)
+    : roster_(facts.roster),
+      owners_(facts.roster, kJobsWork),
+      faults_(facts),
+      offers_(facts, faults_),
+      account_({.name = std::string(kJobsWork),
+                .definition = "a job, started when its owner submits it and ended when the owner has the report; "
+                              "it has failed if one of its tasks has",
+                .declared = declared_period(facts, kJobsWork),
+                .limits = "the number of workers"},
+               faults_, [this](Time end, const WorkAccount::Visit& visit) {
+                 for (const auto& [id, unit] : jobs_) visit(unit);
+                 each_unsubmitted(end, visit);
+               }) {}
+
+void JobWork::observe(const Event& event) {
+  faults_.observe(event);
+  if (owners_.contains(event.agent)) offers_.observe(event);
+  if (event.kind != EventKind::emitted) return;
+  if (const auto* submitted = event.record->as<JobSubmitted>()) {
+    const std::uint64_t request = submitted->job & UINT32_MAX;
+    const bool requested = offers_.has(event.agent, request);
+    if (requested) served_.add(event.agent, request);
+    jobs_.try_emplace(submitted->job,
+                      WorkUnit{.owner = event.agent,
+                               .number = request,
+                               .offered = requested ? offers_.offered(event.agent, request) : event.time,
+                               .started = event.time,
+                               .event = event});
+  } else if (const auto* accepted = event.record->as<JobAccepted>()) {
+    const auto known = jobs_.find(accepted->job);
+    if (known != jobs_.end() && known->second.state == WorkState::open)
+      known->second.end(event.time, accepted->sound && accepted->failed == 0);
+  }
+}
+
+void JobWork::each_unsubmitted(Time end, const WorkAccount::Visit& visit) const {
+  for (const AgentId id : owners_.all())
+    if (roster_.truthful(id)) offers_.each_unserved(id, served_, 1, end, visit);
+}
+
+}  // namespace conclave

@@ -1,0 +1,61 @@
+// The source of `model_requests` and `conversations` in the work ledger.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include "core/packed_table.hpp"
+#include "observe/models/call_tracker.hpp"
+#include "observe/offer_log.hpp"
+#include "observe/served_work.hpp"
+#include "observe/work_account.hpp"
+
+namespace conclave {
+
+class ConversationWork final : public Observer {
+ public:
+  struct Row {
+    std::uint64_t caller;
+    std::uint64_t number;
+    std::uint64_t request;  ///< of the caller's workload; 0 if it serves none
+    std::uint64_t event;    ///< the caller's, in which it began
+    Time offered;
+    Time began;
+    Time started;  ///< kNever if no call got a reply
+    Time ended;
+    Duration served;  ///< in the calls that got a reply
+    std::uint64_t completed;
+  };
+
+  explicit ConversationWork(const RunFacts& facts);
+
+  EventKinds interests() const override { return OfferLog::kInterests; }
+  void observe(const Event& event) override;
+
+  /// The requests of all model clients.
+  const WorkAccount& requests() const { return request_account_; }
+  /// All conversations, whoever has them.
+  const WorkAccount& conversations() const { return conversation_account_; }
+  const FaultTimeline& timeline() const { return faults_; }
+  const CallTracker& tracker() const { return tracker_; }
+  /// What the latest emitted event was about.
+  const CallChange& change() const { return change_; }
+  std::uint64_t ended() const { return ended_.size(); }
+  /// The conversations that have ended, then the others.
+  void each_row(const std::function<void(const Row&)>& visit) const;
+
+ private:
+  Row row_of(const TrackedConversation& conversation) const;
+  static WorkUnit unit_of(const Row& row, std::uint64_t number);
+  void list_requests(Time end, const WorkAccount::Visit& visit) const;
+
+  const ServingAgents clients_;
+  FaultTimeline faults_;
+  CallTracker tracker_;
+  CallChange change_;
+  OfferLog offers_;
+  PackedTable<Row> ended_;
+  WorkAccount request_account_, conversation_account_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,67 @@
+#include "observe/served_work.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "core/offers.hpp"
+
+namespace conclave {
+
+std::string_view served_by(const Group& group) {
+  return traits_of(ProtocolKind::kName, group.protocol).serves;
+}
+
+bool is_marked_by_work_events(std::string_view kind) {
+  static constexpr std::array kOfFamilies{kRequestsWork,  kBroadcastsWork, kMessagesWork, kGossipWork,
+                                          kAuctionedWork, kBundleWork,     kJobsWork,     kModelRequestsWork,
+                                          kPollsWork,     kOperationsWork};
+  return !kind.empty() && std::ranges::find(kOfFamilies, kind) == kOfFamilies.end();
+}
+
+bool bundles_its_work(const Group& group) {
+  const Traits& traits = traits_of(ProtocolKind::kName, group.protocol);
+  return traits.replica.quorum != QuorumRule::undeclared && is_marked_by_work_events(traits.serves);
+}
+
+ServingAgents::ServingAgents(const Roster& roster, std::string_view kind) {
+  for (const Group& group : roster.groups()) {
+    const bool serves = served_by(group) == kind;
+    serves_.insert(serves_.end(), group.agents.count, serves);
+    if (serves) all_.insert(all_.end(), group.agents.begin(), group.agents.end());
+  }
+}
+
+std::optional<TimeWindow> declared_period(const RunFacts& facts, const Group& group) {
+  if (group.agents.count == 0) return std::nullopt;
+  const OfferSchedule offers = offer_schedule(facts.estimate, group.agents.first);
+  if (offers.burst() || std::min(offers.until, facts.stop_at) <= offers.start) return std::nullopt;
+  return TimeWindow{offers.start, offers.until};
+}
+
+std::optional<TimeWindow> declared_period(const RunFacts& facts, std::string_view kind) {
+  std::optional<TimeWindow> all;
+  for (const Group& group : facts.roster.groups())
+    if (served_by(group) == kind) all = covering(all, declared_period(facts, group));
+  return all;
+}
+
+std::optional<TimeWindow> covering(std::optional<TimeWindow> one, std::optional<TimeWindow> other) {
+  if (!one || !other) return one ? one : other;
+  return TimeWindow{std::min(one->from, other->from), std::max(one->until, other->until)};
+}
+
+std::vector<StackedLayer> layers_of(const NetworkEstimate& estimate, const Group& group) {
+  std::vector<StackedLayer> layers;
+  for (const ComponentInfo& info : all_components())
+    if (const Value* options = info.kind == LayerKind::kName ? estimate.options(group.name, info.name) : nullptr)
+      layers.push_back({&info, options});
+  return layers;
+}
+
+bool has_layer_serving(const NetworkEstimate& estimate, const Group& group, std::string_view kind) {
+  return std::ranges::any_of(all_components(), [&](const ComponentInfo& info) {
+    return info.traits.serves == kind && info.kind == LayerKind::kName && estimate.options(group.name, info.name);
+  });
+}
+
+}  // namespace conclave

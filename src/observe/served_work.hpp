@@ -1,0 +1,62 @@
+// Which agents serve a kind of work, and when their workloads offer it. Both follow from the trait `serves`.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "core/time_window.hpp"
+
+namespace conclave {
+
+inline constexpr std::string_view kRequestsWork = "requests";
+inline constexpr std::string_view kBroadcastsWork = "broadcasts";
+inline constexpr std::string_view kMessagesWork = "messages";
+inline constexpr std::string_view kGossipWork = "gossip_messages";
+inline constexpr std::string_view kAuctionedWork = "auctioned_tasks";
+inline constexpr std::string_view kBundleWork = "bundle_tasks";
+inline constexpr std::string_view kJobsWork = "jobs";
+inline constexpr std::string_view kModelRequestsWork = "model_requests";
+inline constexpr std::string_view kPollsWork = "polls";
+inline constexpr std::string_view kOperationsWork = "operations";
+
+/// The kind of work that the group's protocol serves; empty if it declares none.
+std::string_view served_by(const Group& group);
+/// True for a kind whose units are marked by the events of core/work_events.hpp, not by those of a family.
+bool is_marked_by_work_events(std::string_view kind);
+/// True if the group's replicas serve such a kind themselves. Their consensus requests are then bundles of its units.
+bool bundles_its_work(const Group& group);
+
+/// The agents whose protocol serves one kind of work.
+class ServingAgents {
+ public:
+  ServingAgents(const Roster& roster, std::string_view kind);
+
+  bool contains(AgentId id) const { return index(id) < serves_.size() && serves_[index(id)]; }
+  /// In ascending order.
+  const std::vector<AgentId>& all() const { return all_; }
+
+ private:
+  std::vector<bool> serves_;
+  std::vector<AgentId> all_;
+};
+
+/// The period in which the group's workload offers requests. Nothing if it offers none before `stop_at`, or is a burst.
+std::optional<TimeWindow> declared_period(const RunFacts& facts, const Group& group);
+/// The shortest period that covers those of all groups that serve the kind.
+std::optional<TimeWindow> declared_period(const RunFacts& facts, std::string_view kind);
+/// The shortest period that covers both.
+std::optional<TimeWindow> covering(std::optional<TimeWindow> one, std::optional<TimeWindow> other);
+
+struct StackedLayer {
+  const ComponentInfo* info;
+  const Value* options;  ///< resolved
+};
+/// In the order of the catalog. Empty if the estimate does not know the stacks.
+std::vector<StackedLayer> layers_of(const NetworkEstimate& estimate, const Group& group);
+/// True if a layer of the group makes work of this kind.
+bool has_layer_serving(const NetworkEstimate& estimate, const Group& group, std::string_view kind);
+
+}  // namespace conclave

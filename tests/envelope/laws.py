@@ -1,0 +1,122 @@
+"""Six laws of a system under sustained load. They hold for every family, and need no expected value.
+
+They read only the work ledger, the verdict and the bytes sent. Each returns a sentence if it is broken, and otherwise None.
+"""
+
+import collections
+import dataclasses
+import math
+import statistics
+from typing import NamedTuple, Optional, Sequence
+
+from sustained_systems import Conditions, System
+
+LAWS = ("done", "stable", "recovers", "rate", "honest", "inert")
+# `honest` runs with this share of the worst latency as the bound. At 0.5, a checker could miss one wait in four and still fail.
+TIGHT_BOUND = 0.9
+
+
+class Unit(NamedTuple):
+    offered: float
+    owner: str
+    state: str
+    latency: float  # infinite unless it is completed
+
+
+@dataclasses.dataclass(frozen=True)
+class Run:
+    failed_checks: dict[str, str]
+    units: list[Unit]  # in the order of their offers
+    rate: float
+    bytes_sent: int
+
+    def completions(self) -> list[float]:
+        return [unit.offered + unit.latency for unit in self.units if unit.state == "completed"]
+
+    def worst(self, ending_after: float = 0) -> float:
+        return max((unit.latency for unit in self.units if ending_after < unit.offered + unit.latency < math.inf), default=0)
+
+
+@dataclasses.dataclass(frozen=True)
+class Outage:
+    """A restart, pause or partition. Loss has the length 0."""
+    start: float
+    length: float
+    loser: Optional[str] = None  # the agent that loses the work which it holds or is offered meanwhile
+
+
+def median(units: Sequence[Unit]) -> float:
+    return statistics.median(unit.latency for unit in units)
+
+
+def ideal_waits(system: System, units: Sequence[Unit]) -> list[float]:
+    """The wait of each unit in an ideal queue with the same arrivals (Lindley's recursion). Copies of a request share its wait."""
+    free: dict[str, float] = collections.defaultdict(float)
+    waits: dict[tuple[str, float], float] = {}
+    for unit in units:
+        if (unit.owner, unit.offered) not in waits:
+            queue = unit.owner if system.own_queues else ""
+            waits[unit.owner, unit.offered] = wait = max(0.0, free[queue] - unit.offered)
+            free[queue] = unit.offered + wait + 1.1 * system.service  # 10% more, for headers and control messages
+    return [waits[unit.owner, unit.offered] for unit in units]
+
+
+def done(run: Run, outage: Outage = Outage(0, 0)) -> Optional[str]:
+    """Every check passes and all work completes. Only what a restarted owner has lost may fail, and it must not stay open."""
+    def is_lost(unit: Unit) -> bool:
+        return unit.state == "failed" and unit.owner == outage.loser and unit.offered <= outage.start + outage.length
+
+    if missing := [unit for unit in run.units if unit.state != "completed" and not is_lost(unit)]:
+        return f"{len(missing)} of {len(run.units)} units are {' or '.join(sorted({unit.state for unit in missing}))}"
+    return next((f"{name} fails: {detail[:150]}" for name, detail in run.failed_checks.items()), None)
+
+
+def stable(system: System, calm: Run) -> Optional[str]:
+    """Without a fault the latency does not grow, and is near that of an ideal queue. A burst of arrivals raises both sides."""
+    units, waits, sixth = calm.units, ideal_waits(system, calm.units), len(calm.units) // 6
+    early, late = median(units[sixth:2 * sixth]), median(units[4 * sixth:])
+    if late > 2 * (early + statistics.median(waits[4 * sixth:]) + system.service):
+        return f"the median latency grows from {early:.3g} s to {late:.3g} s"
+    estimate = system.unqueued + statistics.median(waits)
+    if median(units) > 3 * estimate:
+        return f"the median latency is {median(units):.3g} s, and theory gives {estimate:.3g} s"
+    return None
+
+
+def recovers(system: System, given: Conditions, outage: Outage, run: Run, calm: Run) -> Optional[str]:
+    """A fault costs what its length and the plain timeouts explain. Then the latency returns, and little is sent again."""
+    stall = outage.length * (2 if given.tcp and given.fault == "partition" else 1)  # TCP doubles its timeout meanwhile
+    backoff = outage.length * system.backs_off
+    worst, usual = run.worst(outage.start), calm.worst(outage.start)  # leaves out the start, such as Raft's first election
+    bound = stall / (1 - given.load) + backoff + 4 * max(usual, system.unqueued) + 3 * system.timeout
+    if worst > bound:
+        return f"the worst latency is {worst:.3g} s, {usual:.3g} s without the fault, and the bound is {bound:.3g} s"
+    drained = outage.start + ((stall + backoff + usual + 2 * system.timeout) / (1 - given.load) if outage.length else 0)
+    after, before = ([unit for unit in each.units if unit.offered > drained] for each in (run, calm))
+    if len(after) > len(run.units) / 6 and median(after) > 2 * (max(median(before), system.unqueued) + system.service):
+        return f"from {drained:.0f} s on, the median latency is {median(after):.3g} s instead of {median(before):.3g} s"
+    if run.bytes_sent > 1.5 * calm.bytes_sent:
+        return f"{run.bytes_sent / 1e6:.0f} MB are sent instead of {calm.bytes_sent / 1e6:.0f} MB"
+    return None
+
+
+def rate(system: System, run: Run) -> Optional[str]:
+    """The rate is that of the declared duration, although the run is much longer. Later completions can only raise it."""
+    ends = run.completions()
+    least, most = sum(end <= system.duration for end in ends) / system.duration, len(ends) / system.duration
+    if 0.999 * least <= run.rate <= 1.001 * most:
+        return None
+    return f"completed_per_s is {run.rate:.4g}, for {len(ends)} completions in {system.duration:.0f} s"
+
+
+def honest(system: System, tight: Run, calm: Run) -> Optional[str]:
+    """The liveness checker fails if its bound is below the worst latency."""
+    if system.liveness in tight.failed_checks:
+        return None
+    return f"{system.liveness} passes within {TIGHT_BOUND:.0%} of the worst latency, which is {calm.worst():.3g} s"
+
+
+def inert(run: Run, calm: Run) -> Optional[str]:
+    """A fault that begins in the last nanosecond changes no latency."""
+    changed = (collections.Counter(calm.units) - collections.Counter(run.units)).total()
+    return f"a fault in the last nanosecond changes {changed} of {len(calm.units)} latencies" if changed else None

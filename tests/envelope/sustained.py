@@ -1,0 +1,169 @@
+#!/usr/bin/env python3
+"""Run random systems under sustained load at default options, and check the six laws of laws.py.
+
+A seed chooses a system, a LAN or WAN, TCP or not, and Poisson arrivals at 30% to 75% of the bottleneck. It also chooses no fault,
+1% loss, or a restart, pause or partition of 1 s or 4 s. Each scenario runs without its fault first.
+The exit code is 1 if a law is broken that is enforced for its family. Other broken laws are only printed.
+"""
+
+import argparse
+import collections
+import concurrent.futures
+import csv
+import json
+import math
+import os
+import pathlib
+import random
+import sys
+import tempfile
+from typing import Iterator, Optional
+
+import judge
+import laws
+from draft import Json
+from envelope import positive
+from sustained_systems import FAMILIES, LOSS, Conditions, duration_of
+
+# The laws that a family is known to break in some scenarios. Delete an entry together with its defect.
+NOT_ENFORCED: dict[str, set[str]] = {
+}
+# The one-way delay between two hosts in seconds, and the access bandwidth in bits per second.
+NETWORKS = {"lan": (0.0005, 1e8), "wan": (0.04, 2e7)}
+TRANSIENT = ("restart", "pause", "partition")
+
+
+class NoResult(Exception):
+    """The program crashed, or exceeded its CPU time."""
+
+
+def execute(program: pathlib.Path, scenario: Json, kind: str) -> laws.Run:
+    with tempfile.TemporaryDirectory() as folder:
+        problem, report = judge.simulate(program, pathlib.Path(folder), scenario, "--tables")
+        if problem:
+            raise NoResult(problem)
+        with open(pathlib.Path(folder, "results/work_units.csv"), encoding="utf-8") as table:
+            units = sorted(laws.Unit(int(row["offered_ns"]) / 1e9, row["owner"], row["state"],
+                                     int(row["latency_ns"]) / 1e9 if row["state"] == "completed" else math.inf)
+                           for row in csv.DictReader(table) if row["kind"] == kind)
+    if not units:
+        raise NoResult(f"the ledger has no {kind}")
+    failed = {check["name"]: check["detail"] for check in report["checks"] if check["verdict"] == "fail"}
+    return laws.Run(failed, units, report["work_timing"][kind]["completed_per_s"], report["metrics"]["bytes_sent"])
+
+
+class Trial:
+    """The scenarios of one seed."""
+
+    def __init__(self, family: str, seed: int) -> None:
+        self.family, self.seed = family, seed
+        stream = random.Random(f"{family} {seed}")
+        network = stream.choice(list(NETWORKS))
+        self.given = given = Conditions(stream, *NETWORKS[network], stream.random() < 0.5, stream.randint(30, 75) / 100,
+                                        stream.choice(["none", "none", "loss", *TRANSIENT]))
+        self.system = system = FAMILIES[family](given)
+        self.victim = stream.choice(system.victims)
+        # A restart loses the work that its agent holds or is offered. For gossip, so does a pause (gossip-rules.md).
+        loses = given.fault == "restart" or (given.fault, family) == ("pause", "gossip")
+        self.outage = laws.Outage(system.duration * stream.uniform(0.2, 0.3), stream.choice([1, 4]) * (given.fault in TRANSIENT),
+                                  self.victim if loses else None)
+        self.patience = stream.choice([40, 80]) + 4 * system.timeout + 20 * system.service  # from the last offer to the end
+        self.stop_at = math.ceil(system.duration + self.patience)
+        self.late_fault = stream.choice([{"link": "loss", "probability": "1%"},
+                                         {"behaviour": "crash", "agents": system.victims[0]}])
+        fault = f"{given.fault} of {self.victim} for {self.outage.length} s" if self.outage.length else f"fault: {given.fault}"
+        self.title = f"{system.title}, {network}{', tcp' * given.tcp}, load {given.load:.0%}, {fault}"
+        self.scenarios: dict[str, Json] = {}  # that have run, by name
+
+    def fault(self) -> Json:
+        period = {"at": duration_of(self.outage.start), "lasts": duration_of(self.outage.length)}
+        everybody = [group["group"] for group in self.system.agents]
+        return {"loss": {"link": "loss", "probability": f"{LOSS:.0%}"},
+                "restart": {"behaviour": "process_kill" if self.system.disk else "crash_recover", "agents": self.victim, **period},
+                "pause": {"behaviour": "pause", "agents": self.victim, **period},
+                "partition": {"link": "partition", "between": [self.victim, everybody], **period}}[self.given.fault]
+
+    def run(self, program: pathlib.Path, name: str, faults: list[Json], within: float) -> laws.Run:
+        system, given = self.system, self.given
+        star = {"hosts": sum(group["count"] for group in system.agents), "latency": duration_of(given.delay / 2),
+                "bandwidth": f"{int(given.bandwidth)}bps", "speed": "1Gf"}
+        self.scenarios[name] = {
+            "title": self.title, "seed": self.seed, "crypto": {"signatures": "modelled", "sign": "20us", "verify": "50us"},
+            "platform": {"star": star}, "network": {"transport": "tcp"} if given.tcp else {}, "agents": system.agents,
+            "faults": faults, "stop_at": f"{self.stop_at}s",
+            "checks": [*system.checks, {system.liveness: {"within": duration_of(within)}}]}
+        return execute(program, self.scenarios[name], system.kind)
+
+    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+        system = self.system
+        calm = self.run(program, "calm", [], self.patience)
+        undone, unstable = laws.done(calm), laws.stable(system, calm)
+        yield "done", undone and f"without a fault, {undone}"
+        yield "stable", unstable
+        yield "rate", laws.rate(system, calm)
+        if undone or unstable:
+            return  # the other laws compare with a sound run
+        if self.given.fault == "none":
+            yield "honest", laws.honest(system, self.run(program, "honest", [], laws.TIGHT_BOUND * calm.worst()), calm)
+            late = {**self.late_fault, "at": f"{self.stop_at * 10**9 - 1}ns"}
+            yield "inert", laws.inert(self.run(program, "inert", [late], self.patience), calm)
+        else:
+            run = self.run(program, "fault", [self.fault()], self.patience)
+            yield "done", laws.done(run, self.outage)
+            yield "recovers", laws.recovers(system, self.given, self.outage, run, calm)
+            yield "rate", laws.rate(system, run)
+
+    def check(self, program: pathlib.Path) -> dict[str, Optional[str]]:
+        """The laws that were checked, each with its first complaint."""
+        results: dict[str, Optional[str]] = {}
+        try:
+            for law, problem in self.findings(program):
+                results[law] = results.get(law) or problem
+        except NoResult as error:
+            results["run"] = str(error)
+        return results
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program", type=pathlib.Path, help="the conclave binary")
+    parser.add_argument("--count", type=positive, default=70, help="seeds in total; they take the families in turn")
+    parser.add_argument("--first", type=positive, default=1, metavar="SEED", help="the first seed")
+    parser.add_argument("--family", choices=FAMILIES, help="give all seeds this family")
+    parser.add_argument("--keep", type=pathlib.Path, metavar="DIR", help="save the scenarios of the seeds that break a law")
+    parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
+    arguments = parser.parse_args()
+    if not (arguments.program.is_file() and os.access(arguments.program, os.X_OK)):
+        parser.error(f"`{arguments.program}` is not an executable file")
+    return arguments
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    seeds = range(arguments.first, arguments.first + arguments.count)
+    trials = [Trial(arguments.family or list(FAMILIES)[seed % len(FAMILIES)], seed) for seed in seeds]
+    held: dict[str, list[bool]] = collections.defaultdict(list)
+    failed = 0
+    with concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:
+        for trial, results in zip(trials, pool.map(lambda trial: trial.check(arguments.program.resolve()), trials)):
+            for law, problem in results.items():
+                held[law].append(not problem)
+            broken = {law: problem for law, problem in results.items() if problem}
+            if not broken:
+                continue
+            enforced = bool(set(broken) - NOT_ENFORCED.get(trial.family, set()))
+            failed += enforced
+            print(f"{'FAIL' if enforced else 'known defect'} {trial.family} {trial.seed}  {trial.title}",
+                  *(f"{law}: {problem}" for law, problem in broken.items()), sep="\n    ", flush=True)
+            if arguments.keep:
+                arguments.keep.mkdir(parents=True, exist_ok=True)
+                for name, scenario in trial.scenarios.items():
+                    file = arguments.keep / f"{trial.family}_{trial.seed}_{name}.yaml"
+                    file.write_text(json.dumps(scenario, indent=1) + "\n", encoding="utf-8")
+    print(", ".join(f"{law} {sum(held[law])}/{len(held[law])}" for law in laws.LAWS))
+    print(f"{len(trials)} seeds: {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
