@@ -84,6 +84,7 @@ void note_saturation(const WorkLedger& ledger, Report& report) {
     const std::string bottleneck = busy ? busiest.name : limits.empty() ? "a limit of the protocol" : limits;
     report.work_timing[entry.name]["bottleneck"] = bottleneck;
     if (!noted.insert(bottleneck).second) continue;
+    const double growth = entry.backlog.growth_per_s;
     const std::string reason =
         busy ? fmt::format("The bottleneck is {}, busy for {:.0f}% of the time", bottleneck, busiest.share * 100)
              : fmt::format(
@@ -92,10 +93,11 @@ void note_saturation(const WorkLedger& ledger, Report& report) {
                    std::ceil(busiest.share * 100), bottleneck);
     report.notes.push_back(
         {"saturated",
-         fmt::format("the backlog of {} kept growing, by {:.3g} per second, so the latencies depend on the length of "
+         fmt::format("the backlog of {} kept growing, by {} per second, so the latencies depend on the length of "
                      "the run. {}",
-                     kind_in_words(entry.name), entry.backlog.growth_per_s, reason),
-         {{"work", entry.name}, {"backlog_growth_per_s", entry.backlog.growth_per_s}, {"bottleneck", bottleneck}}});
+                     kind_in_words(entry.name),
+                     growth < 100 ? fmt::format("{:.3g}", growth) : fmt::format("{:.0f}", growth), reason),
+         {{"work", entry.name}, {"backlog_growth_per_s", growth}, {"bottleneck", bottleneck}}});
   }
 }
 
