@@ -72,6 +72,8 @@ std::string work_line(const Report& report, const WorkCount& work) {
 }
 
 std::string series_text(const nlohmann::ordered_json& series) {
+  if (series.at("done_per_s").is_null())
+    return fmt::format("nothing to measure from {}", rounded_ns(series.at("from_ns")));
   const auto& mean = series.at("latency_ns").at("mean");
   return fmt::format("{:.4g} completed per second, {:.4g} open on average, {} mean latency, measured from {} to {}",
                      series.at("done_per_s").get<double>(), series.at("open").get<double>(),
@@ -127,8 +129,9 @@ class SummaryLines {
 std::string findings_text(const Report& report, const SummaryLines& lines, const Style& style) {
   std::string out;
   const std::size_t indent = std::string_view("  ! warning: ").size();
-  for (const std::string& warning : report.warnings)
-    out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning, LineBreaks::between_words);
+  for (const Advisory& warning : report.warnings)
+    out +=
+        lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning.text, LineBreaks::between_words);
   const auto of_test = [&](const char* key) {
     return report.cause_test.contains(key) ? report.cause_test.at(key).get<std::vector<std::string>>()
                                            : std::vector<std::string>();
@@ -140,7 +143,7 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   const std::vector<std::string> superseded = of_test("superseded_causes");
   for (const std::string& cause : report.causes)
     if (std::ranges::find(superseded, cause) == superseded.end()) out += lines.prose("    cause: ", cause);
-  for (const std::string& note : report.notes) out += lines.prose("    note: ", note);
+  for (const Advisory& note : report.notes) out += lines.prose("    note: ", note.text);
   return out;
 }
 

@@ -17,13 +17,14 @@
 #include "core/signature_count.hpp"
 #include "core/streamed_outcome.hpp"
 #include "observe/fault_recorder.hpp"
+#include "observe/user_work.hpp"
+#include "observe/work_recorder.hpp"
 #include "run/cause_tester.hpp"
 #include "run/cost_notes.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
 #include "run/long_timers.hpp"
 #include "run/streamed_run.hpp"
-#include "run/user_work.hpp"
 #include "run/work_ledger.hpp"
 #include "run/work_summary.hpp"
 #include "run/work_table.hpp"
@@ -38,27 +39,46 @@ namespace {
 
 /// Warnings fail as a check, so that every command that lists failed checks reports them.
 CheckResult strict_check(const Report& report) {
-  std::vector<std::string> all = report.result.warnings;
+  std::vector<Advisory> all(report.result.warnings.begin(), report.result.warnings.end());
   all.insert(all.end(), report.warnings.begin(), report.warnings.end());
   if (all.empty()) return {"strict", {.detail = "no warnings"}};
   const std::string count = all.size() == 1 ? "1 warning" : fmt::format("{} warnings, the first", all.size());
-  return {"strict", {.holds = false, .detail = fmt::format("{}: {}", count, all.front())}};
+  return {"strict", {.holds = false, .detail = fmt::format("{}: {}", count, all.front().text)}};
+}
+
+/// Adds the texts of a checker or source that overrides warnings() or notes().
+Advisories with_bare_texts(Advisories advisories, const std::vector<std::string>& warnings,
+                           const std::vector<std::string>& notes) {
+  const auto add = [](std::vector<Advisory>& list, const std::vector<std::string>& texts) {
+    const std::vector<std::string> known = texts_of(list);
+    for (const std::string& text : texts)
+      if (std::ranges::find(known, text) == known.end()) list.emplace_back(text);
+  };
+  add(advisories.warnings, warnings);
+  add(advisories.notes, notes);
+  return advisories;
 }
 
 /// Requires the report's checks.
 void add_checker_warnings(const CheckerSet& checkers, Report& report) {
   for (std::size_t i = 0; i < report.checks.size(); i++) {
-    for (const std::string& note : checkers[i].notes())
-      report.notes.push_back(fmt::format("`{}`: {}", report.checks[i].name, note));
-    if (!report.checks[i].verdict.holds) continue;
-    for (const std::string& warning : checkers[i].warnings())
-      report.warnings.push_back(fmt::format("`{}`: {}", report.checks[i].name, warning));
+    const CheckResult& check = report.checks[i];
+    const auto add = [&check](std::vector<Advisory>& list, std::vector<Advisory> own) {
+      for (Advisory& advisory : own) {
+        advisory.text = fmt::format("`{}`: {}", check.name, advisory.text);
+        advisory.values.emplace_back("check", check.name);
+        list.push_back(std::move(advisory));
+      }
+    };
+    Advisories advisories = with_bare_texts(checkers[i].advisories(), checkers[i].warnings(), checkers[i].notes());
+    add(report.notes, std::move(advisories.notes));
+    if (check.verdict.holds) add(report.warnings, std::move(advisories.warnings));
   }
 }
 
 /// Requires the report's checks and work.
-void add_long_timers(const Run& run, Report& report) {
-  const auto open = [](const WorkCount& work) { return work.open() > 0; };
+void add_long_timers(const Run& run, const WorkLedger& ledger, Report& report) {
+  const auto open = [&](const WorkCount& work) { return ledger.has_overdue(work); };
   const auto vacuous = [](const CheckResult& check) { return check.vacuity == Vacuity::failed; };
   if (report.result.end.interrupted) return;
   if (std::ranges::none_of(report.work, open) && std::ranges::none_of(report.checks, vacuous)) return;
@@ -89,7 +109,7 @@ WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work
   const std::size_t built_in = ledger.entries().size();
   for (const WorkAccount* account : user_work.accounts()) ledger.add(*account);
   for (std::size_t i = built_in; i < ledger.entries().size(); i++) report.user_work.push_back(ledger.entries()[i].name);
-  for (std::string& warning : user_work.warnings()) report.warnings.push_back(std::move(warning));
+  for (auto& warning : user_work.warnings()) report.warnings.emplace_back(std::move(warning));
   return ledger;
 }
 
@@ -132,10 +152,11 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty()) options.observers.push_back(&strikes);
   FaultRecorder recorder(roster);
-  options.observers.insert(options.observers.begin(), &recorder);
+  WorkRecorder work;
+  options.observers.insert(options.observers.begin(), {&recorder, &work});
   const RunFacts facts{
       roster,         scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
-      run.estimate(), &recorder};
+      run.estimate(), &recorder,     &work};
   CheckerSet checkers(scenario, facts);
   const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
   checkers.subscribe(options.observers);
@@ -146,8 +167,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   for (const WarningSourceInfo& source : warning_sources())
     if (has_family(scenario, source.family)) options.observers.push_back(sources.emplace_back(source.make()).get());
 
-  UserWork user_work(facts);
-  options.observers.push_back(&user_work);
+  const UserWork& user_work = work.source<UserWork>(facts);
 
   std::optional<DiskObserver> disks;
   if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
@@ -157,14 +177,16 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
   report.detail = detail;
-  report.warnings = strikes.missed(report.result);
+  for (auto& warning : strikes.missed(report.result)) report.warnings.emplace_back(std::move(warning));
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
   for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
     report.notes.insert(report.notes.end(), notes->begin(), notes->end());
   for (const auto& source : sources) {
-    for (std::string& warning : source->warnings(facts)) report.warnings.push_back(std::move(warning));
-    for (std::string& note : source->notes(facts)) report.notes.push_back(std::move(note));
+    const Advisories advisories =
+        with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts));
+    report.warnings.insert(report.warnings.end(), advisories.warnings.begin(), advisories.warnings.end());
+    report.notes.insert(report.notes.end(), advisories.notes.begin(), advisories.notes.end());
   }
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   report.checks = checkers.conclude(end);
@@ -183,7 +205,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   summarise_work(ledger, observed, faults, report);
-  add_long_timers(run, report);
+  add_long_timers(run, ledger, report);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }
