@@ -60,12 +60,17 @@ class DeliveryChecker : public Checker {
     violations_++;
     violation_.note(std::move(what), std::move(about));
   }
+  void fail(std::string what, Subject about, std::string_view kind, NamedValues values = {}) {
+    violations_++;
+    violation_.note(std::move(what), std::move(about), kind, std::move(values));
+  }
   bool failed() const { return violations_ > 0; }
   /// The verdict on a run of so many cases: the first violation, or `holds` if there was none.
   Verdict verdict(std::string holds, std::optional<std::uint64_t> judged = {}) const {
     if (violations_ == 0) return {true, prefix_ + holds, judged};
     Verdict verdict = violation_.verdict(judged);
     verdict.detail = prefix_ + verdict.detail;
+    verdict.values.emplace_back("violations", violations_);
     if (violations_ > 1) verdict.detail += fmt::format("; {} violations in all", violations_);
     return verdict;
   }

@@ -31,6 +31,14 @@ class Violation {
     subject_ = std::move(subject);
   }
 
+  /// The same with the verdict's kind and values.
+  void note(std::string text, Subject subject, std::string_view kind, NamedValues values = {}) {
+    if (!text_.empty()) return;
+    note(std::move(text), std::move(subject));
+    kind_ = kind;
+    values_ = std::move(values);
+  }
+
   /// What an agent did in this event: "replica[1] decided slot 3 twice at 0.2 s". Further agents and events may be
   /// behind it.
   void note(const Roster& roster, const Event& event, std::string_view what, Subject behind = {}) {
@@ -40,12 +48,25 @@ class Violation {
     note(fmt::format("{} {} at {:.6f} s", roster.name(event.agent), what, seconds(event.time)), std::move(behind));
   }
 
+  /// The same with the verdict's kind and values.
+  void note(const Roster& roster, const Event& event, std::string_view what, Subject behind, std::string_view kind,
+            NamedValues values = {}) {
+    if (!text_.empty()) return;
+    note(roster, event, what, std::move(behind));
+    kind_ = kind;
+    values_ = std::move(values);
+  }
+
   /// Requires that there is one.
-  Verdict verdict(std::optional<std::uint64_t> judged) const { return {false, text_, judged, subject_}; }
+  Verdict verdict(std::optional<std::uint64_t> judged) const {
+    return {false, text_, judged, subject_, kind_, values_};
+  }
 
  private:
   std::string text_;
   Subject subject_;
+  std::string kind_;
+  NamedValues values_;
 };
 
 }  // namespace conclave

@@ -194,7 +194,7 @@ void warn_about_unused_options(const MaelstromCommand& command, const MaelstromT
 
 /// The link faults are generated, so a warning about one line does not help. A nemesis that never acted is reported.
 void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Report& report) {
-  std::erase_if(report.warnings, [](const std::string& warning) { return warning.starts_with("`link: "); });
+  std::erase_if(report.warnings, [](const Advisory& warning) { return warning.text.starts_with("`link: "); });
   for (const std::string& fault : test.faults) {
     const std::string_view rule = maelstrom_link_rule(fault);
     bool acted = rule.empty();  // a behaviour has its own warning

@@ -127,8 +127,9 @@ class SummaryLines {
 std::string findings_text(const Report& report, const SummaryLines& lines, const Style& style) {
   std::string out;
   const std::size_t indent = std::string_view("  ! warning: ").size();
-  for (const std::string& warning : report.warnings)
-    out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning, LineBreaks::between_words);
+  for (const Advisory& warning : report.warnings)
+    out +=
+        lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning.text, LineBreaks::between_words);
   const auto of_test = [&](const char* key) {
     return report.cause_test.contains(key) ? report.cause_test.at(key).get<std::vector<std::string>>()
                                            : std::vector<std::string>();
@@ -140,7 +141,7 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   const std::vector<std::string> superseded = of_test("superseded_causes");
   for (const std::string& cause : report.causes)
     if (std::ranges::find(superseded, cause) == superseded.end()) out += lines.prose("    cause: ", cause);
-  for (const std::string& note : report.notes) out += lines.prose("    note: ", note);
+  for (const Advisory& note : report.notes) out += lines.prose("    note: ", note.text);
   return out;
 }
 

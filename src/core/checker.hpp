@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/advisory.hpp"
 #include "core/crypto.hpp"
 #include "core/event.hpp"
 #include "core/ideal_network.hpp"
@@ -55,21 +56,34 @@ struct Subject {
   std::vector<EventPlace> events;  ///< that show it
 };
 
+/// The kinds of failure for which a report follows the unit of work that the subject names.
+inline constexpr std::string_view kLateWork = "late";                ///< it ended after its deadline
+inline constexpr std::string_view kUnfinishedWork = "unfinished";    ///< it had not ended by its deadline
+inline constexpr std::string_view kFailedWork = "failed";            ///< it was given up or lost
+inline constexpr std::string_view kUnstartedWork = "never_started";  ///< it was offered, and its owner never began it
+
 struct Verdict {
   bool holds = true;
   std::string detail;                     ///< the story: what was checked, or what went wrong, when and where
   std::optional<std::uint64_t> judged{};  ///< cases that were looked at; nothing from a checker that does not count
   Subject subject{};                      ///< of a violation
+  /// How it failed, in snake case. If it is empty, the results say `holds`, `vacuous` or `violation`.
+  std::string kind{};
+  NamedValues values{};  ///< the facts behind `detail`
+  /// The property is an upper bound that a run without cases meets, so a count of 0 does not make the check vacuous.
+  bool holds_without_cases = false;
+  std::string reworded{};  ///< `detail` in the manual's terms, if it must keep other words; the console prints it
 };
 
 class Checker : public Observer {
  public:
   EventKinds interests() const override { return {EventKind::emitted}; }
   virtual Verdict conclude(const RunEnd& end) = 0;
-  /// Valid after conclude(). A run prints each warning after the checker's name, if the verdict holds.
-  virtual std::vector<std::string> warnings() const { return {}; }
-  /// The same for advice that does not fail `--strict`. It is printed whatever the verdict is.
-  virtual std::vector<std::string> notes() const { return {}; }
+  /// Valid after conclude(). A run prints each after the checker's name, and the warnings only if the verdict holds.
+  virtual Advisories advisories() const { return {}; }
+  /// The texts of advisories(). A checker can override these instead, and its texts get the kind kOtherAdvisory.
+  virtual std::vector<std::string> warnings() const { return texts_of(advisories().warnings); }
+  virtual std::vector<std::string> notes() const { return texts_of(advisories().notes); }
 };
 
 }  // namespace conclave

@@ -54,9 +54,12 @@ const std::vector<WorkTracker>& work_trackers();
 class WarningSource : public Observer {
  public:
   EventKinds interests() const override { return {EventKind::emitted}; }
-  virtual std::vector<std::string> warnings(const RunFacts& facts) const = 0;
-  /// Advice that does not fail `--strict`.
-  virtual std::vector<std::string> notes(const RunFacts&) const { return {}; }
+  virtual Advisories advisories(const RunFacts&) const { return {}; }
+  /// The texts of advisories(). A source can override these instead, and its texts get the kind kOtherAdvisory.
+  virtual std::vector<std::string> warnings(const RunFacts& facts) const {
+    return texts_of(advisories(facts).warnings);
+  }
+  virtual std::vector<std::string> notes(const RunFacts& facts) const { return texts_of(advisories(facts).notes); }
 };
 struct WarningSourceInfo {
   std::string_view name;    ///< orders the warnings, which must not depend on the order of linking

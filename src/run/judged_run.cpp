@@ -38,21 +38,40 @@ namespace {
 
 /// Warnings fail as a check, so that every command that lists failed checks reports them.
 CheckResult strict_check(const Report& report) {
-  std::vector<std::string> all = report.result.warnings;
+  std::vector<Advisory> all(report.result.warnings.begin(), report.result.warnings.end());
   all.insert(all.end(), report.warnings.begin(), report.warnings.end());
   if (all.empty()) return {"strict", {.detail = "no warnings"}};
   const std::string count = all.size() == 1 ? "1 warning" : fmt::format("{} warnings, the first", all.size());
-  return {"strict", {.holds = false, .detail = fmt::format("{}: {}", count, all.front())}};
+  return {"strict", {.holds = false, .detail = fmt::format("{}: {}", count, all.front().text)}};
+}
+
+/// Adds the texts of a checker or source that overrides warnings() or notes().
+Advisories with_bare_texts(Advisories advisories, const std::vector<std::string>& warnings,
+                           const std::vector<std::string>& notes) {
+  const auto add = [](std::vector<Advisory>& list, const std::vector<std::string>& texts) {
+    const std::vector<std::string> known = texts_of(list);
+    for (const std::string& text : texts)
+      if (std::ranges::find(known, text) == known.end()) list.emplace_back(text);
+  };
+  add(advisories.warnings, warnings);
+  add(advisories.notes, notes);
+  return advisories;
 }
 
 /// Requires the report's checks.
 void add_checker_warnings(const CheckerSet& checkers, Report& report) {
   for (std::size_t i = 0; i < report.checks.size(); i++) {
-    for (const std::string& note : checkers[i].notes())
-      report.notes.push_back(fmt::format("`{}`: {}", report.checks[i].name, note));
-    if (!report.checks[i].verdict.holds) continue;
-    for (const std::string& warning : checkers[i].warnings())
-      report.warnings.push_back(fmt::format("`{}`: {}", report.checks[i].name, warning));
+    const CheckResult& check = report.checks[i];
+    const auto add = [&check](std::vector<Advisory>& list, std::vector<Advisory> own) {
+      for (Advisory& advisory : own) {
+        advisory.text = fmt::format("`{}`: {}", check.name, advisory.text);
+        advisory.values.emplace_back("check", check.name);
+        list.push_back(std::move(advisory));
+      }
+    };
+    Advisories advisories = with_bare_texts(checkers[i].advisories(), checkers[i].warnings(), checkers[i].notes());
+    add(report.notes, std::move(advisories.notes));
+    if (check.verdict.holds) add(report.warnings, std::move(advisories.warnings));
   }
 }
 
@@ -89,7 +108,7 @@ WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work
   const std::size_t built_in = ledger.entries().size();
   for (const WorkAccount* account : user_work.accounts()) ledger.add(*account);
   for (std::size_t i = built_in; i < ledger.entries().size(); i++) report.user_work.push_back(ledger.entries()[i].name);
-  for (std::string& warning : user_work.warnings()) report.warnings.push_back(std::move(warning));
+  for (auto& warning : user_work.warnings()) report.warnings.emplace_back(std::move(warning));
   return ledger;
 }
 
@@ -157,14 +176,16 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
   report.detail = detail;
-  report.warnings = strikes.missed(report.result);
+  for (auto& warning : strikes.missed(report.result)) report.warnings.emplace_back(std::move(warning));
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
   for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
     report.notes.insert(report.notes.end(), notes->begin(), notes->end());
   for (const auto& source : sources) {
-    for (std::string& warning : source->warnings(facts)) report.warnings.push_back(std::move(warning));
-    for (std::string& note : source->notes(facts)) report.notes.push_back(std::move(note));
+    const Advisories advisories =
+        with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts));
+    report.warnings.insert(report.warnings.end(), advisories.warnings.begin(), advisories.warnings.end());
+    report.notes.insert(report.notes.end(), advisories.notes.begin(), advisories.notes.end());
   }
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   report.checks = checkers.conclude(end);

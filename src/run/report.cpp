@@ -7,6 +7,7 @@
 
 #include "core/json.hpp"
 #include "core/units.hpp"
+#include "run/advisory_json.hpp"
 #include "run/streamed_run.hpp"
 #include "run/work_summary.hpp"
 #include "scenario/yaml.hpp"
@@ -31,11 +32,20 @@ Json value_of(const Subject& subject, const Roster& roster) {
   return out;
 }
 
+std::string verdict_kind(const CheckResult& check) {
+  if (!check.verdict.kind.empty()) return check.verdict.kind;
+  if (check.vacuity != Vacuity::none) return "vacuous";
+  return check.verdict.holds ? "holds" : "violation";
+}
+
 Json value_of(const CheckResult& check, const Roster& roster) {
   const Verdict& verdict = check.verdict;
   Json out{{"name", check.name}, {"verdict", verdict.holds ? "pass" : "fail"}, {"detail", verdict.detail}};
   if (verdict.judged) out["judged"] = *verdict.judged;
   if (!verdict.holds) out["subject"] = value_of(verdict.subject, roster);
+  out["kind"] = verdict_kind(check);
+  out["values"] = named_values_json(verdict.values);
+  if (!verdict.reworded.empty()) out["reworded"] = verdict.reworded;
   return out;
 }
 
@@ -62,7 +72,7 @@ Json outcome_value(const Report& report) {
 Json verdict_value(const Report& report) {
   Json checks = Json::array();
   for (const CheckResult& check : report.checks) checks.push_back(value_of(check, report.scenario.roster));
-  std::vector<std::string> warnings = report.warnings;
+  std::vector<Advisory> warnings = report.warnings;
   warnings.insert(warnings.end(), report.result.warnings.begin(), report.result.warnings.end());
   Json out{{"scenario", report.scenario.file.string()},
            {"title", report.scenario.title},
@@ -75,8 +85,9 @@ Json verdict_value(const Report& report) {
            {"decisions_fingerprint", report.result.decisions_fingerprint.text()},
            {"verdict", report.verdict()},
            {"checks", std::move(checks)},
-           {"warnings", warnings},
-           {"notes", report.notes},
+           {"warnings", texts_of(warnings)},
+           {"notes", texts_of(report.notes)},
+           {"advisories", advisories_json(warnings, report.notes)},
            {"work", work_value(report.work)},
            {"work_timing", report.work_timing},
            {"causes", report.causes},

@@ -30,7 +30,7 @@ struct Report {
   std::vector<CheckResult> checks;
   std::vector<OutcomeResult> outcomes;
   nlohmann::ordered_json over_time{};   ///< null unless the scenario asks for it
-  std::vector<std::string> warnings{};  ///< what makes the verdict say less than it seems to
+  std::vector<Advisory> warnings{};     ///< what makes the verdict say less than it seems to
   std::vector<WorkCount> work{};
   nlohmann::ordered_json work_timing{};  ///< by kind of work: its period, rate and latencies
   std::vector<std::string> user_work{};  ///< the kinds that no outcome describes
@@ -41,7 +41,7 @@ struct Report {
   std::string folder;         ///< where the results are
   std::string command;        ///< that repeats the run
   std::string scenario_hash;  ///< of scenario.yaml; set by write_results()
-  std::vector<std::string> notes{};  ///< advice that does not make the result misleading
+  std::vector<Advisory> notes{};            ///< advice that does not make the result misleading
   std::vector<std::string> fault_causes{};  ///< those of `causes` that only say when agents were faulty
   nlohmann::ordered_json cause_test{};      ///< of a failed run, see run/cause_tester.hpp; else null
 
