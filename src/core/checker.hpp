@@ -18,6 +18,7 @@
 namespace conclave {
 
 class FaultRecorder;
+class WorkRecorder;
 
 /// What a checker or an outcome may know before the run.
 struct RunFacts {
@@ -29,6 +30,8 @@ struct RunFacts {
   const NetworkEstimate& estimate = ideal_network();      ///< see core/estimate.hpp
   /// Records the run's faults for all observers (observe/fault_timeline.hpp). Without it, each records them itself.
   FaultRecorder* faults = nullptr;
+  /// Holds the sources of the run's work ledger (observe/work_recorder.hpp). Without it, each reader keeps its own.
+  WorkRecorder* work = nullptr;
 };
 
 /// How the run came to its end.
