@@ -12,6 +12,7 @@
 
 #include <algorithm>
 
+#include "behaviours/field_names.hpp"
 #include "core/opaque_layer.hpp"
 #include "core/own_statement.hpp"
 
@@ -38,6 +39,10 @@ class Equivocate final : public Behaviour {
         share_(options.share),
         fields_(options.fields),
         camps_(deployment.seed, "equivocate camps") {}
+
+  static void check(const Options& options, const Deployment&, const Value&, Diagnostics& diagnostics) {
+    check_field_names(options.fields, "equivocate", diagnostics);
+  }
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 
+#include "behaviours/field_names.hpp"
 #include "behaviours/named_agents.hpp"
 #include "behaviours/two_instances.hpp"
 #include "core/field_transplant.hpp"
@@ -79,16 +80,11 @@ struct Alteration : Part {
 
 /// Warns of the first name in the path that no kind of record has as a field.
 void check_field_path(const std::string& path, Diagnostics& found) {
-  std::vector<std::string> known;
-  for (const std::string& kind : record_type_names())
-    for (const std::string_view name : field_names(*find_record_type(kind))) known.emplace_back(name);
   for (std::size_t begin = 0; begin <= path.size();) {
     const std::string name = path.substr(begin, path.find('.', begin) - begin);
     begin += name.size() + 1;
-    if (std::ranges::find(known, name) != known.end()) continue;
-    const std::string near = nearest(name, known);
-    return found.warn(fmt::format("`alters` with `field: {}` changes nothing, because no message has a field `{}`{}",
-                                  path, name, near.empty() ? "" : "; did you mean `" + near + "`?"));
+    if (!check_field_name(name, "faults.second_self.alters", fmt::format("`alters` with `field: {}`", path), found))
+      return;
   }
 }
 

@@ -25,6 +25,7 @@
 #include "process/shell_word.hpp"
 #include "run/cause_tester.hpp"
 #include "run/determinism_check.hpp"
+#include "run/fault_coverage.hpp"
 #include "run/judged_run.hpp"
 #include "run/output_guard.hpp"
 #include "scenario/maelstrom_scenario.hpp"
@@ -194,25 +195,30 @@ void warn_about_unused_options(const MaelstromCommand& command, const MaelstromT
 
 /// The link faults are generated, so a warning about one line does not help. A nemesis that never acted is reported.
 void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Report& report) {
-  std::erase_if(report.warnings, [](const Advisory& warning) { return warning.text.starts_with("`link: "); });
+  std::erase_if(report.warnings, [](const Advisory& warning) { return warning.kind == kIdleLinkFault; });
   for (const std::string& fault : test.faults) {
     const std::string_view rule = maelstrom_link_rule(fault);
     bool acted = rule.empty();  // a behaviour has its own warning
     for (std::size_t i = 0; i < scenario.link_faults.size(); i++)
       acted = acted || (scenario.link_faults[i].rule.name == rule && report.result.links_struck[i]);
     if (acted) continue;
-    report.warnings.push_back(fmt::format(
-        "the nemesis `{}` never acted: {}; it does not affect links to clients or to services such as `lin-kv`", fault,
-        test.nodes < 2 ? "there is only one node" : "no message between nodes was affected while it was active"));
+    report.warnings.push_back(
+        {"idle_nemesis",
+         fmt::format(
+             "the nemesis `{}` never acted: {}; it does not affect links to clients or to services such as `lin-kv`",
+             fault,
+             test.nodes < 2 ? "there is only one node" : "no message between nodes was affected while it was active"),
+         {{"nemesis", fault}}});
   }
-  if (test.rate == 0) report.warnings.emplace_back("with --rate 0 the clients start no operations");
+  if (test.rate == 0) report.warnings.emplace_back("no_operations", "with --rate 0 the clients start no operations");
 }
 
 void warn_about_final_reads(Report& report) {
   const nlohmann::ordered_json::json_pointer succeeded("/final_reads/ok");
   for (const OutcomeResult& outcome : report.outcomes)
     if (outcome.value.contains(succeeded) && outcome.value.at(succeeded) == 0)
-      report.warnings.emplace_back("no final read succeeded, so the final state of the nodes was not checked");
+      report.warnings.emplace_back("no_final_read",
+                                   "no final read succeeded, so the final state of the nodes was not checked");
 }
 
 std::filesystem::path test_folder(const MaelstromCommand& command, const MaelstromTest& test) {

@@ -134,7 +134,11 @@ int execute(const ReportCommand& command) {
     fmt::print(stderr, "conclave: warning: --cause-runs has no effect, because no scenario is run and explained\n");
   Output out = to_file ? Output(command.output) : Output::to_standard_output();
   sweeps.empty() ? write_runs(command, sources, out) : write_sweeps(sweeps, out);
-  if (to_file && is_drawing(command) && fs::path(command.output).extension() != ".svg")
+  const fs::path extension = fs::path(command.output).extension();
+  if (to_file && !is_drawing(command) && !extension.empty() && extension != ".html" && extension != ".htm")
+    fmt::print(stderr, "conclave: warning: {} holds HTML, whatever its extension; use -o FILE.html or -o FILE.svg\n",
+               command.output);
+  if (to_file && is_drawing(command) && extension != ".svg")
     fmt::print(stderr, "conclave: warning: {} holds SVG, because --from and --until draw a diagram; use -o FILE.svg\n",
                command.output);
   if (to_file) fmt::print("{}\n", command.output);

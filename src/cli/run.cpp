@@ -124,8 +124,8 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
   report.wall_time_s -= causes.wall_time_s();
   if (command.json) {
-    for (const std::string& warning : report.result.warnings)
-      fmt::print(stderr, "{}: warning: {}\n", command.file, warning);
+    for (const Advisory& warning : report.result.warnings)
+      fmt::print(stderr, "{}: warning: {}\n", command.file, warning.text);
     Output out = Output::to_standard_output();
     print_streamed_report(report, outcome, out);
     out.close();

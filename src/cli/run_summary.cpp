@@ -13,7 +13,6 @@
 #include "cli/style.hpp"
 #include "cli/wrapped_line.hpp"
 #include "core/units.hpp"
-#include "run/console_terms.hpp"
 #include "run/tcp_summary.hpp"
 #include "run/work_summary.hpp"
 
@@ -136,7 +135,7 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   };
   for (const std::string& line : of_test("summary")) {
     const std::size_t clause = line.find(": ") + 2;
-    out += lines.prose("    " + line.substr(0, clause), in_console_terms(line.substr(clause)));
+    out += lines.prose("    " + line.substr(0, clause), line.substr(clause));
   }
   const std::vector<std::string> superseded = of_test("superseded_causes");
   for (const std::string& cause : report.causes)
@@ -185,7 +184,7 @@ std::string report_text(const Report& report, bool colour) {
   title.pop_back();
   std::string out = fmt::format("{}\n", style.bold(title));
   out += style.dim(setting_text(report, summary));
-  for (const std::string& warning : report.result.warnings) out += summary.prose("  warning: ", warning);
+  for (const Advisory& warning : report.result.warnings) out += summary.prose("  warning: ", warning.text);
   if (!report.result.warnings.empty()) out += '\n';
   for (const std::string& fault : scenario.drawn) out += summary.prose("  generated fault: ", fault);
   if (!scenario.drawn.empty()) out += '\n';
@@ -194,8 +193,9 @@ std::string report_text(const Report& report, bool colour) {
   for (const CheckResult& check : report.checks) {
     const std::string head =
         fmt::format("  {} {:<{}}  ", check.verdict.holds ? style.green("✔") : style.red("✘"), check.name, width);
-    out += summary.wrapped(head, width + 6, in_console_terms(check.verdict.detail),
-                           check.verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
+    out +=
+        summary.wrapped(head, width + 6, check.verdict.reworded.empty() ? check.verdict.detail : check.verdict.reworded,
+                        check.verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
   }
   if (report.checks.empty()) out += "  no checks: the scenario lists none\n";
   out += findings_text(report, summary, style) + '\n';

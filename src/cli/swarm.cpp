@@ -7,7 +7,6 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
-#include <set>
 
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
@@ -38,17 +37,6 @@ struct SwarmCommand : SwarmOptions {
   bool strict = false;
 };
 
-/// The text without its numbers, except those of names in backquotes. Warnings about sampled values differ only there.
-std::string without_numbers(const std::string& warning) {
-  std::string rest;
-  bool quoted = false;
-  for (const char c : warning) {
-    quoted = quoted != (c == '`');
-    if (quoted || !((c >= '0' && c <= '9') || c == '.')) rest += c;
-  }
-  return rest;
-}
-
 class Swarm {
  public:
   explicit Swarm(const SwarmCommand& command) : command_(command) {}
@@ -76,34 +64,31 @@ class Swarm {
   }
 
  private:
-  /// The runs of one file that have the same warning or note, apart from its numbers.
+  /// The runs of one file that have a warning or note on the same topic.
   struct AdviceGroup {
     std::uint64_t runs = 0;
     SwarmRun first;    ///< the one with the lowest seed
-    std::string text;  ///< in that run
+    AdvisoryTopic topic;  ///< in that run
   };
-  using AdviceGroups =
-      std::map<std::pair<std::string, std::string>, AdviceGroup>;  ///< by file and text without numbers
+  using AdviceGroups = std::map<std::pair<std::string, std::string>, AdviceGroup>;  ///< by file and topic
 
-  static void count_advice(const SwarmRun& run, const std::vector<std::string>& texts, AdviceGroups& groups) {
-    std::set<std::string> counted;
-    for (const std::string& advice : texts) {
-      const std::string key = without_numbers(advice);
-      if (!counted.insert(key).second) continue;
-      AdviceGroup& group = groups[{run.file, key}];
+  static void count_advice(const SwarmRun& run, const std::vector<AdvisoryTopic>& topics, AdviceGroups& groups) {
+    for (const AdvisoryTopic& topic : topics) {
+      AdviceGroup& group = groups[{run.file, topic.key}];
       if (group.runs++ > 0 && group.first.seed < run.seed) continue;
       group.first = run;
-      group.text = advice;
+      group.topic = topic;
     }
   }
 
-  Json advice_json(const AdviceGroups& groups, const char* kind) const {
+  Json advice_json(const AdviceGroups& groups, const char* level) const {
     Json all = Json::array();
     for (const auto& [key, group] : groups)
       all.push_back({{"file", group.first.file},
                      {"runs", group.runs},
                      {"seed", group.first.seed},
-                     {kind, group.text},
+                     {level, group.topic.text},
+                     {"kind", group.topic.kind},
                      {"repeat", repeat_command(group.first)}});
     return all;
   }
@@ -111,7 +96,7 @@ class Swarm {
   static void print_advice(const AdviceGroups& groups, std::string_view label) {
     for (const auto& [key, group] : groups)
       fmt::print("{} in {} {} of {}, first with seed {}: {}\n", label, group.runs, group.runs == 1 ? "run" : "runs",
-                 group.first.file, group.first.seed, group.text);
+                 group.first.file, group.first.seed, group.topic.text);
   }
 
   void take(const SwarmRun& run) {

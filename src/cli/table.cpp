@@ -41,8 +41,20 @@ nlohmann::ordered_json stored_results(const std::filesystem::path& folder) {
   return results;
 }
 
+/// Units of work are in a file of their own.
+void reject_kind_of_work(const TableCommand& command) {
+  std::ifstream in(std::filesystem::path(command.folder) / kVerdictFile, std::ios::binary);
+  const auto verdict = parse_json<nlohmann::ordered_json>(in, BadJson::discarded);
+  if (!verdict.contains("work") || !verdict.at("work").contains(command.list)) return;
+  throw UserError(
+      fmt::format("the results have no list `{0}`\n      = {1} in the run folder has a row for each of the {0}; a run "
+                  "writes it with a trace or with --tables",
+                  command.list, kWorkTableFile));
+}
+
 int print_table(const TableCommand& command) {
   const nlohmann::ordered_json results = stored_results(command.folder);
+  reject_kind_of_work(command);
   std::string text;
   if (command.list.empty())
     for (const std::string& path : table_paths(results)) text += path + '\n';

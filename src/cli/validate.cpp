@@ -16,15 +16,19 @@ namespace conclave {
 namespace {
 
 /// Prints the errors of a scenario or a sweep.
-bool is_valid(const std::string& file) {
+bool is_valid(const std::string& file, const std::vector<std::string>& set) {
   try {
-    if (file_kind(file) == FileKind::sweep) return open_campaign(file).has_value();
+    if (file_kind(file) == FileKind::sweep) {
+      if (!set.empty()) throw UserError(file + ": --set overrides a scenario; a sweep has its own section `set`");
+      return open_campaign(file).has_value();
+    }
     require_scenario(file);
-    const Loaded loaded = GivenScenario(file).load();
+    const Loaded loaded = GivenScenario(file).load({.set = set});
     fmt::print(stderr, "{}", loaded.errors);
     if (!loaded.scenario) return false;
-    for (const std::string& warning : loaded.scenario->warnings) fmt::print(stderr, "{}: warning: {}\n", file, warning);
-    for (const std::string& note : loaded.scenario->notes) fmt::print(stderr, "{}: note: {}\n", file, note);
+    for (const Advisory& warning : loaded.scenario->warnings)
+      fmt::print(stderr, "{}: warning: {}\n", file, warning.text);
+    for (const Advisory& note : loaded.scenario->notes) fmt::print(stderr, "{}: note: {}\n", file, note.text);
     return true;
   } catch (const UserError& error) {
     fmt::print(stderr, "conclave: error: {}\n", error.what());
@@ -32,11 +36,11 @@ bool is_valid(const std::string& file) {
   }
 }
 
-int validate(const std::vector<std::string>& files) {
+int validate(const std::vector<std::string>& files, const std::vector<std::string>& set) {
   const Style style(colour_allowed(stdout));
   int exit_code = kExitOk;
   for (const std::string& file : files) {
-    if (is_valid(file)) {
+    if (is_valid(file, set)) {
       fmt::print("{}: {}\n", file, style.green("ok"));
     } else {
       exit_code = kExitUsage;
@@ -51,8 +55,10 @@ void add_validate(const Command& app) {
   auto files = std::make_shared<std::vector<std::string>>();
   const Command command = app.add("validate", "check scenarios and sweeps for errors without running them");
   command.option("FILE", *files, "scenario or sweep files").shipped().required();
+  auto set = std::make_shared<std::vector<std::string>>();
+  command.changes("--set", *set, "override one value, as in agents.replica.count=7");
   command.examples("conclave validate scenarios/consensus/*.yaml      report every error with its position");
-  command.runs([files] { return validate(*files); });
+  command.runs([files, set] { return validate(*files, *set); });
 }
 
 }  // namespace conclave

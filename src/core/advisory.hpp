@@ -43,6 +43,11 @@ std::string_view text_named(const NamedValues& values, std::string_view name);
 /// The kind of a warning or note that was given as a bare text.
 inline constexpr std::string_view kOtherAdvisory = "other";
 
+/// The kind for a setting that cannot have an effect. Its value `option` is the setting's path.
+inline constexpr std::string_view kNoEffect = "no_effect";
+
+/// Values that are texts say what it is about. Those that vary from run to run must be numbers or lists, because sweeps
+/// count advisories of the same kind and with the same texts together.
 struct Advisory {
   Advisory(std::string_view its_kind, std::string its_text, NamedValues its_values = {});
   /// Has the kind kOtherAdvisory.

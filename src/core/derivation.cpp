@@ -64,6 +64,9 @@ bool same_value(const Value& a, const Value& b) {
          std::equal(a.entries.begin(), a.entries.end(), b.entries.begin(), b.entries.end(), same_entry);
 }
 
+Derivation::Derivation(const Deployment& deployment, std::string path, Advisories& advisories)
+    : deployment_(&deployment), path_(std::move(path)), advisories_(&advisories), written_(&nothing_written()) {}
+
 Derivation::Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings)
     : deployment_(&deployment), path_(std::move(path)), warnings_(&warnings), written_(&nothing_written()) {}
 
@@ -81,16 +84,27 @@ void Derivation::at_least(std::string_view option, Duration& value, Duration wan
                           std::string_view reason) {
   at_least(option, value, std::max(wanted, needed));
   if (value >= std::min(needed, kLongestDuration)) return;
-  warn(option,
-       fmt::format("is {}, but it needs at least {}, because {}", text(value), text(rounded_up(needed)), reason));
+  warn("timer_too_short", option,
+       fmt::format("is {}, but it needs at least {}, because {}", text(value), text(rounded_up(needed)), reason),
+       {{"value_ns", value}, {"needed_ns", rounded_up(needed)}});
 }
 
-void Derivation::warn(std::string_view option, std::string_view text) {
-  warnings_->push_back(fmt::format("`{}.{}` {}", path_, option, text));
+Advisory Derivation::about(std::string_view kind, std::string_view option, std::string_view text,
+                           NamedValues values) const {
+  values.emplace(values.begin(), "option", fmt::format("{}.{}", path_, option));
+  return {kind, fmt::format("`{}.{}` {}", path_, option, text), std::move(values)};
 }
 
-void Derivation::note(std::string_view option, std::string_view text) {
-  if (notes_) notes_->push_back(fmt::format("`{}.{}` {}", path_, option, text));
+void Derivation::warn(std::string_view kind, std::string_view option, std::string_view text, NamedValues values) {
+  Advisory warning = about(kind, option, text, std::move(values));
+  if (warnings_) warnings_->push_back(warning.text);
+  if (advisories_) advisories_->warnings.push_back(std::move(warning));
+}
+
+void Derivation::note(std::string_view kind, std::string_view option, std::string_view text, NamedValues values) {
+  Advisory advice = about(kind, option, text, std::move(values));
+  if (notes_) notes_->push_back(advice.text);
+  if (advisories_) advisories_->notes.push_back(std::move(advice));
 }
 
 void Derivation::apply(std::string_view key, ProtocolCatalog::Chosen& protocol) {
@@ -104,8 +118,8 @@ void Derivation::apply(std::string_view key, LayerCatalog::Chosen& layer) {
 template <class Catalog>
 void Derivation::apply_in(std::string_view key, typename Catalog::Chosen& chosen) {
   if (!chosen.derive) return;
-  Derivation own(*deployment_, fmt::format("{}.{}", path_, key), *warnings_);
-  own.notes_ = notes_;
+  Derivation own = *this;
+  own.path_ = fmt::format("{}.{}", path_, key);
   own.written_ = chosen.written.get();
   const Value options = chosen.derive(*deployment_, own);
   if (same_value(options, chosen.options)) return;

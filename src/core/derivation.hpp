@@ -38,8 +38,10 @@ bool same_value(const Value& a, const Value& b);
 class Derivation {
  public:
   /// `path` begins the names in warnings, for example "agents.replica". References are borrowed.
+  Derivation(const Deployment& deployment, std::string path, Advisories& advisories);
+  /// The same, but it keeps only the texts of the warnings.
   Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings);
-  /// The same, but it keeps the notes.
+  /// The same, with the texts of the notes.
   Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings,
              std::vector<std::string>& notes);
 
@@ -52,10 +54,13 @@ class Derivation {
   /// The same without a warning.
   void at_least(std::string_view option, Duration& value, Duration wanted) const;
 
-  /// Adds the warning "`PATH.OPTION` TEXT" to the run.
-  void warn(std::string_view option, std::string_view text);
-  /// Adds the note "`PATH.OPTION` TEXT", which does not fail `--strict`.
-  void note(std::string_view option, std::string_view text);
+  /// Adds the warning "`PATH.OPTION` TEXT" to the run. Its first value is `option`, with that path.
+  void warn(std::string_view kind, std::string_view option, std::string_view text, NamedValues values = {});
+  /// Adds such a note, which does not fail `--strict`.
+  void note(std::string_view kind, std::string_view option, std::string_view text, NamedValues values = {});
+  void warn(std::string_view option, std::string_view text) { warn("unsuitable_option", option, text); }
+  void note(std::string_view option, std::string_view text) { note("option_advice", option, text); }
+  void no_effect(std::string_view option, std::string_view text) { note(kNoEffect, option, text); }
 
   /// Derives the options of a configured protocol or layer in place. `key` is its name in warnings. A layer's
   /// CompanionOptions are derived without this call, before the layer's own hook runs. Throws UserError if the hook
@@ -67,9 +72,12 @@ class Derivation {
   template <class Catalog>
   void apply_in(std::string_view key, typename Catalog::Chosen& chosen);
 
+  Advisory about(std::string_view kind, std::string_view option, std::string_view text, NamedValues values) const;
+
   const Deployment* deployment_;
   std::string path_;
-  std::vector<std::string>* warnings_;
+  Advisories* advisories_ = nullptr;
+  std::vector<std::string>* warnings_ = nullptr;
   std::vector<std::string>* notes_ = nullptr;
   const Value* written_;
 };

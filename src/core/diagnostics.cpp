@@ -77,13 +77,14 @@ void Diagnostics::error(Location at, std::string message, std::string hint) {
   all_.push_back({at, std::move(message), std::move(hint)});
 }
 
-void Diagnostics::note(std::string message) {
-  if (std::find(notes_.begin(), notes_.end(), message) == notes_.end()) notes_.push_back(std::move(message));
+void Diagnostics::note(std::string_view kind, std::string message, NamedValues values) {
+  advisories_.note(kind, message, std::move(values));
+  if (notes_.size() < advisories_.notes.size()) notes_.push_back(std::move(message));
 }
 
-void Diagnostics::warn(std::string message) {
-  if (std::find(warnings_.begin(), warnings_.end(), message) == warnings_.end())
-    warnings_.push_back(std::move(message));
+void Diagnostics::warn(std::string_view kind, std::string message, NamedValues values) {
+  advisories_.warn(kind, message, std::move(values));
+  if (warnings_.size() < advisories_.warnings.size()) warnings_.push_back(std::move(message));
 }
 
 std::string Diagnostics::text(std::string_view file, std::string_view source,

@@ -4,8 +4,10 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "core/advisory.hpp"
 #include "core/value.hpp"
 
 namespace conclave {
@@ -24,9 +26,13 @@ class Diagnostics {
   /// The same error at the same place is noted once.
   void error(Location at, std::string message, std::string hint = {});
   /// Advice that does not make the result misleading. It is no error, and does not fail `--strict`.
-  void note(std::string message);
+  void note(std::string_view kind, std::string message, NamedValues values = {});
   /// A reason why the result may mislead. It is no error, but fails `--strict`.
-  void warn(std::string message);
+  void warn(std::string_view kind, std::string message, NamedValues values = {});
+  /// The same with the kind kOtherAdvisory.
+  void note(std::string message) { note(kOtherAdvisory, std::move(message)); }
+  void warn(std::string message) { warn(kOtherAdvisory, std::move(message)); }
+  const Advisories& advisories() const { return advisories_; }
   const std::vector<std::string>& notes() const { return notes_; }
   const std::vector<std::string>& warnings() const { return warnings_; }
   /// Whether there are no errors.
@@ -42,7 +48,8 @@ class Diagnostics {
  private:
   std::vector<Diagnostic> all_;
   std::size_t left_out_ = 0;
-  std::vector<std::string> notes_;
+  Advisories advisories_;
+  std::vector<std::string> notes_;  ///< the texts of `advisories_`
   std::vector<std::string> warnings_;
 };
 

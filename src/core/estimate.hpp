@@ -30,6 +30,8 @@ struct AgentsEstimate {
   Duration every{};                 ///< the shortest time between two requests of one agent; 0 without a workload
   Duration sync{};                  ///< that most syncs of their disks stay below; 0 without a disk
   Bandwidth download{0};            ///< of an access link towards the agent; 0 if it equals `bandwidth`
+  std::uint32_t host_cores = 0;     ///< the most cores of one of their hosts; 0 means unknown
+  std::uint32_t own_cores = 0;      ///< the same, divided among the agents of that host and rounded down
 
   /// The time that an access link needs for this many bytes.
   Duration transmission(std::uint64_t bytes) const;

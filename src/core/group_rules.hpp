@@ -25,7 +25,8 @@ struct ConfiguredGroup {
   double clock_drift = 0;
 };
 
-/// Reports errors to `diagnostics`, and appends warnings. Options may be invalid if `diagnostics` is not empty.
+/// Reports errors, warnings and notes to `diagnostics`. Texts that it appends to `warnings` get the kind
+/// kOtherAdvisory. Options may be invalid if `diagnostics` is not empty.
 using GroupRule = void (*)(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
                            std::vector<std::string>& warnings);
 
@@ -33,5 +34,7 @@ using GroupRule = void (*)(std::span<const ConfiguredGroup> groups, Diagnostics&
 bool add_group_rule(std::string_view name, GroupRule rule);
 void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
                        std::vector<std::string>& warnings);
+void apply_group_rules(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
+                       std::vector<Advisory>& warnings);
 
 }  // namespace conclave

@@ -95,7 +95,9 @@ void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics)
   for (const Param& param : params_) {
     if (!param.same_as.empty() && map.find(param.name) && map.find(param.same_as))
       diagnostics.note(
-          fmt::format("`{}` and `{}` set the same option, and the later one applies", param.name, param.same_as));
+          "repeated_option",
+          fmt::format("`{}` and `{}` set the same option, and the later one applies", param.name, param.same_as),
+          {{"option", param.name}, {"same_as", param.same_as}});
     if (param.required && !map.find(param.name)) {
       diagnostics.error(map.at, fmt::format("missing key `{}` ({}): {}", param.name, param.type, param.meaning));
     }

@@ -37,13 +37,13 @@ void record_changes(const Chosen& loaded, const Chosen& derived, Value& group) {
 /// `path` is that of the group.
 template <class Chosen>
 void note_long_timers(const Chosen& loaded, const Chosen& derived, const Deployment& deployment,
-                      const std::string& path, std::vector<std::string>& notes) {
+                      const std::string& path, std::vector<Advisory>& notes) {
   const std::string own = path + "." + loaded.name;
   std::vector<DerivedTimer> timers = derived_timers(&loaded.options, derived.options, own);
   const auto derive = [&](const NetworkEstimate& estimate) -> std::vector<DerivedTimer> {
     const Deployment other{
         .roster = deployment.roster, .group = deployment.group, .self = deployment.self, .estimate = estimate};
-    std::vector<std::string> ignored;
+    Advisories ignored;
     Chosen again = loaded;
     try {
       Derivation(other, path, ignored).apply(again.name, again);
@@ -52,7 +52,7 @@ void note_long_timers(const Chosen& loaded, const Chosen& derived, const Deploym
     }
     return derived_timers(&loaded.options, again.options, own);
   };
-  if (std::optional<std::string> note = long_timer_note(timers, derive, deployment.estimate, deployment.roster))
+  if (std::optional<Advisory> note = long_timer_note(timers, derive, deployment.estimate, deployment.roster))
     notes.push_back(std::move(*note));
 }
 
@@ -65,7 +65,7 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
     const Group& group = scenario_.roster.groups()[stacks.size()];
     const Deployment deployment{
         .roster = scenario_.roster, .group = group, .self = group.agents.first, .estimate = estimate};
-    Derivation derivation(deployment, "agents." + section.name, warnings_, notes_);
+    Derivation derivation(deployment, "agents." + section.name, advisories_);
     Stack& stack = stacks.emplace_back(Stack{section.protocol, section.layers});
     try {
       for (LayerCatalog::Chosen& layer : stack.layers) derivation.apply(layer.name, layer);
@@ -74,8 +74,8 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
       throw PlatformError(error.what());
     }
     for (std::size_t i = 0; i < stack.layers.size(); i++)
-      note_long_timers(section.layers[i], stack.layers[i], deployment, "agents." + section.name, notes_);
-    note_long_timers(section.protocol, stack.protocol, deployment, "agents." + section.name, notes_);
+      note_long_timers(section.layers[i], stack.layers[i], deployment, "agents." + section.name, advisories_.notes);
+    note_long_timers(section.protocol, stack.protocol, deployment, "agents." + section.name, advisories_.notes);
   }
   stacks_ = std::move(stacks);
 }

@@ -27,17 +27,15 @@ class DerivedOptions {
   const Stack& stack(std::size_t group) const;
   /// As NetworkEstimate::options().
   const Value* find(std::string_view group, std::string_view component) const;
-  /// About values that the user set and that cannot work.
-  const std::vector<std::string>& warnings() const { return warnings_; }
-  const std::vector<std::string>& notes() const { return notes_; }
+  /// Those of the components' hooks, and the notes about long timers.
+  const Advisories& advisories() const { return advisories_; }
   /// The scenario's resolved form with the derived values. Requires derive().
   Value resolved() const;
 
  private:
   const Scenario& scenario_;
   std::vector<Stack> stacks_;  ///< empty until all are derived
-  std::vector<std::string> warnings_;
-  std::vector<std::string> notes_;
+  Advisories advisories_;
 };
 
 }  // namespace conclave

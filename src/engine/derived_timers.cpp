@@ -118,8 +118,8 @@ std::vector<DerivedTimer> derived_timers(const Value* loaded, const Value& deriv
   return found;
 }
 
-std::optional<std::string> long_timer_note(const std::vector<DerivedTimer>& timers, const DeriveTimers& derive,
-                                           const NetworkEstimate& estimate, const Roster& roster) {
+std::optional<Advisory> long_timer_note(const std::vector<DerivedTimer>& timers, const DeriveTimers& derive,
+                                        const NetworkEstimate& estimate, const Roster& roster) {
   const auto first = std::ranges::find_if(timers, is_far_above_default);
   if (first == timers.end()) return std::nullopt;
   std::vector<std::string> causes = causes_of(*first, derive, estimate, roster);
@@ -129,7 +129,8 @@ std::optional<std::string> long_timer_note(const std::vector<DerivedTimer>& time
   for (auto other = first + 1; other != timers.end(); ++other)
     if (is_far_above_default(*other))
       note += fmt::format("; `{}` is {}", other->path.substr(other->path.rfind('.') + 1), text(other->value));
-  return note;
+  return Advisory("long_timer", std::move(note),
+                  {{"option", first->path}, {"value_ns", first->value}, {"default_ns", *first->plain}});
 }
 
 }  // namespace conclave

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/advisory.hpp"
 #include "core/estimate.hpp"
 #include "core/roster.hpp"
 
@@ -26,7 +27,7 @@ using DeriveTimers = std::function<std::vector<DerivedTimer>(const NetworkEstima
 
 /// A note if one of a component's `timers` is at least 1 s and 10 times its default. The reason is found by deriving
 /// them again without each property of the deployment in turn, so it holds for any component.
-std::optional<std::string> long_timer_note(const std::vector<DerivedTimer>& timers, const DeriveTimers& derive,
-                                           const NetworkEstimate& estimate, const Roster& roster);
+std::optional<Advisory> long_timer_note(const std::vector<DerivedTimer>& timers, const DeriveTimers& derive,
+                                        const NetworkEstimate& estimate, const Roster& roster);
 
 }  // namespace conclave

@@ -163,6 +163,8 @@ void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, 
   costs.sign = std::max(costs.sign, scaled_by(scenario_.crypto.sign, slowdown));
   costs.verify = std::max(costs.verify, scaled_by(scenario_.crypto.verify, slowdown));
   costs.speed = least_known(costs.speed, ComputeSpeed{static_cast<std::uint64_t>(machine.speed)});
+  costs.host_cores = std::max(costs.host_cores, machine.cores);
+  costs.own_cores = std::max(costs.own_cores, machine.cores / agents_on_[host]);
   if (routes_.on_demand()) return;
   // Flows share their host's link; messages have one link per agent.
   const std::uint32_t users = scenario_.network.model == NetworkModel::flow ? agents_on_[host] : 1;

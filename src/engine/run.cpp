@@ -128,6 +128,20 @@ struct Run::Parts {
   }
 };
 
+namespace {
+
+std::optional<Advisory> transfers_note(const Simulation& simulation) {
+  const std::uint64_t transfers = simulation.metrics.transfers;
+  if (!simulation.tcp || transfers == 0) return std::nullopt;
+  return Advisory("transfers_without_tcp",
+                  fmt::format("`network.transport` and link faults apply only to messages, so they did not slow the {} "
+                              "bulk transfer{} of task data",
+                              transfers, transfers == 1 ? "" : "s"),
+                  {{"transfers", transfers}});
+}
+
+}  // namespace
+
 Run::Run(const Scenario& scenario) {
   prepare_memory();
   std::vector<std::string> warnings;
@@ -151,12 +165,12 @@ Value Run::resolved() const {
   return parts_->simulation->options->resolved();
 }
 
-const std::vector<std::string>& Run::option_warnings() const {
-  return parts_->simulation->options->warnings();
+const std::vector<Advisory>& Run::option_warnings() const {
+  return parts_->simulation->options->advisories().warnings;
 }
 
-const std::vector<std::string>& Run::option_notes() const {
-  return parts_->simulation->options->notes();
+const std::vector<Advisory>& Run::option_notes() const {
+  return parts_->simulation->options->advisories().notes;
 }
 
 RunResult Run::start(const RunOptions& options) {
@@ -180,8 +194,10 @@ RunResult Run::start(const RunOptions& options) {
   RunResult result;
   result.end = end_of_run(simulation, executor);
   if (const EarlyEnd& early = simulation.early_end; early.by != kNobody) {
-    result.notes.push_back(fmt::format("{} ended the run at {}", simulation.scenario.roster.name(early.by),
-                                       rounded(early.requested - kStartOfRun)));
+    const std::string by = simulation.scenario.roster.name(early.by);
+    result.notes.push_back({"ended_by_agent",
+                            fmt::format("{} ended the run at {}", by, rounded(early.requested - kStartOfRun)),
+                            {{"agents", std::vector{by}}, {"time_ns", early.requested}}});
   } else if (!executor.interrupted() && !executor.has_activities()) {
     report_idle_run(simulation, options.observers);
   }
@@ -194,16 +210,18 @@ RunResult Run::start(const RunOptions& options) {
   if (!simulation.scenario.outages.empty()) {
     std::vector<std::string> names;
     for (const auto* host : parts_->hosts) names.push_back(host->get_name());
-    for (std::string& note : unused_outages(simulation.scenario, names)) result.notes.push_back(std::move(note));
+    for (std::string& note : unused_outages(simulation.scenario, names))
+      result.notes.push_back({kNoEffect, std::move(note), {{"option", "outages"}}});
   }
   result.fingerprint = EventStream::fingerprint(logs);
   result.decisions_fingerprint = EventStream::decisions_fingerprint(logs);
   result.metrics = simulation.metrics;
-  result.warnings = parts_->warnings;
+  for (const std::string& warning : parts_->warnings) result.warnings.emplace_back("platform_file", warning);
   result.links_struck = simulation.link_faults.struck();
   const TrunkLoads& trunks = simulation.tcp ? simulation.tcp->core().loads() : executor.trunk_loads();
   if (!simulation.tcp) trunks.report(result.warnings);
   if (auto note = simulation.slow_start.text()) result.notes.push_back(std::move(*note));
+  if (auto note = transfers_note(simulation)) result.notes.push_back(std::move(*note));
   if (simulation.tcp) simulation.tcp->conclude(result.metrics.tcp ? *result.metrics.tcp : result.metrics.tcp.emplace());
   note_usage(simulation, parts_->hosts, trunks, result.last_event, result.metrics, result.warnings);
   return result;

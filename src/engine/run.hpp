@@ -30,9 +30,9 @@ struct RunResult {
   Hash128 decisions_fingerprint;  ///< of decisions only
   Metrics metrics;
   std::uint64_t events = 0;
-  std::vector<std::string> warnings;  ///< what of the platform does not count, a line each
+  std::vector<Advisory> warnings;     ///< what of the platform does not count, a line each
   std::vector<bool> links_struck;     ///< by entry of the scenario's link faults: it was about some message
-  std::vector<std::string> notes{};   ///< advice about the network model, a line each
+  std::vector<Advisory> notes{};      ///< advice about the network model, a line each
 };
 
 /// A platform that is ready to run: what is known before the first event, for the head of the trace.
@@ -56,10 +56,10 @@ class Run {
   const NetworkEstimate& estimate() const;
   /// Scenario::resolved with the options that were derived from the estimate.
   Value resolved() const;
-  /// One line for each option that the user set to a value that cannot work.
-  const std::vector<std::string>& option_warnings() const;
+  /// One for each option that the user set to a value that cannot work.
+  const std::vector<Advisory>& option_warnings() const;
   /// Advice from the derivation of options.
-  const std::vector<std::string>& option_notes() const;
+  const std::vector<Advisory>& option_notes() const;
   /// Requires that it has not been called before.
   RunResult start(const RunOptions& options);
 

@@ -437,7 +437,7 @@ Execution ScheduleRunner::execute(const Scenario& timed, Observer* observer) {
   if (end.interrupted) execution.cut_at = end.at;
   std::vector<CheckResult> results = checkers.conclude(end);
   for (std::uint32_t i = 0; i < results.size(); i++) {
-    if (results[i].verdict.judged == 0 && !results[i].violated() && results[i].vacuity != Vacuity::expected)
+    if (results[i].vacuity == Vacuity::failed || results[i].vacuity == Vacuity::family_absent)
       execution.vacuous.push_back(i);
     // An exception in a user's module is the cause of whatever else fails.
     if (results[i].violated() && (!execution.failure || results[i].name == "no_exceptions"))

@@ -94,9 +94,9 @@ std::string fail_as_vacuous(const std::string& file, const std::vector<std::stri
 std::string loading_warnings(const std::string& file, const std::vector<std::string>& set) {
   const Loaded loaded = load_scenario(file, {.set = set});
   if (!loaded.scenario) throw std::runtime_error(loaded.errors);
-  Json warnings = loaded.scenario->warnings;
+  Json warnings = texts_of(loaded.scenario->warnings);
   const Run run(*loaded.scenario);
-  for (const std::string& warning : run.option_warnings()) warnings.push_back(warning);
+  for (const Advisory& warning : run.option_warnings()) warnings.push_back(warning.text);
   return json_line(warnings);
 }
 

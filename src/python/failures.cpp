@@ -99,8 +99,12 @@ class ExceptionCheck final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     for (const FinalCall* call : final_calls) call->finish(end);
     record_unobserved();
-    if (!failures.first) return {.detail = "no Python code raised an exception"};
-    Verdict verdict{.holds = false, .detail = failures.first->detail};
+    if (!failures.first) return {.detail = "no Python code raised an exception", .judged = roster_.size()};
+    Verdict verdict{.holds = false,
+                    .detail = failures.first->detail,
+                    .judged = roster_.size(),
+                    .kind = "exception",
+                    .values = {{"exceptions", failures.count}}};
     if (failures.count > 1) verdict.detail += fmt::format("\nand {} more", failures.count - 1);
     if (failures.first->agent != kNobody) verdict.subject.agents = {failures.first->agent};
     if (event_) verdict.subject.events = {*event_};
@@ -126,17 +130,22 @@ class PythonWarnings final : public WarningSource, public IdleRunReader {
   EventKinds interests() const override { return {}; }
   void observe(const Event&) override {}
   void note_idle_run() override { idle_ = true; }
-  std::vector<std::string> warnings(const RunFacts& facts) const override { return texts("run_warnings", 0, facts); }
-  std::vector<std::string> notes(const RunFacts& facts) const override { return texts("run_notes", 1, facts); }
 
- private:
-  /// The result of a function, and one part of the report on waiting tasks.
-  std::vector<std::string> texts(const char* function, std::size_t part, const RunFacts& facts) const {
+  Advisories advisories(const RunFacts& facts) const override {
     if (exception_checks == 0) return {};
-    auto found = runtime(function)().as<std::vector<std::string>>();
+    Advisories found{collected("run_warnings"), collected("run_notes")};
     if (!idle_ || failures.first) return found;  // an exception explains why others wait
     if (waiting_.empty()) waiting_ = waiting_tasks(facts);
-    found.insert(found.end(), waiting_.at(part).begin(), waiting_.at(part).end());
+    for (const std::string& text : waiting_.at(0)) found.warn("deadlocked_tasks", text);
+    for (const std::string& text : waiting_.at(1)) found.note("waiting_tasks", text);
+    return found;
+  }
+
+ private:
+  static std::vector<Advisory> collected(const char* function) {
+    std::vector<Advisory> found;
+    for (const auto& entry : runtime(function)().as<std::vector<std::vector<std::string>>>())
+      found.emplace_back(entry.at(1), entry.at(0));
     return found;
   }
 

@@ -58,12 +58,35 @@ class HostedChecker final : public HostedObserver<Checker> {
     const bool concluded = call(end.at, nullptr, [&](const Object& self) {
       const Object result = instance_.entry().described["conclude"](self, handled_, end.interrupted);
       verdict = {result["holds"].as<bool>(), result["detail"].as<std::string>(), result["judged"].as<std::uint64_t>()};
+      verdict.kind = result["kind"].as<std::string>();
+      verdict.values = values_in(result["values"].as<std::string>());
       for (const Object& place : elements_of(result["events"].get())) add_event(place, verdict.subject);
     });
-    return concluded ? verdict : Verdict{.holds = false, .detail = *instance_.failure()};
+    return concluded ? verdict
+                     : Verdict{.holds = false,
+                               .detail = *instance_.failure(),
+                               .judged = std::max<std::uint64_t>(handled_, 1),
+                               .kind = "exception"};
   }
 
  private:
+  /// From a JSON object of numbers and texts.
+  static NamedValues values_in(const std::string& text) {
+    NamedValues values;
+    const auto object = parse_json<nlohmann::ordered_json>(text);
+    for (const auto& [name, value] : object.items()) {
+      if (value.is_string())
+        values.emplace_back(name, value.get<std::string>());
+      else if (value.is_number_unsigned())
+        values.emplace_back(name, value.get<std::uint64_t>());
+      else if (value.is_number_integer())
+        values.emplace_back(name, value.get<std::int64_t>());
+      else
+        values.emplace_back(name, value.get<double>());
+    }
+    return values;
+  }
+
   static void add_event(const Object& place, Subject& subject) {
     const auto numbers = place.as<std::vector<std::int64_t>>();
     if (numbers.size() != 3) wrong_type(place.get(), "a value of `self.event`");

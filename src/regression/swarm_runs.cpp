@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/json.hpp"
 #include "core/units.hpp"
 #include "process/jobs.hpp"
 #include "run/judged_run.hpp"
@@ -12,9 +13,8 @@ namespace conclave {
 
 namespace {
 
-/// The output of a child process has its warnings and notes, each between one of these marks and kAdviceEnd, and then
-/// the finding.
-constexpr char kWarningMark = 'w', kNoteMark = 'n', kAdviceEnd = '\0';
+/// The output of a child process has its warnings and notes as JSON, this mark, and then the finding.
+constexpr char kAdviceEnd = '\0';
 
 /// Runs in the child process.
 std::string output_of_run(const std::string& file, const Overrides& overrides) {
@@ -28,23 +28,23 @@ std::string output_of_run(const std::string& file, const Overrides& overrides) {
   if (!finding.empty())
     for (const std::string& fault : loaded.scenario->drawn) finding += fmt::format("drawn: {}\n", fault);
   std::ranges::replace(finding, kAdviceEnd, ' ');
-  std::string output;
-  const auto add = [&output](char mark, const std::vector<std::string>& texts) {
-    for (const std::string& advice : texts) output += mark + advice + kAdviceEnd;
-  };
-  add(kWarningMark, loaded.scenario->warnings);
-  add(kWarningMark, run.option_warnings());
-  add(kNoteMark, loaded.scenario->notes);
-  add(kNoteMark, run.option_notes());
-  return output + finding;
+  Advisories all{loaded.scenario->warnings, loaded.scenario->notes};
+  all.warnings.insert(all.warnings.end(), run.option_warnings().begin(), run.option_warnings().end());
+  all.notes.insert(all.notes.end(), run.option_notes().begin(), run.option_notes().end());
+  return json_line(advisories_json(all.warnings, all.notes)) + kAdviceEnd + finding;
 }
 
 /// Divides the output of a child process into the warnings, the notes and the finding.
 void read_output(const std::string& output, SwarmRun& run) {
-  std::size_t begin = 0;
-  for (std::size_t end; (end = output.find(kAdviceEnd, begin)) != std::string::npos; begin = end + 1)
-    (output[begin] == kNoteMark ? run.notes : run.warnings).push_back(output.substr(begin + 1, end - begin - 1));
-  run.finding = output.substr(begin);
+  const std::size_t end = output.find(kAdviceEnd);
+  run.finding = output.substr(end + 1);
+  if (end == std::string::npos) return;
+  const auto advisories = parse_json<nlohmann::ordered_json>(std::string_view(output).substr(0, end));
+  std::vector<std::string> warnings, notes;
+  for (const auto& advisory : advisories)
+    (advisory.at("level") == "note" ? notes : warnings).push_back(advisory.at("text"));
+  run.warnings = advisory_topics(warnings, advisories);
+  run.notes = advisory_topics(notes, advisories);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/time.hpp"
+#include "run/advisory_json.hpp"
 
 namespace conclave {
 
@@ -25,8 +26,8 @@ struct SwarmRun {
   std::uint64_t seed = 0;
   std::string finding;  ///< failed checks, a crash or a timeout, in whole lines; empty if the run passed
   double wall_time_s = 0;
-  std::vector<std::string> warnings{};  ///< from loading the scenario with its sampled faults
-  std::vector<std::string> notes{};     ///< likewise
+  std::vector<AdvisoryTopic> warnings{};  ///< from loading the scenario with its sampled faults
+  std::vector<AdvisoryTopic> notes{};     ///< likewise
 };
 
 /// Calls `report` as each run ends. An interrupt ends it early.

@@ -6,7 +6,6 @@
 
 #include "core/diagnostics.hpp"
 #include "core/json.hpp"
-#include "run/console_terms.hpp"
 #include "trace/result_path.hpp"
 
 namespace conclave {
@@ -25,7 +24,7 @@ void judge_check(const ExpectedCheck& expected, const SortedJson& results, std::
     last = fmt::format("{}: {}", check.at("verdict").get<std::string>(), check.at("detail").get<std::string>());
     const bool met = check.at("verdict") == wanted;
     verdict_met = verdict_met || met;
-    for (const std::string& words : {last, in_console_terms(last)})
+    for (const std::string& words : {last, fmt::format("{}: {}", wanted, check.value("reworded", ""))})
       words_met = words_met || (met && words.find(expected.says) != std::string::npos);
   }
   if (!found) {

@@ -226,10 +226,13 @@ Explanation tell(const CausalTrace& trace, const TracedFailure& check) {
                       : contradictory_decisions(trace, evidence) ? tell_of_decisions(trace, evidence[0], evidence[1])
                                                                  : Telling(trace, check).story();
   if (story.sentence.empty()) {
-    story.sentence = with_job_names(check.detail, trace.roster());
+    story.sentence = check.detail;
     if (!story.sentence.ends_with('.')) story.sentence += '.';
   }
-  if (story.stall) story.agents = agents_named(story.sentence, trace.roster());
+  if (story.stall)
+    for (const auto* agents : {&check.agents, &check.mentioned})
+      for (const std::uint32_t one : *agents)
+        if (std::ranges::find(story.agents, one) == story.agents.end()) story.agents.push_back(one);
   std::ranges::stable_sort(story.steps, {},
                            [&](const ExplanationStep& step) { return std::pair(step.time_in(trace), step.row); });
   return story;

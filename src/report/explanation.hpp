@@ -70,6 +70,9 @@ struct TracedFailure {
   std::vector<std::uint32_t> agents{};                         ///< of its subject
   std::map<std::string, std::uint64_t, std::less<>> things{};  ///< of its subject
   KnownFaults faults{};
+  std::optional<std::string> kind{};        ///< nothing in the results of earlier versions
+  std::vector<std::uint32_t> mentioned{};   ///< the agents among its values
+  std::optional<std::uint32_t> receiver{};  ///< its value `receiver`
 };
 
 /// Tells why a check has failed.

@@ -48,7 +48,7 @@ std::map<std::uint32_t, Holder> holders_of(const CausalTrace& trace, const UnitP
 /// The trace has no overlay. So these are the peers that the checker names, and then those that were in contact.
 std::vector<std::uint32_t> likely_neighbours(const CausalTrace& trace, const TracedFailure& check,
                                              const TracedUnit& message) {
-  std::vector<std::uint32_t> peers = agents_named(check.detail, trace.roster());
+  std::vector<std::uint32_t> peers = check.mentioned;
   std::erase(peers, message.owner);
   std::set<std::uint32_t> contacts;
   for (const CausalTraceRow& row : trace.rows())

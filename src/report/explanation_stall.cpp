@@ -28,13 +28,8 @@ constexpr std::size_t kObstaclesMax = 4;
 constexpr std::size_t kArrowsOfKindMax = 8;
 constexpr std::size_t kStallArrowsMax = 32;
 
-bool says_any(std::string_view detail, std::string_view texts) {
-  for (;;) {
-    const std::size_t bar = texts.find('|');
-    if (detail.find(texts.substr(0, bar)) != std::string_view::npos) return true;
-    if (bar == std::string_view::npos) return false;
-    texts.remove_prefix(bar + 1);
-  }
+bool is_about_stuck_work(std::string_view kind) {
+  return kind == kLateWork || kind == kUnfinishedWork || kind == kFailedWork || kind == kUnstartedWork;
 }
 
 /// The unit that the check's subject names, by its number or its first event.
@@ -48,10 +43,7 @@ std::optional<TracedUnit> named_unit(const CausalTrace& trace, const WorkPath& p
   }
   if (!unit || !path.has_receiver()) return unit;
   const auto other = std::ranges::find_if(check.agents, [&](std::uint32_t one) { return one != unit->owner; });
-  if (other != check.agents.end())
-    unit->receiver = *other;
-  else if (const std::vector<std::uint32_t> named = agents_named(check.detail, trace.roster()); !named.empty())
-    unit->receiver = named.front();
+  unit->receiver = other != check.agents.end() ? *other : check.receiver.value_or(unit->owner);
   return unit;
 }
 
@@ -60,10 +52,11 @@ std::optional<UnitProgress> stuck_unit(const CausalTrace& trace, const TracedFai
   const PropertyKind property = checker ? checker->traits.checker.property : PropertyKind::undeclared;
   const bool liveness = property == PropertyKind::liveness;
   const bool may_be_late = liveness || (property == PropertyKind::undeclared && check.evidence.size() == 1);
+  const bool stuck = check.kind ? is_about_stuck_work(*check.kind) : liveness;
   for (const WorkPath& path : work_paths()) {
     if (checker && !path.family.empty() && checker->family != path.family && checker->family != "any") continue;
     std::optional<TracedUnit> unit;
-    if (path.says.empty() ? may_be_late : says_any(check.detail, path.says)) unit = named_unit(trace, path, check);
+    if (stuck || (may_be_late && !path.needs_kind)) unit = named_unit(trace, path, check);
     if (unit)
       if (UnitProgress progress(trace, *unit); !progress.reached().empty()) return progress;
     // Without events, as when nothing has ended at all, the oldest open unit is the one to look at.

@@ -88,16 +88,6 @@ std::string agents_text(const std::set<std::uint32_t>& agents, const Roster& ros
   return names.size() <= kLengthMax ? names : fmt::format("{} agents", agents.size());
 }
 
-std::vector<std::uint32_t> agents_named(std::string_view text, const Roster& roster) {
-  std::vector<std::uint32_t> agents;
-  for (std::size_t close = text.find(']'); close != text.npos; close = text.find(']', close + 1)) {
-    const std::size_t begin = text.find_last_of(" (`", close) + 1;
-    const std::optional<AgentId> id = roster.agent_called(text.substr(begin, close + 1 - begin));
-    if (id && std::ranges::find(agents, index(*id)) == agents.end()) agents.push_back(index(*id));
-  }
-  return agents;
-}
-
 std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names) {
   std::string who = agent_name(row.agent, trace.roster());
   const std::string what = spoken(trace.subject(row));
@@ -157,22 +147,6 @@ std::string_view in_words(DropReason reason) {
     case DropReason::undecodable: return "its bytes were corrupted";
   }
   return "the receiver has crashed";  // CausalTraceRow::ignored()
-}
-
-std::string with_job_names(std::string_view detail, const Roster& roster) {
-  constexpr std::string_view kJob = "job ";
-  std::string out;
-  for (std::size_t at = detail.find(kJob); at != detail.npos; at = detail.find(kJob)) {
-    out += detail.substr(0, at + kJob.size());
-    detail.remove_prefix(at + kJob.size());
-    std::uint64_t id = 0;
-    const char* end = std::from_chars(detail.data(), detail.data() + detail.size(), id).ptr;
-    const std::uint64_t owner = id >> 32;  // the lower half is the owner's number for the job
-    if (owner == 0 || owner >= roster.size()) continue;
-    out += fmt::format("{} of {}", id & 0xffffffffu, roster.name(agent(owner)));
-    detail.remove_prefix(static_cast<std::size_t>(end - detail.data()));
-  }
-  return out += detail;
 }
 
 std::string spoken(std::string_view name) {

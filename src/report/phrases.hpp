@@ -29,17 +29,11 @@ std::string in_words(const std::set<std::uint32_t>& agents, const Roster& roster
 /// The same, but a long list is given as its length.
 std::string agents_text(const std::set<std::uint32_t>& agents, const Roster& roster);
 
-/// The agents whose names stand in a text, in that order.
-std::vector<std::uint32_t> agents_named(std::string_view text, const Roster& roster);
-
 /// The value of a JSON object at a path such as `epoch.term`, as it is written; empty if there is none.
 std::string_view value_at(std::string_view object, std::string_view path);
 
 /// Of a message that will not arrive: `lost in transit`.
 std::string_view in_words(DropReason reason);
-
-/// A checker's detail with job ids written as `job 1 of owner[0]`.
-std::string with_job_names(std::string_view detail, const Roster& roster);
 
 /// The kind of a message or record as people say it: `pre prepare`.
 std::string spoken(std::string_view name);

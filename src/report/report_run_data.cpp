@@ -183,6 +183,14 @@ TracedFailure traced_check(const Json& check, const CausalTrace& trace, const Kn
       failed.agents.push_back(index(*id));
   for (const auto& [thing, number] : subject.items())
     if (number.is_number_unsigned()) failed.things.emplace(thing, number.get<std::uint64_t>());
+  if (check.contains("kind")) failed.kind = check.at("kind").get<std::string>();
+  const Json values = check.value("values", Json::object());
+  for (const auto& [key, value] : values.items())
+    for (const Json& name : value) {  // a scalar is its own only element
+      const auto id = name.is_string() ? trace.roster().agent_called(name.get<std::string>()) : std::nullopt;
+      if (id) failed.mentioned.push_back(index(*id));
+      if (id && key == "receiver") failed.receiver = index(*id);
+    }
   return failed;
 }
 
@@ -338,8 +346,6 @@ ReportPage report_of_run(const RunResults& run) {
     about["down"] = down_json(explained.down);
     about["leaders"] = leaders_json(*trace);
     about["roster"] = roster_json(*trace);
-    for (Json& check : about["verdict"]["checks"])
-      check["detail"] = with_job_names(check.value("detail", ""), trace->roster());
     about["names"] = trace->names();
     about["lost"] = lost_json(about, *trace);
     about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};

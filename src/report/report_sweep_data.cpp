@@ -16,6 +16,7 @@
 #include "sweep/axis.hpp"
 #include "sweep/precision_tally.hpp"
 #include "sweep/store.hpp"
+#include "sweep/tally.hpp"
 
 namespace conclave {
 
@@ -70,9 +71,20 @@ class SweepTable {
   static Json result_of(const RunRecord& run) {
     Json checks = Json::array();
     for (const FailedCheck& check : run.failed_checks) checks.push_back(Json::array({check.name, check.detail}));
-    return {{"status", run.status},     {"reason", run.reason},
-            {"verdict", run.verdict},   {"failed_checks", std::move(checks)},
-            {"warnings", run.warnings}, {"notes", run.notes}};
+    const RunTopics topics(run);
+    const auto listed = [](const std::vector<AdvisoryTopic>& all) {
+      Json list = Json::array();
+      for (const AdvisoryTopic& topic : all) list.push_back(Json::array({topic.key, topic.text, topic.kind}));
+      return list;
+    };
+    return {{"status", run.status},
+            {"reason", run.reason},
+            {"verdict", run.verdict},
+            {"failed_checks", std::move(checks)},
+            {"warnings", run.warnings},
+            {"notes", run.notes},
+            {"warning_topics", listed(topics.warnings)},
+            {"note_topics", listed(topics.notes)}};
   }
 
   /// Most runs end alike, so each distinct result is stored once.

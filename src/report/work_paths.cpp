@@ -16,83 +16,11 @@ namespace {
 
 using StageMark = WorkStage::Mark;
 
-std::vector<WorkPath> consensus_paths() {
-  return {{"consensus",
-           "request",
-           "request {0} of {1}",
-           "",
-           {{"", "", "", "its turn in the client", StageMark::offer, true},
-            {"request_issued", "", "request", "a leader to propose it"},
-            {"proposed", "", "", "a quorum of votes", StageMark::of_slot},
-            {"decided", "", "", "earlier slots to be executed", StageMark::of_slot},
-            {"executed", "client", "request", "enough replies"},
-            {"request_completed", "", "request"}}},
-          {"consensus",
-           "broadcast",
-           "broadcast {0} of {1}",
-           "due at",
-           {{"broadcast_started", "", "number", "a quorum of votes"},
-            {"broadcast_delivered", "origin", "number", "", StageMark::at_receiver}}}};
-}
-
-std::vector<WorkPath> allocation_paths() {
-  return {{"auction",
-           "task",
-           "task {0} of {1}",
-           "tasks were done|neither done|ended only|within",
-           {{"auction_opened", "", "tasks", "a feasible bid", StageMark::each_attempt},
-            {"task_awarded", "", "task", "its winner to accept it", StageMark::each_attempt},
-            {"task_held", "auctioneer", "task", "its winner's result"},
-            {"task_closed", "", "task"}}},
-          {"auction",
-           "",
-           "the bundle of {1}",
-           "has not agreed",
-           {{"bundles_begun", "", "", "agreement with its neighbours"}, {"bundle_agreed", "", ""}}},
-          {"hierarchy",
-           "job",
-           "job {0} of {1}",
-           "too late|has not ended",
-           {{"job_submitted", "*", "job", "a root to start it"},
-            {"job_started", "*", "job", "a free worker", StageMark::record, true},
-            {"task_started", "*", "job", "the results of its tasks"},
-            {"job_finished", "*", "job", "its result to reach the owner"},
-            {"job_accepted", "*", "job"}}}};
-}
-
-std::vector<WorkPath> messaging_paths() {
-  return {{"delivery",
-           "message",
-           "message {0} of {1}",
-           "was given up|neither received|allows",
-           {{"message_submitted", "", "number", "its arrival"},
-            {"message_held", "", "", "an earlier message", StageMark::consequence, true},
-            {"message_received", "message.author", "message.number", "", StageMark::at_receiver}}},
-          {"gossip",
-           "",
-           "the message of {1}",
-           "",
-           {{"gossip_published", "", "id", "a peer to forward it"},
-            {"gossip_received", "*", "id", "", StageMark::at_receiver}}},
-          {"membership",
-           "",
-           "the failure of {1}",
-           "the deadline",
-           {{"", "", "", "a probe to fail", StageMark::failure},
-            {"member_suspected", "member", "", "the suspicion to time out"},
-            {"member_dead", "member", "", "the news of the declaration"},
-            {"member_dead", "member", "", "", StageMark::at_receiver}}},
-          {"maelstrom",
-           "",
-           "the operation of {1}",
-           "",
-           {{"operation_begun", "", "process", "a reply"}, {"operation_ended", "", "process"}}},
-          {"",
-           "",
-           "{0} of {1}",
-           "",
-           {{"work_unit_started", "", "kind number", "its end"}, {"work_unit_ended", "owner", "kind number"}}}};
-}
+const bool registered = add_work_path(
+    {.family = "",
+     .thing = "",
+     .name = "{0} of {1}",
+     .stages = {{"work_unit_started", "", "kind number", "its end"}, {"work_unit_ended", "owner", "kind number"}}});
 
 bool is_stage_record(const CausalTrace& trace, const WorkStage& stage, const CausalTraceRow& row) {
   if (stage.mark == StageMark::offer) return row.kind == EventKind::requested;
@@ -127,24 +55,6 @@ std::vector<std::string> stage_numbers(const CausalTrace& trace, const WorkStage
 }
 
 }  // namespace
-
-bool WorkPath::has_receiver() const {
-  return stages.back().mark == StageMark::at_receiver;
-}
-
-const WorkStage& WorkPath::beginning() const {
-  return stages[stages.front().mark == StageMark::offer ? 1 : 0];
-}
-
-std::span<const WorkPath> work_paths() {
-  static const std::vector<WorkPath> paths = [] {
-    std::vector<WorkPath> all;
-    for (const auto& some : {consensus_paths(), allocation_paths(), messaging_paths()})
-      all.insert(all.end(), some.begin(), some.end());
-    return all;
-  }();
-  return paths;
-}
 
 std::string TracedUnit::name(const Roster& roster) const {
   // The lower half of a job's id is its owner's number for it.

@@ -1,50 +1,17 @@
-// The stages that each kind of work passes, by the records that mark them, and one unit's way through these stages.
+// One unit's way through the stages of its kind of work (core/work_path.hpp).
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/work_path.hpp"
 #include "report/causal_trace.hpp"
 
 namespace conclave {
-
-struct WorkStage {
-  enum class Mark : std::uint8_t {
-    record,        ///< with the unit's owner and number
-    at_receiver,   ///< the same, emitted by the unit's receiver
-    each_attempt,  ///< the same, and it takes the unit back from a later stage
-    of_slot,       ///< a record with the slot and the value that contain the request
-    consequence,   ///< a record at the receiver that the unit's messages led to
-    offer,         ///< the workload's request
-    failure,       ///< the owner goes down
-  };
-  std::string_view record;
-  std::string_view owner;   ///< its field; empty for the emitting agent, `*` if the number is unique
-  std::string_view number;  ///< its fields, separated by spaces
-  std::string_view waits_for{};
-  Mark mark = Mark::record;
-  bool queue = false;  ///< earlier units are served first
-};
-
-struct WorkPath {
-  std::string_view family;  ///< empty for any
-  std::string_view thing;   ///< the key of the unit's number in a verdict's subject
-  std::string_view name;    ///< a format with the number and the owner
-  /// If the family's checker also has other failures: texts of those that are about lateness, separated by `|`.
-  std::string_view says;
-  std::vector<WorkStage> stages;  ///< the last one ends the unit
-
-  bool has_receiver() const;
-  /// The first stage that the unit's owner marks.
-  const WorkStage& beginning() const;
-};
-
-std::span<const WorkPath> work_paths();
 
 struct TracedUnit {
   const WorkPath* path = nullptr;

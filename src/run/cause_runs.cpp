@@ -39,6 +39,7 @@ const RepeatedRun* CauseRuns::with(const FaultSet& faults) {
   result.at("fingerprint").get_to(run->fingerprint);
   result.at("checks").get_to(run->checks);
   result.at("details").get_to(run->details);
+  result.at("reworded").get_to(run->reworded);
   return &*run;
 }
 
@@ -75,6 +76,7 @@ std::string CauseRuns::perform(const FaultSet& faults) const {
   for (const CheckResult& check : report.checks) {
     result["checks"].push_back(state_of(check));
     result["details"].push_back(check.verdict.detail);
+    result["reworded"].push_back(check.verdict.reworded);
   }
   std::string bytes;
   nlohmann::ordered_json::to_cbor(result, bytes);

@@ -22,6 +22,7 @@ struct RepeatedRun {
   std::string fingerprint;
   std::vector<CheckState> checks;
   std::vector<std::string> details;
+  std::vector<std::string> reworded;  ///< see Verdict
 };
 
 /// Requires a process that has not made a Run.

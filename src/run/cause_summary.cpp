@@ -35,7 +35,8 @@ struct AlikeChecks {
 std::vector<AlikeChecks> alike_checks(const SummaryJson& checks) {
   const auto conclusion = [](SummaryJson check) {
     check.erase("name");
-    if (check.at("result") == "needs_faults") check.at("without_faults").erase("detail");
+    if (check.at("result") == "needs_faults")
+      for (const char* text : {"detail", "reworded"}) check.at("without_faults").erase(text);
     return check;
   };
   std::vector<AlikeChecks> groups;
@@ -58,7 +59,7 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
   const SummaryJson& fault_free = check.at("without_faults");
   if (check.at("result") == "fails_without_faults")
     return lines.push_back(fmt::format("tested: {} without any fault too ({}): {}", fail, runs,
-                                       fault_free.at("detail").get<std::string>()));
+                                       fault_free.value("reworded", fault_free.at("detail").get<std::string>())));
   lines.push_back(fmt::format("tested: {} only with faults{} ({})", fail,
                               fault_free.at("verdict") == "pass" ? "" : "; without them nothing is checked", runs));
   const auto add = [&](const char* role) {

@@ -46,6 +46,8 @@ CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, std::ui
   check["result"] = *roles.fails_without_faults ? "fails_without_faults" : "needs_faults";
   check["without_faults"] = {{"verdict", fault_free.checks.at(position) == CheckState::holds ? "pass" : "fail"},
                              {"detail", fault_free.details.at(position)}};
+  if (const std::string& reworded = fault_free.reworded.at(position); !reworded.empty())
+    check["without_faults"]["reworded"] = reworded;
   if (*roles.fails_without_faults) return check;
   check["necessary"] = roles.necessary;
   check["redundant"] = roles.redundant;

@@ -47,6 +47,7 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
     Verdict& verdict = result.verdict;
     if (!verdict.judged && verdict.holds && has_no_subject(result.name)) verdict.judged = 0;
     if (verdict.judged != 0 || result.violated()) continue;
+    if (verdict.holds && verdict.holds_without_cases && !has_no_subject(result.name)) continue;
     if (!verdict.holds) {  // the checker itself fails when it is vacuous, and only `expect` overrides that
       verdict.holds = scenario_ && vacuity_of(result.name) == Vacuity::expected;
       result.vacuity = verdict.holds ? Vacuity::expected : Vacuity::failed;

@@ -20,23 +20,27 @@ constexpr std::uintmax_t kTraceBytesNoted = 100'000'000;
 
 }  // namespace
 
-std::optional<std::string> signing_note(const Report& report, std::uint64_t signatures) {
+std::optional<Advisory> signing_note(const Report& report, std::uint64_t signatures) {
   if (signatures < kSignaturesNoted || signatures * kMessagesPerSignature < report.result.metrics.messages_sent)
     return std::nullopt;
-  return fmt::format(
-      "making {} Ed25519 signatures is a large part of this run's CPU time; `crypto: {{ signatures: modelled }}` has "
-      "the same simulated costs and is faster, but changes the fingerprint",
-      rounded_count(signatures));
+  return Advisory("signing_cost",
+                  fmt::format("making {} Ed25519 signatures is a large part of this run's CPU time; `crypto: {{ "
+                              "signatures: modelled }}` has "
+                              "the same simulated costs and is faster, but changes the fingerprint",
+                              rounded_count(signatures)),
+                  {{"signatures", signatures}});
 }
 
-std::optional<std::string> trace_size_note(const Report& report) {
+std::optional<Advisory> trace_size_note(const Report& report) {
   std::error_code missing;
   const std::uintmax_t bytes = std::filesystem::file_size(std::filesystem::path(report.folder) / kTraceFile, missing);
   if (missing || bytes < kTraceBytesNoted) return std::nullopt;
-  return fmt::format(
-      "the trace takes {}; `--compress` makes it about 15 times smaller, and `--no-trace` omits it and keeps all other "
-      "results except work_units.csv",
-      rounded_bytes(bytes));
+  return Advisory("large_trace",
+                  fmt::format("the trace takes {}; `--compress` makes it about 15 times smaller, and `--no-trace` "
+                              "omits it and keeps all other "
+                              "results except work_units.csv",
+                              rounded_bytes(bytes)),
+                  {{"bytes", bytes}});
 }
 
 }  // namespace conclave

@@ -10,9 +10,9 @@
 namespace conclave {
 
 /// If real signatures take most of the time of a long run. It depends only on counts, so equal runs get equal notes.
-std::optional<std::string> signing_note(const Report& report, std::uint64_t signatures);
+std::optional<Advisory> signing_note(const Report& report, std::uint64_t signatures);
 
 /// If the run folder holds a large uncompressed trace.
-std::optional<std::string> trace_size_note(const Report& report);
+std::optional<Advisory> trace_size_note(const Report& report);
 
 }  // namespace conclave

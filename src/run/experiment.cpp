@@ -18,9 +18,11 @@ ExperimentResult result_of(nlohmann::json all) {
   ExperimentResult result;
   result.passed = all.at("verdict") == "pass";
   for (const nlohmann::json& check : all.at("checks"))
-    result.checks.push_back({check.at("name"), check.at("verdict") == "pass", check.at("detail")});
+    result.checks.push_back(
+        {check.at("name"), check.at("verdict") == "pass", check.at("detail"), check.at("kind"), check.at("values")});
   all.at("warnings").get_to(result.warnings);
   all.at("notes").get_to(result.notes);
+  result.advisories = all.at("advisories");
   all.at("fingerprint").get_to(result.fingerprint);
   all.at("decisions_fingerprint").get_to(result.decisions_fingerprint);
   result.metrics = all.at("metrics");

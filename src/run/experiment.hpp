@@ -30,6 +30,8 @@ struct ExperimentCheck {
   std::string name;
   bool passed = false;
   std::string detail;
+  std::string kind{};       ///< `holds`, `vacuous`, `violation`, or the checker's own word for the failure
+  nlohmann::json values{};  ///< an object with the facts behind `detail`
 };
 
 struct ExperimentResult {
@@ -42,6 +44,7 @@ struct ExperimentResult {
   nlohmann::json outcome;          ///< as in outcome.json
   nlohmann::json all;              ///< the object that `conclave run --json` prints
   std::vector<std::string> notes;  ///< advice that does not fail `strict`
+  nlohmann::json advisories{};     ///< the warnings and notes, each as `{level, kind, text, values}`
 
   /// Throws ExperimentError if the scenario has no such check.
   const ExperimentCheck& check(std::string_view name) const;

@@ -8,6 +8,7 @@
 #include "core/diagnostics.hpp"
 #include "core/fault_events.hpp"
 #include "core/meaning.hpp"
+#include "core/moment.hpp"
 #include "core/record.hpp"
 
 namespace conclave {
@@ -51,9 +52,52 @@ std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent,
   return why + "; kinds sent: " + spoken;
 }
 
+void collect_phases(const Value& value, std::set<std::string>& phases) {
+  for (const Value& item : value.items) collect_phases(item, phases);
+  for (const Value::Entry& entry : value.entries) {
+    const Value* phase = entry.key == "when" && entry.value.is_map() ? entry.value.find("phase") : nullptr;
+    if (phase) phases.insert(phase->text);
+    collect_phases(entry.value, phases);
+  }
+}
+
 }  // namespace
 
+FaultCoverage::FaultCoverage(const Scenario& scenario, Roster& roster)
+    : scenario_(scenario), roster_(roster), struck_(scenario.faults.size()) {
+  if (const Value* faults = scenario.resolved.find("faults")) collect_phases(*faults, named_phases_);
+}
+
+EventKinds FaultCoverage::interests() const {
+  if (named_phases_.empty()) return {EventKind::emitted};
+  return {EventKind::emitted, EventKind::sent};
+}
+
+Advisories FaultCoverage::unknown_phases() const {
+  Advisories found;
+  const std::vector<std::string> sent(sent_phases_.begin(), sent_phases_.end());
+  for (const std::string& phase : named_phases_) {
+    Moment moment;
+    moment.phase = phase;
+    if (sent.empty() ||
+        std::ranges::any_of(sent, [&](const std::string& one) { return moment.covers({.phase = one}); }))
+      continue;
+    const std::string near = nearest(phase, sent);
+    const std::string problem =
+        fmt::format("a fault names the phase `{}`, which no message had: {}", phase, suggestion(phase, sent));
+    const NamedValues values{{"option", "faults.when.phase"}, {"name", phase}, {"nearest", near}};
+    near.empty() ? found.note("unknown_name", problem, values) : found.warn("unknown_name", problem, values);
+  }
+  return found;
+}
+
 void FaultCoverage::observe(const Event& event) {
+  if (event.kind == EventKind::sent) {
+    for (const Record* part = event.record.get(); part; part = part->enclosed())
+      if (const std::string_view phase = part->meaning().phase; !phase.empty() && !sent_phases_.contains(phase))
+        sent_phases_.emplace(phase);
+    return;
+  }
   const auto* injected = event.record->as<FaultInjected>();
   if (!injected) return;
   if (scenario_.suspects.contains(event.agent)) roster_.mark(event.agent, fault_class_of(injected->behaviour));
@@ -64,28 +108,32 @@ void FaultCoverage::observe(const Event& event) {
   }
 }
 
-std::vector<std::string> FaultCoverage::missed(const RunResult& result) const {
+std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
   const SentKinds sent = result.metrics.sent_by_kind.by_name();
-  std::vector<std::string> all;
+  std::vector<Advisory> all;
   for (std::size_t i = 0; i < struck_.size(); i++) {
     if (struck_[i]) continue;
     const BehaviourFault& fault = scenario_.faults[i];
     std::vector<std::string> kinds;
     if (const Value* named = fault.behaviour.options.find("kinds"))
       for (const Value& kind : named->items) kinds.push_back(kind.text);
-    all.push_back(fmt::format("`behaviour: {}` of {} never triggered: {}", fault.behaviour.name, fault.written,
-                              reason(kinds, sent,
-                                     kinds.empty() ? "nothing that it applies to happened while it was active"
-                                                   : "no such message was sent by these agents while it was active")));
+    all.push_back({"idle_behaviour",
+                   fmt::format("`behaviour: {}` of {} never triggered: {}", fault.behaviour.name, fault.written,
+                               reason(kinds, sent,
+                                      kinds.empty() ? "nothing that it applies to happened while it was active"
+                                                    : "no such message was sent by these agents while it was active")),
+                   {{"behaviour", fault.behaviour.name}, {"selection", fault.written}}});
   }
   for (std::size_t i = 0; i < scenario_.link_faults.size(); i++) {
     if (result.links_struck[i]) continue;
     const LinkFault& fault = scenario_.link_faults[i];
     std::vector<std::string> kinds;
     for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
-    all.push_back(fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
-                              fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
-                              reason(kinds, sent, "it selected no message while it was active")));
+    all.push_back({kIdleLinkFault,
+                   fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
+                               fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
+                               reason(kinds, sent, "it selected no message while it was active")),
+                   {{"link", fault.rule.name}, {"line", fault.line}}});
   }
   return all;
 }

@@ -2,6 +2,7 @@
 // faulty from then on, so this observer must come before the checkers.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,22 +13,27 @@
 
 namespace conclave {
 
+inline constexpr std::string_view kIdleLinkFault = "idle_link_fault";
+
 class FaultCoverage final : public Observer {
  public:
   /// `roster` is the one that the checkers read.
-  FaultCoverage(const Scenario& scenario, Roster& roster)
-      : scenario_(scenario), roster_(roster), struck_(scenario.faults.size()) {}
+  FaultCoverage(const Scenario& scenario, Roster& roster);
 
-  EventKinds interests() const override { return {EventKind::emitted}; }
+  EventKinds interests() const override;
   void observe(const Event& event) override;
 
-  /// A sentence for each entry of `faults` that never triggered. It suggests kinds of messages that were sent.
-  std::vector<std::string> missed(const RunResult& result) const;
+  /// A warning for each entry of `faults` that never triggered. It suggests kinds of messages that were sent.
+  std::vector<Advisory> missed(const RunResult& result) const;
+  /// Reports each `phase` of a fault that no message had. Only a name close to that of another phase is a warning.
+  Advisories unknown_phases() const;
 
  private:
   const Scenario& scenario_;
   Roster& roster_;
   std::vector<char> struck_;  ///< by entry of the agents' faults
+  std::set<std::string> named_phases_;
+  std::set<std::string, std::less<>> sent_phases_;
 };
 
 }  // namespace conclave

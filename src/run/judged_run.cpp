@@ -36,13 +36,23 @@ namespace conclave {
 
 namespace {
 
-/// Warnings fail as a check, so that every command that lists failed checks reports them.
+/// Warnings fail as a check, so that every command that lists failed checks reports them. Its one case is the run.
 CheckResult strict_check(const Report& report) {
-  std::vector<Advisory> all(report.result.warnings.begin(), report.result.warnings.end());
+  std::vector<Advisory> all = report.result.warnings;
   all.insert(all.end(), report.warnings.begin(), report.warnings.end());
-  if (all.empty()) return {"strict", {.detail = "no warnings"}};
+  if (all.empty()) return {"strict", {.detail = "no warnings", .judged = 1}};
   const std::string count = all.size() == 1 ? "1 warning" : fmt::format("{} warnings, the first", all.size());
-  return {"strict", {.holds = false, .detail = fmt::format("{}: {}", count, all.front().text)}};
+  return {"strict",
+          {.holds = false,
+           .detail = fmt::format("{}: {}", count, all.front().text),
+           .judged = 1,
+           .kind = "warnings",
+           .values = {{"warnings", all.size()}, {"first", all.front().kind}}}};
+}
+
+void add_advisories(const Advisories& advisories, Report& report) {
+  report.warnings.insert(report.warnings.end(), advisories.warnings.begin(), advisories.warnings.end());
+  report.notes.insert(report.notes.end(), advisories.notes.begin(), advisories.notes.end());
 }
 
 /// Adds the texts of a checker or source that overrides warnings() or notes().
@@ -56,6 +66,18 @@ Advisories with_bare_texts(Advisories advisories, const std::vector<std::string>
   add(advisories.warnings, warnings);
   add(advisories.notes, notes);
   return advisories;
+}
+
+/// Requires the report's checks.
+void add_absent_families(Report& report) {
+  for (const CheckResult& check : report.checks) {
+    if (check.vacuity != Vacuity::family_absent) continue;
+    const std::string_view family = find_component(CheckerKind::kName, check.name)->family;
+    report.warnings.push_back(
+        {"family_absent",
+         fmt::format("`{}` judged nothing: no agent runs a protocol of the {} family", check.name, family),
+         {{"check", check.name}, {"family", family}}});
+  }
 }
 
 /// Requires the report's checks.
@@ -149,7 +171,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   detail.auxiliary_work = scenario.over_time || files.work_table;
   Roster roster = scenario.roster;
   FaultCoverage strikes(scenario, roster);
-  if (!scenario.faults.empty()) options.observers.push_back(&strikes);
+  if (!scenario.faults.empty() || !scenario.link_faults.empty()) options.observers.push_back(&strikes);
   FaultRecorder recorder(roster);
   options.observers.insert(options.observers.begin(), &recorder);
   const RunFacts facts{
@@ -176,23 +198,17 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
   report.detail = detail;
-  for (auto& warning : strikes.missed(report.result)) report.warnings.emplace_back(std::move(warning));
+  report.warnings = strikes.missed(report.result);
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
   for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
     report.notes.insert(report.notes.end(), notes->begin(), notes->end());
-  for (const auto& source : sources) {
-    const Advisories advisories =
-        with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts));
-    report.warnings.insert(report.warnings.end(), advisories.warnings.begin(), advisories.warnings.end());
-    report.notes.insert(report.notes.end(), advisories.notes.begin(), advisories.notes.end());
-  }
+  add_advisories(strikes.unknown_phases(), report);
+  for (const auto& source : sources)
+    add_advisories(with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts)), report);
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   report.checks = checkers.conclude(end);
-  for (const CheckResult& check : report.checks)
-    if (check.vacuity == Vacuity::family_absent)
-      report.warnings.push_back(fmt::format("`{}` judged nothing: no agent runs a protocol of the {} family",
-                                            check.name, find_component(CheckerKind::kName, check.name)->family));
+  add_absent_families(report);
   add_checker_warnings(checkers, report);
   add_outcomes(outcomes, files.outcome, report);
   std::vector<const Outcome*> observed;

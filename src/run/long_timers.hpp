@@ -11,6 +11,6 @@ namespace conclave {
 
 /// A warning that names them, if there are any. `derived` is Run::resolved(). Most such timers do no harm, so the
 /// warning is for runs that leave work undone.
-std::optional<std::string> long_timers_warning(const Scenario& scenario, const Value& derived);
+std::optional<Advisory> long_timers_warning(const Scenario& scenario, const Value& derived);
 
 }  // namespace conclave

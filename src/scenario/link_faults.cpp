@@ -130,9 +130,11 @@ void note_endless_stall(const LinkFault& fault, std::string_view name, Draft& dr
   if (fault.probability != Probability::of(1) || (fault.when && fault.when->nth)) return;
   if (std::ranges::any_of(fault.kinds, &RecordType::datagram)) return;
   draft.diagnostics.note(
+      "endless_tcp_stall",
       fmt::format("the `{}`{} also drops each retransmission by TCP, so all later messages of those connections wait "
                   "until `network.user_timeout`: give it an `until`, or use `behaviour: omit`",
-                  name, fault.line > 0 ? fmt::format(" in line {}", fault.line) : ""));
+                  name, fault.line > 0 ? fmt::format(" in line {}", fault.line) : ""),
+      {{"link", name}, {"line", fault.line}});
 }
 
 }  // namespace

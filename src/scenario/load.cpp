@@ -80,8 +80,9 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   fill_in(draft, file);
   Scenario& scenario = draft.scenario;
   if (diagnostics.empty()) report_unused_settings(scenario, diagnostics);
-  scenario.warnings.insert(scenario.warnings.end(), diagnostics.warnings().begin(), diagnostics.warnings().end());
-  scenario.notes.insert(scenario.notes.end(), diagnostics.notes().begin(), diagnostics.notes().end());
+  const Advisories& found = diagnostics.advisories();
+  scenario.warnings.insert(scenario.warnings.end(), found.warnings.begin(), found.warnings.end());
+  scenario.notes.insert(scenario.notes.end(), found.notes.begin(), found.notes.end());
   return std::move(draft.scenario);
 }
 

@@ -127,15 +127,19 @@ class OverlayBuilder {
   void add_notes(const std::string& name, const GraphFile& graph, const Overlay* renumbered, bool placed) {
     const Roster& roster = draft_.scenario.roster;
     if (renumbered)
-      draft_.diagnostics.note(fmt::format("{}: the nodes become agents in sorted order, from `{}` as {} to `{}` as {}",
+      draft_.diagnostics.note("input_file",
+                              fmt::format("{}: the nodes become agents in sorted order, from `{}` as {} to `{}` as {}",
                                           name, graph.nodes.front().label, roster.name(renumbered->member(0)),
-                                          graph.nodes.back().label, roster.name(renumbered->member(members_ - 1))));
+                                          graph.nodes.back().label, roster.name(renumbered->member(members_ - 1))),
+                              {{"file", name}});
     std::vector<EdgeColumn> unused = time_columns(graph.table);
     if (unused.empty()) unused = bandwidth_columns(graph.table);
     if (!placed && !unused.empty())
       draft_.diagnostics.note(
+          "input_file",
           fmt::format("{0}: an overlay does not use the column `{1}`; `platform: {{ graph: {{ file: {0} }} }}` does",
-                      name, unused.front().title));
+                      name, unused.front().title),
+          {{"file", name}});
   }
 
   Draft& draft_;
@@ -170,11 +174,15 @@ void warn_if_disconnected(const Overlay& overlay, Scenario& scenario) {
   if (*largest == overlay.size()) return;
   const auto inside = static_cast<std::uint32_t>(largest - sizes.begin());
   const auto outside = std::find_if(components.begin(), components.end(), [&](auto each) { return each != inside; });
-  scenario.warnings.push_back(fmt::format(
-      "the overlay of `{}` is disconnected: it has {} components, and the largest holds {} of {} members; for "
-      "example, there is no path from {} to {}",
-      overlay.name(), std::count_if(sizes.begin(), sizes.end(), [](std::uint32_t size) { return size > 0; }), *largest,
-      overlay.size(), scenario.roster.name(overlay.member(inside)), scenario.roster.name(overlay.member(*outside))));
+  scenario.warnings.push_back(
+      {"disconnected_overlay",
+       fmt::format(
+           "the overlay of `{}` is disconnected: it has {} components, and the largest holds {} of {} members; for "
+           "example, there is no path from {} to {}",
+           overlay.name(), std::count_if(sizes.begin(), sizes.end(), [](std::uint32_t size) { return size > 0; }),
+           *largest, overlay.size(), scenario.roster.name(overlay.member(inside)),
+           scenario.roster.name(overlay.member(*outside))),
+       {{"overlay", overlay.name()}, {"largest", *largest}, {"members", overlay.size()}}});
 }
 
 }  // namespace

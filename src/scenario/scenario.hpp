@@ -241,8 +241,8 @@ struct Scenario {
   std::optional<OverTimeSection> over_time;
   std::vector<CheckerCatalog::Chosen> checks;
   std::vector<std::string> expected_to_pass;  ///< checkers that `expect` names so, even if they find nothing to judge
-  std::vector<std::string> warnings;          ///< found while loading
-  std::vector<std::string> notes;             ///< found while loading; they do not fail `strict`
+  std::vector<Advisory> warnings;             ///< found while loading
+  std::vector<Advisory> notes;                ///< found while loading; they do not fail `strict`
 
   Roster roster;  ///< the groups' agents, faulty ones marked
   /// Not marked: whom a fault may find at a moment of the protocol, such as whoever is elected. They are honest until

@@ -120,9 +120,11 @@ std::vector<std::uint64_t> written_weights(const StakeSection& stake, const Grou
   }
   if (scaled.exponent != 0 || scaled.rounded)
     draft.diagnostics.note(
+        "scaled_stake",
         fmt::format("the weights of `{}` are its amounts of stake times 1e{}{}{}", group.name, scaled.exponent,
                     scaled.rounded ? ", rounded" : "",
-                    scaled.vanished > 0 ? fmt::format("; {} of them became 0", scaled.vanished) : ""));
+                    scaled.vanished > 0 ? fmt::format("; {} of them became 0", scaled.vanished) : ""),
+        {{"group", group.name}, {"exponent", scaled.exponent}, {"vanished", scaled.vanished}});
   return std::move(scaled.weights);
 }
 

@@ -221,7 +221,9 @@ class StakeSelector {
     constexpr std::size_t kNamesListed = 4;
     if (names.empty()) {
       std::string text = fmt::format("`{}` selects no member, and a fault without agents is left out", term.text);
-      return asks_for_nobody_ ? draft_.diagnostics.note(std::move(text)) : draft_.diagnostics.warn(std::move(text));
+      const NamedValues values{{"selection", term.text}};
+      return asks_for_nobody_ ? draft_.diagnostics.note("empty_selection", std::move(text), values)
+                              : draft_.diagnostics.warn("empty_selection", std::move(text), values);
     }
     const Stake stake(group);
     std::uint64_t weight = 0;
@@ -230,7 +232,12 @@ class StakeSelector {
                                     ? join_text(names, ", ")
                                     : fmt::format("{} members", std::ranges::count(selected, true));
     draft_.diagnostics.note(
-        fmt::format("`{}` selects {}, with a stake of {}", term.text, members, stake_text(weight, stake.total())));
+        "stake_selection",
+        fmt::format("`{}` selects {}, with a stake of {}", term.text, members, stake_text(weight, stake.total())),
+        {{"selection", term.text},
+         {"members", std::ranges::count(selected, true)},
+         {"stake", weight},
+         {"total_stake", stake.total()}});
   }
 
   Value entry_;

@@ -195,10 +195,11 @@ void draw(const SwarmSection& swarm, const std::vector<AgentRange>& among, Draft
   const std::vector<AgentId> victims =
       draw_victims(swarm, among, wanted, draft.scenario.roster, Random(draws.child(kVictims)));
   if (victims.size() < wanted && (swarm.stake || draft.scenario.roster.group_of(among.front().first).stake))
-    draft.diagnostics.note(
-        fmt::format("the swarm has {} of {} victims, because no more are within its share of the "
-                    "stake (`swarm.stake`)",
-                    victims.size(), wanted));
+    draft.diagnostics.note("fewer_victims",
+                           fmt::format("the swarm has {} of {} victims, because no more are within its share of the "
+                                       "stake (`swarm.stake`)",
+                                       victims.size(), wanted),
+                           {{"victims", victims.size()}, {"wanted", wanted}});
   const std::vector<Value>& templates = swarm.draw.written.items;
   std::vector<std::size_t> order(templates.size());
   for (std::size_t i = 0; i < order.size(); i++) order[i] = i;

@@ -87,8 +87,10 @@ class UnusedSettings {
                           : param.name == "overlay" ? has_unread_overlay(position)
                                                     : false;
       if (unread)
-        diagnostics_.warn(fmt::format("`{}{}` has no effect, because nothing in the stack [{}] reads it", prefix,
-                                      param.name, join_text(group.stack, ", ")));
+        diagnostics_.warn(kNoEffect,
+                          fmt::format("`{}{}` has no effect, because nothing in the stack [{}] reads it", prefix,
+                                      param.name, join_text(group.stack, ", ")),
+                          {{"option", fmt::format("{}{}", prefix, param.name)}});
       else
         visit_option(prefix, param, entry_of(position), {&scope, 1});
     }
@@ -111,7 +113,9 @@ class UnusedSettings {
         for (const std::string& test : split_text(alternative, " and "))
           if (const std::string unknown = unknown_name_in(test, *component.params, group.stack); !unknown.empty())
             diagnostics_.warn(
-                fmt::format("the condition of `{}.{}` names the unknown {}", component.name, option.name, unknown));
+                "invalid_condition",
+                fmt::format("the condition of `{}.{}` names the unknown {}", component.name, option.name, unknown),
+                {{"option", fmt::format("{}.{}", component.name, option.name)}});
     }
   }
 
@@ -153,7 +157,8 @@ class UnusedSettings {
     if (std::ranges::any_of(outer, applies))
       visit_section(path + ".", *info.params, chosen.options, outer, chosen.written.get());
     else
-      diagnostics_.note(fmt::format("`{}` applies only if {}", path, condition_text(info.traits.applies_if)));
+      diagnostics_.note(kNoEffect, fmt::format("`{}` applies only if {}", path, condition_text(info.traits.applies_if)),
+                        {{"option", path}});
   }
 
   void visit_section(const std::string& prefix, const ParamTable& table, const Value& options, OuterScopes outer,
@@ -180,7 +185,9 @@ class UnusedSettings {
     };
     if (std::ranges::none_of(scopes, applies))
       diagnostics_.note(
-          fmt::format("`{}{}` has no effect: it applies only if {}", prefix, param.name, condition_text(param)));
+          kNoEffect,
+          fmt::format("`{}{}` has no effect: it applies only if {}", prefix, param.name, condition_text(param)),
+          {{"option", fmt::format("{}{}", prefix, param.name)}});
     else if (nested)
       visit_section(prefix + param.name + ".", *section, *value, scopes);
   }

@@ -80,7 +80,8 @@ const ParamTable& StopRule::params() {
       Params<StopRule>()
           .require("metric", &StopRule::metric, "name of the entry of `metrics` whose mean is estimated")
           .require("rel_ci", &StopRule::rel_ci,
-                   "stop when half the confidence interval is at most this fraction of the mean", {.least = Factor{1}})
+                   "stop when half the confidence interval is at most this fraction of the mean, such as 0.05 for 5%",
+                   {.least = Factor{1}, .most = Factor::of(1)})
           .require("max", &StopRule::max, "maximum number of repetitions of a point",
                    {.least = 2, .most = kRepetitionsMax})
           .add("confidence", &StopRule::confidence, "confidence level of the interval (Student's t)")

@@ -101,6 +101,7 @@ class Exporter {
       row["failed_checks"].push_back({{"name", check.name}, {"detail", check.detail}});
     row["warnings"] = run.warnings;
     row["notes"] = run.notes;
+    if (!run.advisories.empty()) row["advisories"] = parse_json<Json>(run.advisories);
     if (options_.times) row["wall_time_s"] = run.wall_time_s, row["host"] = run.host;
     return row;
   }

@@ -105,6 +105,7 @@ Json to_json(const RunRecord& run) {
     line["failed_checks"].push_back(Json::array({check.name, check.detail}));
   if (!run.warnings.empty()) line["warnings"] = run.warnings;
   if (!run.notes.empty()) line["notes"] = run.notes;
+  if (!run.advisories.empty()) line["advisories"] = run.advisories;
   for (const RunInput& input : run.inputs) line["inputs"].push_back(Json::array({input.path, input.hash}));
   return line;
 }
@@ -126,6 +127,7 @@ RunRecord run_of(const Json& line) {
     run.failed_checks.push_back({check.at(0), check.at(1)});
   run.warnings = line.value("warnings", std::vector<std::string>());
   run.notes = line.value("notes", std::vector<std::string>());
+  run.advisories = line.value("advisories", "");
   for (const Json& input : line.value("inputs", Json::array())) run.inputs.push_back({input.at(0), input.at(1)});
   return run;
 }

@@ -9,6 +9,7 @@
 #include "core/diagnostics.hpp"
 #include "core/join_text.hpp"
 #include "engine/platform/platform.hpp"
+#include "run/advisory_json.hpp"
 #include "run/judged_run.hpp"
 #include "sweep/named_inputs.hpp"
 #include "sweep/program_files.hpp"
@@ -95,8 +96,14 @@ void keep_verdict(const SortedJson& results, RunRecord& run) {
   run.decisions_fingerprint = results.at("decisions_fingerprint").get<std::string>();
   for (const SortedJson& check : results.at("checks"))
     if (check.at("verdict") != "pass") run.failed_checks.push_back({check.at("name"), one_line(check.at("detail"))});
-  for (const SortedJson& warning : results.at("warnings")) run.warnings.push_back(one_line(warning));
-  for (const SortedJson& note : results.at("notes")) run.notes.push_back(one_line(note));
+}
+
+void keep_advisories(SortedJson advisories, RunRecord& run) {
+  for (SortedJson& advisory : advisories) {
+    advisory["text"] = one_line(advisory.at("text"));
+    (advisory.at("level") == "note" ? run.notes : run.warnings).push_back(advisory.at("text"));
+  }
+  if (!advisories.empty()) run.advisories = json_line(advisories);
 }
 
 /// `used` gets the files that programs have read.
@@ -115,10 +122,18 @@ RunReport simulate_point(const Campaign& campaign, const Scenario& scenario, con
     keep_metrics(campaign.sweep.metrics, results, report);
     report.run.packed_results = pack_results(results);
     used = program_files.hashes();
-    for (const std::filesystem::path& file : program_files.too_large())
-      report.run.warnings.push_back(fmt::format(
-          "a program read `{}`, which is larger than {} GiB and is not hashed; use --force after changing it",
-          RunInputs(campaign.plan).relative_path(file), kHashedBytesMax >> 30));
+    SortedJson advisories = results.at("advisories");
+    for (const std::filesystem::path& file : program_files.too_large()) {
+      const std::string path = RunInputs(campaign.plan).relative_path(file);
+      const Advisory warning(
+          "unhashed_input",
+          fmt::format(
+              "a program read `{}`, which is larger than {} GiB and is not hashed; use --force after changing it", path,
+              kHashedBytesMax >> 30),
+          {{"file", path}});
+      advisories.emplace_back(advisories_json({warning}, {}).front());
+    }
+    keep_advisories(std::move(advisories), report.run);
     return report;
   } catch (const PlatformError& error) {
     return refusal(fmt::format("platform: {}", error.what()));

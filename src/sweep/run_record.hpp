@@ -56,6 +56,8 @@ struct RunRecord {
   /// See trace/stored_results.hpp. Only a new run and Store::with_whole_results() have them; journals do not.
   std::string packed_results{};
   std::string results_key{};  ///< see results_key()
+  /// The kinds and values of `warnings` and `notes`, as JSON (run/advisory_json.hpp). Earlier versions stored none.
+  std::string advisories{};
 
   bool ok() const { return status == kRunOk; }
 };

@@ -21,7 +21,7 @@ struct Parts {
     visit(parts.values);
   }
   bool match() const {
-    return texts.size() == 7 && units.size() == names.size() && values.size() == names.size() &&
+    return texts.size() == 8 && units.size() == names.size() && values.size() == names.size() &&
            hints.size() == missing.size() && details.size() == checks.size() && hashes.size() == inputs.size();
   }
 };
@@ -30,7 +30,7 @@ struct Parts {
 
 std::string RunReport::bytes() const {
   Parts parts{.texts = {run.status, run.reason, run.verdict, run.fingerprint, run.decisions_fingerprint, run.resolved,
-                        run.packed_results}};
+                        run.packed_results, run.advisories}};
   for (const Metric& metric : run.metrics) {
     parts.names.push_back(metric.name);
     parts.units.push_back(metric.unit);
@@ -68,7 +68,8 @@ std::optional<RunReport> RunReport::read(std::string_view bytes) {
                            .fingerprint = texts[3],
                            .decisions_fingerprint = texts[4],
                            .resolved = texts[5],
-                           .packed_results = texts[6]}};
+                           .packed_results = texts[6],
+                           .advisories = texts[7]}};
   for (std::size_t i = 0; i < parts.names.size(); i++)
     report.run.metrics.push_back({parts.names[i], parts.units[i], std::bit_cast<double>(parts.values[i])});
   for (std::size_t i = 0; i < parts.missing.size(); i++) report.missing[parts.missing[i]] = parts.hints[i];

@@ -88,6 +88,10 @@ CREATE TABLE IF NOT EXISTS run_notes (
   run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, text TEXT NOT NULL
 ) STRICT;
 CREATE INDEX IF NOT EXISTS run_notes_of_run ON run_notes (run);
+CREATE TABLE IF NOT EXISTS run_advisories (
+  run INTEGER PRIMARY KEY REFERENCES runs(id) ON DELETE CASCADE,
+  list TEXT NOT NULL  -- JSON, see RunRecord::advisories
+) STRICT;
 CREATE TABLE IF NOT EXISTS run_results (
   run INTEGER PRIMARY KEY REFERENCES runs(id) ON DELETE CASCADE,
   key TEXT NOT NULL UNIQUE,  -- see RunRecord::results_key
@@ -157,6 +161,7 @@ struct Store::Parts {
   bool has_notes = false;  ///< not in a file that an earlier version has written
   bool has_details = false;
   bool has_run_notes = false;
+  bool has_advisories = false;
 
   /// Runs `work`, and tells its errors in terms of the file.
   template <class Work>
@@ -196,9 +201,10 @@ struct Store::Parts {
       database->exec("PRAGMA synchronous=NORMAL; PRAGMA foreign_keys=ON");
     }
     check_schema(writing);
-    if (writing && !database->tableExists("run_results")) migrate();
+    if (writing && !(database->tableExists("run_results") && database->tableExists("run_advisories"))) migrate();
     has_details = database->tableExists("run_inputs");
     has_run_notes = database->tableExists("run_notes");
+    has_advisories = database->tableExists("run_advisories");
     has_notes = database->tableExists("notes");
   }
 
@@ -284,6 +290,9 @@ struct Store::Parts {
     if (has_run_notes)
       each_row("SELECT text, '' FROM run_notes WHERE run = ? ORDER BY rowid",
                [&](const std::string& text, const std::string&) { run.notes.push_back(text); });
+    if (has_advisories)
+      each_row("SELECT list, '' FROM run_advisories WHERE run = ?",
+               [&](const std::string& list, const std::string&) { run.advisories = list; });
     each_row("SELECT path, hash FROM run_inputs WHERE run = ? ORDER BY rowid",
              [&](const std::string& path, const std::string& hash) {
                run.inputs.push_back({path, hash});
@@ -302,6 +311,7 @@ struct Store::Parts {
       insert_row("INSERT INTO failed_checks VALUES (?, ?, ?)", check.name, check.detail);
     for (const std::string& warning : run.warnings) insert_row("INSERT INTO warnings VALUES (?, ?)", warning);
     for (const std::string& note : run.notes) insert_row("INSERT INTO run_notes VALUES (?, ?)", note);
+    if (!run.advisories.empty()) insert_row("INSERT OR REPLACE INTO run_advisories VALUES (?, ?)", run.advisories);
     if (!run.packed_results.empty()) {
       SQLite::Statement& statement = prepared("INSERT OR REPLACE INTO run_results VALUES (?, ?, ?)");
       statement.bind(1, id);

@@ -125,8 +125,9 @@ TEST_CASE("the options of a protocol embedded in a layer are derived") {
 TEST_CASE("a value that cannot work is kept and gets a warning") {
   const Scenario scenario = scenario_of(waiters("50ms", "stack: [test_waiter], test_waiter: { timeout: 100ms }"));
   Run run(scenario);
-  CHECK(run.option_warnings() == std::vector<std::string>{"`agents.g.test_waiter.timeout` is 100ms, but it needs at "
-                                                          "least 200ms, because a reply takes that long"});
+  CHECK(texts_of(run.option_warnings()) ==
+        std::vector<std::string>{"`agents.g.test_waiter.timeout` is 100ms, but it needs at "
+                                 "least 200ms, because a reply takes that long"});
   CHECK(run.start({}).last_event == Time(100ms));
 }
 

@@ -310,7 +310,7 @@ TEST_CASE("a platform file does not choose models") {
         if (std::holds_alternative<Start>(input) && index(view.self) == 0) out.send(AgentId{1}, parcel(125));
       });
   REQUIRE(run.result.warnings.size() == 1);
-  CHECK(run.result.warnings[0].find("host/model, what/ever") != std::string::npos);
+  CHECK(run.result.warnings[0].text.find("host/model, what/ever") != std::string::npos);
   CHECK(run.of(EventKind::delivered, 1).at(0).time == Time(1001us));
 }
 
@@ -392,7 +392,7 @@ TEST_CASE("a trunk that is asked for too much is named where routes are looked u
       out.send(AgentId{index(view.self) + 2}, parcel(12'500'000));
   });
   REQUIRE(run.result.warnings.size() == 1);
-  CHECK(run.result.warnings[0].find("`trunk` was asked for 2.0 times") != std::string::npos);
+  CHECK(run.result.warnings[0].text.find("`trunk` was asked for 2.0 times") != std::string::npos);
   REQUIRE(run.result.metrics.links.size() == 1);
   CHECK(run.result.metrics.links[0].peak == doctest::Approx(2).scale(0));
 }
@@ -407,10 +407,10 @@ TEST_CASE("a trunk that is asked for more than it can carry is named") {
                 })
         .result.warnings;
   };
-  const std::vector<std::string> warnings = run_racks("2Gbps");
+  const std::vector<Advisory> warnings = run_racks("2Gbps");
   REQUIRE(warnings.size() == 2);
-  CHECK(warnings[0].find("`rack-0.uplink_UP` was asked for 2.0 times") != std::string::npos);
-  CHECK(warnings[1].find("`rack-1.uplink_DOWN`") != std::string::npos);
+  CHECK(warnings[0].text.find("`rack-0.uplink_UP` was asked for 2.0 times") != std::string::npos);
+  CHECK(warnings[1].text.find("`rack-1.uplink_DOWN`") != std::string::npos);
 }
 
 TEST_CASE("flows of several hosts share what lies between regions") {
@@ -598,7 +598,7 @@ TEST_CASE("what SimGrid warns of is said") {
           R"(<link id="l" bandwidth="1Gbps" latency="7"/><route src="a" dst="b"><link_ctn id="l"/></route></zone>)",
       2, [](const View&, const Input&, Outbox&) {});
   REQUIRE(run.result.warnings.size() == 1);
-  CHECK(run.result.warnings[0].find("unit-less value '7'") != std::string::npos);
+  CHECK(run.result.warnings[0].text.find("unit-less value '7'") != std::string::npos);
 }
 
 TEST_CASE("agents of one host that send more than its link can carry are named") {
@@ -609,7 +609,7 @@ TEST_CASE("agents of one host that send more than its link can carry are named")
         if (std::holds_alternative<Start>(input) && view.self != AgentId{1}) out.send(AgentId{1}, parcel(1'000'000));
       });
   REQUIRE(run.result.warnings.size() == 1);
-  CHECK(run.result.warnings[0].find("the 2 agents on host `host-0` have sent 2.0 times") != std::string::npos);
+  CHECK(run.result.warnings[0].text.find("the 2 agents on host `host-0` have sent 2.0 times") != std::string::npos);
 }
 
 TEST_CASE("a Wi-Fi link carries flows and refuses messages") {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "behaviours/field_names.hpp"
 #include "core/behaviour.hpp"
 #include "core/field_editor.hpp"
 #include "core/units.hpp"
@@ -23,6 +24,10 @@ class Renege final : public Behaviour {
   };
   Renege(const Options& options, const Deployment& deployment)
       : Behaviour("renege", deployment, options), fields_(options.fields) {}
+
+  static void check(const Options& options, const Deployment&, const Value&, Diagnostics& diagnostics) {
+    check_field_names(options.fields, "renege", diagnostics);
+  }
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

@@ -98,7 +98,8 @@ class CbbaBundles final : public Checker, public TcpStalls {
       if (!member.agreed) {
         all_agreed = false;
         if (!faults_.down(id, end_))
-          fail(fmt::format("{} has not agreed on a bundle", roster_.name(id)), {{id}, {}, {member.said}});
+          violation_.note(fmt::format("{} has not agreed on a bundle", roster_.name(id)), {{id}, {}, {member.said}},
+                          kUnfinishedWork);
         continue;
       }
       rounds = std::max(rounds, member.agreed->rounds);

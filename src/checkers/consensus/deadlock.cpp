@@ -73,14 +73,18 @@ class Deadlock final : public Checker {
 
   Verdict conclude(const RunEnd& end) override {
     if (!open_.empty() && !end.interrupted && !ended_by_agent_ && end.at < stop_at_)
-      return {false, fmt::format("nothing was left to do at {:.6f} s: {}", seconds(end.at), open_text()), asked_,
-              oldest()};
+      return {false,      fmt::format("nothing was left to do at {:.6f} s: {}", seconds(end.at), open_text()),
+              asked_,     oldest(),
+              "deadlock", {{"open", open_.size()}, {"since_ns", end.at}}};
     if (!open_.empty()) note(end.at);
     if (excess_ > Duration::zero())
       return {false,
               fmt::format("no replica said a word for {} from {:.6f} s on: {}", rounded(excess_),
                           seconds(silent_since_), open_.empty() ? "requests were open" : open_text()),
-              asked_, oldest()};
+              asked_,
+              oldest(),
+              "silence",
+              {{"silent_ns", excess_}, {"since_ns", silent_since_}}};
     return {true, fmt::format("silent for {} at most while requests were open", rounded(longest_)), asked_};
   }
 

@@ -83,12 +83,15 @@ class Durability final : public Checker {
     return {true, fmt::format("{} acknowledged writes, none lost", judged), judged};
   }
 
-  std::vector<std::string> warnings() const override {
+  Advisories advisories() const override {
     if (unknown_ == 0) return {};
     return {
-        fmt::format("could not judge {} acknowledged writes: every replica that may hold them is down at the end; "
-                    "let the replicas restart before `stop_at`",
-                    unknown_)};
+        .warnings = {
+            {"unjudged_cases",
+             fmt::format("could not judge {} acknowledged writes: every replica that may hold them is down at the end; "
+                         "let the replicas restart before `stop_at`",
+                         unknown_),
+             {{"cases", unknown_}}}}};
   }
 
  private:

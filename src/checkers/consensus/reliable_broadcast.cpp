@@ -111,27 +111,30 @@ class ReliableBroadcast final : public Checker {
     const bool forgotten = earlier != broadcast.delivered_at.end() &&
                            timeline_.lost_state(event.agent, {earlier->second, event.time + Duration(1)});
     if (!broadcast.delivered.add(group.rank(event.agent), group.count) && !forgotten)
-      fail(name, fmt::format("no duplication: {} delivered {} again at {:.6f} s", roster_.name(event.agent), text(name),
-                             seconds(event.time)));
+      fail(name, "duplicate",
+           fmt::format("no duplication: {} delivered {} again at {:.6f} s", roster_.name(event.agent), text(name),
+                       seconds(event.time)));
     if (!broadcast.first) broadcast.first = Said{delivered.digest, event};
     const bool steady = timeline_.downtimes(event.agent).empty();
     if (steady) broadcast.last = event.time;
     if (!steady || !roster_.planned_faults(event.agent).empty()) broadcast.delivered_at[event.agent] = event.time;
     if (forgotten) broadcast.repeated.add(group.rank(event.agent), group.count);
     if (broadcast.first->digest != delivered.digest)
-      fail(name, fmt::format("consistency: {} delivered {} as {} at {:.6f} s, but {} as {} at {:.6f} s",
-                             roster_.name(event.agent), text(name), delivered.digest.text(), seconds(event.time),
-                             roster_.name(broadcast.first->at.agent), broadcast.first->digest.text(),
-                             seconds(broadcast.first->at.time)));
+      fail(name, "inconsistent",
+           fmt::format("consistency: {} delivered {} as {} at {:.6f} s, but {} as {} at {:.6f} s",
+                       roster_.name(event.agent), text(name), delivered.digest.text(), seconds(event.time),
+                       roster_.name(broadcast.first->at.agent), broadcast.first->digest.text(),
+                       seconds(broadcast.first->at.time)));
   }
 
   // Judged at the end: where messages take no time, a delivery can stand before its broadcast in the same instant.
   void judge(const Name& name, const Broadcast& broadcast, Time end) {
     if (roster_.truthful(name.origin) && broadcast.first &&
         (!broadcast.started || broadcast.started->digest != broadcast.first->digest))
-      fail(name, fmt::format("integrity: {} delivered {} as {} at {:.6f} s, which its origin never broadcast",
-                             roster_.name(broadcast.first->at.agent), text(name), broadcast.first->digest.text(),
-                             seconds(broadcast.first->at.time)));
+      fail(name, "forged",
+           fmt::format("integrity: {} delivered {} as {} at {:.6f} s, which its origin never broadcast",
+                       roster_.name(broadcast.first->at.agent), text(name), broadcast.first->digest.text(),
+                       seconds(broadcast.first->at.time)));
     const Said& begun = broadcast.started ? *broadcast.started : *broadcast.first;
     judge_liveness(name, broadcast, begun.at, end);
   }
@@ -161,20 +164,25 @@ class ReliableBroadcast final : public Checker {
     if (missing == 0 && pending) return void(unjudged_++);
     judged_++;
     if (missing > 0)
-      fail(name, fmt::format("{}: {}{} had not delivered {}, due at {:.6f} s",
-                             broadcast.first ? "totality" : "validity", roster_.name(example),
-                             missing == 1 ? "" : fmt::format(" and {} other{}", missing - 1, missing == 2 ? "" : "s"),
-                             text(name), seconds(due)));
+      fail(name, kUnfinishedWork,
+           fmt::format("{}: {}{} had not delivered {}, due at {:.6f} s", broadcast.first ? "totality" : "validity",
+                       roster_.name(example),
+                       missing == 1 ? "" : fmt::format(" and {} other{}", missing - 1, missing == 2 ? "" : "s"),
+                       text(name), seconds(due)),
+           {{"receiver", roster_.name(example)}, {"missing", missing}, {"deadline_ns", due}});
     if (missing == 0 && late > due)
-      fail(name, fmt::format("totality: {} was delivered by everyone only at {:.6f} s, due at {:.6f} s", text(name),
-                             seconds(late), seconds(due)));
+      fail(name, kLateWork,
+           fmt::format("totality: {} was delivered by everyone only at {:.6f} s, due at {:.6f} s", text(name),
+                       seconds(late), seconds(due)),
+           {{"ended_ns", late}, {"deadline_ns", due}});
   }
 
   std::string text(const Name& name) const {
     return fmt::format("broadcast {} of {}", name.number, roster_.name(name.origin));
   }
-  void fail(const Name& name, std::string what) {
-    violation_.note(std::move(what), {{name.origin}, {{"broadcast", name.number}}, broadcasts_[name].events()});
+  void fail(const Name& name, std::string_view kind, std::string what, NamedValues values = {}) {
+    violation_.note(std::move(what), {{name.origin}, {{"broadcast", name.number}}, broadcasts_[name].events()}, kind,
+                    std::move(values));
   }
 
   const Roster& roster_;

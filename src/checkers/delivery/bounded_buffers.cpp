@@ -30,15 +30,18 @@ class BoundedBuffers final : public DeliveryChecker {
     if (level->level > bound)
       fail(fmt::format("{} of {} held {} messages at {:.6f} s, {} at most are allowed", level->buffer,
                        roster().name(event.agent), level->level, seconds(event.time), bound),
-           {{event.agent}, {}, {event}});
+           {{event.agent}, {}, {event}}, "overflow",
+           {{"buffer", level->buffer}, {"level", level->level}, {"bound", bound}});
   }
 
   Verdict conclude(const RunEnd&) override {
     std::string fullest;
     for (const auto& [buffer, level] : highest_)
       fullest += fmt::format("{}{} {}", fullest.empty() ? "" : ", ", level, buffer);
-    if (fullest.empty()) return verdict("no buffer was used");
-    return verdict(fmt::format("at most {}", fullest), highest_.size());
+    Verdict result =
+        verdict(fullest.empty() ? "no buffer was used" : fmt::format("at most {}", fullest), highest_.size());
+    result.holds_without_cases = true;
+    return result;
   }
 
  private:

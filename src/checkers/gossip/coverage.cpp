@@ -96,26 +96,36 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
       verdict.detail = fmt::format("{} of {} messages: {}", failed_, judged_, verdict.detail);
+      verdict.reworded = fmt::format("{} of {} messages: {}", failed_, judged_, reworded_);
+      verdict.values.emplace_back("count", failed_);
       return verdict;
     }
-    std::string detail = judged_ == 0 ? "no message could be judged" : passed();
+    std::string detail;
     if (down_ > 0) detail += fmt::format("; {} receipts excused because the peer was down", down_);
     if (cut_off_ > 0) detail += fmt::format("; {} receipts excused because faults cut the peer off", cut_off_);
     if (before_healing_ > 0) detail += fmt::format("; {} messages were published before `heal_at`", before_healing_);
     if (too_late_ > 0) detail += fmt::format("; {} messages were published too late to judge", too_late_);
     if (lost_with_origin_ > 0) detail += fmt::format("; {} messages were lost with their origin", lost_with_origin_);
-    return {judged_ > 0, std::move(detail), judged_};
+    if (judged_ == 0) return {false, "no message could be judged" + detail, 0};
+    Verdict verdict{true, passed(kReleasedTerm) + detail, judged_};
+    if (down_ + cut_off_ == 0) verdict.reworded = passed(kManualTerm) + detail;
+    return verdict;
   }
 
-  std::vector<std::string> warnings() const override {
+  Advisories advisories() const override {
     if (too_late_ == 0) return {};
     return {
-        fmt::format("{} incomplete messages were not judged, because their bound of {} ends after the run; raise "
-                    "`stop_at` or lower `within`",
-                    too_late_, rounded(options_.within))};
+        .warnings = {
+            {"unjudged_cases",
+             fmt::format("{} incomplete messages were not judged, because their bound of {} ends after the run; raise "
+                         "`stop_at` or lower `within`",
+                         too_late_, rounded(options_.within)),
+             {{"cases", too_late_}}}}};
   }
 
  private:
+  static constexpr std::string_view kReleasedTerm = "truthful", kManualTerm = "honest";
+
   using Entry = CoverageLedger::Publications::value_type;
   using TimesByAgent = std::map<AgentId, std::vector<Time>>;
 
@@ -133,13 +143,13 @@ class CoverageChecker final : public Checker, public TcpStalls {
     bool in_transit;  ///< some copies were neither received nor dropped
   };
 
-  std::string passed() const {
+  std::string passed(std::string_view honest) const {
     const bool whole = options_.share == Probability::of(1);
     const std::string messages =
         fmt::format("{}{} messages", judged_, too_late_ + lost_with_origin_ > 0 ? " judged" : "");
     if (down_ + cut_off_ == 0)
-      return fmt::format("{} reached {} live truthful peers within {}", messages,
-                         whole ? "all" : text(options_.share) + " of the", rounded(options_.within));
+      return fmt::format("{} reached {} live {} peers within {}", messages,
+                         whole ? "all" : text(options_.share) + " of the", honest, rounded(options_.within));
     return fmt::format("{} made {} of {} receipts within {}", messages, reached_, receivers_, rounded(options_.within));
   }
 
@@ -241,15 +251,21 @@ class CoverageChecker final : public Checker, public TcpStalls {
                                     std::ranges::lower_bound(all, window.from));
   }
 
-  std::string names(const std::vector<AgentId>& agents) const {
+  std::vector<std::string> first_names(const std::vector<AgentId>& agents) const {
     std::vector<std::string> named;
     for (std::size_t i = 0; i < std::min(agents.size(), kMissedNamed); i++) named.push_back(roster_.name(agents[i]));
+    return named;
+  }
+
+  std::string names(const std::vector<AgentId>& agents) const {
+    const std::vector<std::string> named = first_names(agents);
     const std::size_t others = agents.size() - named.size();
     return fmt::format("{}{}", join_text(named, ", "), others > 0 ? fmt::format(" and {} more", others) : "");
   }
 
-  /// Why the first of `missed` did not have the message in time.
-  std::string reason(const Entry& entry, TimeWindow bound, const std::vector<AgentId>& missed) const {
+  /// Why the first of `missed` did not have the message in time. Adds the neighbours that it names to `values`.
+  std::string reason(const Entry& entry, TimeWindow bound, const std::vector<AgentId>& missed,
+                     NamedValues& values) const {
     const AgentId id = missed.front();
     const std::vector<CoverageLedger::Receipt>& receipts = entry.second.receipts;
     if (const auto late = std::ranges::find(receipts, id, &CoverageLedger::Receipt::agent); late != receipts.end())
@@ -259,7 +275,10 @@ class CoverageChecker final : public Checker, public TcpStalls {
     const std::string loss = lost > 0 ? fmt::format("; loss dropped {} messages to it", lost) : "";
     if (!overlay_of(roster_, id)) return "never received it" + loss;
     const Component component = first_component(entry, bound, missed);
-    const auto listed = [&](const std::set<AgentId>& agents) { return names({agents.begin(), agents.end()}); };
+    const auto listed = [&](const std::set<AgentId>& agents) {
+      values.emplace_back("first_neighbours", first_names({agents.begin(), agents.end()}));
+      return names({agents.begin(), agents.end()});
+    };
     if (!component.informed.empty())
       return fmt::format("never received it, although {} had it and {}{}", listed(component.informed),
                          component.members.size() == 1 ? "could have sent it directly" : "a path leads from there",
@@ -272,12 +291,22 @@ class CoverageChecker final : public Checker, public TcpStalls {
               const std::string& note) {
     const std::size_t live = reached + missed.size();
     const EventPlace& published = *entry.second.published;
-    violation_.note(
-        fmt::format("the message that {} published at {:.6f} s reached {} of {} live truthful peers within "
-                    "{}, and needed {}. It missed {}. {} {}{}",
-                    roster_.name(published.agent), seconds(published.time), reached, live, rounded(options_.within),
-                    required(live), names(missed), roster_.name(missed.front()), reason(entry, bound, missed), note),
-        {{missed.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}});
+    NamedValues values{{"within_ns", options_.within},
+                       {"needed", required(live)},
+                       {"missed", missed.size()},
+                       {"first_missed", first_names(missed)}};
+    const std::string why = reason(entry, bound, missed, values);
+    const auto told = [&](std::string_view honest) {
+      return fmt::format(
+          "the message that {} published at {:.6f} s reached {} of {} live {} peers within "
+          "{}, and needed {}. It missed {}. {} {}{}",
+          roster_.name(published.agent), seconds(published.time), reached, live, honest, rounded(options_.within),
+          required(live), names(missed), roster_.name(missed.front()), why, note);
+    };
+    reworded_ = told(kManualTerm);
+    violation_.note(told(kReleasedTerm),
+                    {{missed.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}},
+                    kUnfinishedWork, std::move(values));
   }
 
   const Options options_;
@@ -298,6 +327,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
   std::uint64_t down_ = 0;       ///< receipts
   std::uint64_t cut_off_ = 0;    ///< receipts
   Violation violation_;
+  std::string reworded_;  ///< its text in the manual's terms
 };
 
 const bool registered = CheckerCatalog::add<CoverageChecker>(

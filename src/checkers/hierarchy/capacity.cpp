@@ -36,6 +36,7 @@ class Capacity final : public Checker {
       profiles_[event.agent] = {profile->capacity, profile->roles_max};
     if (!roster_.truthful(event.agent)) return;
     if (const auto* certified = event.record->as<AssignmentCertified>()) on_certified(event, *certified);
+    dispatch<RoleAssigned, RoleUnassigned>(*event.record, [&](const auto& record) { roles_.insert(record.role); });
     if (const auto* given = event.record->as<RoleAssigned>()) on_assigned(event, *given);
     if (const auto* left = event.record->as<RoleUnassigned>()) left_empty_.insert({left->epoch, left->role});
   }
@@ -44,6 +45,26 @@ class Capacity final : public Checker {
     if (violation_) return violation_.verdict(given_);
     if (given_ == 0) return {false, "no role has been given to anybody", 0};
     return {true, fmt::format("{} roles given, {} to agents that hold several", given_, several_), given_};
+  }
+
+  /// A role that stayed empty need not appear in any event, so only a name close to another is a warning.
+  Advisories advisories() const override {
+    Advisories found;
+    if (violation_ || roles_.empty()) return found;
+    for (const std::vector<std::string>& list : exclusive_) {
+      std::vector<std::string> others;
+      std::ranges::copy_if(roles_, std::back_inserter(others),
+                           [&](const std::string& role) { return std::ranges::find(list, role) == list.end(); });
+      for (const std::string& role : list) {
+        if (roles_.contains(role)) continue;
+        const std::string near = nearest(role, others);
+        const std::string problem = fmt::format("`exclusive` names the role `{}`, which nobody had: {}", role,
+                                                suggestion(role, {roles_.begin(), roles_.end()}));
+        const NamedValues values{{"option", "exclusive"}, {"name", role}, {"nearest", near}};
+        near.empty() ? found.note("unknown_name", problem, values) : found.warn("unknown_name", problem, values);
+      }
+    }
+    return found;
   }
 
  private:
@@ -112,6 +133,7 @@ class Capacity final : public Checker {
   Epoch epoch_;
   std::uint64_t given_ = 0;
   std::uint64_t several_ = 0;
+  std::set<std::string> roles_;  ///< that were assigned or left empty
   Violation violation_;
 };
 

@@ -60,7 +60,8 @@ class Reorganisations final : public Checker {
 
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(all_);
-    if (all_ == 0 && members_) return {true, "0 changes, 0 of them of the root's own will"};  // upper bounds hold
+    if (all_ == 0 && members_)
+      return {.detail = "0 changes, 0 of them of the root's own will", .judged = 0, .holds_without_cases = true};
     if (all_ == 0) return {false, "nothing has been changed, so nothing could be judged", 0};
     return {true, fmt::format("{} changes, {} of them of the root's own will", all_, voluntary_), all_};
   }

@@ -53,7 +53,8 @@ class SupervisionJudge final : public Checker {
   Verdict conclude(const RunEnd&) override {
     for (auto& [manager, own] : managers_) close(manager, own);
     if (violation_) return violation_.verdict(incidents_);
-    if (incidents_ == 0 && members_) return {true, "no manager has lost a report"};  // upper bounds hold
+    if (incidents_ == 0 && members_)
+      return {.detail = "no manager has lost a report", .judged = 0, .holds_without_cases = true};
     if (incidents_ == 0) return {false, "no manager has lost a report", 0};
     return {
         true,

@@ -42,7 +42,7 @@ class Counter final : public HistoryChecker {
                       {last_addition, &operation});
     }
     if (reads == 0) return unknown_verdict("no last read succeeded");
-    return {true, fmt::format("{} last reads, each a sum of what was added, {}", reads, sum)};
+    return {true, fmt::format("{} last reads, each a sum of what was added, {}", reads, sum), reads};
   }
 };
 

@@ -72,7 +72,9 @@ class HistoryChecker : public Checker {
 
   Verdict conclude(const RunEnd& end) final {
     for (const auto& [process, place] : open_) excuse(operations_[place], end.at);
-    return judge(operations_);
+    Verdict verdict = judge(operations_);
+    if (!verdict.holds && !verdict.judged) verdict.judged = operations_.size();
+    return verdict;
   }
 
  protected:
@@ -102,7 +104,7 @@ inline Verdict violated(std::string story, std::initializer_list<const HistoryOp
 
 /// A verdict for a history in which nothing is wrong and nothing is shown either.
 inline Verdict unknown_verdict(std::string_view why) {
-  return {false, fmt::format("unknown: {}", why)};
+  return {.holds = false, .detail = fmt::format("unknown: {}", why), .kind = "undecided"};
 }
 
 }  // namespace conclave

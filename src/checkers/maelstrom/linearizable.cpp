@@ -69,7 +69,7 @@ class Linearizable final : public HistoryChecker {
     }
     if (undecided)
       return unknown_verdict(fmt::format("too many operations on key {} have no end that anybody knows", *undecided));
-    return {true, fmt::format("{} operations on {} keys, linearizable", judged, keys.size())};
+    return {true, fmt::format("{} operations on {} keys, linearizable", judged, keys.size()), judged};
   }
 
  private:

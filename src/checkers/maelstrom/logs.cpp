@@ -51,7 +51,7 @@ class Logs final : public HistoryChecker {
     if (!wrong_) look_for_lost();
     if (wrong_) return wrong_.verdict(std::nullopt);
     if (sent == 0 || polls == 0) return unknown_verdict("nothing was sent, or nothing read");
-    return {true, fmt::format("{} messages in {} logs, all read in order", sent, logs_.size())};
+    return {true, fmt::format("{} messages in {} logs, all read in order", sent, logs_.size()), sent};
   }
 
  private:
@@ -64,7 +64,7 @@ class Logs final : public HistoryChecker {
 
   static std::string name(const Json& key) { return key.is_string() ? key.get<std::string>() : exact_json_line(key); }
   void fail(std::string_view anomaly, std::string_view what, std::initializer_list<const HistoryOperation*> shown) {
-    wrong_.note(fmt::format("{}: {}", anomaly, what), shown_by(shown));
+    wrong_.note(fmt::format("{}: {}", anomaly, what), shown_by(shown), "anomaly", {{"anomaly", anomaly}});
   }
 
   void place(const HistoryOperation& by, const std::string& key, std::int64_t offset, const std::string& message) {

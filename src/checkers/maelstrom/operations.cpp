@@ -48,7 +48,7 @@ class Operations final : public HistoryChecker {
       story += fmt::format(" (a fault of the node or client excuses {} of the others)", total.all - owed.all);
     if (owed.failed && share + kRounding < available_.value())
       return violated(fmt::format("only {}; the first other was {}", story, text(*owed.failed)), {owed.failed});
-    return {true, story};
+    return {true, story, total.all};
   }
 
  private:

@@ -31,7 +31,14 @@ class Programs final : public Checker {
     std::string story = story_.empty() ? "all ran to the end and wrote nothing but messages" : story_;
     if (!real_time_.empty())
       story += fmt::format("; they lived in the machine's time ({}), so this run cannot be repeated", real_time_);
-    return {story_.empty(), std::move(story), std::nullopt, subject_};
+    std::uint64_t programs = 0;
+    for (const Group& group : roster_.groups())
+      if (traits_of(ProtocolKind::kName, group.protocol).external) programs += group.agents.count;
+    return {.holds = story_.empty(),
+            .detail = std::move(story),
+            .judged = programs,
+            .subject = subject_,
+            .holds_without_cases = true};
   }
 
  private:

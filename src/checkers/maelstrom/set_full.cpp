@@ -17,6 +17,13 @@ class SetFull final : public Checker {
   void observe(const Event& event) override { history_.observe(event), final_reads_.observe(event); }
 
   Verdict conclude(const RunEnd&) override {
+    Verdict verdict = judge();
+    verdict.judged = history_.elements().size();
+    return verdict;
+  }
+
+ private:
+  Verdict judge() {
     if (history_.reads() == 0) return unknown_verdict("no read succeeded");
     std::vector<const SetHistory::Element*> lost;
     for (const SetHistory::Element& element : history_.elements())
@@ -45,7 +52,6 @@ class SetFull final : public Checker {
     return {true, detail};
   }
 
- private:
   SetHistory history_;
   FinalReads final_reads_;
 };

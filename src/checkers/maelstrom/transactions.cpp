@@ -84,7 +84,7 @@ class Transactions final : public HistoryChecker {
     const DependencyCycle found = find_cycle(nodes, edges_, isolation_);
     if (!found.edges.empty()) return verdict(found);
     if (lost_update_ && rules_.forbids_lost_update) return lost_update_.verdict(std::nullopt);
-    return {true, fmt::format("{} transactions, {}", succeeded, name(isolation_))};
+    return {true, fmt::format("{} transactions, {}", succeeded, name(isolation_)), succeeded};
   }
 
  private:
@@ -103,7 +103,8 @@ class Transactions final : public HistoryChecker {
             std::uint32_t writer = kNobodyWrote) {
     if (!forbidden) return;
     wrong_.note(fmt::format("{}: {}", anomaly, what),
-                shown_by({writer == kNobodyWrote ? nullptr : all_[writer], all_[reader]}));
+                shown_by({writer == kNobodyWrote ? nullptr : all_[writer], all_[reader]}), "anomaly",
+                {{"anomaly", anomaly}});
   }
   void depend(std::uint32_t from, std::uint32_t to, Dependency kind, std::string why) {
     if (from == to || from == kNobodyWrote || to == kNobodyWrote) return;
@@ -340,6 +341,8 @@ class Transactions final : public HistoryChecker {
 
   Verdict verdict(const DependencyCycle& found) const {
     Verdict out = violated(found.name + ":", {});
+    out.kind = "anomaly";
+    out.values = {{"anomaly", found.name}};
     for (const DependencyEdge& edge : found.edges) {
       if (edge.from >= all_.size()) continue;
       out.detail += fmt::format("\n      | {}\n      |   {}", text(edge.from), edge.why);

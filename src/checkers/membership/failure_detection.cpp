@@ -63,7 +63,7 @@ class FailureDetection final : public MembershipChecker {
     if (count == 0) return;
     const std::string text = fmt::format("{} could not be judged, because {}", failures(count), reason);
     detail += "; " + text;
-    warn(text);
+    warn("unjudged_cases", text, {{"cases", count}});
   }
 
   bool has_live_member(const Cluster& cluster) const {
@@ -154,12 +154,15 @@ class FailureDetection final : public MembershipChecker {
     for (const auto& event : {crash.first_suspicion, crash.first_declaration})
       if (event) subject.events.push_back(*event);
     if (declaration) subject.events.emplace_back(*declaration);
+    NamedValues values{{"deadline_ns", origin.time + allowed}, {"within_ns", allowed}};
+    if (const auto& first = crash.first_declaration ? crash.first_declaration : crash.first_suspicion)
+      values.emplace_back("first_detector", roster().name(first->agent));
     violation_.note(
         fmt::format("{} went down at {}, and the deadline was {}, {} after {}; {} {} {}; {}{}", roster().name(member),
                     at(crash.since), at(origin.time + allowed), rounded(allowed), origin.cause, roster().name(observer),
                     declaration ? "listed it as dead only at" : "still did not list it as dead at", at(now),
                     progress(crash), cut_hint(origin, last_cut(observer))),
-        std::move(subject));
+        std::move(subject), declaration ? kLateWork : kUnfinishedWork, std::move(values));
   }
 
   std::string progress(const Crash& crash) const {

@@ -113,7 +113,7 @@ class MembershipAccuracy final : public MembershipChecker {
     subject.events.emplace_back(event);
     violation_.note(fmt::format("{} declared {} dead at {}, although it had been up since {}; {}", name(event.agent),
                                 name(dead.member), at(event.time), at(up_since(dead.member)), origin),
-                    std::move(subject));
+                    std::move(subject), "false_declaration");
   }
 
   void judge_pairs_of(AgentId id, Time now) override {
@@ -154,7 +154,8 @@ class MembershipAccuracy final : public MembershipChecker {
                                 "was {}, {} after {}{}",
                                 roster().name(observer), roster().name(member), at(declared.time), at(now),
                                 at(origin.time + allowed), rounded(allowed), origin.cause, cut_hint(origin, cut)),
-                    std::move(subject));
+                    std::move(subject), "stale_declaration",
+                    {{"deadline_ns", origin.time + allowed}, {"within_ns", allowed}});
   }
 
   bool wrongly_listed(AgentId member) const {

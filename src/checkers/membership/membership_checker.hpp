@@ -52,7 +52,7 @@ class MembershipChecker : public Checker, protected MembershipModel {
     }
   }
 
-  std::vector<std::string> warnings() const override { return warnings_; }
+  Advisories advisories() const override { return advisories_; }
 
  protected:
   /// The time from which a deadline counts.
@@ -119,10 +119,13 @@ class MembershipChecker : public Checker, protected MembershipModel {
   void report_extension(std::string& detail) {
     if (extension_.empty()) return;
     detail += "; " + extension_;
-    if (extension_inferred_) warn(extension_ + "; set `within` for a fixed deadline");
+    if (extension_inferred_) warn("deadline_extended", extension_ + "; set `within` for a fixed deadline");
   }
 
-  void warn(std::string text) { warnings_.push_back(std::move(text)); }
+  void warn(std::string_view kind, std::string text, NamedValues values = {}) {
+    advisories_.warn(kind, std::move(text), std::move(values));
+  }
+  void warn(std::string text) { warn(kOtherAdvisory, std::move(text)); }
 
   Violation violation_;
 
@@ -135,7 +138,7 @@ class MembershipChecker : public Checker, protected MembershipModel {
   std::map<std::tuple<AgentId, std::uint32_t, bool>, Duration> bounds_;
   std::string extension_;
   bool extension_inferred_ = false;
-  std::vector<std::string> warnings_;
+  Advisories advisories_;
 };
 
 }  // namespace conclave

@@ -53,7 +53,7 @@ class ModelBudgetsHold final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(judged_);
     if (!any_conversation_) return {true, "no conversation began", 0};
-    if (judged_ == 0) return {true, "no call was billed under a budget"};
+    if (judged_ == 0) return {true, "no call was billed under a budget", 0};
     return {true, fmt::format("{} call{} billed within the budgets", judged_, judged_ == 1 ? "" : "s"), judged_};
   }
 

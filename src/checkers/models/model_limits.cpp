@@ -62,7 +62,7 @@ class ModelLimitsHold final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(judged_);
     if (!any_conversation_) return {true, "no conversation began", 0};
-    if (judged_ == 0) return {true, "no call was admitted under a limit"};
+    if (judged_ == 0) return {true, "no call was admitted under a limit", 0};
     return {true,
             fmt::format("{} admitted within the limits", judged_ == 1 ? "1 call" : fmt::format("{} calls", judged_)),
             judged_};

@@ -36,17 +36,25 @@ class ResultAccuracy final : public Checker {
     if (total == 0) return {true, "no honest agent wanted a result", 0};
     const std::string correct = describe(results_.correct(), "correct");
     const std::string wrong = describe(results_.wrong(), "accepted but wrong");
+    const NamedValues values{{"correct", results_.correct()}, {"wrong", results_.wrong()}};
     if (share_of(results_.correct()) < least_.value())
-      return {false, fmt::format("{}, and the target is at least {}", correct, text(least_)), total};
+      return {false,           fmt::format("{}, and the target is at least {}", correct, text(least_)),
+              total,           {},
+              "target_missed", values};
     if (share_of(results_.wrong()) > wrong_most_.value())
-      return {false, fmt::format("{}, and the target is at most {}", wrong, text(wrong_most_)), total};
-    return {true, fmt::format("{}; {} are accepted but wrong", correct, results_.wrong()), total};
+      return {false,           fmt::format("{}, and the target is at most {}", wrong, text(wrong_most_)),
+              total,           {},
+              "target_missed", values};
+    return {true, fmt::format("{}; {} are accepted but wrong", correct, results_.wrong()), total, {}, "", values};
   }
 
-  std::vector<std::string> notes() const override {
+  Advisories advisories() const override {
     if (results_.total() == 0 || !(is_close(results_.correct(), least_) || is_close(results_.wrong(), wrong_most_)))
       return {};
-    return {"the target lies within the 95% interval of the measured share, so another seed can change the verdict"};
+    Advisories found;
+    found.note("close_to_target",
+               "the target lies within the 95% interval of the measured share, so another seed can change the verdict");
+    return found;
   }
 
  private:

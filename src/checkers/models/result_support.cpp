@@ -84,10 +84,13 @@ class ResultSupport final : public Checker {
             judged};
   }
 
-  std::vector<std::string> notes() const override {
+  Advisories advisories() const override {
     if (unchecked_ == 0) return {};
     return {
-        fmt::format("the reviews of {} results were not checked, because a Byzantine agent can fake them", unchecked_)};
+        .notes = {{"unjudged_cases",
+                   fmt::format("the reviews of {} results were not checked, because a Byzantine agent can fake them",
+                               unchecked_),
+                   {{"cases", unchecked_}}}}};
   }
 
  private:

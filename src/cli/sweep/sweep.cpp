@@ -24,13 +24,16 @@ constexpr std::uint64_t kRunsUnconfirmed = 10'000;
 constexpr std::size_t kSweepWarningsShown = 5;
 constexpr std::size_t kPrecisionsShown = 10;
 
-void print_frequent_texts(std::string_view noun, std::uint64_t runs,
-                          const std::map<std::string, std::uint64_t>& runs_by_text) {
+void print_frequent_topics(std::string_view noun, std::uint64_t runs, const RunTally::Topics& topics) {
   if (runs > 0) fmt::print("  {:>8}  with {}\n", runs, noun);
-  std::vector<std::pair<std::string, std::uint64_t>> texts(runs_by_text.begin(), runs_by_text.end());
-  std::stable_sort(texts.begin(), texts.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
-  for (std::size_t i = 0; i < std::min(texts.size(), kSweepWarningsShown); i++)
-    fmt::print("  {:>8}    {}\n", texts[i].second, texts[i].first);
+  std::vector<const RunTally::Topic*> texts;
+  for (const auto& [key, topic] : topics) texts.push_back(&topic);
+  std::stable_sort(texts.begin(), texts.end(), [](const auto* a, const auto* b) { return a->runs > b->runs; });
+  for (std::size_t i = 0; i < std::min(texts.size(), kSweepWarningsShown); i++) {
+    const AdvisoryTopic& example = texts[i]->example;
+    fmt::print("  {:>8}    {}{}\n", texts[i]->runs, texts[i]->texts_differ ? example.kind + ", for example: " : "",
+               example.text);
+  }
   if (texts.size() > kSweepWarningsShown)
     fmt::print("  {:>8}    `sweep export` has {} other {}\n", "", texts.size() - kSweepWarningsShown, noun);
 }
@@ -140,8 +143,8 @@ void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
   for (const auto& [name, check] : tally.by_check)
     fmt::print("  {:>8}    {}, for example: {}\n  {:>8}    reproduce: {}\n", check.runs, name, check.detail, "",
                reproduce_command(plan, check.first));
-  print_frequent_texts("warnings", tally.with_warnings, tally.by_warning);
-  print_frequent_texts("notes", tally.with_notes, tally.by_note);
+  print_frequent_topics("warnings", tally.with_warnings, tally.warning_topics);
+  print_frequent_topics("notes", tally.with_notes, tally.note_topics);
 }
 
 void print_precision(const PrecisionTally& tally, const SweepPlan& plan) {

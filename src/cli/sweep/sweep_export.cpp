@@ -38,6 +38,12 @@ int execute(const SweepExportCommand& command) {
     write(out);
   } else {
     check_sweep_output(command.output, source, store, plan, "--output");
+    const std::string extension = std::filesystem::path(command.output).extension().string();
+    const bool csv = command.format == "csv";
+    const bool fits = csv ? extension == ".csv" : extension == ".jsonl" || extension == ".ndjson";
+    if (!fits && !extension.empty() && extension != ".txt")
+      print_sweep_warning(fmt::format("{} holds {}, whatever its extension; --format chooses csv or jsonl",
+                                      command.output, csv ? "CSV" : "JSON lines"));
     Output out(command.output);
     const std::size_t rows = write(out);
     fmt::print("{}: {} rows\n", command.output, rows);

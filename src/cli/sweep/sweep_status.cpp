@@ -53,6 +53,13 @@ nlohmann::ordered_json precision_json(const std::vector<PointPrecision>& points)
   return list;
 }
 
+nlohmann::ordered_json topics_json(const RunTally::Topics& topics) {
+  auto list = nlohmann::ordered_json::array();
+  for (const auto& [key, topic] : topics)
+    list.push_back({{"kind", topic.example.kind}, {"runs", topic.runs}, {"example", topic.example.text}});
+  return list;
+}
+
 void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepStatusCommand& command) {
   const RunTally& tally = status.tally;
   const auto [least, most] = std::minmax_element(status.runs_of_point.begin(), status.runs_of_point.end());
@@ -81,8 +88,10 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepS
                               {"by_failed_check", by_check},
                               {"with_warnings", tally.with_warnings},
                               {"by_warning", tally.by_warning},
+                              {"warning_kinds", topics_json(tally.warning_topics)},
                               {"with_notes", tally.with_notes},
                               {"by_note", tally.by_note},
+                              {"note_kinds", topics_json(tally.note_topics)},
                               {"notes", plan.notes},
                               {"runs_per_point_least", *least},
                               {"runs_per_point_most", *most},

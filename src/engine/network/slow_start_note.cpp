@@ -20,13 +20,16 @@ void SlowStartNote::offer(const RouteTable& routes, std::uint32_t from, std::uin
   delay_.store(std::get<0>(*worst_), std::memory_order_relaxed);
 }
 
-std::optional<std::string> SlowStartNote::text() const {
+std::optional<Advisory> SlowStartNote::text() const {
   if (!worst_) return std::nullopt;
   const auto& [delay, bytes, round_trip, plain] = *worst_;
-  return fmt::format(
-      "`network.transport`: a message of {} takes {} on an idle path with a round trip of {}; TCP's slow start would "
-      "make that about {}, which `transport: tcp` models",
-      rounded_bytes(bytes), rounded(plain), rounded(round_trip), rounded(plain + delay));
+  return Advisory(
+      "slow_start",
+      fmt::format("`network.transport`: a message of {} takes {} on an idle path with a round trip of {}; TCP's slow "
+                  "start would "
+                  "make that about {}, which `transport: tcp` models",
+                  rounded_bytes(bytes), rounded(plain), rounded(round_trip), rounded(plain + delay)),
+      {{"bytes", bytes}, {"round_trip_ns", round_trip}, {"plain_ns", plain}, {"with_tcp_ns", plain + delay}});
 }
 
 }  // namespace conclave

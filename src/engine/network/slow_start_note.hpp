@@ -8,6 +8,7 @@
 #include <string>
 #include <tuple>
 
+#include "core/advisory.hpp"
 #include "core/tcp.hpp"
 #include "engine/network/routes.hpp"
 
@@ -23,7 +24,7 @@ class SlowStartNote {
   /// A message between two different hosts. Requires that their route is in the table.
   void offer(const RouteTable& routes, std::uint32_t from, std::uint32_t to, std::uint64_t bytes);
   /// Nothing unless a message would take twice as long, and at least 100 ms longer.
-  std::optional<std::string> text() const;
+  std::optional<Advisory> text() const;
 
  private:
   std::atomic<Duration> delay_{std::chrono::milliseconds(100)};

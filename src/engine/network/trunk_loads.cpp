@@ -97,7 +97,7 @@ std::vector<TrunkUse> TrunkLoads::uses(Time until) const {
   return uses;
 }
 
-void TrunkLoads::report(std::vector<std::string>& warnings) const {
+void TrunkLoads::report(std::vector<Advisory>& warnings) const {
   constexpr double kFull = 1.001;  // a sender that queues there fills the link, to within rounding
   const std::vector<Trunk>& trunks = simulation_.routes.trunks;
   for (std::size_t trunk = 0; trunk < loads_.size(); trunk++) {
@@ -116,9 +116,11 @@ void TrunkLoads::report(std::vector<std::string>& warnings) const {
       continue;
     }
     warnings.push_back(
-        fmt::format("link `{}` was asked for {}: with `network: {{ transport: tcp }}` or `network: {{ model: flow }}` "
-                    "they share it",
-                    trunks[trunk].link, overload));
+        {"overloaded_link",
+         fmt::format("link `{}` was asked for {}: with `network: {{ transport: tcp }}` or `network: {{ model: flow }}` "
+                     "they share it",
+                     trunks[trunk].link, overload),
+         {{"link", trunks[trunk].link}, {"peak_load", peak(trunk)}}});
   }
 }
 

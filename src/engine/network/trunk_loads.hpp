@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "core/advisory.hpp"
 #include "engine/network/trunk_crossings.hpp"
 #include "trace/usage.hpp"
 
@@ -30,7 +31,7 @@ class TrunkLoads {
   /// What each trunk was asked for, up to the end of the run.
   std::vector<TrunkUse> uses(Time until) const;
   /// Names each trunk that would have had to carry more than it can, and what to write to have it modelled.
-  void report(std::vector<std::string>& warnings) const;
+  void report(std::vector<Advisory>& warnings) const;
 
  private:
   // Slices of time, twice as long whenever the run outgrows them: their number stays.

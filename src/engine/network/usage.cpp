@@ -51,8 +51,7 @@ struct LinkLoad {
 };
 
 /// Agents of one host have had more of its link than there is, for each has one of its own.
-void warn_of_shared_links(const HostUse& host, const LinkLoad& load, bool one_link,
-                          std::vector<std::string>& warnings) {
+void warn_of_shared_links(const HostUse& host, const LinkLoad& load, bool one_link, std::vector<Advisory>& warnings) {
   constexpr double kMuch = 1.01;  // what is under way when the run ends counts as a whole
   const Load both{load.sent.busy + load.received.busy, std::max(load.sent.last, load.received.last)};
   const double most = one_link ? both.share() : std::max(load.sent.share(), load.received.share());
@@ -60,15 +59,18 @@ void warn_of_shared_links(const HostUse& host, const LinkLoad& load, bool one_li
   std::string_view did = load.sent.share() >= load.received.share() ? "sent" : "received";
   if (one_link) did = "sent and received";
   warnings.push_back(
-      fmt::format("the {} agents on host `{}` have {} {:.1f} times what its link can carry, for each has a link of its "
-                  "own: with `network: {{ model: flow }}` they share it",
-                  host.agents, host.host, did, most));
+      {"overloaded_host_link",
+       fmt::format(
+           "the {} agents on host `{}` have {} {:.1f} times what its link can carry, for each has a link of its "
+           "own: with `network: {{ model: flow }}` they share it",
+           host.agents, host.host, did, most),
+       {{"host", host.host}, {"agents", host.agents}, {"load", most}}});
 }
 
 }  // namespace
 
 void note_usage(const Simulation& simulation, const std::vector<simgrid::s4u::Host*>& hosts, const TrunkLoads& trunks,
-                Time until, Metrics& metrics, std::vector<std::string>& warnings) {
+                Time until, Metrics& metrics, std::vector<Advisory>& warnings) {
   const double length = seconds(until.time_since_epoch());
   if (!(length > 0)) return;
   std::vector<HostUse> uses(hosts.size());

@@ -14,6 +14,6 @@ namespace conclave {
 /// Writes the run's use up to this time into its metrics. Adds a warning for each host whose agents have together sent
 /// or received more than its access link could carry.
 void note_usage(const Simulation& simulation, const std::vector<simgrid::s4u::Host*>& hosts, const TrunkLoads& trunks,
-                Time until, Metrics& metrics, std::vector<std::string>& warnings);
+                Time until, Metrics& metrics, std::vector<Advisory>& warnings);
 
 }  // namespace conclave

@@ -2,6 +2,8 @@
 
 #include "core/reporting.hpp"
 
+#include "core/work_path.hpp"
+
 namespace conclave {
 namespace {
 
@@ -31,6 +33,21 @@ const bool registered = add_phrases({
     {"task_left", "no longer holds task {task}: {reason}"},
     {"task_put_off", "postpones task {task}: {reason}"},
 });
+
+const bool auction_stages_registered =
+    add_work_path({.family = "auction",
+                   .thing = "task",
+                   .name = "task {0} of {1}",
+                   .stages = {{"auction_opened", "", "tasks", "a feasible bid", WorkStage::Mark::each_attempt},
+                              {"task_awarded", "", "task", "its winner to accept it", WorkStage::Mark::each_attempt},
+                              {"task_held", "auctioneer", "task", "its winner's result"},
+                              {"task_closed", "", "task"}},
+                   .needs_kind = true}) &&
+    add_work_path({.family = "auction",
+                   .thing = "",
+                   .name = "the bundle of {1}",
+                   .stages = {{"bundles_begun", "", "", "agreement with its neighbours"}, {"bundle_agreed", "", ""}},
+                   .needs_kind = true});
 
 }  // namespace
 }  // namespace conclave

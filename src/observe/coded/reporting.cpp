@@ -22,11 +22,13 @@ class MergedLosses final : public WarningSource {
       merged_ = merged_ || fragments_in(*event.record)->fragments.size() > 1;
   }
 
-  std::vector<std::string> warnings(const RunFacts&) const override { return {}; }
-  std::vector<std::string> notes(const RunFacts&) const override {
+  Advisories advisories(const RunFacts&) const override {
     if (!merged_ || lost_ == 0) return {};
-    return {
-        fmt::format("`coded` lost {} messages with all their fragments; `merge: false` loses each separately", lost_)};
+    return {.notes = {
+                {"merged_losses",
+                 fmt::format("`coded` lost {} messages with all their fragments; `merge: false` loses each separately",
+                             lost_),
+                 {{"messages", lost_}}}}};
   }
 
  private:

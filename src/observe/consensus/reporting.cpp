@@ -2,6 +2,8 @@
 
 #include "core/reporting.hpp"
 
+#include "core/work_path.hpp"
+
 namespace conclave {
 namespace {
 
@@ -23,6 +25,23 @@ const bool registered = add_phrases({
     {"view_entered", "enters view {view}"},
     {"voted", "votes for {digest} ({phase}, slot {sequence}, view {view})"},
 });
+
+const bool consensus_stages_registered =
+    add_work_path({.family = "consensus",
+                   .thing = "request",
+                   .name = "request {0} of {1}",
+                   .stages = {{"", "", "", "its turn in the client", WorkStage::Mark::offer, true},
+                              {"request_issued", "", "request", "a leader to propose it"},
+                              {"proposed", "", "", "a quorum of votes", WorkStage::Mark::of_slot},
+                              {"decided", "", "", "earlier slots to be executed", WorkStage::Mark::of_slot},
+                              {"executed", "client", "request", "enough replies"},
+                              {"request_completed", "", "request"}}}) &&
+    add_work_path({.family = "consensus",
+                   .thing = "broadcast",
+                   .name = "broadcast {0} of {1}",
+                   .stages = {{"broadcast_started", "", "number", "a quorum of votes"},
+                              {"broadcast_delivered", "origin", "number", "", WorkStage::Mark::at_receiver}},
+                   .needs_kind = true});
 
 }  // namespace
 }  // namespace conclave

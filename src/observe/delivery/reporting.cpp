@@ -2,6 +2,8 @@
 
 #include "core/reporting.hpp"
 
+#include "core/work_path.hpp"
+
 namespace conclave {
 namespace {
 
@@ -15,6 +17,15 @@ const bool registered = add_phrases({
     {"retransmitted", "retransmits to {@to}, attempt {attempt}"},
     {"sequence_violation", "sees a {kind} from {@from}: {received} where {expected} was due"},
 });
+
+const bool delivery_stages_registered = add_work_path(
+    {.family = "delivery",
+     .thing = "message",
+     .name = "message {0} of {1}",
+     .stages = {{"message_submitted", "", "number", "its arrival"},
+                {"message_held", "", "", "an earlier message", WorkStage::Mark::consequence, true},
+                {"message_received", "message.author", "message.number", "", WorkStage::Mark::at_receiver}},
+     .needs_kind = true});
 
 }  // namespace
 }  // namespace conclave

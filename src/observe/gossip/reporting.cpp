@@ -2,6 +2,8 @@
 
 #include "core/reporting.hpp"
 
+#include "core/work_path.hpp"
+
 namespace conclave {
 namespace {
 
@@ -13,6 +15,13 @@ const bool registered = add_phrases({
     {"gossip_limit_reached", "reaches the limit {limit}"},
     {"gossip_rejected", "rejects an envelope from {@from}: {reason}"},
 });
+
+const bool gossip_stages_registered =
+    add_work_path({.family = "gossip",
+                   .thing = "",
+                   .name = "the message of {1}",
+                   .stages = {{"gossip_published", "", "id", "a peer to forward it"},
+                              {"gossip_received", "*", "id", "", WorkStage::Mark::at_receiver}}});
 
 }  // namespace
 }  // namespace conclave

@@ -2,6 +2,8 @@
 
 #include "core/reporting.hpp"
 
+#include "core/work_path.hpp"
+
 namespace conclave {
 namespace {
 
@@ -37,6 +39,17 @@ const bool registered = add_phrases({
     {"work_restarted", "restarts the work of incident {incident}"},
     {"work_stopped", "stops the work of {@report}"},
 });
+
+const bool hierarchy_stages_registered =
+    add_work_path({.family = "hierarchy",
+                   .thing = "job",
+                   .name = "job {0} of {1}",
+                   .stages = {{"job_submitted", "*", "job", "a root to start it"},
+                              {"job_started", "*", "job", "a free worker", WorkStage::Mark::record, true},
+                              {"task_started", "*", "job", "the results of its tasks"},
+                              {"job_finished", "*", "job", "its result to reach the owner"},
+                              {"job_accepted", "*", "job"}},
+                   .needs_kind = true});
 
 }  // namespace
 }  // namespace conclave

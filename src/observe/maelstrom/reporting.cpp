@@ -2,6 +2,8 @@
 
 #include "core/reporting.hpp"
 
+#include "core/work_path.hpp"
+
 namespace conclave {
 namespace {
 
@@ -10,6 +12,12 @@ const bool registered = add_phrases({
     {"operation_ended", "completes {function}: {end}, {value}"},
     {"program_fault", "fails: {problem}"},
 });
+
+const bool maelstrom_stages_registered =
+    add_work_path({.family = "maelstrom",
+                   .thing = "",
+                   .name = "the operation of {1}",
+                   .stages = {{"operation_begun", "", "process", "a reply"}, {"operation_ended", "", "process"}}});
 
 }  // namespace
 }  // namespace conclave

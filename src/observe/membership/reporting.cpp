@@ -2,6 +2,8 @@
 
 #include "core/reporting.hpp"
 
+#include "core/work_path.hpp"
+
 namespace conclave {
 namespace {
 
@@ -14,6 +16,16 @@ const bool registered = add_phrases({
     {"probe_failed", "gets no answer to its probe of {@member}"},
     {"suspicion_confirmed", "cuts its timeout for {@member} to {~timeout} (confirmed by {@accuser})"},
 });
+
+const bool membership_stages_registered =
+    add_work_path({.family = "membership",
+                   .thing = "",
+                   .name = "the failure of {1}",
+                   .stages = {{"", "", "", "a probe to fail", WorkStage::Mark::failure},
+                              {"member_suspected", "member", "", "the suspicion to time out"},
+                              {"member_dead", "member", "", "the news of the declaration"},
+                              {"member_dead", "member", "", "", WorkStage::Mark::at_receiver}},
+                   .needs_kind = true});
 
 }  // namespace
 }  // namespace conclave

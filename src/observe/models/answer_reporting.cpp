@@ -18,9 +18,7 @@ class UnusedKinds final : public WarningSource {
     dispatch<AnswerGiven, ReviewGiven>(*event.record, [&](const auto& given) { seen_.insert(given.kind); });
   }
 
-  std::vector<std::string> warnings(const RunFacts&) const override { return {}; }
-
-  std::vector<std::string> notes(const RunFacts& facts) const override {
+  Advisories advisories(const RunFacts& facts) const override {
     std::set<std::string> named;
     for (const Group& group : facts.roster.groups()) {
       const ProviderOptions provider = provider_options(facts.estimate, group).value_or(ProviderOptions{});
@@ -28,15 +26,16 @@ class UnusedKinds final : public WarningSource {
         for (const ProbabilityByKind* option : {&model.accuracy, &model.false_acceptance, &model.false_rejection})
           for (const auto& [kind, probability] : option->kinds) named.insert(kind);
     }
-    std::vector<std::string> notes;
+    Advisories found;
     for (const std::string& kind : named) {
       if (seen_.contains(kind)) continue;
       const std::string near = nearest(kind, {seen_.begin(), seen_.end()});
-      notes.push_back(
-          fmt::format("a model has a probability for the kind `{}`, but no task of that kind was answered{}", kind,
-                      near.empty() ? "" : "; did you mean `" + near + "`?"));
+      found.note("unknown_name",
+                 fmt::format("a model has a probability for the kind `{}`, but no task of that kind was answered{}",
+                             kind, near.empty() ? "" : "; did you mean `" + near + "`?"),
+                 {{"option", "models"}, {"name", kind}, {"nearest", near}});
     }
-    return notes;
+    return found;
   }
 
  private:

@@ -21,9 +21,7 @@ class UnpricedModels final : public WarningSource {
       free_[closed->model].insert(event.agent);
   }
 
-  std::vector<std::string> warnings(const RunFacts&) const override { return {}; }
-
-  std::vector<std::string> notes(const RunFacts& facts) const override {
+  Advisories advisories(const RunFacts& facts) const override {
     bool any_priced = false;
     std::set<std::string> unpriced;
     for (const Group& group : facts.roster.groups()) {
@@ -34,7 +32,10 @@ class UnpricedModels final : public WarningSource {
       }
     }
     if (!any_priced || unpriced.empty()) return {};
-    return {fmt::format("the cost leaves out models without prices: {}", join_text(unpriced, ", "))};
+    const std::vector<std::string> models(unpriced.begin(), unpriced.end());
+    return {.notes = {{"unpriced_models",
+                       fmt::format("the cost leaves out models without prices: {}", join_text(models, ", ")),
+                       {{"models", models}}}}};
   }
 
  private:

@@ -10,6 +10,7 @@
 #include "core/roster.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/commit_estimate.hpp"
+#include "words/consensus/configured.hpp"
 
 namespace conclave {
 
@@ -158,6 +159,24 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
                                             text(options.bidding_most()), text(own.every), open));
 }
 
+/// The derived window does not allow for `thinking`. A window that the user set may be meant to exclude slow bidders.
+void report_thinking(const AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
+                     Derivation& derivation) {
+  Duration longest{};
+  for (const std::string& name : options.bidders.names)
+    if (const Group* group = deployment.roster.find(name))
+      longest =
+          std::max(longest, configured_option<Duration>(deployment.estimate, *group, "thinking").value_or(Duration()));
+  const Duration window = options.bidding_most(), needed = rounded_up(longest + path.round_trip());
+  if (longest == Duration() || window >= longest + path.round_trip()) return;
+  const std::string problem = fmt::format(
+      "is {}, but bidders think for up to {} (`thinking`), so bids will be late; all arrive within about {}",
+      text(window), text(longest), text(needed));
+  const NamedValues values{{"value_ns", window}, {"needed_ns", needed}};
+  if (derivation.given("bid_window")) return derivation.note("timer_too_short", "bid_window", problem, values);
+  derivation.warn("timer_too_short", "bid_window", problem, values);
+}
+
 }  // namespace
 
 void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation) {
@@ -167,6 +186,7 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
   derive_bidding(options, path, queue, derivation);
   derive_contracts(options, deployment, path, queue, derivation);
   warn_of_overlap(options, deployment, path, derivation);
+  report_thinking(options, deployment, path, derivation);
   // A task's `due` is the user's value, so it takes precedence over derived timers.
   const Duration needed = options.bidding_most() + options.answer_within;
   const auto urgent = std::find_if(options.tasks.begin(), options.tasks.end(), [&](const TaskOptions& task) {

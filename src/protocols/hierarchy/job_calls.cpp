@@ -173,7 +173,7 @@ void report_unused_caller(const MemberOptions& options, const Deployment& deploy
     const std::optional<JobSection> job = ParamType<JobSection>::read(*owner->find("job"), none);
     if (!job || calls_models(*job)) return;
   }
-  derivation.note("caller", "has no effect, because no job has a task with `calls`");
+  derivation.no_effect("caller", "has no effect, because no job has a task with `calls`");
 }
 
 void check_job_calls(const JobSection& job, const Value& written, const Group& members, const Deployment& deployment,
@@ -184,10 +184,11 @@ void check_job_calls(const JobSection& job, const Value& written, const Group& m
 
 void report_unused_call_options(const JobSection& job, const Group& members, const NetworkEstimate& estimate,
                                 Derivation& derivation) {
-  if (!calls_models(job)) return job.budget ? derivation.note("job.budget", "has no effect without `calls`") : void();
+  if (!calls_models(job))
+    return job.budget ? derivation.no_effect("job.budget", "has no effect without `calls`") : void();
   const auto note_if = [&](std::string_view option, const auto& has) {
     if (any_task(job, [&](const TaskRules& rules, const TaskSection* own) { return rules.calls && has(rules, own); }))
-      derivation.note("job", fmt::format("has tasks with `calls`, on which {} has no effect", option));
+      derivation.no_effect("job", fmt::format("has tasks with `calls`, on which {} has no effect", option));
   };
   note_if("`variation`", [](const TaskRules& rules, const TaskSection*) { return rules.variation.has_value(); });
   note_if("`time_slice`", [](const TaskRules& rules, const TaskSection*) { return rules.time_slice.has_value(); });
@@ -199,7 +200,8 @@ void report_unused_call_options(const JobSection& job, const Group& members, con
     return own && !own->calls && !job.file && own->work.flops != TaskSection().work.flops;
   });
   if (estimate.options(members.name, "auctioned"))
-    derivation.note("job", "has tasks with `calls`, which `auctioned` does not sell: the members make these calls");
+    derivation.no_effect("job",
+                         "has tasks with `calls`, which `auctioned` does not sell: the members make these calls");
 }
 
 }  // namespace conclave

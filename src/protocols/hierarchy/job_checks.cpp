@@ -86,17 +86,17 @@ void report_beside_members(const JobSection& job, const Value& member, Derivatio
       any_rules(job, [](const TaskRules& rules) { return rules.cores > 1u; }))
     derivation.warn("job", "has tasks with several `cores`, which no worker can run without `all_cores: true`");
   if (!declares_memory(member) && any_rules(job, [](const TaskRules& rules) { return rules.memory.has_value(); }))
-    derivation.note("job", "has tasks with `memory`, which has no effect because no member has a `memory`");
+    derivation.no_effect("job", "has tasks with `memory`, which has no effect because no member has a `memory`");
 }
 
 void report_inside_auctioned(const JobSection& job, Derivation& derivation) {
   if (any_rules(job, [](const TaskRules& rules) { return rules.time_slice.has_value(); }))
-    derivation.note("job", "has a `time_slice`, which has no effect inside `auctioned`: a task is sold whole");
+    derivation.no_effect("job", "has a `time_slice`, which has no effect inside `auctioned`: a task is sold whole");
   if (any_rules(job, [](const TaskRules& rules) { return rules.cores > 1u || rules.memory; }))
-    derivation.note("job",
-                    "has `cores` or `memory`, which have no effect on bidders: they limit the sales of a member");
+    derivation.no_effect("job",
+                         "has `cores` or `memory`, which have no effect on bidders: they limit the sales of a member");
   if (any_times(job))
-    derivation.note("job", "has `times`, which have no effect on bidders: a task is sold as its mean time at 1Gf");
+    derivation.no_effect("job", "has `times`, which have no effect on bidders: a task is sold as its mean time at 1Gf");
 }
 
 }  // namespace
@@ -129,12 +129,13 @@ void report_unused_job_options(const JobSection& job, bool has_model, const Grou
   const bool returns =
       any_rules(job, [](const TaskRules& rules) { return rules.fails || rules.review || rules.calls; });
   if (!has_model && !returns && any_rules(job, [](const TaskRules& rules) { return rules.attempts.has_value(); }))
-    derivation.note("job", "has `attempts`, which has no effect without `fails` or `review`");
+    derivation.no_effect("job", "has `attempts`, which has no effect without `fails` or `review`");
   const bool creates = any_rules(job, [](const TaskRules& rules) { return rules.creates.has_value(); });
   if (!has_model && !returns && !creates && job.created_most)
-    derivation.note("job.created_most", "has no effect without `creates`, `fails` or `review`");
-  if (!has_model && !creates && !job.types.empty()) derivation.note("job.types", "has no effect without `creates`");
-  if (!job.workers.empty() && !any_times(job)) derivation.note("job.workers", "has no effect without `times`");
+    derivation.no_effect("job.created_most", "has no effect without `creates`, `fails` or `review`");
+  if (!has_model && !creates && !job.types.empty())
+    derivation.no_effect("job.types", "has no effect without `creates`");
+  if (!job.workers.empty() && !any_times(job)) derivation.no_effect("job.workers", "has no effect without `times`");
   if (const Value* member = estimate.options(members.name, "hierarchy_member"))
     report_beside_members(job, *member, derivation);
   if (estimate.options(members.name, "auctioned")) report_inside_auctioned(job, derivation);

@@ -14,6 +14,7 @@
 
 #include "core/catalog.hpp"
 #include "core/offered_tokens.hpp"
+#include "protocols/hierarchy/job_advice.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/job_checks.hpp"
 #include "protocols/hierarchy/job_script.hpp"
@@ -81,6 +82,7 @@ class JobOwner final : public Protocol {
     const Value* job = written.find("job");
     if (const Group* members = deployment.roster.find(options.members); members && job) {
       check_job(options.job, *job, *members, deployment.roster, diagnostics);
+      check_job_skills(options.job, *job, *members, deployment, diagnostics);
       check_job_calls(options.job, *job, *members, deployment, diagnostics);
     }
     if (options.job_model) options.job_model->chosen.check(deployment, diagnostics);
@@ -106,6 +108,7 @@ class JobOwner final : public Protocol {
     derivation.at_least("retry", options.retry, 4 * offer, offer, "offering the job to all electors takes that long");
     report_unused_job_options(options.job, options.job_model.has_value(), *deployment.roster.find(options.members),
                               deployment.estimate, derivation);
+    report_overridden_variation(options.job, derivation);
     report_unused_call_options(options.job, *deployment.roster.find(options.members), deployment.estimate, derivation);
   }
 

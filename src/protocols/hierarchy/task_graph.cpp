@@ -57,7 +57,8 @@ void add_task_options(Params<Options>& table) {
   }
   table
       .add("skill", &TaskSection::skill,
-           "name of the required skill in `roles`, instead of `kind`; if no role has it, any worker may do the task")
+           "name of the required skill in `roles`, instead of `kind`; if no role has it, any worker may do the task, "
+           "and the run warns")
       .add("actual_work", &TaskSection::actual_work,
            "floating-point operations that each attempt really takes, instead of `uncertainty` and `variation`",
            {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})

@@ -102,8 +102,10 @@ void raise_timers(const SwimDemands& demands, SwimOptions& options, const Deriva
 void warn_of_short_timers(const SwimDemands& demands, const SwimOptions& options, Derivation& derivation) {
   const auto require = [&](std::string_view option, Duration value, Duration needed, std::string_view reason) {
     if (value < needed)
-      derivation.warn(option, fmt::format("is {}, but it needs at least {}, because {}; raise it or change `profile`",
-                                          text(value), text(rounded_up(needed)), reason));
+      derivation.warn("timer_too_short", option,
+                      fmt::format("is {}, but it needs at least {}, because {}; raise it or change `profile`",
+                                  text(value), text(rounded_up(needed)), reason),
+                      {{"value_ns", value}, {"needed_ns", rounded_up(needed)}});
   };
   require("probe_timeout", options.probe_timeout, demands.round_trip, "a ping and its ack take that long");
   require("probe_interval", options.probe_interval, demands.period(options.probe_timeout),

@@ -195,7 +195,8 @@ class _OpenQuestions:
 
 
 def _warn_of_no_handler(agent: Agent) -> None:
-    _warnings.note(f"the protocol class {type(agent).__name__} has no handler, so its agents do nothing: expected a method with "
+    _warnings.note("no_handler",
+                   f"the protocol class {type(agent).__name__} has no handler, so its agents do nothing: expected a method with "
                    f"@conclave.on, or one of {', '.join(_HANDLERS)}")
 
 

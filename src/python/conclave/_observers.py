@@ -40,23 +40,30 @@ class _Verdict(NamedTuple):
     detail: str
     judged: int
     events: list[EventPlace]
+    kind: str = ""
+    values: str = "{}"  # as JSON
 
 
 class Checker(Observer):
     """A check that handles no event and requires nothing is vacuous, and fails."""
     _conclave_required = 0
-    _conclave_violation: tuple[str, list[EventPlace]] | None = None
+    _conclave_violation: _Verdict | None = None
 
     def conclude(self) -> None:
         """Called at the end of a complete run, for liveness properties."""
 
-    def require(self, condition: object, problem: str, *earlier: EventPlace) -> None:
-        """Fails the check unless the condition holds. `earlier` are saved values of `self.event` that reports should show."""
+    def require(self, condition: object, problem: str, *earlier: EventPlace, kind: str = "",
+                values: Mapping[str, float | str] | None = None) -> None:
+        """Fails the check unless the condition holds. `earlier` are saved values of `self.event` that reports should show.
+
+        `kind` and `values` describe the failure for programs, and appear in the results.
+        """
         self._conclave_required += 1
         if not condition and self._conclave_violation is None:
             current = native.event()
             prefix = f"{self.name_of(current[1])} at {self.now:g} s: " if current else ""
-            self._conclave_violation = prefix + problem, [current, *earlier] if current else list(earlier)
+            self._conclave_violation = _Verdict(False, prefix + problem, 0, [current, *earlier] if current else list(earlier),
+                                                kind, _values_text(values or {}))
 
     @property
     def event(self) -> EventPlace:
@@ -69,7 +76,7 @@ class Checker(Observer):
             self.conclude()
         judged = max(handled, self._conclave_required)
         if self._conclave_violation:
-            return _Verdict(False, self._conclave_violation[0], judged, self._conclave_violation[1])
+            return self._conclave_violation._replace(judged=judged)
         return _Verdict(True, f"holds in {judged} case{'' if judged == 1 else 's'}", judged, [])
 
     @classmethod
@@ -92,6 +99,15 @@ class Outcome(Observer):
     def _entry(cls) -> Entry:
         require_method(cls, "results")
         return _ObserverEntry(cls, cls._conclave_texts)
+
+
+def _values_text(values: Mapping[str, float | str]) -> str:
+    import json
+    text = json.dumps(dict(values), allow_nan=False, default=_plain_value)
+    for name, value in json.loads(text).items():
+        if isinstance(value, bool) or not isinstance(value, (int, float, str)):
+            raise TypeError(f"the value `{name}` of a verdict is {value!r}, expected a number or a string")
+    return text
 
 
 def _plain_value(value: Any) -> Any:

@@ -40,6 +40,8 @@ class Check:
     name: str
     passed: bool
     detail: str
+    kind: str = dataclasses.field(default="", compare=False)
+    values: dict[str, Any] = dataclasses.field(default_factory=dict, compare=False)
 
 
 class Run:
@@ -48,8 +50,10 @@ class Run:
     def __init__(self, printed: dict[str, Any], folder: pathlib.Path, command: str, passed: bool, messages: str) -> None:
         self.json, self.folder, self.command, self.passed = printed, folder, command, passed
         self.fingerprint: str = printed["fingerprint"]
-        self.checks = [Check(check["name"], check["verdict"] == "pass", check["detail"]) for check in printed["checks"]]
+        self.checks = [Check(check["name"], check["verdict"] == "pass", check["detail"], check["kind"], check["values"])
+                       for check in printed["checks"]]
         self.warnings: list[str] = printed["warnings"]
+        self.advisories: list[dict[str, Any]] = printed["advisories"]
         self.metrics: dict[str, Any] = printed["metrics"]
         self.outcome: dict[str, Any] = printed["outcome"]
         self._messages = messages

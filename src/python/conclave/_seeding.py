@@ -59,11 +59,11 @@ def seed_global_generator(library: str, call: str, make: Callable[[], object] | 
         text = (f"{caller.f_code.co_filename}:{caller.f_lineno}: {library}.{call}() has no effect during a run, because "
                 "each agent draws from its own stream: for fixed or shared numbers, create a generator with that seed")
         if seed is None or given in _seeds_given:  # the code expects the same numbers twice, so its result is wrong
-            _warnings.note(text)
-            _warnings.note(_seeds_given.get(given, text))
+            _warnings.note("ignored_seed", text)
+            _warnings.note("ignored_seed", _seeds_given.get(given, text))
         else:
             _seeds_given[given] = text
-            _warnings.remark(text)
+            _warnings.remark("ignored_seed", text)
 
 
 def begin_execution(seed: int) -> bool:

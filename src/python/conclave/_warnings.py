@@ -6,8 +6,8 @@ from typing import Any
 
 from ._native import native
 
-_noted: set[str] = set()
-_remarks: set[str] = set()
+_noted: dict[str, str] = {}  # the kind of each text
+_remarks: dict[str, str] = {}
 # Installed modules that have drawn random numbers during their import. They are imported only once in a process.
 drawing_modules: set[str] = set()
 # Calls of ask() without a timeout that are waiting, by asker, receiver and number. The text is set if no answer will come.
@@ -24,7 +24,7 @@ def install() -> None:
     def note_or_show(message: Warning | str, category: type[Warning], file: str, line: int, *more: Any) -> None:
         # The time of a garbage collection depends on earlier runs in this process, so a result must not depend on it.
         if category is RuntimeWarning and str(message).endswith("was never awaited") and native.in_run() and not _collecting:
-            note(f"{file}:{line}: {message}, so it did not run: add `await`, or pass it to self.spawn()")
+            note("never_awaited", f"{file}:{line}: {message}, so it did not run: add `await`, or pass it to self.spawn()")
         else:
             show(message, category, file, line, *more)
     setattr(warnings, "showwarning", note_or_show)
@@ -50,23 +50,27 @@ def begin_execution() -> None:
     delayed_mains.clear()
 
 
-def note(text: str) -> None:
-    _noted.add(text)
+def note(kind: str, text: str) -> None:
+    _noted[text] = kind
 
 
-def remark(text: str) -> None:
+def remark(kind: str, text: str) -> None:
     """It becomes a note of the run, which `--strict` accepts."""
-    _remarks.add(text)
+    _remarks[text] = kind
 
 
-def run_notes() -> list[str]:
+def run_notes() -> list[list[str]]:
+    """Each as its text and its kind."""
     mains = {f"{place} has not returned, so main() has not begun: start a task that never ends with self.spawn()"
              for place in delayed_mains.values()}
     draws = {f"the installed module `{name}` draws random numbers while it is imported, and they are the same for every seed: "
              "draw them in a function, or install the package with `pip install -e`" for name in drawing_modules}
-    return sorted(mains | draws | (_remarks - _noted))
+    kinds = {text: kind for text, kind in _remarks.items() if text not in _noted}
+    kinds |= dict.fromkeys(mains, "main_not_started") | dict.fromkeys(draws, "random_import")
+    return sorted([text, kind] for text, kind in kinds.items())
 
 
-def run_warnings() -> list[str]:
-    """Sorted, so that both executors give the same list."""
-    return sorted(_noted.union(filter(None, waiting_asks.values())))
+def run_warnings() -> list[list[str]]:
+    """Likewise. Sorted, so that both executors give the same list."""
+    kinds = _noted | dict.fromkeys(filter(None, waiting_asks.values()), "unanswered_ask")
+    return sorted([text, kind] for text, kind in kinds.items())

@@ -103,11 +103,12 @@ Value OptionTables::read_table(const Value& name, const ParamTable* keys, std::s
 }
 
 void add_file_warnings(const std::string& file, const std::vector<std::string>& found,
-                       std::vector<std::string>& warnings) {
+                       std::vector<Advisory>& warnings) {
   constexpr std::size_t kFileWarningsMax = 20;
   for (std::size_t i = 0; i < std::min(found.size(), kFileWarningsMax); i++) {
     std::string warning = fmt::format("{}: {}", file, found[i]);
-    if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end()) warnings.push_back(std::move(warning));
+    if (std::ranges::find(warnings, warning, &Advisory::text) == warnings.end())
+      warnings.push_back({"input_file", std::move(warning), {{"file", file}}});
   }
 }
 

@@ -19,7 +19,7 @@ enum class RecordingUse : std::uint8_t;
 class OptionTables {
  public:
   /// Borrows `files`, to which each table is added, and `warnings`.
-  OptionTables(OtherFiles& files, std::vector<std::string>& warnings) : files_(files), warnings_(warnings) {}
+  OptionTables(OtherFiles& files, std::vector<Advisory>& warnings) : files_(files), warnings_(warnings) {}
 
   /// The options of a component with each named table replaced by its rows. `agents` is the size of the group, which
   /// is the expected number of rows in a table of costs.
@@ -32,13 +32,12 @@ class OptionTables {
   void read_recording(Value& option, RecordingUse use, Diagnostics& diagnostics);
 
   OtherFiles& files_;
-  std::vector<std::string>& warnings_;
+  std::vector<Advisory>& warnings_;
   /// By use and options, so that each is read once. Null after an error. Configured components own them afterwards.
   std::map<std::string, std::shared_ptr<const RecordedCalls>> recordings_;
 };
 
 /// Appends each of `found` to `warnings` with the name of its file in front, unless it is there already.
-void add_file_warnings(const std::string& file, const std::vector<std::string>& found,
-                       std::vector<std::string>& warnings);
+void add_file_warnings(const std::string& file, const std::vector<std::string>& found, std::vector<Advisory>& warnings);
 
 }  // namespace conclave

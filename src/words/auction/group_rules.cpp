@@ -108,8 +108,11 @@ bool in_equilibrium(const ConfiguredGroup& bidders) {
   return option(bidders.options, "strategy") == "equilibrium";
 }
 
-void check_equilibrium(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, Diagnostics& diagnostics,
-                       std::vector<std::string>& warnings) {
+std::string option_path(const ConfiguredGroup& group, std::string_view name) {
+  return fmt::format("agents.{}.{}.{}", group.name, group.protocol, name);
+}
+
+void check_equilibrium(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, Diagnostics& diagnostics) {
   const std::string why = why_no_equilibrium(auctioneer.options, bidders.options);
   if (!why.empty())
     diagnostics.error(bidders.place_of("strategy"),
@@ -117,13 +120,14 @@ void check_equilibrium(const ConfiguredGroup& auctioneer, const ConfiguredGroup&
                       "expected `strategy: truthful`");
   const std::string_view mechanism = option(auctioneer.options, "mechanism");
   if (is_one_of({"contract_net", "confirmed_contract_net", "bertsekas"}, mechanism))
-    warnings.push_back(fmt::format("no equilibrium is known for `{}`: `{}` bids as in a first-price auction", mechanism,
-                                   bidders.name));
+    diagnostics.warn(
+        "unsuitable_option",
+        fmt::format("no equilibrium is known for `{}`: `{}` bids as in a first-price auction", mechanism, bidders.name),
+        {{"option", option_path(bidders, "strategy")}});
 }
 
 /// The strategy `best_response` evaluates the mechanism with the published prices.
-void check_strategy(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, Diagnostics& diagnostics,
-                    std::vector<std::string>& warnings) {
+void check_strategy(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, Diagnostics& diagnostics) {
   const auto chosen = ParamType<NameIn<MechanismCatalog>>::read(*auctioneer.options.find("mechanism"), diagnostics);
   if (!chosen) return;
   const auto mechanism = make_by_name<MechanismCatalog>(chosen->published());
@@ -137,20 +141,22 @@ void check_strategy(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bi
                       fits ? "do not publish their bids" : "do not sell one task by sealed price"),
           fmt::format("expected `mechanism: {{ {}: {{ publish: bids }} }}`", fits ? chosen->name : "second_price"));
   } else if (mechanism->in_rounds() && strategy != "truthful" && strategy != "equilibrium") {
-    warnings.push_back(fmt::format("under `{}` the strategy `{}` of `{}` only chooses the tasks; its prices are unused",
-                                   chosen->name, strategy, bidders.name));
+    diagnostics.warn("unsuitable_option",
+                     fmt::format("under `{}` the strategy `{}` of `{}` only chooses the tasks; its prices are unused",
+                                 chosen->name, strategy, bidders.name),
+                     {{"option", option_path(bidders, "strategy")}});
   }
 }
 
 void check_auction_groups(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
-                          std::vector<std::string>& warnings) {
+                          std::vector<std::string>&) {
   each_asked(groups, [&](const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders) {
     check_columns(auctioneer, bidders, diagnostics);
     if (diagnostics.empty())
       if (std::string unused = unused_columns(auctioneer, bidders); !unused.empty())
-        warnings.push_back(std::move(unused));
-    if (diagnostics.empty()) check_strategy(auctioneer, bidders, diagnostics, warnings);
-    if (in_equilibrium(bidders)) check_equilibrium(auctioneer, bidders, diagnostics, warnings);
+        diagnostics.warn("unused_columns", std::move(unused), {{"group", bidders.name}});
+    if (diagnostics.empty()) check_strategy(auctioneer, bidders, diagnostics);
+    if (in_equilibrium(bidders)) check_equilibrium(auctioneer, bidders, diagnostics);
   });
 }
 

@@ -26,7 +26,7 @@ std::string names_of(const std::vector<AgentId>& bidders, const Roster& roster) 
 class PerformanceBounds final : public WarningSource {
  public:
   void observe(const Event& event) override;
-  std::vector<std::string> warnings(const RunFacts& facts) const override;
+  Advisories advisories(const RunFacts& facts) const override;
 
  private:
   std::map<AgentId, Millionths> performance_;                            ///< by bidder
@@ -39,9 +39,9 @@ void PerformanceBounds::observe(const Event& event) {
     first_calls_.try_emplace(event.agent, std::static_pointer_cast<const AuctionOpened>(event.record));
 }
 
-std::vector<std::string> PerformanceBounds::warnings(const RunFacts& facts) const {
+Advisories PerformanceBounds::advisories(const RunFacts& facts) const {
   const Roster& roster = facts.roster;
-  std::set<std::string> found;
+  Advisories found;
   for (const auto& [auctioneer, call] : first_calls_)
     for (const Criterion& criterion : call->terms.criteria) {
       if (criterion.of != Measure::performance) continue;
@@ -63,15 +63,20 @@ std::vector<std::string> PerformanceBounds::warnings(const RunFacts& facts) cons
         return fmt::format("{} {}", amount(best == up ? criterion.most : criterion.least), criterion.unit);
       };
       if (!refused.empty())
-        found.insert(
+        found.warn(
+            "bidders_excluded",
             fmt::format("`{}` considers no bid of {}: their machines do not reach the bound of `performance`, {}",
-                        buyers, names_of(refused, roster), bound(false)));
+                        buyers, names_of(refused, roster), bound(false)),
+            {{"group", buyers}, {"bidders", refused.size()}});
       if (told_apart.size() > 1 && (criterion.weight > 0 || criterion.worth > 0))
-        found.insert(
+        found.warn(
+            "bidders_tied",
             fmt::format("`{}` takes the machines of {} to be equal: they are beyond the bound of `performance`, {}",
-                        buyers, names_of(beyond, roster), bound(true)));
+                        buyers, names_of(beyond, roster), bound(true)),
+            {{"group", buyers}, {"bidders", beyond.size()}});
     }
-  return {found.begin(), found.end()};
+  std::ranges::sort(found.warnings, {}, &Advisory::text);
+  return found;
 }
 
 const bool registered = add_warning_source<PerformanceBounds>("performance_bounds", "auction");

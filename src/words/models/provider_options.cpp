@@ -2,7 +2,20 @@
 
 #include <algorithm>
 
+#include "core/setting_scope.hpp"
+
 namespace conclave {
+
+namespace {
+
+bool has_rate_limit(const SettingScope& scope) {
+  for (const std::string limits : {"limits.", "models.limits."})
+    for (const char* rate : {"requests", "input_tokens", "output_tokens"})
+      if (!scope.values(limits + rate).empty()) return true;
+  return false;
+}
+
+}  // namespace
 
 std::optional<ModelTime> ParamType<ModelTime>::read(const Value& value, Diagnostics& diagnostics) {
   if (value.is_scalar()) {
@@ -98,6 +111,7 @@ const ParamTable& ProviderOptions::params() {
           .add("replies", &ProviderOptions::replies, "recorded replies, which a Python agent asks for by key")
           .add("retry_after", &ProviderOptions::retry_after,
                "whether a refusal by a rate limit states when the call would be admitted")
+          .only_if("the provider or one of its models has a rate limit", has_rate_limit)
           .add("abandoned", &ProviderOptions::abandoned,
                "a call that its caller gives up either runs to its end and is `billed`, or stops and is `free`")
           .add("spending_limit", &ProviderOptions::spending_limit,

@@ -6,7 +6,7 @@ from draft import Case, Draft, Json, duration, expect
 from families import voting
 from faults import GENERIC_BEHAVIOURS, FaultModel, add_faults
 
-CHECKS = ["model_limits", "model_budgets", "model_accounting"]
+CHECKS = ["model_limits", "model_accounting"]
 PRICES = {"input": 3, "cached_input": 0.5, "output": 15}
 CALL_BYTES = 600  # a call and its reply, with headers and acknowledgements
 OUTPUT_MAX = 1000
@@ -75,5 +75,5 @@ def clients(draft: Draft) -> Case:
     stop_at = draft.healed + 10 * busy_for + turns * longest_call
     attempts = count * requests * turns * (RETRIES if draft.faulty or draft.longest_fault else 6)
     retransmissions = 40 if layers and (draft.faulty or draft.longest_fault) else 2
-    return draft.finish(f"{count} model clients over [{' '.join(layers)}]", stop_at, CHECKS, oracle,
-                        attempts * CALL_BYTES * retransmissions)
+    return draft.finish(f"{count} model clients over [{' '.join(layers)}]", stop_at,
+                        CHECKS + ["model_budgets"] * has_budget, oracle, attempts * CALL_BYTES * retransmissions)

@@ -100,11 +100,12 @@ bool warn_of_slow_view_change(const Pbft::Options& options, const Deployment& de
   const auto cost = PbftViewChangeCost::predicted(slots, options.certificates == ProofForm::list ? quorum : 1, n);
   const Duration needed = cost.new_view(peers, quorum, options.new_view == NewViewForm::digests) / 2;
   if (options.view_timeout >= needed || ordering >= needed) return false;
-  derivation.warn("view_timeout",
+  derivation.warn("timer_too_short", "view_timeout",
                   fmt::format("is {}, but a view change with {} slots in the log needs at least {}. Set "
                               "`extend_view_timeout: true`, or shorten the messages with `certificates: combined` and "
                               "`new_view: digests`",
-                              text(options.view_timeout), slots, text(rounded_up(needed))));
+                              text(options.view_timeout), slots, text(rounded_up(needed))),
+                  {{"value_ns", options.view_timeout}, {"needed_ns", rounded_up(needed)}});
   return true;
 }
 

@@ -17,23 +17,25 @@ bool option_is(const ConfiguredGroup& group, std::string_view option, std::strin
   return value && value->text == text;
 }
 
-void check_fsync(const ConfiguredGroup& group, const Raft::Options& options, Diagnostics& diagnostics,
-                 std::vector<std::string>& warnings) {
+void check_fsync(const ConfiguredGroup& group, const Raft::Options& options, Diagnostics& diagnostics) {
   if (options.fsync == RaftFsync::always) return;
   if (!group.disk)
     return diagnostics.error(group.place_of("fsync"),
                              fmt::format("`fsync` has no effect, because the group `{}` has no disk", group.name),
                              "add `disk: { sync: 1ms }` to the group, or remove `fsync`");
-  warnings.push_back(
+  diagnostics.warn(
+      "unsafe_option",
       fmt::format("`agents.{}.raft.fsync` is `{}`, which is unsafe: a power failure of one replica can lose "
                   "acknowledged writes and votes",
-                  group.name, options.fsync == RaftFsync::never ? "never" : "periodic"));
+                  group.name, options.fsync == RaftFsync::never ? "never" : "periodic"),
+      {{"option", fmt::format("agents.{}.raft.fsync", group.name)}});
 }
 
-void check_lease(const ConfiguredGroup& group, const Raft::Options& options, std::vector<std::string>& warnings) {
+void check_lease(const ConfiguredGroup& group, const Raft::Options& options, Diagnostics& diagnostics) {
   if (options.reads != RaftReads::lease) return;
   const auto warn = [&](std::string_view option, const std::string& problem) {
-    warnings.push_back(fmt::format("`agents.{}.raft.{}` {}, so reads can be stale", group.name, option, problem));
+    const std::string path = fmt::format("agents.{}.raft.{}", group.name, option);
+    diagnostics.warn("unsafe_option", fmt::format("`{}` {}, so reads can be stale", path, problem), {{"option", path}});
   };
   if (!options.sticky()) warn("sticky_leader", "is false: followers can elect another leader during a lease");
   const double drift = group.clock_drift;
@@ -58,16 +60,15 @@ void check_readers(const ConfiguredGroup& replicas, const Raft::Options& options
                         "set `reads: read_index` or `reads: lease` in its `raft` options, or use `reads: ordered`");
 }
 
-void check_raft_groups(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
-                       std::vector<std::string>& warnings) {
+void check_raft_groups(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics, std::vector<std::string>&) {
   if (!diagnostics.empty()) return;
   for (const ConfiguredGroup& group : groups) {
     if (group.protocol != "raft") continue;
     Raft::Options options;
     Diagnostics already_checked;
     Raft::Options::params().read(group.options, &options, already_checked);
-    check_fsync(group, options, diagnostics, warnings);
-    check_lease(group, options, warnings);
+    check_fsync(group, options, diagnostics);
+    check_lease(group, options, diagnostics);
     check_readers(group, options, groups, diagnostics);
   }
 }

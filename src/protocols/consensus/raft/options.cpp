@@ -121,9 +121,11 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
   }
   if (options.f && *options.f < most_crashed(n))
     diagnostics.note(
+        kNoEffect,
         fmt::format("`agents.{}.{}.f` has no effect on a run: a quorum is always a majority, so {} replicas "
                     "tolerate {}",
-                    deployment.group.name, deployment.group.protocol, n, most_crashed(n)));
+                    deployment.group.name, deployment.group.protocol, n, most_crashed(n)),
+        {{"option", fmt::format("agents.{}.{}.f", deployment.group.name, deployment.group.protocol)}});
   check_first_leader(options.first_leader, deployment, written, diagnostics);
   if (is_given(written, "heartbeat") && is_given(written, "election_timeout") &&
       options.heartbeat >= options.election_timeout)

@@ -43,7 +43,8 @@ void derive_workload_calls(const CallerOptions& caller, const CallPlan& calls, c
                            Derivation& derivation) {
   if (!ReplayedTokens(deployment).empty()) {
     for (const std::string_view option : {"calls.input_tokens", "calls.output_tokens"})
-      if (derivation.given(option)) derivation.note(option, "has no effect, because the workload replays token counts");
+      if (derivation.given(option))
+        derivation.no_effect(option, "has no effect, because the workload replays token counts");
     return;
   }
   Diagnostics found;

@@ -10,19 +10,19 @@ export function failuresOf(result) {
   return result.failed_checks.length ? result.failed_checks : [["a check (its name was not recorded)", ""]];
 }
 
-/** A row for each cause. `causes(result)` lists [cause, detail] for one run. */
+/** A row for each cause. `causes(result)` lists [cause, detail, name] for one run; the name is the cause by default. */
 function summary(sweep, title, causes, name) {
   const groups = new Map();
   for (const run of sweep.runs) {
-    for (const [cause, detail] of new Map(causes(run.result))) {
-      if (!groups.has(cause)) groups.set(cause, { cause, detail, runs: [] });
+    for (const [cause, detail, label = cause] of new Map(causes(run.result).map((entry) => [entry[0], entry])).values()) {
+      if (!groups.has(cause)) groups.set(cause, { label, detail, runs: [] });
       groups.get(cause).runs.push(run);
     }
   }
   const rows = [...groups.values()].sort((a, b) => b.runs.length - a.runs.length);
   const command = h("div", {});
   return rows.length > 0 && [command, table([
-    { name: title, value: (group) => group.cause },
+    { name: title, value: (group) => group.label },
     { name: "runs", value: (group) => group.runs.length },
     { name: "points", value: (group) => new Set(group.runs.map((run) => run.point)).size },
     ...(rows.some((group) => group.detail) ? [{ name: "detail of the first run", value: (group) => group.detail }] : []),
@@ -58,9 +58,8 @@ export function problemSections(sweep) {
   const titled = (title, content) => content && section(title, content);
   return {
     failures: titled('Failures', summary(sweep, 'failed check or status', failuresOf, 'failures')),
-    warnings: titled(
-        'Warnings', summary(sweep, 'warning', (result) => result.warnings.map((warning) => [warning, '']), 'warnings')),
-    notes: titled('Notes', summary(sweep, 'note', (result) => result.notes.map((note) => [note, '']), 'notes')),
+    warnings: titled('Warnings', summary(sweep, 'warning', (result) => result.warning_topics, 'warnings')),
+    notes: titled('Notes', summary(sweep, 'note', (result) => result.note_topics, 'notes')),
     runs: titled('Runs with failures or warnings', byRun(sweep)),
   };
 }

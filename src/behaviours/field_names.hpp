@@ -1,0 +1,61 @@
+// Resolves the names of fields that the options of a behaviour give.
+#pragma once
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/codec.hpp"
+#include "core/diagnostics.hpp"
+#include "core/record.hpp"
+
+namespace conclave {
+
+/// Also those of the structures within a record. It appends an element to each list in order to see them.
+class NestedFieldNames final : public codec::FieldVisitor {
+ public:
+  NestedFieldNames(std::vector<std::string>& names, int depth) : names_(names), depth_(depth) {}
+
+  void visit(std::string_view name, void* field, const codec::FieldType& type) override {
+    constexpr int kDepthMax = 6;  // a structure can contain a list of itself
+    if (type.signature || depth_ > kDepthMax) return;
+    if (!name.empty()) names_.emplace_back(name);
+    NestedFieldNames inner(names_, depth_ + 1);
+    if (const auto enter = type.shape.append ? type.shape.append : type.shape.show) enter(field, inner);
+  }
+
+ private:
+  std::vector<std::string>& names_;
+  int depth_;
+};
+
+/// Warns if no kind of record has a field with this name. `subject` begins the warning. Returns whether one has.
+inline bool check_field_name(const std::string& name, std::string_view option, std::string_view subject,
+                             Diagnostics& diagnostics) {
+  std::vector<std::string> known;
+  for (const std::string& kind : record_type_names()) {
+    const RecordType& type = *find_record_type(kind);
+    NestedFieldNames collector(known, 0);
+    type.show(*type.make(nullptr), collector);
+  }
+  if (std::ranges::find(known, name) != known.end()) return true;
+  const std::string near = nearest(name, known);
+  diagnostics.warn("unknown_name",
+                   fmt::format("{} changes nothing, because no message has a field `{}`{}", subject, name,
+                               near.empty() ? "" : "; did you mean `" + near + "`?"),
+                   {{"option", option}, {"name", name}, {"nearest", near}});
+  return false;
+}
+
+inline void check_field_names(std::span<const std::string> names, std::string_view behaviour,
+                              Diagnostics& diagnostics) {
+  for (const std::string& name : names)
+    check_field_name(name, fmt::format("faults.{}.fields", behaviour),
+                     fmt::format("an entry of the `fields` of `{}`", behaviour), diagnostics);
+}
+
+}  // namespace conclave
