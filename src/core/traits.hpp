@@ -129,6 +129,9 @@ struct Traits {
   bool external = false;        ///< a protocol that runs a process for each agent
   /// A protocol with the options `job`, `members` and `electors` of a job owner. The loader reads the job's `file`.
   bool submits_jobs = false;
+  /// The kind of work in the ledger that the requests of a protocol's workload become, such as `requests` or `jobs`. A
+  /// layer declares the kind that it makes of its protocol's messages. observe/served_work.hpp has the built-in kinds.
+  std::string_view serves{};
   ReplicaTraits replica{};
   StackTraits stack{};
   CheckerTraits checker{};
