@@ -7,7 +7,6 @@ import tempfile
 
 from support import PROGRAM, TIME_LIMIT_S
 
-CHECKS = ["model_limits", "model_budgets", "model_accounting"]
 PRICES = {"input": 3, "cached_input": 0.3, "output": 15}
 CALL_COST = 0.006  # of the default call at PRICES
 
@@ -30,8 +29,11 @@ def client(requests=1, every="1ns", count=1, caller=None, calls=None, name="user
 
 def scenario(*groups, faults=(), stop_at="100h", latency="100ns", seed=1, **sections):
     star = {"hosts": sum(group["count"] for group in groups), "latency": latency, "bandwidth": "10Tbps"}
+    written = json.dumps(groups)  # without a limit or a budget, its check would be vacuous
+    checks = ["model_limits"] * ('"limits": {"' in written) + ["model_budgets"] * any(
+        key in written for key in ('"budget"', '"spending_limit"'))
     return {"seed": seed, "platform": {"star": star}, "agents": list(groups), "faults": list(faults), "stop_at": stop_at,
-            "checks": CHECKS, **sections}
+            "checks": [*checks, "model_accounting"], **sections}
 
 
 def simulate(document, *arguments, records=()):

@@ -159,7 +159,7 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
                                             text(options.bidding_most()), text(own.every), open));
 }
 
-/// The derived window does not allow for `thinking`. A window that the user set may be meant to exclude slow bidders.
+/// A window that the user set may be meant to exclude slow bidders, so this is a note.
 void report_thinking(const AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
                      Derivation& derivation) {
   Duration longest{};
@@ -172,9 +172,7 @@ void report_thinking(const AuctioneerOptions& options, const Deployment& deploym
   const std::string problem = fmt::format(
       "is {}, but bidders think for up to {} (`thinking`), so bids will be late; all arrive within about {}",
       text(window), text(longest), text(needed));
-  const NamedValues values{{"value_ns", window}, {"needed_ns", needed}};
-  if (derivation.given("bid_window")) return derivation.note("timer_too_short", "bid_window", problem, values);
-  derivation.warn("timer_too_short", "bid_window", problem, values);
+  derivation.note("timer_too_short", "bid_window", problem, {{"value_ns", window}, {"needed_ns", needed}});
 }
 
 }  // namespace

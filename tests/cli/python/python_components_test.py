@@ -222,7 +222,8 @@ class Agents(PythonTest):
 
                 @conclave.on(conclave.consensus.Decided)
                 def decided(self, agent, event):
-                    self.require(event.sequence <= self.most, f"slot {event.sequence}")
+                    self.require(event.sequence <= self.most, f"slot {event.sequence}", kind="too_many",
+                                 values={"slot": event.sequence, "share": 0.5, "by": self.name_of(agent)[:7]})
             """, scenario=f"""
 include: {PBFT_4}
 python: [mine.py]
@@ -234,6 +235,8 @@ expect: {{ verdict: pass, values: {{}} }}
         self.assertEqual(3, len(self.emitted("fault_injected")))
         detail = self.failure("--set", "checks[1].few_slots.most=2", check="few_slots")
         self.assertRegex(detail, r"replica\[\d\] at 0\.2\d* s: slot 3")
+        check = self.run_json("mine.yaml", "--set", "checks[1].few_slots.most=2", "--cause-runs=0", code=1)["checks"][1]
+        self.assertEqual(("too_many", {"slot": 3, "share": 0.5, "by": "replica"}), (check["kind"], check["values"]))
 
 
 AUCTION = """\

@@ -115,6 +115,7 @@ TEST_CASE("a user's events get time series and warnings") {
   const ExperimentResult result = Experiment::from_text(kShop).run();
   CHECK(result.all.at("over_time").at("orders").at("begun") == 3);
   CHECK(result.warnings == std::vector<std::string>{"3 orders are open"});
+  CHECK(result.advisories.at(0).at("kind") == "other");
 }
 
 TEST_CASE("a run folder is written on request") {

@@ -46,6 +46,7 @@ class History {
   std::string verdict() {
     const Verdict found = conclude();
     CHECK_MESSAGE((found.holds || found.detail.starts_with("unknown") || !found.subject.events.empty()), found.detail);
+    CHECK(found.judged.has_value());
     return found.holds ? "ok" : found.detail;
   }
   bool says(std::string_view part) { return verdict().find(part) != std::string::npos; }

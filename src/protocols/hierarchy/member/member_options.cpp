@@ -226,13 +226,24 @@ void check_combinations(const MemberOptions& options, const Deployment& deployme
 void warn_about_options(const MemberOptions& options, const Deployment& deployment, Derivation& derivation) {
   const std::uint32_t members = deployment.group.agents.count;
   if (options.heartbeat == Duration() && options.task_timeout > Duration())
-    derivation.warn("task_timeout", "has no effect, because it is checked at heartbeats and `heartbeat` is 0s");
+    derivation.warn(kNoEffect, "task_timeout",
+                    "has no effect, because it is checked at heartbeats and `heartbeat` is 0s");
   if (options.enforce_deadlines && members > 1 && derivation.given("task_timeout") &&
       options.task_timeout == Duration())
     derivation.warn("task_timeout", "is 0s, which disables the deadlines that `enforce_deadlines` asks for");
   const bool flat = options.structure == StructureKind::flat || options.structure == StructureKind::heft;
   if (flat && options.span > 0 && options.span + 1 < members)
-    derivation.warn("span", fmt::format("has no effect with `structure: {}`", name(options.structure)));
+    derivation.warn(kNoEffect, "span", fmt::format("has no effect with `structure: {}`", name(options.structure)));
+  const AgentsEstimate hosts = deployment.estimate.of(deployment.group.agents);
+  if (options.machine) return;  // it replaces the cores of the host
+  if (options.all_cores && hosts.host_cores == 1)
+    derivation.no_effect("all_cores", "has no effect, because each host has one core");
+  if (!derivation.given("all_cores") && hosts.own_cores > 1 &&
+      !deployment.estimate.options(deployment.group.name, "auctioned"))
+    derivation.note(
+        "unused_cores", "all_cores",
+        fmt::format("is not set, so a worker runs one task at a time, although it has up to {} cores", hosts.own_cores),
+        {{"cores", hosts.own_cores}});
 }
 
 void check_member(const MemberOptions& options, const Deployment& deployment, const Value& written,
@@ -268,16 +279,18 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
     if (role.most > 0 && role.fewest > role.most)
       complain("roles", fmt::format("`{}` must have {} holders and may have {}", role.skill, role.fewest, role.most));
   }
+  const auto no_effect = [&](std::string_view option, std::string_view reason) {
+    const std::string path = fmt::format("agents.{}.{}.{}", deployment.group.name, deployment.group.protocol, option);
+    diagnostics.note(kNoEffect, fmt::format("`{}` {}", path, reason), {{"option", path}});
+  };
   if (options.speed.flops != MemberOptions().speed.flops)
-    diagnostics.note(
-        fmt::format("`agents.{}.{}.speed` has no effect: every member declares the speed of its host, or "
-                    "`machine.speed` if that is given",
-                    deployment.group.name, deployment.group.protocol));
+    no_effect("speed",
+              "has no effect: every member declares the speed of its host, or `machine.speed` if that is given");
   const std::size_t skills = roles_of(options).size() + 1;
   for (const ProfileSection& profile : options.profiles) {
     if (profile.first >= members)
-      diagnostics.note(fmt::format("`agents.{}.{}.profiles` with `first: {}` has no effect: the group has {} members",
-                                   deployment.group.name, deployment.group.protocol, profile.first, members));
+      no_effect("profiles",
+                fmt::format("with `first: {}` has no effect: the group has {} members", profile.first, members));
     if (!profile.abilities.empty() && profile.abilities.size() != skills)
       complain("profiles", fmt::format("{} abilities where there are {} skills", profile.abilities.size(), skills),
                "expected the ability to lead, then one for each of `roles`");
