@@ -53,6 +53,7 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   add("applies only if", condition_text(traits.applies_if));
   add("role", kRoleTexts[static_cast<std::size_t>(traits.stack.role)]);
   add("reads", reads_text(traits.reads));
+  add("serves", traits.serves);
   add("quorum", kQuorumTexts[static_cast<std::size_t>(traits.replica.quorum)]);
   if (traits.replica.counts_stake) add("stake", "quorums and leaders follow the group's `stake`");
   if (traits.replica.rotates_leader) add("leaders", "change in turn, also without a fault");
