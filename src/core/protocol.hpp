@@ -54,7 +54,7 @@ using Input = std::variant<Start, Restarted, Message, TimerFired, Request, WorkF
 /// The send buffers of an agent's TCP connections, as its earlier steps have left them.
 class ConnectionsView {
  public:
-  /// Bytes that wait for the congestion window or for their retransmission.
+  /// Bytes that wait for the congestion window, the receiver's window, room in the send buffer, or retransmission.
   virtual std::uint64_t unsent_bytes(AgentId peer) const = 0;
   /// An estimate of how long they will wait; zero if there are none.
   virtual Duration window_wait(AgentId peer) const = 0;
@@ -64,6 +64,16 @@ class ConnectionsView {
  protected:
   ConnectionsView() = default;
   ~ConnectionsView() = default;
+};
+
+/// An agent's messages that wait for its link, as its earlier steps have left them.
+class LinkQueueView {
+ public:
+  virtual std::uint64_t queued_bytes(AgentId peer) const = 0;
+
+ protected:
+  LinkQueueView() = default;
+  ~LinkQueueView() = default;
 };
 
 /// All that an agent may know of the world during one step; borrowed.
@@ -81,6 +91,7 @@ struct View {
   const ClockView* clock = nullptr;  ///< null if the agent's clock is perfect; see core/clock.hpp
   /// Null unless the scenario has `network.transport: tcp`.
   const ConnectionsView* connections = nullptr;
+  const LinkQueueView* link_queue = nullptr;  ///< null if messages leave at once, as in the lab
 
   /// The content of the send buffer, as the time that the link needs for it.
   Duration backlog() const { return sent_until > now ? sent_until - now : Duration::zero(); }
@@ -92,6 +103,13 @@ struct View {
   std::uint64_t unsent_bytes(AgentId peer) const { return connections ? connections->unsent_bytes(peer) : 0; }
   std::uint64_t unacknowledged_bytes(AgentId peer) const {
     return connections ? connections->unacknowledged_bytes(peer) : 0;
+  }
+  /// The bytes of earlier steps' messages that the transport still holds for this peer, without network headers. It
+  /// holds a message until its last bit has left the agent's link, and under TCP until it is acknowledged. Without TCP,
+  /// the messages that wait when the agent first asks count for every peer, so ask at Start for exact answers.
+  std::uint64_t queued_bytes(AgentId peer) const {
+    if (connections) return connections->unacknowledged_bytes(peer);
+    return link_queue ? link_queue->queued_bytes(peer) : 0;
   }
 };
 

@@ -16,6 +16,7 @@
 #include "core/time.hpp"
 #include "engine/copy_id.hpp"
 #include "engine/network/downlink.hpp"
+#include "engine/network/peer_queues.hpp"
 #include "engine/timer_table.hpp"
 #include "trace/event_stream.hpp"
 
@@ -179,6 +180,8 @@ struct Agent {
   Use receiving;               ///< and inwards
   Use stepping;                ///< of itself
   std::uint64_t computed = 0;  ///< operations that SimGrid has done for it
+  /// Null until it first asks.
+  std::unique_ptr<PeerQueues> queued;
   TimerTable timers;
   LongFifo<OnLink> link;         ///< what is coming through its access link
   LongFifo<WaitingInput> inbox;  ///< what waits until it is free

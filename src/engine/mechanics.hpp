@@ -91,6 +91,7 @@ class Mechanics {
   void leave_behind(Agent& agent, Time died);
   void fetch_destinations() const;
   void send(Agent& from, Time done, const Send& send);
+  void launch_and_record(Agent& from, const Departure& departure, std::uint64_t payload);
   void encode(const Record& body);
   void transfer(Agent& from, Time done, const Transfer& wanted);
   Fate fate_of_transfer(const CopyId& id, AgentId to, const RecordPtr& body) const;
@@ -122,6 +123,28 @@ class Mechanics {
     offer(list ? list->front() : range.first);
     if (!departure.to.is_one()) offer(list ? list->back() : range[range.count - 1]);
   }
+
+  class LinkQueueOfStep final : public LinkQueueView {
+   public:
+    explicit LinkQueueOfStep(Mechanics& owner) : owner_(owner) {}
+    const LinkQueueView* of(Agent& agent) {
+      agent_ = &agent;
+      return this;
+    }
+    std::uint64_t queued_bytes(AgentId peer) const override {
+      const Time now = owner_.now_, until = agent_->sent_until();
+      if (!agent_->queued) {
+        const SerialisationRate rate = owner_.simulation_.routes.access[agent_->host].up;
+        const std::uint64_t parts = until > now ? rate.parts_in(until - now) : 0;
+        agent_->queued = std::make_unique<PeerQueues>(parts / SerialisationRate::kPartsOfByte, until);
+      }
+      return agent_->queued->bytes(now, peer);
+    }
+
+   private:
+    Mechanics& owner_;
+    Agent* agent_ = nullptr;
+  };
 
   class ExecutorForTcp final : public TcpDriver {
    public:
@@ -156,6 +179,7 @@ class Mechanics {
   TrunkCrossings crossings_;
   std::unique_ptr<TcpTransport> tcp_;  ///< null without TCP
   ExecutorForTcp tcp_driver_{*this};
+  LinkQueueOfStep link_queue_{*this};
   BurstStore bursts_;
 };
 
@@ -323,6 +347,7 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
     if (input.kind == WaitingInput::Kind::message) drop(agent, carried(input), DropReason::host_off);
   });
   agent.inbox.clear();
+  if (agent.queued) agent.queued->clear();
   if (tcp_) tcp_->stop(now_, agent);
   const Time until = simulation_.outages.of_host(agent.host)[agent.outage++].until;
   if (until != kNever) derived().schedule({.time = until, .agent = agent.id, .what = Occurrence::outage_ends});
@@ -456,7 +481,8 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input) {
                   .random = agent.random,
                   .crypto = agent.crypto,
                   .sent_until = agent.sent_until(),
-                  .connections = tcp_ ? tcp_->view(now_, agent) : nullptr};
+                  .connections = tcp_ ? tcp_->view(now_, agent) : nullptr,
+                  .link_queue = link_queue_.of(agent)};
   agent.protocol->step(view, input, out_);
   const Duration work = agent.handling + agent.crypto.take_spent() + out_.spent();
   Processors::Turn turn{now_, now_ + work};
@@ -562,7 +588,26 @@ void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
   metrics_.sent_by_kind.add(*send.body->type, receivers);
   if (tcp_) [[unlikely]]
     return tcp_->send(now_, from, Departure{id, bytes, send.to, send.body}, payload());
+  if (from.queued) [[unlikely]]
+    return launch_and_record(from, Departure{id, bytes, send.to, send.body}, payload());
   derived().launch(from, Departure{id, bytes, send.to, send.body});
+}
+
+/// The copies for other hosts take equal shares of the time that the message adds to the send buffer.
+template <class Derived>
+[[gnu::noinline]] void Mechanics<Derived>::launch_and_record(Agent& from, const Departure& departure,
+                                                             std::uint64_t payload) {
+  const Time begins = std::max(departure.id.departed, from.sent_until());
+  derived().launch(from, departure);
+  const Time ends = std::max(begins, from.sent_until());
+  const auto is_remote = [&](AgentId to) { return simulation_.destinations[index(to)].host != from.host; };
+  std::int64_t behind = 0;
+  departure.to.each(from.id, [&](AgentId to, std::uint32_t) { behind += is_remote(to) ? 1 : 0; });
+  if (behind == 0) return;
+  const Duration each = (ends - begins) / behind;
+  departure.to.each(from.id, [&](AgentId to, std::uint32_t) {
+    if (is_remote(to)) from.queued->add(now_, to, payload, ends - each * --behind);
+  });
 }
 
 template <class Derived>

@@ -1,4 +1,4 @@
-// What an agent can learn about its own link: View::backlog() and Outbox::set_timer_after_send().
+// What an agent can learn about its own link: View::backlog(), View::queued_bytes() and Outbox::set_timer_after_send().
 
 #include <doctest/doctest.h>
 #include <fmt/core.h>
@@ -77,6 +77,39 @@ TEST_CASE("the backlog shrinks as the link sends, and is gone after a restart") 
          if (view.now < Time(200ms)) out.set_timer({}, 100ms);
        });
   CHECK(backlogs == std::vector<Duration>{0ms, 300ms, 200ms, 0ms});
+}
+
+/// Agent 0 broadcasts 100 kB, which takes 100 ms for each copy. Returns the kB that are queued for agents 1 and 4,
+/// every 150 ms.
+std::string queued_kilobytes(const std::string& yaml, bool asks_at_start = true) {
+  return in_child([&] {
+    std::string answers;
+    play(yaml, [&](const View& view, const Input& input, Outbox& out) {
+      if (index(view.self) != 0) return;
+      const bool starts = std::holds_alternative<Start>(input);
+      if (asks_at_start || !starts)
+        answers += fmt::format("{}/{} ", view.queued_bytes(agent(1)) / 1000, view.queued_bytes(agent(4)) / 1000);
+      if (starts) out.broadcast(view.peers, parcel(100'000));
+      if (view.now < Time(400ms)) out.set_timer({}, 150ms);
+    });
+    return answers;
+  });
+}
+
+TEST_CASE("an agent can ask what is still queued for one peer") {
+  for (const std::string_view executor : {"executor: exact", "executor: windowed"}) {
+    CHECK(queued_kilobytes(buffer_scenario(executor)) == "0/0 0/100 0/100 0/0 ");
+    CHECK(queued_kilobytes(buffer_scenario(executor, ", transport: tcp, initial_window: 100")) ==
+          "0/0 0/100 0/100 0/0 ");
+  }
+  CHECK(queued_kilobytes(buffer_scenario("faults: [{ link: partition, agents: \"g[4]\" }]\nstop_at: 1s",
+                                         ", transport: tcp, initial_window: 100")) == "0/0 0/100 0/100 0/100 ");
+  CHECK(queued_kilobytes(buffer_scenario("outages: [{ host: host-0, at: 250ms, until: 260ms }]")) ==
+        "0/0 0/100 0/0 0/0 ");
+}
+
+TEST_CASE("the messages that wait when an agent first asks count for every peer") {
+  CHECK(queued_kilobytes(buffer_scenario(""), false) == "250/250 250/250 0/0 ");
 }
 
 }  // namespace
