@@ -141,6 +141,7 @@ struct WaitingInput {
 
   Kind kind{};
   bool completed = false;     ///< of worked
+  bool awaited = false;       ///< of a message: its sender's TCP waits until it is read
   std::uint32_t payload = 0;  ///< of a request
   Detail of;
   Time since;      ///< when it began to wait

@@ -15,7 +15,7 @@ struct Departure {
   std::uint64_t bytes;
   const Recipients& to;
   const RecordPtr& body;
-  Duration forwarding{};  ///< added to each copy that crosses a route: TCP's links store and forward its segments
+  Duration forwarding{};  ///< added to each copy that crosses a route: under TCP it arrives with its first segment
 };
 
 }  // namespace conclave

@@ -14,12 +14,13 @@ enum class Occurrence : std::uint8_t {
   power,          ///< SimGrid switches a host or link on: before anybody wants to use it
   outage_begins,  ///< the agent's host is switched off
   outage_ends,    ///< and on again
+  acknowledged,   ///< TCP has an acknowledgement: before any step, which then sees its effect
   wake,           ///< the agent is free for what waits in its inbox
   begin,          ///< the agent starts
   arrival,        ///< the last bit of a message would reach an idle receiver
   ready,          ///< a message has come through the receiver's access link
   flow,           ///< SimGrid has carried a message
-  transport,      ///< an event of TCP; see tcp/burst.hpp
+  transport,      ///< any other event of TCP; see tcp/burst.hpp
   timer,
   request,
   activity,  ///< SimGrid is wanted: a computation, a transfer, a switch
@@ -37,6 +38,10 @@ struct QueueEntry {
   std::uint32_t source = 0;  ///< the sender of a message, the name of a timer: the content that orders equals
   std::uint32_t slot = 0;
   std::uint64_t number = 0;  ///< the sender's message number, the id of a timer
+
+  /// The value of `lost` in every event of TCP. Some are ordered as `arrival` or `ready`, among messages.
+  static constexpr std::uint8_t kOfTcp = 0xff;
+  bool is_of_tcp() const { return lost == kOfTcp; }
 
   bool before(const QueueEntry& other) const {
     if (time != other.time) return time < other.time;

@@ -24,7 +24,7 @@ void ExactExecutor::run_until(Time horizon) {
          queue_.top().time <= std::min(horizon, simulation_.last_instant())) {
     const QueueEntry entry = queue_.top();
     now_ = entry.time;
-    if (entry.what == Occurrence::arrival) {
+    if (entry.what == Occurrence::arrival && !entry.is_of_tcp()) {
       on_arrival(entry);
     } else {
       queue_.pop();

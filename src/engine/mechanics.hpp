@@ -46,12 +46,13 @@ class Mechanics {
 
   /// Schedules what the scenario has in store for an agent: its start, its host's first outage, its workload.
   void prepare(Agent& agent);
-  /// An occurrence at an agent whose time has come. Requires that it is none of power, arrival and activity.
+  /// An occurrence at an agent whose time has come. Requires that it is TCP's, or none of power, arrival and activity.
   void handle(const QueueEntry& entry);
 
   /// The last bit of a message reaches its receiver now. One that is `local`, of the same host, needs no link.
   void receive(Agent& to, const Carried& message, std::uint64_t bytes, bool local, std::optional<DropReason> lost);
   Time pass_downlink(Agent& to, const CopyId& id, std::uint64_t bytes);
+  Time queue_at_downlink(Agent& to, Duration takes);
   void schedule_link(const Agent& agent);
   void share_with_incoming(Agent& from, Time done);
   void note_sent(Agent& agent);
@@ -155,6 +156,11 @@ class Mechanics {
     void deliver(Agent& to, const Carried& message, std::optional<DropReason> lost) override {
       lost ? owner_.drop(to, message, *lost) : owner_.arrive(to, message);
     }
+    void deliver_awaited(Agent& to, const Carried& message) override {
+      WaitingInput input = waiting(message);
+      input.awaited = true;
+      owner_.offer(to, std::move(input));
+    }
 
    private:
     Mechanics& owner_;
@@ -199,17 +205,19 @@ void Mechanics<Derived>::prepare(Agent& agent) {
 
 template <class Derived>
 void Mechanics<Derived>::handle(const QueueEntry& entry) {
+  if (entry.is_of_tcp()) return on_transport(entry);
   switch (entry.what) {
     case Occurrence::begin: return start(agent(entry.agent));
     case Occurrence::ready: return on_ready(entry);
     case Occurrence::flow: return on_flow(entry);
-    case Occurrence::transport: return on_transport(entry);
     case Occurrence::timer: return on_timer(entry);
     case Occurrence::wake: return on_wake(agent(entry.agent));
     case Occurrence::request: return on_request(entry);
     case Occurrence::worked: return on_worked(entry);
     case Occurrence::outage_begins: return on_outage_begins(agent(entry.agent));
     case Occurrence::outage_ends: return on_outage_ends(agent(entry.agent));
+    case Occurrence::acknowledged:
+    case Occurrence::transport:
     case Occurrence::power:
     case Occurrence::arrival:
     case Occurrence::activity: return;
@@ -234,6 +242,8 @@ template <class Derived>
   const SerialisationRate& own = simulation_.routes.access[to.host].down;
   const bool cut = simulation_.link_faults.cuts(to.id);
   Duration takes = own.of(bytes);
+  if (tcp_) [[unlikely]]
+    return queue_at_downlink(to, takes);
   const Duration reach = presence_max(simulation_, to);
   if (simulation_.one_links) [[unlikely]]
     note_sent(to);
@@ -248,6 +258,16 @@ template <class Derived>
   const Time through = to.downlink.pass(takes, {first_bit, now_}, reach);
   to.receiving.waited += through - now_;
   return through;
+}
+
+/// Under TCP a message arrives with its first segment, and the link serves it as it serves a burst.
+template <class Derived>
+Time Mechanics<Derived>::queue_at_downlink(Agent& to, Duration takes) {
+  const Time start = std::max(now_, to.downlink.free_at());
+  to.receiving.busy += takes;
+  to.receiving.waited += start - now_;
+  to.downlink.occupy(start, takes, now_);
+  return to.downlink.free_at();
 }
 
 /// Where one link carries both directions together, messages have no more of it than there is: what is to go out waits
@@ -394,7 +414,9 @@ void Mechanics<Derived>::wait(Agent& agent, WaitingInput&& input) {
 template <class Derived>
 void Mechanics<Derived>::take_up(Agent& agent, const WaitingInput& input) {
   switch (input.kind) {
-    case WaitingInput::Kind::message: return take_up_message(agent, carried(input));
+    case WaitingInput::Kind::message:
+      if (input.awaited) tcp_->report_read(now_, agent, input.of.id);
+      return take_up_message(agent, carried(input));
     case WaitingInput::Kind::timer: {
       PendingTimer* timer = agent.timers.find(input.of.timer.key);
       if (!timer || timer->deadline != input.of.timer.deadline) return;  // cancelled or set again in time

@@ -17,9 +17,11 @@ struct TcpWait {
   std::string_view options;  ///< that change it
 };
 
-std::array<TcpWait, 3> waits_of(const TcpMetrics& tcp) {
+std::array<TcpWait, 4> waits_of(const TcpMetrics& tcp) {
   return {{{tcp.mean(tcp.window_wait_us), "for the congestion window",
             " (`network.idle_restart`, `network.initial_window`)"},
+           {tcp.mean(tcp.buffer_wait_us), "for full socket buffers",
+            " (a busy receiver, `network.send_buffer`, `network.receive_buffer`)"},
            {tcp.mean(tcp.repair_wait_us), "for the retransmission of lost segments", ""},
            {tcp.mean(tcp.core_wait_us), "at shared core links", ""}}};
 }

@@ -101,6 +101,9 @@ struct NetworkSection {
   std::uint32_t initial_window = 10;  ///< segments
   Duration max_rto = std::chrono::seconds(120);
   Duration user_timeout = std::chrono::milliseconds(924'600);
+  ByteCount send_buffer{std::uint64_t{4} << 20};
+  ByteCount receive_buffer{std::uint64_t{32} << 20};
+  bool hystart = true;
   bool tcp() const { return transport == NetworkTransport::tcp; }
   static const ParamTable& params();
 };

@@ -155,6 +155,17 @@ const ParamTable& NetworkSection::params() {
           .add("initial_window", &NetworkSection::initial_window, "first congestion window, in segments of 1,448 bytes",
                {.least = 1, .most = 10'000})
           .only_if("transport is tcp")
+          .add("hystart", &NetworkSection::hystart,
+               "slow start ends when the connection meets a queue on its path, as with Linux's Cubic")
+          .only_if("transport is tcp")
+          .add("send_buffer", &NetworkSection::send_buffer,
+               "most unacknowledged bytes of a connection, as the maximum of Linux's tcp_wmem",
+               {.least = ByteCount{4096}, .most = ByteCount{std::uint64_t{1} << 30}})
+          .only_if("transport is tcp")
+          .add("receive_buffer", &NetworkSection::receive_buffer,
+               "largest window of a receiver, which grows from 128 KiB as it reads, as the maximum of Linux's tcp_rmem",
+               {.least = ByteCount{4096}, .most = ByteCount{std::uint64_t{1} << 30}})
+          .only_if("transport is tcp")
           .add("max_rto", &NetworkSection::max_rto, "limit of the retransmission timeout's backoff",
                {.least = std::chrono::milliseconds(200)})
           .only_if("transport is tcp")

@@ -44,6 +44,7 @@ const std::vector<MetricInfo>& tcp_metrics() {
       {"metrics.tcp.queued_messages", "messages in send buffers at the end"},
       {"metrics.tcp.stalled_connections", "connections that wait for a retransmission timeout at the end"},
       {"metrics.tcp.waited_ns.for_window", "mean wait of a message for the congestion window"},
+      {"metrics.tcp.waited_ns.for_buffers", "mean wait of a message for the send buffer or the receiver's window"},
       {"metrics.tcp.waited_ns.for_repair", "mean wait of a message for retransmissions"},
       {"metrics.tcp.waited_ns.at_core_links", "mean queueing delay of a message's last burst at core links"},
   };

@@ -14,6 +14,7 @@ void TcpMetrics::merge(const TcpMetrics& other) {
   queued += other.queued;
   stalled += other.stalled;
   window_wait_us += other.window_wait_us;
+  buffer_wait_us += other.buffer_wait_us;
   repair_wait_us += other.repair_wait_us;
   core_wait_us += other.core_wait_us;
 }
@@ -29,6 +30,7 @@ nlohmann::ordered_json TcpMetrics::value() const {
           {"stalled_connections", stalled},
           {"waited_ns",
            {{"for_window", mean(window_wait_us).count()},
+            {"for_buffers", mean(buffer_wait_us).count()},
             {"for_repair", mean(repair_wait_us).count()},
             {"at_core_links", mean(core_wait_us).count()}}}};
 }

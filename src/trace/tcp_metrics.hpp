@@ -21,7 +21,8 @@ struct TcpMetrics {
   std::uint64_t stalled = 0;  ///< connections that wait for a retransmission timeout
 
   // Sums over messages, in microseconds so that long stalls cannot overflow.
-  std::uint64_t window_wait_us = 0;  ///< from the write until the window lets the last byte go
+  std::uint64_t window_wait_us = 0;  ///< from the write until the last byte may go, for the congestion window
+  std::uint64_t buffer_wait_us = 0;  ///< likewise, for the send buffer or the receiver's window
   std::uint64_t repair_wait_us = 0;  ///< from then until all bytes up to the last have been sent without loss
   std::uint64_t core_wait_us = 0;    ///< in the queues of core links
 

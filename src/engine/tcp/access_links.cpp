@@ -34,7 +34,10 @@ void TcpTransport::enter_downlink(Agent& to, Burst&& burst) {
     burst.receiver_outages = to.outage;
     if (!to.running) burst.lost = DropReason::host_off;
   }
-  if (burst.lost || !to.running || is_local(to, burst.from)) return receive(to, std::move(burst));
+  if (burst.lost || !to.running || is_local(to, burst.from)) {
+    const Reception reception{burst.head};
+    return receive(to, std::move(burst), reception);
+  }
   BurstQueue& queue = queue_of(to, false);
   queue.busy_until(to.downlink.free_at());
   if (const auto grant = queue.admit(burst)) cross(to, *grant, std::move(burst));
@@ -62,7 +65,8 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
   const Duration first = simulation_.link_faults.crossing(agent.id, rate, burst.first_segment_bytes(), grant.start);
   BurstQueue& queue = queue_of(agent, outwards);
   queue.occupy(grant, burst, takes);
-  const Duration waited = grant.start - burst.head;
+  const Time reached = burst.head;
+  const Duration waited = grant.start - reached;
   if (routes.has_access_link(agent.host)) {
     burst.cross(grant.start, takes, first);
   } else {  // the host's real link is among the core links, and stores and forwards the segments there
@@ -80,29 +84,36 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
   agent.receiving.busy += takes;
   agent.receiving.waited += waited * std::ssize(burst.messages);
   agent.downlink.occupy(grant.start, takes, now_ - presence_max(simulation_, agent));
-  receive(agent, std::move(burst));
+  // The sender of a thin burst can compute this time, so it need not send the burst through its connection.
+  const bool at_once = burst.thin && simulation_.scenario.network.queue == QueueDiscipline::fifo;
+  const Reception reception{at_once ? reached : burst.head, waited, burst.tail == grant.start + takes};
+  receive(agent, std::move(burst), reception);
 }
 
 /// Schedules the delivery and the acknowledgement of a burst that has passed the receiver's link.
-void TcpTransport::receive(Agent& to, Burst&& burst) {
+void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
   const bool stream = burst.connection != Burst::kDatagram;
   if (stream) {
     std::vector<TcpSender>& senders = network_.endpoint(to.id).senders;
     auto sender = std::ranges::lower_bound(senders, burst.from, {}, &TcpSender::id);
     if (sender == senders.end() || sender->id != burst.from) sender = senders.insert(sender, {burst.from});
     sender->connected = true;
+    if (burst.tail <= sender->last_delivery) reception.ends_with_link = false;
     if (!burst.messages.empty()) burst.tail = sender->last_delivery = std::max(sender->last_delivery, burst.tail);
-    const auto waited = std::chrono::round<std::chrono::microseconds>(burst.core_wait).count();
+    const auto waited = std::chrono::round<std::chrono::microseconds>(burst.queued).count();
     counters().core_wait_us += static_cast<std::uint64_t>(waited) * burst.messages.size();
   }
   if (!burst.messages.empty()) {
     Burst delivery{.from = burst.from, .to = burst.to, .receiver_outages = burst.receiver_outages, .lost = burst.lost};
     delivery.connection = burst.connection;
     delivery.messages.swap(burst.messages);
-    driver_.post(tcp_entry(TcpEvent::delivery, burst.tail, to.id, index(burst.from), burst.number),
-                 std::move(delivery));
+    QueueEntry entry = tcp_entry(TcpEvent::delivery, burst.tail, to.id, index(burst.from), burst.number);
+    if (reception.ends_with_link) entry.what = Occurrence::ready;  // as for a message that bypasses its connection
+    driver_.post(entry, std::move(delivery));
   }
   if (!stream) return;
+  burst.head = reception.acknowledged;
+  burst.queued += reception.waited;
   const Duration back = simulation_.routes.latency(to.host, simulation_.destinations[index(burst.from)].host);
   Fate fate = judge_acknowledgement(simulation_, burst, back);
   if (simulation_.changing_links.any() && !is_local(to, burst.from)) {
@@ -119,9 +130,17 @@ void TcpTransport::receive(Agent& to, Burst&& burst) {
 void TcpTransport::on_delivery(Agent& to, const Burst& burst) {
   std::optional<DropReason> lost = burst.lost;
   if (!lost && (!to.running || to.outage != burst.receiver_outages)) lost = DropReason::host_off;
+  const TcpMessage* reported = nullptr;  // its report covers the earlier messages
+  for (const TcpMessage& message : burst.messages)
+    if (message.awaited && !lost) reported = &message;
   for (const TcpMessage& message : burst.messages) {
     const bool stale = !lost && burst.connection != Burst::kDatagram && was_for_earlier_process(to, message);
+    if (&message == reported && !stale) {
+      driver_.deliver_awaited(to, {message.id, message.body});
+      continue;
+    }
     driver_.deliver(to, {message.id, message.body}, stale ? DropReason::host_off : lost);
+    if (&message == reported) report_read(now_, to, message.id);
   }
 }
 

@@ -31,7 +31,9 @@ struct TcpMessage {
   std::uint64_t end = 0;      ///< in the stream
   Time released{};            ///< when the window let its last byte go, less the time in which it was stalled
   Duration stalled_before{};  ///< the total of its connection's stalls when it was written
+  Duration held_before{};     ///< and of the times in which its socket buffers were full
   std::uint32_t copies = 1;   ///< of the message, to all receivers
+  bool awaited = false;       ///< the receiver reports when it reads the message
 };
 
 /// A shared link on a route.
@@ -40,13 +42,14 @@ struct CoreHop {
   Duration after;  ///< latency from the previous hop, or from the sender's access link
 };
 
-/// What an entry of Occurrence::transport stands for. It is the entry's `copy`.
+/// What a queue entry of TCP stands for. It is the entry's `copy`.
 enum class TcpEvent : std::uint8_t {
   at_core,
   at_receiver,
   delivery,
   acknowledgement,
   reset,
+  read,
   // These have no burst.
   timer,
   uplink_turn,
@@ -58,12 +61,17 @@ inline TcpEvent tcp_event_of(const QueueEntry& entry) {
   return static_cast<TcpEvent>(entry.copy);
 }
 
-/// Events of core links happen at kNobody, after those of all agents at the same time.
+/// Events of core links happen at kNobody, after those of all agents at the same time. A burst reaches a receiver's
+/// link in one order with the messages that bypass their connections.
 inline QueueEntry tcp_entry(TcpEvent event, Time time, AgentId at, std::uint32_t source, std::uint64_t number = 0) {
+  Occurrence what = Occurrence::transport;
+  if (event == TcpEvent::at_receiver) what = Occurrence::arrival;
+  if (event == TcpEvent::acknowledgement) what = Occurrence::acknowledged;
   return {.time = std::min(time, kFarFuture),
           .agent = at,
-          .what = Occurrence::transport,
+          .what = what,
           .copy = static_cast<std::uint8_t>(event),
+          .lost = QueueEntry::kOfTcp,
           .source = source,
           .number = number};
 }
@@ -80,9 +88,10 @@ struct Burst {
 
   Time sent{};       ///< when the window let it go
   Time head{};       ///< when its first segment is at the next link
-  Time tail{};       ///< and its last; in an acknowledgement, when its messages are delivered
+  Time tail{};       ///< and its last
   Duration ahead{};  ///< latency from the next link to the receiver's
-  Duration core_wait{};
+  /// In the queues behind the sender's link.
+  Duration queued{};
   const CoreHop* hop = nullptr;  ///< the next one
   std::uint32_t hops_left = 0;
   std::uint32_t receiver_outages = 0;  ///< that the receiver has had when the connection is open
@@ -91,6 +100,7 @@ struct Burst {
   std::uint16_t arrived = 1;       ///< those that are not lost
   std::uint16_t last_arrived = 0;  ///< the index of the last of them
   bool sparse = false;             ///< it may overtake in a fair queue
+  bool thin = false;               ///< see connection.hpp
   bool retransmission = false;
   bool advances = false;  ///< it extends the bytes that the receiver has in order
   bool departed = false;  ///< it has passed the sender's link
@@ -132,7 +142,7 @@ class BurstStore {
     pool_.give_back(entry.slot);
     return std::move(pool_[entry.slot]);
   }
-  /// A burst has usually left the cache during its latency. Requires an entry of Occurrence::transport.
+  /// A burst has usually left the cache during its latency. Requires an entry of TCP.
   [[gnu::always_inline]] void fetch_ahead(const QueueEntry& entry) const {  // GCC 12 drops a call that only prefetches
     if (tcp_event_of(entry) >= TcpEvent::timer) return;
     constexpr std::size_t kCacheLine = 64;

@@ -1,5 +1,6 @@
 #include "engine/tcp/congestion_window.hpp"
 
+#include <chrono>
 #include <cmath>
 
 namespace conclave {
@@ -9,7 +10,6 @@ namespace {
 constexpr double kCubicC = 0.4;
 constexpr double kCubicBeta = 0.7;
 constexpr double kRenoFriendlyAlpha = 3 * (1 - kCubicBeta) / (1 + kCubicBeta);
-constexpr std::uint64_t kWindowSegmentsMax = kReceiveWindowBytes / kSegmentBytes;
 
 /// By Newton's method, because std::cbrt differs between C libraries. Requires 0 <= value < 64^3.
 double cube_root(double value) {
@@ -27,7 +27,13 @@ void CongestionWindow::grow(Time now, std::uint32_t acknowledged, Duration round
   } else if (peak_ >= segments()) {
     avoid_congestion(now, acknowledged, round_trip);
   }
-  window_ = std::min(window_, static_cast<double>(kWindowSegmentsMax));
+}
+
+void CongestionWindow::note_queueing(Duration delay, Duration round_trip) {
+  constexpr double kWindowMin = 16;
+  constexpr Duration kDelayMin = std::chrono::milliseconds(4), kDelayMax = std::chrono::milliseconds(16);
+  if (in_slow_start() && window_ >= kWindowMin && delay >= std::clamp(round_trip / 8, kDelayMin, kDelayMax))
+    threshold_ = window_;
 }
 
 void CongestionWindow::avoid_congestion(Time now, double acknowledged, Duration round_trip) {

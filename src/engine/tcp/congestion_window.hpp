@@ -10,20 +10,17 @@
 
 namespace conclave {
 
-/// The receiver's buffer, which bounds the window.
-inline constexpr std::uint64_t kReceiveWindowBytes = std::uint64_t{32} << 20;
-
 class CongestionWindow {
  public:
   explicit CongestionWindow(std::uint32_t initial) : window_(initial), initial_(initial) {}
 
   std::uint32_t segments() const { return static_cast<std::uint32_t>(window_); }
   bool in_slow_start() const { return window_ < threshold_; }
-  /// True if a new connection has the same window.
-  bool is_initial() const { return window_ == initial_ && threshold_ == kUnlimited; }
 
   void note_in_flight(std::uint32_t segments) { peak_ = std::max(peak_, segments); }
   void grow(Time now, std::uint32_t acknowledged, Duration round_trip);
+  /// HyStart: ends slow start if the first burst of a round has waited for so long on a path with this round trip.
+  void note_queueing(Duration delay, Duration round_trip);
   /// After a loss.
   void reduce();
   /// After a retransmission timeout.

@@ -25,6 +25,13 @@ std::uint64_t whole_microseconds(Duration duration) {
 
 }  // namespace
 
+bool is_thin(const NetworkSection& options, std::uint64_t in_flight, std::uint64_t bytes) {
+  const std::uint64_t buffer = std::min(options.send_buffer.bytes, options.receive_buffer.bytes) / kSegmentBytes;
+  const std::uint64_t segments = segments_for(bytes);
+  return segments <= kWholeBurstSegments &&
+         in_flight + segments <= std::min<std::uint64_t>(options.initial_window, buffer) / 2;
+}
+
 Duration TcpConnection::timeout() const {
   return smoothed_ + std::max(kRetransmissionMarginMin, 4 * variation_);
 }
@@ -41,7 +48,12 @@ Duration TcpConnection::window_wait(Time now) const {
   const std::uint64_t windows = (segments - 1) / window + 1;
   // In slow start, k round trips carry 2^(k+1) - 2 windows.
   const auto doublings = static_cast<std::uint64_t>(std::bit_width(windows + 1)) - 1;
-  const Duration rounds = repeated(smoothed_, window_.in_slow_start() ? doublings : windows);
+  const std::uint64_t largest = std::min(options_.send_buffer.bytes, options_.receive_buffer.bytes);
+  Duration rounds =
+      repeated(smoothed_, std::max(window_.in_slow_start() ? doublings : windows, unsent_bytes() / largest));
+  // Behind a busy receiver, the next message will wait about as long as the oldest has.
+  if (held_since_ != kNever && buffers_.reader_lags() && !messages_.empty())
+    rounds = std::max(rounds, now - messages_.front().id.departed);
   if (repair_ && repair_->backoff > 0 && deadline() != kNever) return std::max(deadline(), now) - now + rounds;
   constexpr Duration kShortest = std::chrono::microseconds(10);
   return std::max({rounds - std::clamp(now - last_sent_, Duration::zero(), smoothed_), smoothed_ / 4, kShortest});
@@ -49,23 +61,38 @@ Duration TcpConnection::window_wait(Time now) const {
 
 void TcpConnection::write(Time now, TcpMessage message, std::uint64_t bytes) {
   assert(bytes > 0);
-  if (idle() || written_ == 0) {
-    window_.pause(now, now - last_sent_);
-    progress_ = now;
-  }
-  const bool unused = in_flight_ <= options_.initial_window / 2 && unsent_bytes() == 0;
-  if (options_.idle_restart && unused && now - last_busy_ > timeout()) {
-    window_.restart((now - last_busy_) / timeout());
-    last_busy_ = now;
-  }
+  if (idle()) resume(now);
+  message.awaited = message.awaited || !sends_thin(0, bytes);
   message.end = written_ += bytes;
   message.stalled_before = stalled(now);
+  message.held_before = held(now);
+  buffers_.write(written_);
+  if (message.awaited) buffers_.await(message.id.number, written_);
   messages_.push(std::move(message));
 }
 
-void TcpConnection::adopt(const Burst& burst) {
+/// Nothing is in flight, and there are new bytes to send.
+void TcpConnection::resume(Time now) {
+  window_.pause(now, now - last_sent_);
+  progress_ = now;
+  const Duration silence = now - last_sent_;
+  if (options_.idle_restart && silence > timeout()) window_.restart(silence / timeout());
+  last_sent_ = now;
+}
+
+void TcpConnection::bypass(Time now, std::uint64_t bypassed) {
+  if (idle() && bypassed == 0) resume(now);
+  last_sent_ = now;
+}
+
+void TcpConnection::adopt(std::uint64_t bytes, Burst& burst) {
+  assert(sends_thin(0, bytes));
+  burst.range = {written_, written_ + bytes};
+  burst.segments = burst.arrived = static_cast<std::uint16_t>(segments_for(bytes));
+  burst.thin = burst.advances = true;
+  written_ = sent_ = left_ = burst.range.end;
+  buffers_.write(written_);
   in_flight_ += burst.segments;
-  last_burst_ = burst.number;
 }
 
 std::uint32_t TcpConnection::burst_limit() const {
@@ -84,10 +111,8 @@ bool TcpConnection::fill(Time now, Burst& burst) {
     burst.range = repair_->resend.empty() ? StreamRange{} : repair_->resend.front();
     burst.range.end = std::min(burst.range.end, burst.range.first + room);
     repair_->resend.remove(burst.range);
-  } else {
-    if (sent_ == written_) return false;
-    burst.range = {sent_, std::min(written_, sent_ + room)};
-    sent_ = burst.range.end;
+  } else if (!take_new_bytes(now, room, burst)) {
+    return false;
   }
   burst.segments = static_cast<std::uint16_t>(segments_for(burst.range.size()));
   burst.bytes = with_segment_headers(burst.range.size());
@@ -95,9 +120,23 @@ bool TcpConnection::fill(Time now, Burst& burst) {
   if (in_flight_ == 0) armed_ = now;
   in_flight_ += burst.segments;
   last_burst_ = burst.number;
-  window_.note_in_flight(in_flight_);
-  if (in_flight_ > options_.initial_window / 2) last_busy_ = now;
+  if (!burst.thin) window_.note_in_flight(in_flight_);
   burst.sparse = burst.segments == 1 && in_flight_ <= kWholeBurstSegments;
+  return true;
+}
+
+bool TcpConnection::take_new_bytes(Time now, std::uint64_t room, Burst& burst) {
+  if (sent_ == written_) return false;
+  if (sent_ == buffers_.limit()) {
+    held_since_ = std::min(held_since_, now);
+    return false;
+  }
+  held_ = held(now);
+  held_since_ = kNever;
+  burst.range = {sent_, std::min(buffers_.limit(), sent_ + room)};
+  sent_ = burst.range.end;
+  burst.thin = only_thin_in_flight() && sent_ == written_ && is_thin(options_, in_flight_, burst.range.size());
+  if (!burst.thin) thick_end_ = sent_;
   return true;
 }
 
@@ -114,22 +153,25 @@ std::uint64_t TcpConnection::in_order() const {
   return repair_ && !repair_->missing.empty() ? repair_->missing.front().first : left_;
 }
 
+/// Counts why the message has waited until its last byte could go. Behind a timeout it waits for the repair, whatever
+/// the windows were.
+void TcpConnection::release(TcpMessage& message, Time now, TcpMetrics& metrics) const {
+  const Duration waited = now - message.id.departed;
+  const Duration for_timeouts = std::clamp(stalled(now) - message.stalled_before, Duration::zero(), waited);
+  const Duration for_buffers = std::clamp(held(now) - message.held_before, Duration::zero(), waited - for_timeouts);
+  message.released = now - for_timeouts;
+  metrics.buffer_wait_us += whole_microseconds(for_buffers);
+  metrics.window_wait_us += whole_microseconds(waited - for_timeouts - for_buffers);
+}
+
 void TcpConnection::depart(Burst& burst, const SegmentLosses& losses, TcpMetrics& metrics) {
   const std::uint64_t before = in_order();
   if (burst.retransmission) {
     repair_->missing.remove(burst.range);
   } else {
     left_ = burst.range.end;
-    for (std::size_t i = first_ending_after(burst.range.first); i < messages_.size() && messages_[i].end <= left_;
-         i++) {
-      // A message that waits behind a timeout waits for the repair, whatever the window was.
-      TcpMessage& message = messages_[i];
-      const Duration waited = burst.sent - message.id.departed;
-      const Duration behind_timeouts =
-          std::clamp(stalled(burst.sent) - message.stalled_before, Duration::zero(), waited);
-      message.released = burst.sent - behind_timeouts;
-      metrics.window_wait_us += whole_microseconds(waited - behind_timeouts);
-    }
+    for (std::size_t i = first_ending_after(burst.range.first); i < messages_.size() && messages_[i].end <= left_; i++)
+      release(messages_[i], burst.sent, metrics);
   }
   burst.arrived = burst.segments;
   burst.last_arrived = static_cast<std::uint16_t>(burst.segments - 1);
@@ -177,13 +219,36 @@ void TcpConnection::acknowledge(Time now, const Burst& burst) {
     return;
   }
   acknowledged_ = std::max(acknowledged_, std::min(burst.range.end, sent_));
-  measure(now - burst.sent, burst.arrived);
+  if (!burst.thin) measure(now - burst.sent, burst.arrived);
   const std::uint32_t acknowledged = burst.arrived + (repair_ ? std::exchange(repair_->unheard, 0) : 0);
   in_flight_ -= acknowledged;
   if (burst.advances) progress_ = now;
-  if (repair_) return acknowledge_with_losses(now, burst, acknowledged);
-  window_.grow(now, acknowledged, least_round_trip_);
-  armed_ = now;
+  if (options_.hystart && !burst.thin && burst.range.end > round_end_) {
+    round_end_ = sent_;
+    window_.note_queueing(burst.queued, least_round_trip_);
+  }
+  if (repair_) {
+    acknowledge_with_losses(now, burst, acknowledged);
+    if (in_flight_ == 0 && repair_->resend.empty()) acknowledged_ = sent_;  // it stands for lost acknowledgements too
+  } else {
+    if (!burst.thin || !only_thin_in_flight()) window_.grow(now, acknowledged, least_round_trip_);
+    armed_ = now;
+  }
+  const std::uint64_t consumed = buffers_.consumed();
+  buffers_.acknowledge(std::min(acknowledged_, in_order()));
+  tune_receiver(now, consumed);
+}
+
+void TcpConnection::note_read(Time now, std::uint64_t number) {
+  const std::uint64_t consumed = buffers_.consumed();
+  buffers_.read(number);
+  tune_receiver(now, consumed);
+  if (in_flight_ == 0 && held_since_ != kNever && sent_ < buffers_.limit()) resume(now);
+}
+
+/// Thin bursts alone never fill the first window, so they are left out.
+void TcpConnection::tune_receiver(Time now, std::uint64_t consumed_before) {
+  if (consumed_before < thick_end_) buffers_.tune(now, buffers_.consumed() - consumed_before, smoothed_);
 }
 
 void TcpConnection::acknowledge_with_losses(Time now, const Burst& burst, std::uint32_t acknowledged) {

@@ -4,6 +4,10 @@
 // completes in order, and the receiver needs no reassembly. The sender reacts to a loss only when TCP would notice it:
 // by three later segments, by RACK or a tail loss probe (RFC 8985), or by the retransmission timeout (RFC 6298).
 // Only a connection that has lost something has a deadline, so there are no spurious retransmissions.
+//
+// A burst is thin if it leaves at most half of the initial window in flight, all of it thin, on a connection that has
+// never lost anything. Such a window limits nothing and does not grow. So the round trips of thin bursts are not
+// measured, and a connection that has sent nothing else is like a new one.
 #pragma once
 
 #include <cstdint>
@@ -14,6 +18,7 @@
 #include "engine/agent.hpp"
 #include "engine/tcp/burst.hpp"
 #include "engine/tcp/congestion_window.hpp"
+#include "engine/tcp/socket_buffers.hpp"
 #include "engine/tcp/stream_ranges.hpp"
 #include "scenario/scenario.hpp"
 #include "trace/tcp_metrics.hpp"
@@ -22,6 +27,9 @@ namespace conclave {
 
 /// Segments of a burst at most: 64 kB, as with segmentation offload.
 inline constexpr std::uint32_t kBurstSegmentsMax = 44;
+
+/// True if so many bytes are one thin burst, behind so many thin segments in flight.
+bool is_thin(const NetworkSection& options, std::uint64_t in_flight, std::uint64_t bytes);
 
 /// The segments of a burst that are lost.
 struct SegmentLosses {
@@ -36,24 +44,36 @@ class TcpConnection {
  public:
   /// Borrows the options. The connection is established, and has measured this round-trip time.
   TcpConnection(const NetworkSection& options, Duration round_trip)
-      : options_(options), window_(options.initial_window), smoothed_(round_trip), least_round_trip_(round_trip) {}
+      : options_(options),
+        window_(options.initial_window),
+        buffers_(options),
+        smoothed_(round_trip),
+        least_round_trip_(round_trip) {}
 
   /// True if all that was written is acknowledged.
   bool idle() const { return in_flight_ == 0 && unsent_bytes() == 0; }
   /// True if a new connection would behave in the same way.
-  bool is_initial() const { return idle() && window_.is_initial(); }
+  bool is_initial() const { return idle() && thick_end_ == 0 && !repair_ && !buffers_.awaits_reader(); }
+  std::uint32_t window_segments() const { return window_.segments(); }
   std::uint64_t unsent_bytes() const { return written_ - sent_ + (repair_ ? repair_->resend.bytes() : 0); }
   std::uint64_t unacknowledged_bytes() const { return idle() ? 0 : written_ - acknowledged_; }
   /// Those that no burst has completed.
   std::size_t queued_messages() const { return messages_.size(); }
-  /// An estimate of the time until the window has let all bytes go.
+  /// An estimate of the time until the windows have let all bytes go.
   Duration window_wait(Time now) const;
 
-  /// Appends a message of at least 1 byte.
+  /// Appends a message of at least 1 byte. It becomes `awaited` unless it is thin.
   void write(Time now, TcpMessage message, std::uint64_t bytes);
-  /// Counts a burst that was sent without the connection; its acknowledgement will come.
-  void adopt(const Burst& burst);
-  /// Gives the burst, which has its number, the next bytes. False if there are none or the window is full.
+  /// True if a message would be thin, and no state would depend on its bytes. `bypassed` segments are in flight
+  /// beside those of the connection.
+  bool may_bypass(std::uint64_t bypassed, std::uint64_t bytes) const {
+    return sends_thin(bypassed, bytes) && !buffers_.awaits_reader();
+  }
+  /// Such a message is sent without the connection.
+  void bypass(Time now, std::uint64_t bypassed);
+  /// Takes over one that is still in flight, as this burst, whose acknowledgement will come.
+  void adopt(std::uint64_t bytes, Burst& burst);
+  /// Gives the burst, which has its number, the next bytes. False if there are none or they must wait.
   bool fill(Time now, Burst& burst);
   /// Calls visit(message) for each message with bytes in a range that the receiver lacks.
   template <class Visit>
@@ -66,6 +86,8 @@ class TcpConnection {
   /// Moves the messages that it completes into a burst that leaves. Bursts must leave in the order of their numbers.
   void depart(Burst& burst, const SegmentLosses& losses, TcpMetrics& metrics);
   void acknowledge(Time now, const Burst& burst);
+  /// The receiver has read the awaited message of this number.
+  void note_read(Time now, std::uint64_t number);
 
   /// When expire() is to be called; kNever if nothing is lost.
   Time deadline() const;
@@ -104,6 +126,16 @@ class TcpConnection {
   };
 
   Repair& repair() { return repair_ ? *repair_ : *(repair_ = std::make_unique<Repair>()); }
+  bool only_thin_in_flight() const { return !repair_ && acknowledged_ >= thick_end_; }
+  bool sends_thin(std::uint64_t bypassed, std::uint64_t bytes) const {
+    return only_thin_in_flight() && sent_ == written_ && is_thin(options_, in_flight_ + bypassed, bytes);
+  }
+  void resume(Time now);
+  bool take_new_bytes(Time now, std::uint64_t room, Burst& burst);
+  void release(TcpMessage& message, Time now, TcpMetrics& metrics) const;
+  void tune_receiver(Time now, std::uint64_t consumed_before);
+  /// The total time until now in which only the socket buffers kept bytes back.
+  Duration held(Time now) const { return held_ + (now > held_since_ ? now - held_since_ : Duration()); }
   std::size_t first_ending_after(std::uint64_t byte) const;
   std::uint64_t in_order() const;
   Duration timeout() const;
@@ -121,20 +153,24 @@ class TcpConnection {
 
   const NetworkSection& options_;
   CongestionWindow window_;
+  SocketBuffers buffers_;
   Fifo<TcpMessage> messages_;       ///< that no burst has completed
   std::uint64_t written_ = 0;       ///< bytes
   std::uint64_t sent_ = 0;          ///< of these, given to bursts
   std::uint64_t left_ = 0;          ///< of these, past the sender's link
   std::uint64_t acknowledged_ = 0;  ///< the end of the furthest acknowledged burst
+  std::uint64_t thick_end_ = 0;     ///< the end of the last burst that was not thin
+  std::uint64_t round_end_ = 0;     ///< the first acknowledgement beyond it begins a round of HyStart
   std::uint64_t last_burst_ = 0;
   std::uint32_t in_flight_ = 0;  ///< segments
   Duration smoothed_;
   Duration variation_{};
   Duration least_round_trip_;
   Time last_sent_{};
-  Time last_busy_{};  ///< when more than half of the initial window was last in flight
-  Time armed_{};      ///< the retransmission timer counts from here
-  Time progress_{};   ///< and `user_timeout` from here
+  Time held_since_ = kNever;
+  Duration held_{};  ///< before that
+  Time armed_{};     ///< the retransmission timer counts from here
+  Time progress_{};  ///< and `user_timeout` from here
   std::unique_ptr<Repair> repair_;
 };
 

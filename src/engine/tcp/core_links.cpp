@@ -73,7 +73,7 @@ void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant&
   const Time begins = std::min(grant.start + lead_, kFarFuture);
   loads_.add({trunk, burst.bytes, begins, begins + takes});
   if (simulation_.traffic) simulation_.traffic->over(trunk).add(begins, begins + takes, burst.bytes, now);
-  burst.core_wait += grant.start - burst.head;
+  burst.queued += grant.start - burst.head;
   burst.cross(grant.start, takes, rate.of(burst.first_segment_bytes()));
   burst.hop++;
   burst.hops_left--;

@@ -36,7 +36,7 @@ class PeerTable {
     peers_.erase(peers_.begin() + at);
     items_.erase(items_.begin() + at);
   }
-  /// Calls visit(peer, item) in the order of the ids.
+  /// Calls visit(peer, item) in the order of the ids. It may change the items.
   template <class Visit>
   void each(const Visit& visit) const {
     for (std::size_t i = 0; i < peers_.size(); i++) visit(peers_[i], *items_[i]);

@@ -40,7 +40,8 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
   }
   TcpSocket* socket = open(from, to, path, now);
   if (!socket) return deliver_later(from, to, {std::move(copy)}, DropReason::host_off);
-  if (socket->connection.idle()) adopt_direct(from, to, *socket, path, now);
+  adopt_direct(from, to, *socket, copy.id.number);
+  copy.awaited = message.sampled;
   socket->connection.write(now, std::move(copy), message.payload);
   pump(from, to, *socket, path.local);
 }
@@ -86,7 +87,7 @@ void TcpTransport::deliver_later(Agent& from, AgentId to, std::vector<TcpMessage
   driver_.post(delivery, std::move(burst));
 }
 
-/// Sends what the window allows.
+/// Sends what the windows allow.
 void TcpTransport::pump(Agent& from, AgentId to, TcpSocket& socket, bool local) {
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   for (;;) {
@@ -112,12 +113,20 @@ void TcpTransport::arm(const Agent& from, AgentId to, TcpSocket& socket) {
 void TcpTransport::on_acknowledgement(Agent& from, const Burst& burst) {
   TcpSocket* found = find_live(from, burst.to, now_);
   if (!found || found->id != burst.connection) return;
-  TcpSocket& socket = *found;
-  socket.connection.acknowledge(now_, burst);
-  socket.delivered_by = std::max(socket.delivered_by, burst.tail);
-  pump(from, burst.to, socket, is_local(from, burst.to));
-  if (socket.connection.is_initial() && is_settled(socket, now_, {}))
-    network_.endpoint(from.id).sockets.erase(burst.to);
+  found->connection.acknowledge(now_, burst);
+  continue_or_forget(from, burst.to, *found);
+}
+
+void TcpTransport::on_read(Agent& from, AgentId to, std::uint64_t number) {
+  TcpSocket* found = find_live(from, to, now_);
+  if (!found) return;
+  found->connection.note_read(now_, number);
+  continue_or_forget(from, to, *found);
+}
+
+void TcpTransport::continue_or_forget(Agent& from, AgentId to, TcpSocket& socket) {
+  pump(from, to, socket, is_local(from, to));
+  if (socket.connection.is_initial() && socket.clear_at <= now_) network_.endpoint(from.id).sockets.erase(to);
 }
 
 void TcpTransport::on_timer(Agent& from, AgentId to) {
@@ -148,6 +157,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   const BurstFate fate = judge_burst(simulation_, socket.connection, burst, start, path.latency);
   socket.connection.depart(burst, fate.losses, counters());
   if (fate.losses.mask != 0) arm(from, to, socket);
+  socket.clear_at = burst.tail + simulation_.destinations[index(to)].down.of(burst.first_segment_bytes());
   for (const TcpMessage& message : burst.messages) {
     from.sending.waited += (start - burst.sent) / message.copies;
     const Duration held_back = fate.delay + (burst.sent - message.released);

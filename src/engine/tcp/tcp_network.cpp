@@ -2,17 +2,40 @@
 
 #include <algorithm>
 
+#include "core/fault_traits.hpp"
+
 namespace conclave {
+
+namespace {
+
+/// A behaviour in Python need not declare that it restarts its agent.
+std::vector<AgentId> agents_that_may_restart(const Scenario& scenario) {
+  std::vector<AgentId> agents;
+  for (const BehaviourFault& fault : scenario.faults) {
+    const BenignFault kind = benign_fault(fault.behaviour.name);
+    const bool unknown = kind == BenignFault::undeclared && !scenario.python.empty();
+    if (kind == BenignFault::restart || unknown || controls_disk(fault.behaviour))
+      agents.insert(agents.end(), fault.agents.begin(), fault.agents.end());
+  }
+  std::ranges::sort(agents);
+  return agents;
+}
+
+}  // namespace
 
 TcpNetwork::TcpNetwork(Simulation& simulation)
     : simulation_(simulation),
       core_(simulation),
-      allows_direct_(simulation.calm() && simulation.scenario.network.queue == QueueDiscipline::fifo) {
+      allows_direct_(simulation.calm() && !simulation.traffic &&
+                     simulation.scenario.network.queue == QueueDiscipline::fifo),
+      restarting_(agents_that_may_restart(simulation.scenario)),
+      tenants_(simulation.routes.access.size()) {
   const RouteTable& routes = simulation.routes;
   endpoints_.reserve(simulation.destinations.size());
   Duration up{}, down{}, between{};
   for (const Destination& each : simulation.destinations) {
     endpoints_.emplace_back(simulation.scenario.network.queue);
+    tenants_[each.host]++;
     equal_downlinks_ =
         equal_downlinks_ && routes.has_access_link(each.host) && each.down == simulation.destinations.front().down;
     up = std::max(up, routes.access[each.host].up_latency);
@@ -22,10 +45,11 @@ TcpNetwork::TcpNetwork(Simulation& simulation)
   longest_round_trip_ = 2 * (up + between + down);
 }
 
-bool TcpNetwork::uniform_from(const Agent& from) const {
+bool TcpNetwork::uniform_from(const Agent& from, AgentRange to) const {
   const RouteTable& routes = simulation_.routes;
-  const Access& own = routes.access[from.host];
-  return equal_downlinks_ && routes.trunks.empty() && !routes.narrow(from.host) && slower(own.up, own.down) == own.up;
+  const auto restarting = std::ranges::lower_bound(restarting_, to.first);
+  if (restarting != restarting_.end() && to.contains(*restarting)) return false;
+  return equal_downlinks_ && routes.trunks.empty() && !routes.narrow(from.host) && tenants_[from.host] == 1;
 }
 
 TcpPath TcpNetwork::path(const Agent& from, AgentId to) {

@@ -1,6 +1,7 @@
 // The state of `network.transport: tcp` in one simulation. An agent's events touch only its own endpoint.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <mutex>
@@ -36,8 +37,9 @@ struct TcpSocket {
   Time reset_at;  ///< when the sender learns of the receiver's next outage
   Time opened;
   Time held_until{};           ///< the next burst may not pass the sender's link earlier, so that none overtakes
-  Time delivered_by{};         ///< all acknowledged messages
+  Time clear_at{};             ///< a message that is sent from then on cannot overtake a burst at the receiver
   Time timer_queued = kNever;  ///< the earliest event of its timer
+  std::uint64_t adopted = 0;   ///< it has taken over the direct messages with lower numbers
 };
 
 /// What a receiver keeps of a peer whose bursts have reached it.
@@ -72,10 +74,10 @@ class TcpNetwork {
   /// Throws PlatformError if a direction has no route.
   TcpPath path(const Agent& from, AgentId to);
 
-  /// True if small messages may bypass their connections; see direct_sends.hpp.
-  bool allows_direct() const { return allows_direct_; }
-  /// True if all copies of this agent's broadcasts take the same time on each link.
-  bool uniform_from(const Agent& from) const;
+  /// True if thin messages from and to this agent may bypass their connections; see direct_sends.hpp.
+  bool allows_direct(AgentId id) const { return allows_direct_ && !std::ranges::binary_search(restarting_, id); }
+  /// True if that holds for all these receivers, and their copies take the same time on each link.
+  bool uniform_from(const Agent& from, AgentRange to) const;
   /// Requires uniform_from() for some agent.
   Duration longest_round_trip() const { return longest_round_trip_; }
 
@@ -91,6 +93,8 @@ class TcpNetwork {
   std::vector<TcpEndpoint> endpoints_;
   TcpCoreLinks core_;
   const bool allows_direct_;
+  std::vector<AgentId> restarting_;     ///< sorted: those whose connections a behaviour may reset
+  std::vector<std::uint32_t> tenants_;  ///< by host: its number of agents
   bool equal_downlinks_ = true;
   Duration longest_round_trip_{};
   std::mutex mutex_;

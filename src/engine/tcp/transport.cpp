@@ -15,6 +15,12 @@ bool travels_as_datagram(const Record& body) {
   return body.type->datagram || (enclosed && travels_as_datagram(*enclosed));
 }
 
+/// A thin stream fills its receiver's window too. Awaiting each of its messages would need state for every pair, so one
+/// is awaited for each initial window of bytes, on average.
+bool is_sampled(const NetworkSection& options, const CopyId& id, std::uint64_t payload) {
+  return mix(Envelope::identify(id.from, id.number)) % initial_receive_window(options) < payload;
+}
+
 }  // namespace
 
 std::uint64_t TcpTransport::bytes_on_wire(const Record& body, std::uint64_t payload) const {
@@ -24,25 +30,25 @@ std::uint64_t TcpTransport::bytes_on_wire(const Record& body, std::uint64_t payl
 
 void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::uint64_t payload) {
   now_ = now;
-  const Outgoing message{from, departure, std::max<std::uint64_t>(payload, 1), departure.to.count(from.id),
-                         travels_as_datagram(*departure.body)};
+  const Outgoing message{.from = from,
+                         .departure = departure,
+                         .payload = std::max<std::uint64_t>(payload, 1),
+                         .copies = departure.to.count(from.id),
+                         .datagram = travels_as_datagram(*departure.body),
+                         .sampled = is_sampled(simulation_.scenario.network, departure.id, payload)};
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   endpoint.written_at = std::max(endpoint.written_at, departure.id.departed);
   if (!message.datagram) counters().messages += message.copies;
   // Rules that count messages must meet them in the order of sending.
   if (simulation_.link_faults.any()) simulation_.link_faults.count(*departure.body, departure.id.envelope(from.id));
-  const bool small = fits_direct(message);
-  if (small && broadcast_directly(message)) return;
-  std::optional<Duration> until_acknowledged;  // after the last copy has left
+  const bool direct = may_go_directly(message);
+  if (direct && broadcast_directly(message)) return;
+  bool went_directly = false;
   departure.to.each(from.id, [&](AgentId to, std::uint32_t) {
     const TcpPath path = network_.path(from, to);
-    const bool direct = small || (path.local && network_.allows_direct());
-    const std::optional<Duration> takes = direct ? send_directly(message, to, path) : std::nullopt;
-    if (!takes) return send_copy(message, to, path);
-    if (!path.local) until_acknowledged = std::max(until_acknowledged, takes);
+    went_directly = direct && send_directly(message, to, path, went_directly);
+    if (!went_directly) send_copy(message, to, path);
   });
-  if (until_acknowledged && !message.datagram)
-    endpoint.direct.add({departure.to, message.payload, from.uplink_free, {}, from.uplink_free + *until_acknowledged});
 }
 
 void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
@@ -53,12 +59,19 @@ void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
     case TcpEvent::delivery: return on_delivery(agent, burst);
     case TcpEvent::acknowledgement: return on_acknowledgement(agent, burst);
     case TcpEvent::reset: return on_reset(agent, burst);
+    case TcpEvent::read: return on_read(agent, burst.from, burst.number);
     case TcpEvent::timer: return on_timer(agent, AgentId{entry.source});
     case TcpEvent::uplink_turn: return on_turn(agent, true);
     case TcpEvent::downlink_turn: return on_turn(agent, false);
     case TcpEvent::at_core:
     case TcpEvent::core_turn: throw std::logic_error("an event of a core link has reached an agent");
   }
+}
+
+void TcpTransport::report_read(Time now, const Agent& agent, const CopyId& message) {
+  const Duration back = simulation_.routes.latency(agent.host, simulation_.destinations[index(message.from)].host);
+  driver_.post(tcp_entry(TcpEvent::read, now + back, message.from, index(agent.id), message.number),
+               {.from = agent.id, .to = message.from, .number = message.number});
 }
 
 void TcpTransport::stop(Time now, Agent& agent) {
@@ -68,7 +81,7 @@ void TcpTransport::stop(Time now, Agent& agent) {
     for (Burst& burst : queue->clear(now)) {
       if (burst.departed) {
         burst.head = burst.tail = now;
-        receive(agent, std::move(burst));
+        receive(agent, std::move(burst), {now});
       } else {
         deliver_later(agent, burst.to, std::move(burst.messages), DropReason::host_off);
       }
@@ -107,7 +120,10 @@ std::uint64_t TcpTransport::unsent_bytes(AgentId peer) const {
 
 std::uint64_t TcpTransport::unacknowledged_bytes(AgentId peer) const {
   const TcpConnection* connection = connection_to(peer);
-  return connection ? connection->unacknowledged_bytes() : 0;
+  const TcpSocket* socket = network_.endpoint(viewer_).sockets.find(peer);
+  const std::uint64_t direct =
+      peer == viewer_ ? 0 : direct_flight(simulation_.agents[index(viewer_)], peer, socket).bytes;
+  return direct + (connection ? connection->unacknowledged_bytes() : 0);
 }
 
 Duration TcpTransport::window_wait(AgentId peer) const {

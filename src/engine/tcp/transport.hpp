@@ -2,7 +2,8 @@
 //
 //   step ─► send buffer ─► window ─► uplink ─► core links ─► downlink ─► delivery, in order
 //                            ▲                                  │
-//                            └───────── acknowledgement ────────┘
+//                            └── acknowledgement, and a report ─┘
+//                                when the agent reads the message
 //
 // Every event of one agent causes events at another only after the latency between them, so both executors can run it.
 #pragma once
@@ -24,6 +25,8 @@ class TcpDriver : public TcpScheduler {
   virtual void launch(Agent& from, const Departure& departure) = 0;
   /// The running agent can read a message now, or will never get it.
   virtual void deliver(Agent& to, const Carried& message, std::optional<DropReason> lost) = 0;
+  /// Likewise, and calls TcpTransport::report_read() when the agent takes the message up.
+  virtual void deliver_awaited(Agent& to, const Carried& message) = 0;
 
  protected:
   TcpDriver() = default;
@@ -43,6 +46,8 @@ class TcpTransport final : private ConnectionsView {
   void send(Time now, Agent& from, const Departure& departure, std::uint64_t payload);
   /// An event at an agent.
   void handle(const QueueEntry& entry, Burst&& burst);
+  /// The agent reads an awaited message, which opens its window.
+  void report_read(Time now, const Agent& agent, const CopyId& message);
   /// The agent's host goes down now.
   void stop(Time now, Agent& agent);
   /// A step that ends at `done` has emitted this. If it reports a restart, the agent's connections are reset.
@@ -62,6 +67,18 @@ class TcpTransport final : private ConnectionsView {
     std::uint64_t payload;
     std::uint32_t copies;
     bool datagram;
+    bool sampled;  ///< it is awaited even if it is thin
+  };
+  /// What a sender has in flight to one peer past their connection.
+  struct DirectFlight {
+    std::uint64_t segments = 0;
+    std::uint64_t bytes = 0;
+  };
+  /// How a burst has passed the receiver's link.
+  struct Reception {
+    Time acknowledged;
+    Duration waited{};
+    bool ends_with_link = false;  ///< the link was never short of its segments
   };
 
   std::uint64_t unsent_bytes(AgentId peer) const override;
@@ -71,13 +88,16 @@ class TcpTransport final : private ConnectionsView {
   const TcpConnection* connection_to(AgentId peer) const;
 
   // direct_path.cpp
-  bool fits_direct(const Outgoing& message);
-  bool is_settled(const TcpSocket& socket, Time now, Duration latency) const;
+  bool may_go_directly(const Outgoing& message);
+  bool may_bypass(const Outgoing& message, const TcpSocket* socket, std::uint64_t segments) const;
+  bool bypass_range(const Outgoing& message);
   bool broadcast_directly(const Outgoing& message);
-  std::optional<Duration> send_directly(const Outgoing& message, AgentId to, const TcpPath& path);
-  Duration receiver_lag(const Agent& from, AgentId to, std::uint64_t bytes) const;
-  Time forwarded(const Agent& from, AgentId to, const DirectSends::Sent& sent) const;
-  void adopt_direct(Agent& from, AgentId to, TcpSocket& socket, const TcpPath& path, Time now);
+  bool send_directly(const Outgoing& message, AgentId to, const TcpPath& path, bool follows);
+  /// Calls visit(copies, time of the acknowledgement) for those that the socket, which may be null, has not adopted.
+  template <class Visit>
+  void each_direct_in_flight(const Agent& from, AgentId to, const TcpSocket* socket, Visit&& visit) const;
+  DirectFlight direct_flight(const Agent& from, AgentId to, const TcpSocket* socket) const;
+  void adopt_direct(const Agent& from, AgentId to, TcpSocket& socket, std::uint64_t number);
 
   // sender.cpp
   void send_copy(const Outgoing& message, AgentId to, const TcpPath& path);
@@ -89,6 +109,8 @@ class TcpTransport final : private ConnectionsView {
   void arm(const Agent& from, AgentId to, TcpSocket& socket);
   void on_acknowledgement(Agent& from, const Burst& burst);
   void on_reset(Agent& from, const Burst& reset);
+  void on_read(Agent& from, AgentId to, std::uint64_t number);
+  void continue_or_forget(Agent& from, AgentId to, TcpSocket& socket);
   void on_timer(Agent& from, AgentId to);
   void depart(Agent& from, Burst&& burst, Time start);
   void depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path);
@@ -101,7 +123,7 @@ class TcpTransport final : private ConnectionsView {
   void on_turn(Agent& agent, bool outwards);
   void ask_for_turn(const Agent& agent, bool outwards);
   void cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& burst);
-  void receive(Agent& to, Burst&& burst);
+  void receive(Agent& to, Burst&& burst, Reception reception);
   void on_delivery(Agent& to, const Burst& burst);
   bool was_for_earlier_process(const Agent& to, const TcpMessage& message);
 

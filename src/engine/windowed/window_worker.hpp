@@ -161,6 +161,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
   const QueueEntry& entry_at(std::size_t at) const { return page_[static_cast<std::uint32_t>(order_[at])]; }
 
+  /// True for the arrival of a message to one agent.
+  static bool is_single(const QueueEntry& entry) { return entry.what == Occurrence::arrival && !entry.is_of_tcp(); }
+
   /// So many agents stay in the cache from window to window.
   static constexpr std::uint32_t kCachedAgents = 2048;
 
@@ -169,12 +172,12 @@ class WindowWorker : public Mechanics<WindowWorker> {
   [[gnu::always_inline]] void fetch_ahead(std::size_t at) const {  // GCC 12 drops a call that only prefetches
     constexpr std::size_t kAhead = 8;
     constexpr std::ptrdiff_t kCacheLine = 64;
-    if (tcp_ && at + kAhead < order_.size() && entry_at(at + kAhead).what == Occurrence::transport)
+    if (tcp_ && at + kAhead < order_.size() && entry_at(at + kAhead).is_of_tcp())
       bursts_.fetch_ahead(entry_at(at + kAhead));
     if (simulation_.destinations.size() <= kCachedAgents || at + 3 * kAhead >= order_.size()) return;
     const QueueEntry &later = entry_at(at + 2 * kAhead), &entry = entry_at(at + kAhead / 2);
-    if (later.what == Occurrence::arrival) __builtin_prefetch(&messages_[later.slot]);
-    if (entry.what == Occurrence::arrival) __builtin_prefetch(messages_[entry.slot].body.get());
+    if (is_single(later)) __builtin_prefetch(&messages_[later.slot]);
+    if (is_single(entry)) __builtin_prefetch(messages_[entry.slot].body.get());
     __builtin_prefetch(&entry_at(at + 3 * kAhead));
     const auto* whole = reinterpret_cast<const char*>(&simulation_.agents[index(later.agent)]);
 #pragma GCC unroll 8
@@ -210,7 +213,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   bool is_only_arrival(std::size_t at) const {
     if (at + 1 < order_.size() && agent_at(at + 1) == agent_at(at)) return false;
     const QueueEntry& entry = entry_at(at);
-    return entry.what == Occurrence::arrival && entry.time < ends_ && left_[agents_.rank(entry.agent)].empty();
+    return is_single(entry) && entry.time < ends_ && left_[agents_.rank(entry.agent)].empty();
   }
   /// Then it needs no queue. Requires that no broadcast reaches the agent in this window.
   void run_only_arrival(const QueueEntry& entry) {
@@ -229,7 +232,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
       const QueueEntry entry = own_.top();
       own_.pop();
       now_ = entry.time;
-      entry.what == Occurrence::arrival ? receive_single(self, entry) : handle_own(self, entry);
+      is_single(entry) ? receive_single(self, entry) : handle_own(self, entry);
     }
     own_.clear();
     running_ = kNobody;
@@ -256,7 +259,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
         const QueueEntry entry = own_.top();
         own_.pop();
         now_ = entry.time;
-        entry.what == Occurrence::arrival ? land_single(self, left, entry) : handle_own(self, entry);
+        is_single(entry) ? land_single(self, left, entry) : handle_own(self, entry);
       } else {
         break;
       }
@@ -311,7 +314,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     Downlink::Turn link(to.downlink);
     Use use;
     std::uint64_t bytes = ~std::uint64_t{0};  // of the message before, and what that means for the link
-    Duration takes{}, reach{};
+    Duration takes{}, reach{}, to_last_bit{};
     for (std::size_t i = first; i < end; i++) {
       if (found.is_lost(i)) [[unlikely]] {
         lose(i);
@@ -323,10 +326,11 @@ class WindowWorker : public Mechanics<WindowWorker> {
         bytes = notices[slot].bytes;
         takes = simulation_.routes.access[to.host].down.of(bytes);
         reach = presence_max(simulation_, to);
+        if (tcp_) to_last_bit = takes;  // see queue_at_downlink()
       }
-      const Time through = link.pass(takes, at, reach);
+      const Time through = link.pass(takes, at + to_last_bit, reach);
       use.busy += takes;
-      use.waited += through - at;
+      use.waited += through - at - to_last_bit;
       if (through < ends) [[likely]] {
         *next++ = {through, slot, PendingArrival::Fate{through != at}};
       } else {

@@ -113,6 +113,9 @@ network:
   queue: fifo
   idle_restart: true
   initial_window: 10
+  hystart: true
+  send_buffer: 4MiB
+  receive_buffer: 32MiB
   max_rto: 2min
   user_timeout: 924600ms
 crypto:

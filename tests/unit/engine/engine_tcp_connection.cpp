@@ -1,0 +1,254 @@
+// The state machine of one TCP connection, driven by hand over a path with a round trip of 100 ms.
+
+#include <doctest/doctest.h>
+
+#include <utility>
+#include <vector>
+
+#include "engine/tcp/connection.hpp"
+
+namespace conclave {
+namespace {
+
+using namespace std::chrono_literals;
+using BurstSizes = std::vector<std::uint32_t>;
+
+constexpr Duration kRoundTrip = 100ms;
+
+struct TcpBench {
+  explicit TcpBench(const NetworkSection& chosen = {}) : options(chosen) {}
+
+  /// Returns the message's number.
+  std::uint64_t write(std::uint64_t bytes) {
+    connection.write(now, {.id = {.number = ++messages, .departed = now}, .body = {}}, bytes);
+    return messages;
+  }
+  /// Sends all that may go, and loses the segments of `lost` in the first burst. Returns the number of segments.
+  std::uint32_t send(std::uint64_t lost = 0) {
+    std::uint32_t segments = 0;
+    for (Burst burst{.number = bursts + 1}; connection.fill(now, burst); burst = {.number = bursts + 1}) {
+      bursts++;
+      connection.depart(burst, {.mask = std::exchange(lost, 0), .left = now}, metrics);
+      segments += burst.segments;
+      for (const TcpMessage& message : burst.messages) completed.push_back(message.id.number);
+      if (burst.arrived > 0) in_flight.push_back(std::move(burst));
+    }
+    return segments;
+  }
+  /// A round trip passes, in which the receiver reads what is complete unless it is busy.
+  void acknowledge() {
+    now += kRoundTrip;
+    for (Burst& burst : std::exchange(in_flight, {})) {
+      burst.queued = queueing;
+      connection.acknowledge(now, burst);
+    }
+    if (!busy && !completed.empty()) connection.note_read(now, completed.back());
+  }
+  /// The segments of each round trip, until nothing more can be sent.
+  BurstSizes rounds() {
+    BurstSizes sizes;
+    for (; const std::uint32_t segments = send(); acknowledge()) sizes.push_back(segments);
+    return sizes;
+  }
+  BurstSizes transfer(std::uint64_t segments) {
+    write(segments * kSegmentBytes);
+    return rounds();
+  }
+  /// Lets the deadline pass, and returns how long that took.
+  Duration expire() {
+    const Duration wait = connection.deadline() - now;
+    now += wait;
+    alive = connection.expire(now, metrics);
+    return wait;
+  }
+
+  NetworkSection options;
+  TcpConnection connection{options, kRoundTrip};
+  TcpMetrics metrics;
+  Time now{1s};
+  std::vector<Burst> in_flight;
+  std::vector<std::uint64_t> completed;
+  std::uint64_t messages = 0;
+  std::uint64_t bursts = 0;
+  Duration queueing{};
+  bool busy = false;
+  bool alive = true;
+};
+
+NetworkSection with_buffers(std::uint64_t send_segments, std::uint64_t receive_segments) {
+  NetworkSection options;
+  options.send_buffer.bytes = send_segments * kSegmentBytes;
+  options.receive_buffer.bytes = receive_segments * kSegmentBytes;
+  return options;
+}
+
+TEST_CASE("tcp: slow start doubles the window, up to twice what was used") {
+  TcpBench bench;
+  CHECK(bench.transfer(100) == BurstSizes{10, 20, 40, 30});
+  CHECK(bench.connection.window_segments() == 80);
+  CHECK(bench.connection.idle());
+  CHECK_FALSE(bench.connection.is_initial());
+}
+
+TEST_CASE("tcp: the window counts segments, and messages that wait share them") {
+  TcpBench bench;
+  std::uint32_t sent = 0;
+  for (int i = 0; i < 30; i++) {
+    bench.write(100);
+    sent += bench.send();
+  }
+  CHECK(sent == 10);
+  CHECK(bench.connection.unsent_bytes() == 2000);
+  CHECK(bench.connection.unacknowledged_bytes() == 3000);
+  bench.acknowledge();
+  CHECK(bench.rounds() == BurstSizes{2});
+  CHECK(bench.completed.size() == 30);
+}
+
+TEST_CASE("tcp: thin bursts leave a connection as it was") {
+  TcpBench bench;
+  for (int i = 0; i < 20; i++) bench.transfer(5);
+  CHECK(bench.connection.is_initial());
+  CHECK(bench.connection.window_segments() == 10);
+  CHECK(bench.connection.may_bypass(4, kSegmentBytes));
+  CHECK_FALSE(bench.connection.may_bypass(5, 1));
+  bench.transfer(6);
+  CHECK(bench.connection.window_segments() == 12);
+}
+
+TEST_CASE("tcp: the window halves for each timeout without data") {
+  for (const auto& [silence, window] : {std::pair{290ms, 80U}, {310ms, 40U}, {610ms, 20U}, {9000ms, 10U}}) {
+    TcpBench bench;
+    bench.transfer(100);
+    bench.now += silence - kRoundTrip;
+    bench.write(1);
+    CHECK(bench.connection.window_segments() == window);
+  }
+}
+
+TEST_CASE("tcp: heartbeats keep the window, also if they bypass the connection") {
+  for (const bool bypasses : {false, true}) {
+    for (const auto& [period, window] : {std::pair{250ms, 80U}, {350ms, 10U}}) {
+      TcpBench bench;
+      bench.transfer(100);
+      for (int i = 0; i < 20; i++) {
+        bench.now += period - kRoundTrip;
+        if (bypasses) {
+          bench.connection.bypass(bench.now, 0);
+          bench.now += kRoundTrip;
+        } else {
+          bench.transfer(1);
+        }
+      }
+      CHECK(bench.connection.window_segments() == window);
+    }
+  }
+}
+
+TEST_CASE("tcp: HyStart ends slow start at a queue of an eighth of the round trip") {
+  NetworkSection options;
+  for (const bool hystart : {false, true}) {
+    for (const Duration queueing : {12ms, 13ms}) {
+      options.hystart = hystart;
+      TcpBench bench(options);
+      bench.queueing = queueing;
+      CHECK(bench.transfer(100).at(2) == (hystart && queueing == 13ms ? 20 : 40));
+    }
+  }
+}
+
+TEST_CASE("tcp: three later segments reveal a loss, and Cubic keeps 70% of the window") {
+  TcpBench bench;
+  bench.write(kSegmentBytes);
+  bench.write(9 * kSegmentBytes);
+  bench.send(0b1);
+  CHECK(bench.completed.empty());
+  bench.acknowledge();
+  CHECK(bench.connection.window_segments() == 7);
+  CHECK(bench.rounds() == BurstSizes{1});
+  CHECK(bench.completed == std::vector<std::uint64_t>{1, 2});
+  CHECK(bench.metrics.timeouts == 0);
+  CHECK(bench.connection.deadline() == kNever);
+}
+
+TEST_CASE("tcp: RACK reveals a loss before fewer segments after a quarter of the round trip") {
+  TcpBench bench;
+  bench.write(2 * kSegmentBytes);
+  bench.send(0b1);
+  bench.acknowledge();
+  CHECK(bench.send() == 0);
+  CHECK(bench.expire() == 25ms);
+  CHECK(bench.rounds() == BurstSizes{1});
+  CHECK(bench.connection.idle());
+}
+
+TEST_CASE("tcp: a probe comes first, then timeouts that double up to max_rto, until user_timeout") {
+  NetworkSection options;
+  options.max_rto = 1s;
+  options.user_timeout = 3500ms;
+  TcpBench bench(options);
+  bench.write(100);
+  std::vector<Duration> waits;
+  while (bench.alive) {
+    CHECK(bench.send(0b1) == 1);
+    waits.push_back(bench.expire());
+  }
+  CHECK(waits == std::vector<Duration>{300ms, 300ms, 600ms, 1s, 1s, 300ms});
+  CHECK(bench.connection.window_segments() == 1);
+  CHECK(bench.connection.abandon().size() == 1);
+}
+
+TEST_CASE("tcp: a full send buffer holds bytes back until a third of it is free") {
+  TcpBench bench(with_buffers(60, 1000));
+  CHECK(bench.transfer(250) == BurstSizes{10, 20, 40, 60, 60, 60});
+  CHECK(bench.metrics.buffer_wait_us > 0);
+  bench.write(100 * kSegmentBytes);
+  CHECK(bench.send() == 60);
+  CHECK(bench.connection.unsent_bytes() == 40 * kSegmentBytes);
+
+  TcpBench small(with_buffers(33, 1000));
+  small.write(100 * kSegmentBytes);
+  small.send();
+  small.acknowledge();  // 10 of 33 segments
+  CHECK(small.send() == 20);
+  small.in_flight.resize(1);
+  small.acknowledge();
+  CHECK(small.send() == 20);
+}
+
+TEST_CASE("tcp: a probe frees a send buffer whose acknowledgements were lost") {
+  TcpBench bench(with_buffers(8, 1000));
+  bench.write(20 * kSegmentBytes);
+  CHECK(bench.send() == 8);
+  bench.in_flight.front().lost = DropReason::loss;
+  bench.acknowledge();
+  bench.expire();
+  CHECK(bench.rounds() == BurstSizes{1, 8, 4});
+  CHECK(bench.completed.size() == 1);
+}
+
+TEST_CASE("tcp: a busy receiver closes its window, and each message that it reads opens it") {
+  TcpBench bench(with_buffers(1000, 30));
+  bench.busy = true;
+  for (int i = 0; i < 10; i++) bench.write(10 * kSegmentBytes);
+  CHECK(bench.rounds() == BurstSizes{10, 20, 10});  // the message that it is to read next, and 30 segments
+  CHECK(bench.connection.deadline() == kNever);
+  bench.now += 10s;
+  CHECK(bench.connection.window_wait(bench.now) >= 10s);
+  bench.connection.note_read(bench.now, 1);
+  CHECK(bench.rounds() == BurstSizes{10});
+  CHECK(bench.connection.unsent_bytes() == 50 * kSegmentBytes);
+}
+
+TEST_CASE("tcp: a receiver that keeps up limits nothing below its largest window") {
+  TcpBench roomy(with_buffers(100'000, 100'000)), tight(with_buffers(100'000, 200));
+  for (int i = 0; i < 510; i++) {
+    roomy.write(5 * kSegmentBytes);
+    tight.write(5 * kSegmentBytes);
+  }
+  CHECK(roomy.rounds() == BurstSizes{10, 20, 40, 80, 160, 320, 640, 1280});
+  CHECK(tight.rounds().at(7) == 200);
+}
+
+}  // namespace
+}  // namespace conclave
