@@ -234,6 +234,16 @@ class Queues(GossipSubTest):
         self.assertEqual(1000, unbounded["receipts"])
         self.assertGreater(unbounded["latency_ns"]["worst"], 35 * S)
 
+    def test_under_tcp_a_busy_subscriber_fills_the_queue_of_its_publisher(self):
+        agents = [{"group": "publisher", "count": 1, "stack": ["gossipsub", "gossip_peer"], "overlay": {"k_out": {"k": 1}},
+                   "workload": {"every": "20ms", "duration": "10s", "start": "3s", "payload": "200kB"}},
+                  {"group": "subscriber", "count": 1, "stack": ["gossipsub", "gossip_peer"], "overlay": {"join": "publisher"},
+                   "handling": "100ms"}]
+        outcome = self.result({"seed": 1, "platform": {"star": {"hosts": 2, "latency": "1ms"}}, "network": {"transport": "tcp"},
+                               "crypto": {"signatures": "modelled"}, "agents": agents, "stop_at": "60s"})["outcome"]["gossip"]
+        self.assertIn("outbound_queue", outcome["limits_reached"])
+        self.assertLess(outcome["latency_ns"]["worst"], 6 * S)  # 32 copies, the buffers and control messages, at 100 ms each
+
     def test_a_full_validation_queue_drops_copies(self):
         self.assert_receipts(self.burst(20, "100B", validation_delay="100ms", validation_queue=8), 8, "validation_queue")
 

@@ -88,6 +88,61 @@ class Window(TcpTest):
             self.assert_latency(stateless, "max", 0.5 + (sent + min(sent, SEGMENT + HEADERS)) * 8 / 10e3, 1e-5)
 
 
+class Linux(TcpTest):
+    """Mixed traffic, against measurements of Linux with Cubic (docs/validation.md)."""
+
+    def latencies_ms(self, platform, agents, network=None):
+        """Of each sender's messages, in their order."""
+        self.scenario(platform, agents, network)
+        self.run_json("s.yaml", "--out", "run")
+        latencies = {}
+        for event in map(json.loads, (self.folder / "run/trace.jsonl").read_text().splitlines()):
+            if event.get("event") == "delivered":
+                latencies.setdefault(event["from"], []).append(event["latency_ns"] / 1e6)
+        return list(latencies.values())
+
+    def test_heartbeats_within_the_timeout_keep_a_connection_warm(self):
+        for period_ms, later_ms in (100, 140), (500, 658):
+            rows = [(time, 100) for time in range(0, 12_000, period_ms)] + [(time, 1_000_000) for time in (1, 4001, 8001)]
+            rows.sort()
+            self.write("sends.csv", "time_ms,bytes\n" + "".join(f"{time},{size}\n" for time, size in rows))
+            [latencies] = self.latencies_ms(star(2, 100, 100), [source(0) | {"workload": {"replay": "sends.csv"}}, sink()])
+            blocks = [latency for latency, (_, size) in zip(latencies, rows) if size > 100]
+            for expected, latency in zip([658, later_ms, later_ms], blocks, strict=True):
+                self.assertAlmostEqual(expected, latency, delta=0.1 * expected)
+
+    def test_the_window_counts_the_segments_of_small_messages(self):
+        [latencies] = self.latencies_ms(star(2, 100, 100), [source(60, burst=30), sink()])
+        self.assertEqual([50] * 10 + [150] * 20, [round(latency) for latency in latencies])
+
+    def test_the_buffers_limit_one_connection_on_a_long_path(self):
+        agents = [source(100_000_000), sink()]
+        self.assert_latency(self.metrics(star(2, 200, 1000), agents), "max", 7700, 0.1)
+        self.assert_latency(self.metrics(star(2, 200, 1000), agents, {"send_buffer": "64MiB"}), "max", 2900, 0.05)
+        narrow = self.metrics(star(2, 200, 1000), agents, {"receive_buffer": "1MB"})
+        self.assert_latency(narrow, "max", (6 + 99) * 200, 0.03)  # slow start, and then 1 MB in each round trip
+        self.assertGreater(narrow["tcp"]["waited_ns"]["for_buffers"], 19e9)
+
+    def test_a_vote_beside_a_download(self):
+        platform = {"star": {"hosts": 3, "latency": "2500us", "upload": "1Gbps", "download": "20Mbps"}}
+        agents = [source(50_000_000, name="archive"), source(160, requests=200, every="100ms", name="voter"), sink()]
+        votes = max(self.latencies_ms(platform, agents), key=len)
+        self.assertAlmostEqual(600, sum(votes) / len(votes), delta=200)
+        self.assertAlmostEqual(1400, max(votes), delta=140)
+        deeper = max(self.latencies_ms(platform, agents, {"hystart": False}), key=len)
+        self.assertGreater(sum(deeper) / len(deeper), 1000)
+        self.assertAlmostEqual(wire_ms(4 << 20, 20), max(deeper), delta=50)  # a full send buffer
+
+    def test_a_busy_receiver_keeps_the_backlog_at_the_sender(self):
+        for payload, requests in (50_000, 100), (1000, 5000):  # the second stream is thin
+            with self.subTest(payload=payload):
+                agents = [source(payload, requests, "1ms"), sink() | {"handling": "10ms"}]
+                metrics = self.metrics(star(2, 1, 1000), agents)
+                self.assertEqual(requests, metrics["messages_delivered"])
+                self.assert_latency(metrics, "max", 9 * requests, 0.02)
+                self.assertGreater(metrics["tcp"]["waited_ns"]["for_buffers"], 0.7 * metrics["latency_ns"]["mean"])
+
+
 class Sharing(TcpTest):
     def test_senders_share_the_link_between_regions(self):
         agents = [source(1_500_000, count=8, pattern="pair"), sink(count=8)]
@@ -305,7 +360,8 @@ def random_scenario(seed):
               {"link": "partition", "senders": "a", "receivers": "b[0]", "from": "20ms", "until": "900ms"}]
     scenario = {"seed": seed, "platform": platform, "agents": agents, "stop_at": "600s",
                 "network": {"transport": "tcp", "queue": generator.choice(["fifo", "fifo", "fair"]),
-                            "idle_restart": generator.random() < 0.5},
+                            "idle_restart": generator.random() < 0.5,
+                            **[{}, {"send_buffer": "10kB"}, {"receive_buffer": "5kB"}][seed % 3]},
                 "faults": generator.sample(faults, generator.choice([0, 0, 1, 3]))}
     if "star" in platform and generator.random() < 0.25:
         scenario["outages"] = [{"host": "host-1", "at": "30ms", "until": generator.choice(["31ms", "300ms"])}]
@@ -350,6 +406,18 @@ class Protocols(TcpTest):
                           checks=["agreement", {"progress": {"within": "5s"}}])
             exact, windowed = (self.run_json("s.yaml", "--no-trace", "--set", f"executor={name}") for name in ("exact", "windowed"))
             self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
+
+    def test_a_fault_that_never_acts_changes_nothing(self):
+        for protocol, count in ("raft", 4), ("pbft", 4), ("pbft", 25), ("tendermint", 4), ("hotstuff", 4):
+            with self.subTest(protocol=protocol, count=count):
+                agents = [{"group": "replica", "count": count, "stack": [protocol], "handling": "5us"},
+                          {"group": "client", "count": 1, "stack": ["consensus_client"],
+                           "workload": {"requests": 3, "burst": 20, "every": "100ms", "start": "2s", "payload": "32B"}}]
+                plain, faulty = (self.run_scenario(star(count + 1, 100, 100), agents, crypto={"signatures": "modelled"},
+                                                   stop_at="6s", faults=faults)
+                                 for faults in ([], [{"link": "loss", "from": "5999999999ns"}]))
+                self.assertEqual(plain["fingerprint"], faulty["fingerprint"])
+                self.assertEqual(plain["metrics"], faulty["metrics"])
 
     def test_derived_timers_outlast_slow_start(self):
         agents = [source(1_000_000, requests=3, every="20s"), sink()]
