@@ -142,6 +142,42 @@ class AtomicBroadcast(DeliveryTest):
             self.assert_all_delivered(report)
             self.assertLess(report["outcome"]["delivery"]["latency_ns"]["worst"], limit * SECOND)
 
+    @staticmethod
+    def loaded(count, layers, latency, megabits, payload, load, seconds, **options):
+        """The payloads alone use this share of each link."""
+        scenario = peers(count, layers, 0, "1s", latency, f"{megabits}Mbps", traffic=TO_ALL, **options)
+        every = round(8 * payload * (count - 1) / megabits / load)
+        scenario["agents"][0]["workload"] = {"arrivals": "poisson", "every": f"{every}us", "duration": f"{seconds}s",
+                                             "payload": f"{payload}B"}
+        return {**scenario, "crypto": {"signatures": "modelled"}}
+
+    def test_latency_is_stable_at_80_percent_of_the_links(self):
+        for count, latency, megabits, payload, transport, limit in (
+                (5, "500us", 10, 10_000, "none", 0.5), (5, "500us", 10, 10_000, "tcp", 0.5),
+                (3, "20ms", 20, 200_000, "none", 1.2), (7, "500us", 2, 1000, "none", 4)):
+            with self.subTest(count=count, transport=transport):
+                scenario = self.loaded(count, ATOMIC, latency, megabits, payload, 0.8, 40)
+                report = self.simulate(scenario, network={"transport": transport}, stop_at="50s", checks=["common_order"])
+                self.assert_all_delivered(report)
+                self.assertLess(report["outcome"]["delivery"]["latency_ns"]["median"], limit * SECOND)
+
+    def test_several_bundles_under_way_keep_their_order_through_faults(self):
+        """Without outer layers, the requests for their places are lost and reordered."""
+        for seed in SEEDS:
+            draw = random.Random(seed)
+            layers = draw.choice([ATOMIC, ["exactly_once", "atomic_broadcast"], ["atomic_broadcast"]])
+            reliable = {"exactly_once": {"confirm": True, **draw.choice([{}, {"deadline": "1s"}])}} if len(layers) > 1 else {}
+            scenario = self.loaded(3, layers, "10ms", 10, 20_000, 0.4, 8, **reliable,
+                                   atomic_broadcast={"history": draw.choice([8, 1000]) if reliable else 1000})
+            start = draw.randrange(1000, 4000)
+            fault = draw.choice([isolate(seed % 3, 3, f"{start}ms", f"{start + 3000}ms"),
+                                 wipe(seed % 3, f"{start}ms", f"{start + 500}ms")])
+            faults = [{"link": "loss", "probability": "3%", "until": "8s"}, {"link": "reorder", "spread": "30ms"}, fault]
+            with self.subTest(seed=seed):
+                self.simulate(scenario, seed=seed, faults=faults, heal_at="8s", stop_at="40s",
+                              checks=[*SAFE, "common_order", "fifo_order", "agreement", "total_order",
+                                      {"conservation": {"within": "25s"}}, *["sender_belief"] * bool(reliable)])
+
     def test_random_faults_of_a_minority(self):
         for seed in SEEDS:
             draw = random.Random(seed)

@@ -104,7 +104,7 @@ def generate(draft: Draft) -> Case:
     burst = draft.random.choice([1, 1, 10])
     requests = (60 if pattern == "all" else 200) // burst
     copies = n - 1 if pattern == "all" else 1
-    relayed = n if stack.total_order else 1  # the sequencer, or the leader, handles the messages of all
+    relayed = n if "sequencer" in stack.layers else 1  # the sequencer sends the messages of all on its own link
     payload = draft.payload([100, 20_000, 1_000_000], copies * relayed)
     message = payload + 300 + (20 * n * n if "causal" in stack.layers else 0)
     every = max(0.002, draft.interval(burst * copies * relayed * message, 3 * burst * copies * relayed))

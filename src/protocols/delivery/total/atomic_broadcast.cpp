@@ -8,8 +8,8 @@
 //     |                                 |  hand over what bundle 7 holds
 //     |<------------- progress ---------|  the author confirms its messages
 //
-// An author has one bundle under way. What it writes meanwhile goes with the next, so that the more there is to order,
-// the less each message costs.
+// What an author writes while a bundle is under way goes with the next, so that the more there is to order, the less
+// each message costs. A full bundle does not wait, so that the links stay busy while earlier ones are ordered.
 //
 // A replica accepts a log entry only when its member has the bundle, so a majority has every ordered bundle. A member
 // that misses one fetches it. The order therefore does not depend on the layers outside: they only make it faster.
@@ -18,7 +18,8 @@
 // duplicates, first in, first out included, and without gaps for a member that is at most `history` bundles behind.
 // Not promised: anything among Byzantine members (`pbft` orders for them).
 //
-//   atomic_broadcast.cpp   inputs, authoring, delivery and progress reports
+//   atomic_broadcast.cpp   inputs, delivery and progress reports
+//   atomic_authoring.cpp   when a bundle is sent, and the requests for its place
 //   atomic_ordering.cpp    the replica, and the rule that an entry needs its bundle
 //   atomic_recovery.cpp    catching up, and rejoining after lost state
 //   atomic_options.cpp     the options and their defaults
@@ -26,13 +27,12 @@
 #include "protocols/delivery/total/atomic_broadcast.hpp"
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
 #include "core/backoff.hpp"
 #include "core/clock.hpp"
+#include "protocols/consensus/client_load.hpp"
 #include "protocols/delivery/reports.hpp"
-#include "words/consensus/events.hpp"
 
 namespace conclave::atomic {
 namespace {
@@ -42,12 +42,8 @@ constexpr std::uint32_t kRetryDoublings = 2;
 /// otherwise store them all and replay them when the member is back.
 constexpr std::uint32_t kUnansweredPeriodicMax = 32;
 
-std::uint64_t bytes_sent_in(Duration time, const Deployment& deployment) {
-  constexpr double kMost = 1e18;
-  const auto bits_per_second = deployment.estimate.of(deployment.group.agents).bandwidth.bits_per_second;
-  if (bits_per_second == 0) return std::numeric_limits<std::uint64_t>::max();
-  return static_cast<std::uint64_t>(
-      std::min(kMost, static_cast<double>(bits_per_second) / 8e9 * static_cast<double>(time.count())));
+PathEstimate path_within(const Deployment& deployment) {
+  return deployment.estimate.between(deployment.group.agents, deployment.group.agents);
 }
 
 }  // namespace
@@ -55,7 +51,11 @@ std::uint64_t bytes_sent_in(Duration time, const Deployment& deployment) {
 AtomicBroadcast::AtomicBroadcast(const Options& options, const Deployment& deployment)
     : options_(options),
       replaces_instance_(deployment.instance > 0),
-      batch_bytes_(bytes_sent_in(options.election_timeout / 3, deployment)),
+      batch_bytes_(
+          bytes_within(deployment.estimate.of(deployment.group.agents).bandwidth, options.election_timeout / 3)),
+      full_bytes_(full_bundle_bytes(options, deployment)),
+      round_trip_(path_within(deployment).round_trip()),
+      fetch_after_(options.election_timeout / 2 + repeated(path_within(deployment).repair(), 2)),
       replica_(make_replica(options, deployment)),
       members_(deployment.group.agents.count),
       log_(options.history),
@@ -95,7 +95,8 @@ void AtomicBroadcast::restart(const View& view, Outbox& out) {
   catch_up_ = {};
   report_armed_ = true;
   out.set_timer(timer(kReport), options_.heartbeat);
-  if (asked_) out.set_timer(timer(kRetry), options_.retry);
+  next_bundle_armed_ = false;
+  if (!asked_.empty()) out.set_timer(timer(kRetry), options_.retry);
   if (rejoining_) ask_to_rejoin(view, out);
   consult(view, Restarted{}, out);
 }
@@ -108,20 +109,23 @@ void AtomicBroadcast::on_effect(const View& view, const Effect& wanted, Outbox& 
     const RecordPtr answer = without_token(*send);
     return answer ? forward(view, Message{view.self, answer}, out) : out.put(wanted);
   }
-  written_.push_back({Addressees::of(send->to), send->body});
+  written_.push_back({{Addressees::of(send->to), send->body}, sizes_.size_of(*send->body)});
+  written_bytes_ += written_.back().bytes;
 }
 
 void AtomicBroadcast::on_timer(const View& view, TimerKey key, Outbox& out) {
-  if (key.name == kRetry && asked_) {
+  if (key.name == kRetry && !asked_.empty()) {
     retries_ = std::min(retries_ + 1, kRetryDoublings);
-    out.broadcast(view.peers, asked_);  // any member that knows the leader passes it on
+    out.broadcast(view.peers, open_requests());  // any member that knows the leader passes it on
     out.set_timer_after_send(timer(kRetry), backed_off(options_.retry, retries_));
   }
   if (key.name == kReport) report(view, out);
   if (key.name == kBlocked) on_blocked_timer(view, agent(key.id), out);
   if (key.name == kCatchUp) on_catch_up_timer(view, out);
   if (key.name == kRejoin) ask_to_rejoin(view, out);
-  if (key.name >= kReplica && rejoining_) {
+  if (key.name == kNextBundle) {
+    next_bundle_armed_ = false;
+  } else if (key.name >= kReplica && rejoining_) {
     out.set_timer(key, options_.election_timeout);  // it must not become a candidate yet
   } else if (key.name >= kReplica) {
     consult(view, TimerFired{{.name = key.name - kReplica, .id = key.id}}, out);
@@ -157,6 +161,7 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
     receipts_.reported(from, progress->position);
     note_committed(from, progress->position.delivered);
   } else if (const auto* wanted = body.as<BundleRequest>()) {
+    if (has_backlog_to(view, from)) return;
     for (const BundleName& name : wanted->names)
       if (const BundlePtr bundle = log_.find(name)) out.send(from, bundle);
   } else if (const auto* request = body.as<HistoryRequest>()) {
@@ -176,20 +181,27 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
 
 /// Does everything that the step has made possible.
 void AtomicBroadcast::settle(const View& view, Outbox& out) {
+  bool sent = false;  // the view does not show the bundles of this step, so only one is sent ahead
   while (true) {
     unblock(view, out);
     if (const auto next = resumed() ? log_.next() : std::nullopt) {
       hand_over(view, *next, out);
     } else if (const std::vector<RecordPtr> notices = receipts_.take_notices(); !notices.empty()) {
       for (const RecordPtr& notice : notices) forward(view, Message{view.self, notice}, out);
-    } else if (!asked_ && (!written_.empty() || (rejoining_ && rejoining_->barrier == 0))) {
+    } else if (asked_.empty() && (!written_.empty() || (rejoining_ && rejoining_->barrier == 0))) {
       submit(view, out);
-    } else if (asked_ && leader_ != kNobody && std::exchange(request_due_, false)) {
-      leader_ == view.self ? consult(view, Message{view.self, asked_}, out) : out.send(leader_, asked_);
+      sent = true;
+    } else if (!sent && has_full_bundle() && send_buffer_wait(view) == Duration::zero()) {
+      submit(view, out);
+      sent = true;
+    } else if (!asked_.empty() && leader_ != kNobody && std::exchange(request_due_, false)) {
+      leader_ == view.self ? to_replica(view, view.self, open_requests(), out) : out.send(leader_, open_requests());
     } else {
       break;
     }
   }
+  if (has_full_bundle() && !std::exchange(next_bundle_armed_, true))
+    out.set_timer(timer(kNextBundle), send_buffer_wait(view));
   finish_rejoining();
   watch_for_gap(out);
 }
@@ -202,40 +214,11 @@ void AtomicBroadcast::hand_over(const View& view, const OrderedBundle& ordered, 
   if (bundle.author != view.self) {
     for (const BundledMessage& message : bundle.messages)
       if (message.body && message.to.contains(view.self)) forward(view, Message{bundle.author, message.body}, out);
-  } else if (asked_ && bundle.number == number_) {
-    receipts_.ordered(number_, ordered.index);
+  } else if (is_under_way(bundle.number)) {
+    complete(bundle.number, ordered.result, out);
+    receipts_.ordered(bundle.number, ordered.index);
     if (rejoining_ && rejoining_->barrier == 0) rejoining_->barrier = ordered.index;
-    complete(ordered.result, out);
   }
-}
-
-/// Broadcasts the next bundle. Its size is limited so that heartbeats behind it still arrive in time.
-void AtomicBroadcast::submit(const View& view, Outbox& out) {
-  Bundle bundle;
-  bundle.author = view.self;
-  bundle.number = ++number_;
-  const std::uint64_t limit = batch_bytes_ / std::max(view.peers.count - 1, 1u);
-  for (std::uint64_t bytes = 0; !written_.empty(); written_.pop_front()) {
-    bytes += sizes_.size_of(*written_.front().body);
-    if (bytes > limit && !bundle.messages.empty()) break;
-    bundle.messages.push_back(std::move(written_.front()));
-  }
-  const BundlePtr shared = share(std::move(bundle));
-  log_.store(shared);
-  receipts_.sent(shared);
-  out.broadcast(view.peers, shared);
-  asked_ = view.crypto.sign(ClientRequest{.client = view.self, .number = number_});
-  out.emit(RequestIssued{.request = number_, .digest = asked_->digest()});
-  request_due_ = true;
-  maybe_skipped_ = false;
-  retries_ = 0;
-  out.set_timer_after_send(timer(kRetry), options_.retry);
-}
-
-void AtomicBroadcast::complete(const Digest& result, Outbox& out) {
-  asked_ = nullptr;
-  out.cancel_timer(timer(kRetry));
-  out.emit(RequestCompleted{.request = number_, .result = result});
 }
 
 /// Tells the members how far this one has delivered. Authors confirm messages by it, members that are behind notice

@@ -37,8 +37,13 @@ class AtomicBroadcast final : public Layer {
   void on_timer(const View& view, TimerKey key, Outbox& out) override;
 
  private:
-  /// The replica's timers are numbered from kReplica.
-  enum Timer : std::uint32_t { kRetry, kReport, kBlocked, kCatchUp, kRejoin, kReplica };
+  /// The replica's timers are numbered from kReplica, and below kNextBundle.
+  enum Timer : std::uint32_t { kRetry, kReport, kBlocked, kCatchUp, kRejoin, kReplica, kNextBundle = 64 };
+
+  struct Written {
+    BundledMessage message;
+    std::uint64_t bytes = 0;
+  };
 
   struct Member {
     std::uint32_t unanswered = 0;  ///< periodic messages sent to it since it was last heard
@@ -46,6 +51,7 @@ class AtomicBroadcast final : public Layer {
     std::uint64_t reported = 0;    ///< the index that it was last told is delivered here
     std::uint64_t served_after = 0;
     std::optional<Time> served_at;  ///< when it was last sent the history after `served_after`
+    std::uint64_t proposed = 0;     ///< its last bundle that this member has proposed in this term
   };
   /// One sender's messages for the replica, of which the first names a missing bundle.
   struct Blocked {
@@ -81,11 +87,18 @@ class AtomicBroadcast final : public Layer {
   void on_message(const View& view, const Message& message, Outbox& out);
   void settle(const View& view, Outbox& out);
   void hand_over(const View& view, const OrderedBundle& ordered, Outbox& out);
-  void submit(const View& view, Outbox& out);
-  void complete(const Digest& result, Outbox& out);
   void report(const View& view, Outbox& out);
   bool admits_periodic(const View& view, AgentId to);
   Member& member(const View& view, AgentId id) { return members_[view.peers.rank(id)]; }
+
+  // atomic_authoring.cpp
+  static std::uint64_t full_bundle_bytes(const Options& options, const Deployment& deployment);
+  bool has_full_bundle() const;
+  Duration send_buffer_wait(const View& view);
+  void submit(const View& view, Outbox& out);
+  RecordPtr open_requests() const;
+  bool is_under_way(std::uint64_t number) const;
+  void complete(std::uint64_t number, const Digest& result, Outbox& out);
 
   // atomic_ordering.cpp
   static std::unique_ptr<Protocol> make_replica(const Options& options, const Deployment& deployment);
@@ -96,6 +109,7 @@ class AtomicBroadcast final : public Layer {
   void on_reply(const ClientReply& reply, Outbox& out);
   void on_consensus(const View& view, const Message& message, Outbox& out);
   void to_replica(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
+  void propose(const View& view, AgentId from, const OrderRequests& list, Outbox& out);
   std::vector<BundleName> missing_in(const Record& message) const;
   void unblock(const View& view, Outbox& out);
   void on_blocked_timer(const View& view, AgentId sender, Outbox& out);
@@ -103,6 +117,7 @@ class AtomicBroadcast final : public Layer {
   // atomic_recovery.cpp
   bool resumed() const { return !rejoining_ || rejoining_->positions.complete; }
   static AgentId next_member(const View& view, AgentId after);
+  bool has_backlog_to(const View& view, AgentId asker) const;
   void note_committed(AgentId from, std::uint64_t index);
   void watch_for_gap(Outbox& out);
   void on_catch_up_timer(const View& view, Outbox& out);
@@ -120,6 +135,9 @@ class AtomicBroadcast final : public Layer {
   const Options options_;
   const bool replaces_instance_;     ///< an earlier instance of this agent may have run
   const std::uint64_t batch_bytes_;  ///< that the link sends in a third of an election timeout
+  const std::uint64_t full_bytes_;   ///< a bundle of this size does not wait until earlier ones are ordered
+  const Duration round_trip_;
+  const Duration fetch_after_;  ///< a bundle that is missing for this long is requested
   const std::unique_ptr<Protocol> replica_;
   Departures sizes_;
   std::vector<Member> members_;  ///< by rank
@@ -127,11 +145,14 @@ class AtomicBroadcast final : public Layer {
   Receipts receipts_;
 
   // As an author.
-  std::deque<BundledMessage> written_;  ///< by the inner protocol, and not in a bundle yet
+  std::deque<Written> written_;  ///< by the inner protocol, and not in a bundle yet
+  std::uint64_t written_bytes_ = 0;
   std::uint64_t number_ = 0;            ///< of its last bundle
-  ClientRequestPtr asked_;              ///< for a place for that bundle; nullptr once it has one
-  bool request_due_ = false;            ///< the current leader has not been sent `asked_`
-  bool maybe_skipped_ = false;          ///< the bundle's place may lie in a gap that this member skipped
+  std::deque<ClientRequestPtr> asked_;  ///< for the bundles under way, whose numbers are consecutive up to `number_`
+  bool request_due_ = false;            ///< the current leader has not been sent all of `asked_`
+  std::uint64_t maybe_skipped_ = 0;     ///< bundles up to this number may lie in a gap that this member skipped
+  bool next_bundle_armed_ = false;
+  std::vector<Duration> backlogs_;  ///< scratch space
   std::uint32_t retries_ = 0;
   std::uint64_t forgotten_ = 0;  ///< the floor of the history that receipts_ knows
 

@@ -10,9 +10,14 @@
 #include "core/digest.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"
+#include "protocols/consensus/client_messages.hpp"
 #include "words/delivery/events.hpp"
 
 namespace conclave::atomic {
+
+/// Approximate sizes of a log entry and of its reply, with the headers of the outer layers.
+inline constexpr std::uint64_t kEntryBytes = 260;
+inline constexpr std::uint64_t kEntryReplyBytes = 150;
 
 struct BundleName {
   AgentId author = kNobody;
@@ -57,6 +62,15 @@ struct OrderedBundle {
     field("result", self.result);
     field("bundle", self.bundle);
   }
+};
+
+/// The requests for all bundles that an author has under way, oldest first. Raft never executes a request after a later
+/// one of its author, so a request must not reach the leader without its predecessors.
+struct OrderRequests : RecordOf<OrderRequests> {
+  static constexpr std::string_view kName = "order_requests";
+  std::vector<ClientRequestPtr> requests;
+  static void fields(auto& self, auto& field) { field("requests", self.requests); }
+  Meaning meaning() const { return {MessageRole::request}; }
 };
 
 /// Requests bundles that are not committed yet.

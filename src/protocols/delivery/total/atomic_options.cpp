@@ -5,19 +5,39 @@
 #include "protocols/delivery/total/atomic_broadcast.hpp"
 
 namespace conclave::atomic {
+namespace {
+
+/// The time in which the capacity that the workload leaves unused carries one log entry to all members, and its
+/// replies. It tends to zero with the load, and is zero for a workload beyond the capacity, which no timer can make
+/// stable.
+Duration time_in_spare_capacity(const PathEstimate& path) {
+  constexpr std::uint64_t kMessageHeaderBytes = 64;
+  constexpr std::int64_t kPercentMax = 600;  // of used to unused capacity
+  const AgentsEstimate& members = path.senders;
+  const std::uint64_t others = members.count - 1;
+  const Duration used = members.transmission(others * (members.payload_bytes + kMessageHeaderBytes));
+  if (used >= members.every) return Duration::zero();
+  const auto percent = static_cast<std::uint64_t>(std::min<double>(
+      kPercentMax, 100 * static_cast<double>(used.count()) / static_cast<double>((members.every - used).count())));
+  return repeated(members.transmission(others * (kEntryBytes + kEntryReplyBytes + 2 * path.header_bytes)), percent) /
+         100;
+}
+
+}  // namespace
 
 const ParamTable& AtomicBroadcast::Options::params() {
   static const auto table =
       Params<Options>()
           .add("election_timeout", &Options::election_timeout,
                "minimum time without a leader before a replica starts an election; the actual timeout is random, up to "
-               "twice this. A member requests missing bundles after half of it. If not given, it is raised to 4 times "
-               "the round trip behind one bundle of every member, and to 4 times a given `heartbeat`",
+               "twice this. A member requests missing bundles after half of it, under TCP plus two retransmission "
+               "timeouts. If not given, it is raised to 4 times the round trip behind one bundle of every member, "
+               "to 4 times a given `heartbeat`, and until ordering fits beside the workload",
                {.least = Duration(1)})
           .add("heartbeat", &Options::heartbeat,
                "interval of the leader's heartbeats, which also announce what is committed, and of the members' "
                "progress reports. If not given, it is a tenth of a derived `election_timeout`, or half of a given one "
-               "that is too short for the default",
+               "that is too short for the default. It is raised until heartbeats and reports fit beside the workload",
                {.least = Duration(1)})
           .add("retry", &Options::retry,
                "wait before an author repeats its request for a place in the order; it doubles twice. If not given, it "
@@ -47,7 +67,13 @@ void AtomicBroadcast::derive(Options& options, const Deployment& deployment, Der
   const Duration before = options.election_timeout;
   derivation.at_least("election_timeout", options.election_timeout, repeated(loaded, 4), path.round_trip(),
                       "a vote takes that long, so elections time out before they can be won");
-  if (derivation.given("heartbeat") && options.heartbeat >= options.election_timeout / 2)
+  // Ordering bundles of a third of the timeout gets half of the spare capacity. Heartbeats and reports get a quarter.
+  const Duration spare = time_in_spare_capacity(path);
+  derivation.at_least("election_timeout", options.election_timeout, repeated(spare, std::uint64_t{6} * members.count));
+  const Duration plain_heartbeat = options.heartbeat;
+  if (!derivation.given("election_timeout")) derivation.at_least("heartbeat", options.heartbeat, repeated(spare, 8));
+  if (options.heartbeat > plain_heartbeat ||
+      (derivation.given("heartbeat") && options.heartbeat >= options.election_timeout / 2))
     derivation.at_least("election_timeout", options.election_timeout, repeated(options.heartbeat, 4));
   if (options.election_timeout > before) {
     derivation.at_least("heartbeat", options.heartbeat, options.election_timeout / 10);

@@ -11,6 +11,16 @@
 #include "words/consensus/events.hpp"
 
 namespace conclave::atomic {
+namespace {
+
+/// The author who asks for a place in the order with this message; kNobody for other messages.
+AgentId requester_of(const Record& message) {
+  if (const auto* request = message.as<ClientRequest>()) return request->client;
+  const auto* list = message.as<OrderRequests>();
+  return list && !list->requests.empty() && list->requests.front() ? list->requests.front()->client : kNobody;
+}
+
+}  // namespace
 
 std::unique_ptr<Protocol> AtomicBroadcast::make_replica(const Options& options, const Deployment& deployment) {
   Value written = Value::map();
@@ -59,6 +69,8 @@ void AtomicBroadcast::on_replica_event(const Record& event) {
     log_.assign(executed->sequence, {executed->client, executed->request}, executed->result);
   } else if (const auto* entered = event.as<ViewEntered>()) {
     term_ = entered->view;
+    if (entered->leader != kNobody)
+      for (Member& author : members_) author.proposed = 0;
     follow(entered->leader);
   }
 }
@@ -89,35 +101,48 @@ void AtomicBroadcast::on_replica_send(const View& view, const Send& send, bool a
 }
 
 void AtomicBroadcast::on_reply(const ClientReply& reply, Outbox& out) {
-  if (!asked_ || !maybe_skipped_ || reply.number != number_) return;
-  receipts_.abandon(number_);
-  complete(reply.result, out);
+  if (!is_under_way(reply.number) || reply.number > maybe_skipped_) return;
+  complete(reply.number, reply.result, out);
+  receipts_.abandon(reply.number);
 }
 
 void AtomicBroadcast::on_consensus(const View& view, const Message& message, Outbox& out) {
   const auto* append = message.body->as<RaftAppendEntries>();
   if (append) note_committed(message.from, append->commit);
-  if (!append && !message.body->as<ClientRequest>()) return to_replica(view, message.from, message.body, out);
+  if (!append && requester_of(*message.body) == kNobody) return to_replica(view, message.from, message.body, out);
   if (rejoining_ && !rejoining_->terms.complete && append) {
     if (leader_ != message.from) follow(message.from);
     return;
   }
   if (!blocked_.contains(message.from)) {
     if (missing_in(*message.body).empty()) return to_replica(view, message.from, message.body, out);
-    out.set_timer(timer(kBlocked, index(message.from)), options_.election_timeout / 2);
+    out.set_timer(timer(kBlocked, index(message.from)), fetch_after_);
   }
   blocked_[message.from].messages.push_back(message.body);
 }
 
 void AtomicBroadcast::to_replica(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
-  if (const auto* request = body->as<ClientRequest>(); request && leader_ != view.self) {
-    if (leader_ != kNobody && request->client == from) out.send(leader_, body);
+  if (const AgentId author = requester_of(*body); author != kNobody && leader_ != view.self) {
+    if (leader_ != kNobody && author == from) out.send(leader_, body);
     return;
   }
+  if (const auto* list = body->as<OrderRequests>()) return propose(view, from, *list, out);
   if (rejoining_ &&
       (!rejoining_->terms.complete || body->as<RaftRequestVote>() || body->meaning().view < rejoining_->term))
     return;
   consult(view, Message{from, body}, out);
+}
+
+/// Gives the leading replica the requests that are new to it, and always the last: it answers one that it has executed.
+void AtomicBroadcast::propose(const View& view, AgentId from, const OrderRequests& list, Outbox& out) {
+  for (const ClientRequestPtr& request : list.requests) {
+    if (!request || !view.peers.contains(request->client)) return;
+    std::uint64_t& proposed = member(view, request->client).proposed;
+    if (request->number <= proposed && request != list.requests.back()) continue;
+    proposed = std::max(proposed, request->number);
+    const RecordPtr body = request;
+    consult(view, Message{from, body}, out);
+  }
 }
 
 /// The bundles that must arrive before the replica may see this message.
@@ -127,6 +152,8 @@ std::vector<BundleName> AtomicBroadcast::missing_in(const Record& message) const
     if (request && !log_.has({request->client, request->number})) missing.push_back({request->client, request->number});
   };
   require(message.as<ClientRequest>());
+  if (const auto* list = message.as<OrderRequests>())
+    for (const ClientRequestPtr& request : list->requests) require(request.get());
   if (const auto* append = message.as<RaftAppendEntries>()) {
     std::uint64_t index = append->previous_index;
     for (const RaftEntry& entry : append->entries)
@@ -148,7 +175,7 @@ void AtomicBroadcast::unblock(const View& view, Outbox& out) {
     }
     if (blocked.messages.size() < before) {
       blocked.requested = false;
-      out.set_timer(timer(kBlocked, index(sender)), options_.election_timeout / 2);
+      out.set_timer(timer(kBlocked, index(sender)), fetch_after_);
     }
     ++entry;
   }

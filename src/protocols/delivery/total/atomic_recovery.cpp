@@ -27,6 +27,11 @@ AgentId AtomicBroadcast::next_member(const View& view, AgentId after) {
   return next != view.self ? next : view.peers[(rank + 2) % view.peers.count];
 }
 
+/// A member that is late because its connection is slow would only fall further behind with a second copy of a bundle.
+bool AtomicBroadcast::has_backlog_to(const View& view, AgentId asker) const {
+  return view.backlog_to(asker) - view.backlog() > options_.election_timeout / 2;
+}
+
 void AtomicBroadcast::note_committed(AgentId from, std::uint64_t index) {
   if (index < committed_) return;
   committed_ = index;
@@ -36,7 +41,7 @@ void AtomicBroadcast::note_committed(AgentId from, std::uint64_t index) {
 void AtomicBroadcast::watch_for_gap(Outbox& out) {
   if (catch_up_.armed || !resumed() || committed_ <= log_.delivered()) return;
   catch_up_ = {.armed = true, .from = log_.delivered(), .beyond_gap = {}};
-  out.set_timer(timer(kCatchUp), options_.election_timeout / 2);
+  out.set_timer(timer(kCatchUp), fetch_after_);
 }
 
 void AtomicBroadcast::on_catch_up_timer(const View& view, Outbox& out) {
@@ -62,7 +67,7 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
   Member& asker = member(view, from);
   const bool repeated_request =
       asker.served_at && asker.served_after == request.after && view.now < *asker.served_at + options_.election_timeout;
-  if (repeated_request || request.after >= log_.delivered()) return;
+  if (repeated_request || request.after >= log_.delivered() || has_backlog_to(view, from)) return;
   asker.served_after = request.after;
   asker.served_at = view.now + view.backlog();
   BundleHistory answer{.after = std::max(request.after, log_.floor()), .through = log_.delivered(), .bundles = {}};
@@ -108,7 +113,7 @@ void AtomicBroadcast::skip_gap(const View& view, Outbox& out) {
   out.emit(std::move(gap));
   log_.skip_to(history->after);
   skipped_ = to_report_ = history->after;
-  maybe_skipped_ = true;
+  maybe_skipped_ = number_;
   report_armed_ = true;
   out.set_timer(timer(kReport), options_.heartbeat);
   apply(view, *history, out);
