@@ -1,5 +1,6 @@
 """Delivery layers on the real engine: derived timers, and retransmission that does not flood links or receivers."""
 
+import itertools
 import json
 import unittest
 
@@ -149,6 +150,66 @@ class OverloadTest(DeliveryTest):
         result = self.simulate(fan_in(400, 0.5, 480, pause=30, handling_ms=20))
         self.assertEqual(12_000, result["delivered"])
         self.assertLess(result["latency_ns"]["median"], 0.1e9)
+
+
+TRANSPORTS = ("none", "tcp")
+
+
+def restart(at, until):
+    return {"behaviour": "crash_recover", "agents": "consumer", "at": at, "until": until}
+
+
+class ScheduleTest(DeliveryTest):
+    def test_a_given_schedule_holds_over_every_transport(self):
+        partition = {"link": "partition", "between": ["producer", "consumer"], "from": "0s", "until": "1h"}
+        schedules = (({"timeout": "2s", "factor": 1, "attempts": 10}, 20),
+                     ({"timeout": "1s", "cap": "4s", "attempts": 5}, 1 + 2 + 4 + 4 + 4))
+        for (options, given_up_at), transport, payload in itertools.product(schedules, TRANSPORTS, ("1kB", "100kB")):
+            with self.subTest(options, transport=transport, payload=payload):
+                result = self.simulate(pipe("10ms", "1Gbps", (1, "1s", payload), layer="at_least_once", faults=[partition],
+                                            options={**options, "jitter": "none"}, network={"transport": transport},
+                                            checks=[{"conservation": {"within": "30s"}}]))
+                self.assertEqual(1, result["given_up"])
+                self.assertAlmostEqual(given_up_at, self.report["sim_time_s"], delta=0.01)
+
+    def test_a_connection_in_slow_start_gets_no_second_copy(self):
+        result = self.simulate(pipe("25ms", "1Gbps", (1, "1s", "1MB"), options={"timeout": "200ms"}, network={"transport": "tcp"}))
+        self.assertEqual((1, 0), (result["delivered"], result["retransmissions"]))
+
+    def test_senders_recover_soon_after_their_receiver_restarts(self):
+        outage = {"host": "host-10", "at": "5s", "until": "9s"}
+        for fault in {"faults": [restart("5s", "9s")]}, {"outages": [outage]}:
+            with self.subTest(fault):
+                scenario = pipe("25ms", "100Mbps", (), producers=10, checks=["conservation"], stop_at="60s", **fault)
+                scenario["agents"][0]["workload"] = {"arrivals": "poisson", "every": "20ms", "duration": "15s", "payload": "1kB"}
+                result = self.simulate(scenario)
+                self.assertEqual(result["sent"], result["delivered"])
+                self.assertLess(result["worst"], 4 + 0.5)
+
+    def test_downtime_does_not_lengthen_later_timeouts(self):
+        # The last message leaves at 12 s and is lost. No later one reveals that, so it waits for one timeout.
+        partition = {"link": "partition", "between": ["producer", "consumer"], "from": "3s", "until": "7s"}
+        for transport, fault in ("none", restart("4025ms", "7900ms")), ("tcp", partition):
+            with self.subTest(transport):
+                self.simulate(pipe("10ms", "1Gbps", (4, "4s", "1kB"), faults=[fault, restart("12s", "12100ms")],
+                                   network={"transport": transport}))
+                self.assertEqual(4, self.report["outcome"]["delivery"]["delivered"])
+                self.assertLess(self.report["sim_time_s"], 13)
+
+    def test_a_provably_lost_message_does_not_wait_for_a_measured_timeout(self):
+        # The message of 100 ms is lost, and one of a round trip later is acknowledged within 6 ms.
+        loss = {"link": "loss", "probability": "100%", "senders": "producer", "from": "100ms", "until": "100500us"}
+        for options, least, most in ({}, 0.005, 0.01), ({"timeout": "100ms", "jitter": "none"}, 0.1, 0.102):
+            with self.subTest(options):
+                result = self.simulate(pipe("500us", "1Gbps", (300, "1ms", "100B"), options=options, faults=[loss]))
+                self.assertEqual((300, 1), (result["delivered"], result["retransmissions"]))
+                self.assertTrue(least < result["worst"] < most, result["worst"])
+
+    def test_a_flow_that_small_ones_overtake_is_not_lost(self):
+        scenario = pipe("500us", "100Mbps", (), producers=4, network={"model": "flow"})
+        scenario["agents"][0]["workload"] = {"arrivals": "poisson", "every": "5ms", "duration": "1s", "payload": "10kB",
+                                             "sizes": {"distribution": "exponential"}}
+        self.assertEqual(0, self.simulate(scenario)["retransmissions"])
 
 
 class RepairTest(DeliveryTest):

@@ -24,12 +24,14 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
   const bool latest = pending && ack.attempt == pending->attempts;
   if (latest) stream.acknowledged = std::max(stream.acknowledged, pending->transmission);
   std::optional<Time> sent;
+  const std::uint64_t bytes = pending ? pending->bytes : 0;
   if (!ack.accepted) {
     if (latest) on_refused(view, from, stream, ack.sequence);
   } else {
     if (pending) sent = sent_at(*pending, ack.attempt);
     const bool measures = options_.timer == RetryTimer::adaptive || ack.low < ack.sequence;
-    if (sent && measures) measure(stream, std::max(view.now - *sent, Duration(1)), !latest);
+    const bool timed = sent && *sent >= restarted_ && !pending->stalled;  // no downtime lies within its round trip
+    if (timed && measures) measure(stream, std::max(view.now - *sent, Duration(1)), !latest);
     if (pending && held) {
       enter(stream, *pending, Stage::held);
       pending->answered = pending->attempts;
@@ -44,7 +46,9 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
   resume_suspended(view, from, stream, out);
   release(view, from, stream, out);
   const bool full = stream.untried < stream.pending.next() || stream.suspended > 0;
-  if (sent && (held || full)) hurry(view, from, stream, *sent, out);
+  const bool awaited = held || full || stream.missing <= stream.overdue;
+  const bool unscheduled = options_.timer == RetryTimer::adaptive && options_.congestion_control;
+  if (sent && (awaited || unscheduled)) hurry(view, from, stream, {*sent, bytes}, awaited, out);
   if (probe != 0) end_silence(view, from, stream, probe, out);
 }
 

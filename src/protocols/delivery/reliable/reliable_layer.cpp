@@ -54,9 +54,10 @@ ReliableLayer::ReliableLayer(std::string_view name, const ReliableOptions& optio
 void ReliableLayer::on_input(const View& view, const Input& input, Outbox& out) {
   if (std::holds_alternative<Start>(input)) epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
   if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
+    restarted_ = view.now;
     armed_ = kNever;
     want_next();
-    answer_owed(view, out);
+    answer_owed(view, kNoAttempt, out);
   }
   const auto* message = std::get_if<Message>(&input);
   AgentId told = kNobody;
@@ -101,7 +102,7 @@ void ReliableLayer::on_timer(const View& view, TimerKey key, Outbox& out) {
     }
     want_next();
   }
-  if (key.name == kAnswer) answer_owed(view, out);
+  if (key.name == kAnswer) answer_owed(view, 1, out);
   settle(view, kNobody, out);
 }
 

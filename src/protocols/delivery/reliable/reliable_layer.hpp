@@ -15,9 +15,9 @@
 // answers at once where somebody waits for that: for a gap, a repetition, a window that is half full, a very short
 // adaptive timer, a sender that is told of each delivery.
 //
-// When others wait for a message, in an order inside or for room in the window, it is lost as soon as something has
-// been answered that was sent a round trip later (RFC 8985), and is repeated at once. Otherwise it has its timeout,
-// which starts when it has left the link. reliable_retransmission.cpp describes how a timeout is handled.
+// A message is lost as soon as something has been answered that was sent a round trip later (RFC 8985), and is repeated
+// at once. A fixed timer keeps its schedule instead, unless others wait for the message or it is overdue. The timeout
+// starts when a message has left the link. reliable_retransmission.cpp describes how a timeout is handled.
 //
 // A message is in flight until it is acknowledged, or given up because of its attempts, its deadline, the retry budget
 // or a full buffer. Whoever sent it is told then (DeliveryNotice). Numbers that were given up will never come, and
@@ -78,6 +78,9 @@ class ReliableLayer : public Layer {
   /// again and again does not stop the others.
   static constexpr std::uint32_t kAhead = 64;
 
+  /// In an acknowledgement, instead of the attempt: its time says nothing about the round trip.
+  static constexpr std::uint32_t kNoAttempt = 0;
+
   /// Where a message is, as far as its sender knows: it waits here for room in the window, is in flight, waits at its
   /// receiver for its turn, or found no room there and waits here until others have left. It is suspended if
   /// it has timed out and is not retransmitted until its receiver answers again.
@@ -99,6 +102,8 @@ class ReliableLayer : public Layer {
     std::uint32_t answered = 0;  ///< attempts before the last answer that said that it waits
     Stage stage = Stage::waiting;
     bool deferred = false;  ///< the timeout of its last attempt was extended because the link was busy
+    bool queued = false;    ///< at its last timeout, data was waiting in the connection to its receiver
+    bool stalled = false;   ///< that has been so at some timeout, so its acknowledgement measures no round trip
     bool gone = false;      ///< the receiver will not get it any more: given up, or had in a former life
   };
   /// What goes to one receiver.
@@ -114,6 +119,7 @@ class ReliableLayer : public Layer {
     std::uint64_t resumed = 1;              ///< `missing` when some of those were last sent again
     std::uint32_t open = 0;                 ///< neither known to have arrived nor given up
     std::uint64_t hurried = 0;              ///< below this number all that others waited for has been repeated once
+    std::uint64_t overdue = 0;              ///< the last number that still waited when a silence ended
     std::uint64_t flying_bytes = 0;
     std::uint64_t transmissions = 0;
     std::uint64_t acknowledged = 0;  ///< the latest transmission that is known to have arrived
@@ -143,6 +149,11 @@ class ReliableLayer : public Layer {
     bool operator>(const Due& other) const {
       return std::tie(at, to, sequence) > std::tie(other.at, other.to, other.sequence);
     }
+  };
+  /// A transmission that is known to have arrived.
+  struct Arrival {
+    Time sent;
+    std::uint64_t bytes;
   };
   /// What the copies of one message differ in.
   struct CopyKey {
@@ -186,10 +197,12 @@ class ReliableLayer : public Layer {
   bool inherit_backoff(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
   static bool has_probe(const Outgoing& stream);
   bool may_probe(const View& view, Outgoing& stream, std::uint64_t sequence) const;
+  static bool waits_in_connection(const View& view, AgentId to, Pending& pending);
+  void skip_attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
   void suspend(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
   void resume_suspended(const View& view, AgentId to, Outgoing& stream, Outbox& out);
   void end_silence(const View& view, AgentId to, Outgoing& stream, std::uint64_t probe, Outbox& out);
-  void hurry(const View& view, AgentId to, Outgoing& stream, Time answered, Outbox& out);
+  void hurry(const View& view, AgentId to, Outgoing& stream, const Arrival& answered, bool awaited, Outbox& out);
   void retransmit(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out);
 
   // reliable_acknowledgements.cpp
@@ -214,7 +227,7 @@ class ReliableLayer : public Layer {
   bool hand_over(const View& view, const Place& place, const RecordPtr& body, Outbox& out);
   void on_repeated(AgentId from, const Incoming& incoming, const DeliveryEnvelope& envelope, Outbox& out);
   void owe(const View& view, AgentId to, Incoming& incoming, const DeliveryEnvelope& envelope, Outbox& out);
-  void answer_owed(const View& view, Outbox& out);
+  void answer_owed(const View& view, std::uint32_t attempt, Outbox& out);
   void answer_overdue(const View& view, Outbox& out);
   void acknowledge(AgentId to, Incoming& incoming, std::uint64_t sequence, std::uint32_t attempt, bool accepted,
                    Outbox& out) const;
@@ -246,6 +259,7 @@ class ReliableLayer : public Layer {
   const InitialCredit initial_credit_;
   Departures departures_;
   std::uint64_t epoch_ = 0;
+  Time restarted_ = Time::min();
   FlatTable<Outgoing> outgoing_;  ///< by receiver
   FlatTable<Incoming> incoming_;  ///< by sender
   std::priority_queue<Due, std::vector<Due>, std::greater<>> dues_;

@@ -101,7 +101,7 @@ void ReliableLayer::owe(const View& view, AgentId to, Incoming& incoming, const 
 }
 
 /// Sends the delayed acknowledgements. Equal ones share a multicast, which is usual if all agents broadcast.
-void ReliableLayer::answer_owed(const View& view, Outbox& out) {
+void ReliableLayer::answer_owed(const View& view, std::uint32_t attempt, Outbox& out) {
   answers_due_ = kNever;
   std::sort(owed_.begin(), owed_.end());
   answers_.clear();
@@ -116,7 +116,7 @@ void ReliableLayer::answer_owed(const View& view, Outbox& out) {
   owed_.clear();
   answers_.send(
       Send{Recipients::range(view.peers), nullptr}, all,
-      [&](const AnswerKey& key, AgentId) { return answer_to<DeliveryAck>(key, 1); }, out);
+      [&](const AnswerKey& key, AgentId) { return answer_to<DeliveryAck>(key, attempt); }, out);
 }
 
 /// At a busy receiver the timer of delayed acknowledgements waits behind the whole queue, which would double the round
@@ -124,7 +124,7 @@ void ReliableLayer::answer_owed(const View& view, Outbox& out) {
 void ReliableLayer::answer_overdue(const View& view, Outbox& out) {
   if (view.now <= answers_due_) return;
   out.cancel_timer(timer(kAnswer));
-  answer_owed(view, out);
+  answer_owed(view, 1, out);
 }
 
 /// Tells the sender that a message was delivered, is buffered for ordering, or was refused for lack of space.
@@ -179,7 +179,7 @@ void ReliableLayer::acknowledge_turns(AgentId told, Outbox& out) {
     Incoming& incoming = *incoming_.find(index(from));
     const bool last = i + 1 == turns_.size() || turns_[i + 1].first != from;
     const bool covered = sequence <= low_of(from, incoming) && (from == told || !last);
-    if (!covered) acknowledge(from, incoming, sequence, 0, true, out);
+    if (!covered) acknowledge(from, incoming, sequence, kNoAttempt, true, out);
   }
   turns_.clear();
 }

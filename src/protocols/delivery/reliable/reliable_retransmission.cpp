@@ -4,6 +4,9 @@
 //   only earlier ones were, recently         it is still queued at the receiver: wait longer
 //   nothing was                              the receiver is silent: retransmit a probe and suspend the rest
 //
+// Under TCP, a copy would only wait behind the data that is still in the connection. It is not sent, but the attempt
+// counts, so a message is given up at the same time as without TCP.
+//
 // Queues in the simulated network are unbounded, so loss does not signal congestion and does not shrink the window.
 // Overload shows as delay instead, and every spurious retransmission adds to it. An adaptive timer therefore keeps its
 // backoff until the next measurement (RFC 6298, section 5), and waits for a measured round trip even beyond `cap`.
@@ -30,6 +33,8 @@ constexpr std::int64_t kBacklogPart = 8;
 constexpr Duration kLongBackoff = std::chrono::milliseconds(500);
 /// Fast retransmission tolerates at least this much reordering.
 constexpr Duration kReorderingLeast = std::chrono::milliseconds(1);
+/// A message that is larger than an acknowledged one by more than this may only have been overtaken, as flows are.
+constexpr std::uint64_t kPacketBytes = 1500;
 
 }  // namespace
 
@@ -74,6 +79,8 @@ void ReliableLayer::on_timeout(const View& view, AgentId to, std::uint64_t seque
     return over(TokenState::dead_lettered, "no answer to any attempt");
   if (!options_.congestion_control) {
     if (options_.timer == RetryTimer::adaptive) stream.round_trip.missed(pending.last_sent, view.now);
+  } else if (!lost && waits_in_connection(view, to, pending)) {
+    return skip_attempt(view, to, stream, sequence);
   } else if (lost ? pending.stage == Stage::suspended && !window_open(stream) : !may_probe(view, stream, sequence)) {
     return suspend(view, to, stream, sequence);
   }
@@ -101,7 +108,7 @@ bool ReliableLayer::defer(const View& view, AgentId to, Outgoing& stream, std::u
     if (inherit_backoff(view, to, stream, sequence)) return true;
   }
   // A copy would only wait in the send buffer. Once per attempt, so that a saturated link cannot starve the message.
-  const Duration backlog = view.backlog_to(to);
+  const Duration backlog = view.backlog();
   if (pending.deferred || backlog <= timeout / kBacklogPart) return false;
   pending.deferred = true;
   await(to, stream, sequence, view.now + backlog + std::min(timeout, backlog));
@@ -144,16 +151,31 @@ bool ReliableLayer::may_probe(const View& view, Outgoing& stream, std::uint64_t 
   return true;
 }
 
+/// True if the connection has unsent data. The last of it is still in flight afterwards, so it has one more timeout.
+bool ReliableLayer::waits_in_connection(const View& view, AgentId to, Pending& pending) {
+  if (pending.stage != Stage::flying && pending.stage != Stage::suspended) return false;
+  const bool draining = pending.queued && view.unacknowledged_bytes(to) > 0;
+  pending.queued = view.unsent_bytes(to) > 0;
+  pending.stalled = pending.stalled || pending.queued;
+  return pending.queued || draining;
+}
+
 /// Skips a retransmission. The timeout counts towards `attempts` unless the receiver answers before the next one.
+void ReliableLayer::skip_attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence) {
+  Pending& pending = stream.pending[sequence];
+  pending.skipped++;
+  pending.skipped_at = view.now;
+  start_timeout(to, stream, sequence, view.now);
+}
+
+/// Skips a retransmission, and takes the message out of the window until its receiver answers.
 void ReliableLayer::suspend(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence) {
   Pending& pending = stream.pending[sequence];
   if (pending.stage == Stage::flying) {
     stream.first_suspended = stream.suspended == 0 ? sequence : std::min(stream.first_suspended, sequence);
     enter(stream, pending, Stage::suspended);
   }
-  pending.skipped++;
-  pending.skipped_at = view.now;
-  start_timeout(to, stream, sequence, view.now);
+  skip_attempt(view, to, stream, sequence);
 }
 
 /// The receiver has answered. Suspended messages return to the window, oldest first. Those that were sent before an
@@ -169,6 +191,7 @@ void ReliableLayer::resume_suspended(const View& view, AgentId to, Outgoing& str
       retransmit(view, to, stream, next, out);
     } else {
       enter(stream, pending, Stage::flying);
+      stream.overdue = std::max(stream.overdue, next);
       start_timeout(to, stream, next, view.now);
     }
   }
@@ -178,27 +201,34 @@ void ReliableLayer::resume_suspended(const View& view, AgentId to, Outgoing& str
 void ReliableLayer::end_silence(const View& view, AgentId to, Outgoing& stream, std::uint64_t probe, Outbox& out) {
   if (!stream.pending.contains(probe)) return;
   Pending& pending = stream.pending[probe];
-  if (!pending.body || pending.stage != Stage::flying || stream.acknowledged <= pending.transmission) return;
+  if (!pending.body || pending.stage != Stage::flying) return;
   const bool spent = pending.attempts - pending.answered >= options_.attempts || !budget_left();
   if (spent || pending.due - view.now <= std::max(kLongBackoff, 2 * timeout_of(stream))) return;
+  if (stream.acknowledged <= pending.transmission) {  // a later acknowledgement may prove its loss
+    stream.overdue = std::max(stream.overdue, probe);
+    return;
+  }
   pending.backoff = {};
   retransmit(view, to, stream, probe, out);
 }
 
-/// Fast retransmission (RFC 8985), used while other messages wait for their turn or for room in the window. A message
-/// that left a round trip before an acknowledged one is lost, and does not wait for its timeout.
-void ReliableLayer::hurry(const View& view, AgentId to, Outgoing& stream, Time answered, Outbox& out) {
+/// Fast retransmission (RFC 8985). A message that left a round trip before an acknowledged one is lost, and does not
+/// wait for its timeout. Unless messages are `awaited`, because they are overdue or others wait for them, one that is
+/// much larger than the acknowledged one keeps its timeout.
+void ReliableLayer::hurry(const View& view, AgentId to, Outgoing& stream, const Arrival& answered, bool awaited,
+                          Outbox& out) {
   const RoundTrip& measured = stream.round_trip;
   const Duration reordering = measured.smoothed() == Duration::zero()
                                   ? measured.timeout()
                                   : std::clamp(measured.smoothed() + 4 * measured.variation(),
                                                std::min(kReorderingLeast, measured.timeout()), measured.timeout());
-  const Time lost = answered - reordering;
+  const Time lost = answered.sent - reordering;
   const auto again = [&](std::uint64_t sequence) {
     if (!stream.pending.contains(sequence)) return;
     Pending& pending = stream.pending[sequence];
     const bool spent = pending.attempts - pending.answered >= options_.attempts || !budget_left();
     if (!pending.body || pending.stage != Stage::flying || pending.last_sent > lost || spent) return;
+    if (!awaited && pending.bytes > answered.bytes + kPacketBytes) return;
     if (options_.deadline && view.now >= pending.submitted + *options_.deadline) return;  // its timer is due now
     pending.backoff = {};
     retransmit(view, to, stream, sequence, out);

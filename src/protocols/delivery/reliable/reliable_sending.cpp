@@ -81,7 +81,7 @@ void ReliableLayer::note_attempt(const View& view, AgentId to, Outgoing& stream,
   if (pending.stage != Stage::held) enter(stream, pending, Stage::flying);
   pending.attempts++;
   pending.transmission = ++stream.transmissions;
-  pending.deferred = false;
+  pending.deferred = pending.queued = false;
   start_timeout(to, stream, sequence, pending.last_sent);
 }
 
