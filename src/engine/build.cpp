@@ -14,6 +14,7 @@
 #include "engine/agent_behaviours.hpp"
 #include "engine/agent_clocks.hpp"
 #include "engine/derived_options.hpp"
+#include "engine/platform/group_links.hpp"
 #include "engine/platform/placement.hpp"
 #include "engine/platform/platform.hpp"
 #include "engine/platform/region_trunks.hpp"
@@ -369,6 +370,7 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   std::vector<std::string> names;
   for (const sg::Host* host : hosts) names.push_back(host->get_name());
   const std::vector<std::uint32_t> placed = place_agents(scenario, names);
+  set_group_links(scenario, hosts, placed);
   std::vector<char> used(hosts.size(), false);
   bool shared_host = false;
   for (const std::uint32_t host : placed) {

@@ -20,9 +20,14 @@ bool limits_a_link(const SettingScope& scope) {
   };
   const Value& platform = scope.values("platform").front()->entries.front().value;
   if (!platform.is_map() || !platform.find("bandwidth")) return true;
-  for (const std::string_view direction : {"upload", "download"}) {
-    const Value* own = platform.find(direction);
-    if (rate_of(*scope.values("limit").front()) < rate_of(own ? *own : *platform.find("bandwidth"))) return true;
+  for (const Value* group : scope.groups()) {
+    for (const std::string_view direction : {"upload", "download"}) {
+      const Value* rate = nullptr;
+      for (const Value* link : {group->find("access_link"), &platform})
+        for (const std::string_view key : {direction, std::string_view("bandwidth")})
+          if (link && !rate) rate = link->find(key);
+      if (rate_of(*scope.values("limit").front()) < rate_of(*rate)) return true;
+    }
   }
   return false;
 }

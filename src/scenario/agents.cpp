@@ -6,6 +6,7 @@
 
 #include "core/group_rules.hpp"
 #include "host/clock_options.hpp"
+#include "scenario/access_link.hpp"
 #include "scenario/clock_drift.hpp"
 #include "scenario/component_hint.hpp"
 #include "scenario/configured_options.hpp"
@@ -147,6 +148,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   complete_workload(entry, group, draft);
   read_stack(entry, group, draft);
   check_disk(group, entry, draft.diagnostics);
+  check_access_link(group, entry, draft);
   if (group.clock) check_may_have_clock(group.protocol.name, place_of(entry, "clock"), draft.diagnostics);
   for (const std::string& host : group.hosts)
     if (host.empty()) draft.diagnostics.error(place_of(entry, "hosts"), "the name of a host is empty");
@@ -191,6 +193,7 @@ void read_agents(Draft& draft) {
   for (const Value& entry : written->items) complete = read_group(entry, draft, all_resolved) && complete;
   draft.roster_complete = complete;
   if (draft.diagnostics.empty()) check_receiver_stacks(draft.scenario.groups, draft.diagnostics);
+  if (draft.diagnostics.empty()) note_replaced_access_links(draft);
   draft.section.agents.written = std::move(all_resolved);
 }
 

@@ -5,6 +5,7 @@
 
 #include "core/setting_scope.hpp"
 #include "host/clock_options.hpp"
+#include "scenario/access_link.hpp"
 #include "scenario/choices.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/overlay_section.hpp"
@@ -191,6 +192,8 @@ const ParamTable& GroupSection::params() {
           .add("handling", &GroupSection::handling, "simulated processing time per input")
           .add("hosts", &GroupSection::hosts,
                "hosts on which the agents are placed round-robin; `*` is a wildcard; all hosts if empty")
+          .add("access_link", &GroupSection::access_link,
+               "the access link of the group's hosts, where it differs from that of a generated platform or a graph")
           .add("workload", &GroupSection::workload, "requests that each agent of the group is given");
   return table;
 }

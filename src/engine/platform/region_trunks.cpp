@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <cmath>
 #include <simgrid/s4u.hpp>
 
 namespace conclave {
@@ -12,15 +13,21 @@ void add_region_trunks(const RegionsPlatform& regions, const std::vector<simgrid
   if (table.on_demand() || !table.trunks.empty()) return;
   std::vector<std::uint64_t> agents(table.zones);
   std::vector<std::size_t> region(table.zones);
+  std::vector<SerialisationRate> fastest(table.zones, SerialisationRate(kBandwidthMin));
   for (const std::uint32_t host : placed) {
     const std::uint32_t zone = table.zone[host];
+    fastest[zone] = faster(fastest[zone], table.access[host].up);
     if (agents[zone]++ > 0) continue;
     const auto name = std::ranges::find(regions.names, hosts[host]->get_englobing_zone()->get_name());
     region[zone] = static_cast<std::size_t>(name - regions.names.begin());
   }
-  const std::uint64_t upload = regions.upload.value_or(regions.bandwidth).bits_per_second;
+  const std::uint64_t usual = regions.upload.value_or(regions.bandwidth).bits_per_second;
   const std::uint64_t core = regions.core_bandwidth.bits_per_second;
   for (std::uint32_t from = 0; from < table.zones; from++) {
+    // A group's `access_link` may replace the usual upload, which the table holds only rounded.
+    const std::uint64_t upload = fastest[from] == SerialisationRate(static_cast<double>(usual))
+                                     ? usual
+                                     : static_cast<std::uint64_t>(std::llround(fastest[from].bytes_per_second() * 8));
     if (agents[from] <= std::max<std::uint64_t>(1, core / upload)) continue;
     table.trunks_between.resize(table.core.size());
     for (std::uint32_t to = 0; to < table.zones; to++) {

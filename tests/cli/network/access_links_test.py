@@ -1,5 +1,6 @@
-"""Generated platforms with different upload and download bandwidth, and regions of unequal size."""
+"""Generated platforms with different upload and download bandwidth, access links by group, and regions of unequal size."""
 
+import csv
 import json
 import re
 import unittest
@@ -70,6 +71,93 @@ class AccessLinks(CliTest):
         self.assertLess(fast, timers("upload: 1Mbps, download: 100Mbps"))
         self.assertLess(timers("upload: 1Mbps, download: 100Mbps"), slow)
         self.assertLess(fast, timers("upload: 100Mbps, download: 1Mbps"))
+
+
+MIXED = """\
+seed: 1
+platform: {{ {platform} }}
+network: {{ header: 0B }}
+agents:
+  - group: home
+    count: 2
+    stack: [traffic]
+    traffic: {{ to: centre, pattern: pair }}
+    access_link: {{ {home} }}
+    workload: {{ requests: 1, payload: 1MB }}
+  - group: centre
+    count: 2
+    stack: [traffic]
+    traffic: {{ to: home, pattern: pair }}
+    workload: {{ requests: 1, payload: 1MB, start: 5s }}
+stop_at: 60s
+checks: [conservation]
+"""
+HOME = "upload: 8Mbps, download: 32Mbps, latency: 30ms"
+
+
+class GroupLinks(CliTest):
+    def scenario(self, platform="star: { hosts: 4, latency: 5ms }", home=HOME):
+        return self.write("s.yaml", MIXED.format(platform=platform, home=home))
+
+    def latencies_ms(self, *arguments):
+        result = self.run_json(*arguments, "--out", "run", "--tables")
+        with open(self.folder / "run/work_units.csv", encoding="utf-8") as table:
+            return [round(int(row["latency_ns"]) / MS) for row in csv.DictReader(table)], result
+
+    def test_each_group_has_its_own_link(self):
+        """A message crosses the home link of 30 ms and a link of 5 ms. In the graph, that is its edge."""
+        self.write("edges.csv", "from,to,latency_ms\n" + "".join(f"{a},{b},5\n" for a in "ab" for b in "cd"))
+        platforms = [text.format("bandwidth: 1Gbps") for text in PLATFORMS.values()] + ["graph: { file: edges.csv }"]
+        for platform in platforms:
+            fingerprints = {}
+            for setting in ("executor=exact", "executor=windowed", "network.model=flow"):
+                with self.subTest(platform=platform, setting=setting):
+                    latencies, result = self.latencies_ms(self.scenario(platform), "--set", setting)
+                    self.assertEqual([1035, 1035, 285, 285], sorted(latencies, reverse=True))
+                    fingerprints[setting] = result["fingerprint"]
+            self.assertEqual(fingerprints["executor=exact"], fingerprints["executor=windowed"])
+
+    def test_the_platform_supplies_what_is_not_given(self):
+        file = self.scenario("star: { hosts: 4, latency: 5ms, bandwidth: 80Mbps }", "upload: 16Mbps")
+        latencies, result = self.latencies_ms(file)
+        self.assertEqual([110, 110, 510, 510], sorted(latencies))
+        self.assertEqual(result["fingerprint"], self.run_json("run/scenario.yaml")["fingerprint"])
+
+    def test_tcp_uses_the_link_of_the_group(self):
+        latencies, _ = self.latencies_ms(self.scenario(home="bandwidth: 8Mbps"), "--set", "network.transport=tcp")
+        self.assertTrue(all(1036 < latency < 1100 for latency in latencies), latencies)  # with the headers of the segments
+
+    def test_a_fast_group_can_overload_the_link_between_regions(self):
+        platform = ("regions: { names: [a, b], round_trips: [[2ms, 80ms], [80ms, 2ms]], hosts: 2, bandwidth: 1Mbps, "
+                    "core_bandwidth: 10Mbps }")
+        result = self.run_json(self.scenario(platform, "bandwidth: 10Mbps"), "--out", "run")
+        self.assertEqual(["a~b_UP"], [link["link"] for link in result["metrics"]["links"]])
+
+    def test_a_setting_that_group_links_replace_gets_a_note(self):
+        def noted(home, *settings):
+            file = self.scenario("star: { hosts: 4, bandwidth: 10Mbps }", home)
+            notes = self.run_json(file, "--no-trace", *(f"--set={each}" for each in settings))["notes"]
+            return [note.split("`")[1] for note in notes if "no effect" in note]
+
+        self.assertEqual([], noted(HOME))
+        self.assertEqual(["agents.home.access_link.bandwidth"], noted(HOME + ", bandwidth: 1Gbps"))
+        self.assertEqual(["platform.star.bandwidth"], noted(HOME, "agents.centre.access_link={bandwidth: 1Gbps}"))
+        cut = "faults=[{link: bandwidth, limit: 20Mbps}]"
+        self.assertEqual([], noted(HOME, cut))
+        self.assertEqual(["faults.bandwidth.limit"], noted("upload: 8Mbps", cut))
+
+    def test_groups_share_a_host_only_if_their_links_are_equal(self):
+        file = self.scenario("star: { hosts: 3 }", "bandwidth: 8Mbps")
+        self.assertIn("the groups `home` and `centre` differ in `access_link`, but share the host `host-0`",
+                      self.expect(USAGE, self.conclave("run", file)).stderr)
+        self.run_json(file, "--set", "agents.centre.access_link={upload: 8Mbps, download: 8Mbps}")
+
+    def test_errors(self):
+        for platform, home, message in (("file: cluster_two_level.xml", HOME, "`access_link` on a platform file"),
+                                        ("star: { hosts: 4 }", "uplod: 1Mbps", "unknown key `uplod`(?s:.*)`upload`"),
+                                        ("star: { hosts: 4 }", "upload: 0bps", ".*0bps")):
+            result = self.expect(USAGE, self.conclave("validate", self.scenario(platform, home)))
+            self.assertRegex(result.stderr, rf"s\.yaml:9:\d+: error: {message}")
 
 
 class RegionSizes(CliTest):
