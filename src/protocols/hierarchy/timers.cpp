@@ -93,14 +93,15 @@ void derive_heartbeat(MemberOptions& options, const PathEstimate& path, std::uin
                       fmt::format("a manager needs that long for the heartbeats of {} subordinates", span));
 }
 
-/// The time for which a lost message holds up the heartbeats and probes behind it. A layer that orders messages needs
-/// about two round trips for a repair, and the first repair may be lost too.
-Duration ordering_stall(const Deployment& deployment, Duration round_trip) {
+/// The time for which a lost message holds up the heartbeats and probes behind it, if the first repair is lost too. A
+/// layer that orders messages needs about two round trips for each repair. TCP doubles its timeout for the second.
+Duration ordering_stall(const Deployment& deployment, const PathEstimate& path, Duration round_trip) {
   const auto orders_here = [&](const ComponentInfo& info) {
     return info.kind == LayerKind::kName && traits_of(info.kind, info.name).stack.role == StackRole::order &&
            deployment.estimate.options(deployment.group.name, info.name);
   };
-  return std::ranges::any_of(all_components(), orders_here) ? repeated(round_trip, 4) : Duration();
+  const Duration in_layer = std::ranges::any_of(all_components(), orders_here) ? repeated(round_trip, 4) : Duration();
+  return std::max(in_layer, repeated(path.repair(), 3));
 }
 
 void derive_failure_detection(MemberOptions& options, Duration round_trip, Duration burst, Duration stall,
@@ -148,7 +149,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);
   if (options.heartbeat > Duration()) {
     derive_heartbeat(options, path, shape.span, derivation);
-    derive_failure_detection(options, placing, burst, ordering_stall(deployment, round_trip), derivation);
+    derive_failure_detection(options, placing, burst, ordering_stall(deployment, path, round_trip), derivation);
   }
   derivation.at_least("answer_within", options.answer_within, 2 * round_trip,
                       options.electors > 1 ? round_trip : Duration(), "an elector's answer may take that long");
