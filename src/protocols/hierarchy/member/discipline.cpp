@@ -22,6 +22,12 @@ bool Discipline::blames_others(AgentId manager, std::size_t reports) {
   return true;
 }
 
+bool Discipline::blames_others(AgentId manager, std::size_t reports, AgentId accused) {
+  if (!found_slow_.try_emplace(accused, manager).second || !blames_others(manager, reports)) return false;
+  std::erase_if(found_slow_, [&](const auto& each) { return each.second == manager; });
+  return true;
+}
+
 void Discipline::note_alarm(AgentId missed, AgentId manager, Time now) {
   alarms_[missed] = {manager, now};
 }

@@ -28,6 +28,9 @@ class Discipline {
 
   /// A manager finds one of its reports too slow. True if it has said that of most of them.
   bool blames_others(AgentId manager, std::size_t reports);
+  /// The same, but a complaint about a member that has been found too slow before is no evidence against its manager.
+  /// The complaints of a manager that blames others are void.
+  bool blames_others(AgentId manager, std::size_t reports, AgentId accused);
 
   /// A manager misses a report.
   void note_alarm(AgentId missed, AgentId manager, Time now);
@@ -49,6 +52,7 @@ class Discipline {
   const Rules rules_;
   std::map<AgentId, std::uint32_t> strikes_;          ///< by report
   std::map<AgentId, std::size_t> complaints_;         ///< by manager: of how many reports
+  std::map<AgentId, AgentId> found_slow_;             ///< by member: the manager that has complained first
   std::map<AgentId, Alarm> alarms_;                   ///< by who has been missed, and not come back
   std::map<AgentId, std::deque<Time>> false_alarms_;  ///< by manager: those of late
   std::map<AgentId, Time> dismissed_;                 ///< until when

@@ -186,7 +186,7 @@ void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, Lo
   if (reason == LossReason::slow && by_another) {
     const auto reports = std::count_if(place_.nodes().begin() + 1, place_.nodes().end(),
                                        [&](const OrgNode& node) { return node.parent == place; });
-    if (discipline_.blames_others(manager, static_cast<std::size_t>(reports)))
+    if (discipline_.blames_others(manager, static_cast<std::size_t>(reports), gone))
       return accuse(view, manager, "blame for others", {}, out);
   }
   if (reason != LossReason::silent) discipline_.dismiss(gone, view.now);
