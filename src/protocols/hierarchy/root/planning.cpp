@@ -58,6 +58,7 @@ struct Wanted {
   std::uint64_t fewest = 0;
   std::optional<std::uint32_t> site{};  ///< where its holders must be
   std::uint64_t work = 0;               ///< of its tasks, in thousands of operations
+  std::uint64_t longest = 0;            ///< likewise, of the largest one
 };
 
 struct Attempt {
@@ -237,7 +238,7 @@ class Planner {
     const auto differs = [&](AgentId agent) { return power_.at(agent) != power_.at(agents.front()); };
     if (wanted.size() < 2 || std::ranges::none_of(agents, differs)) return;
     std::vector<RoleLoad> loads;
-    for (const Wanted& role : wanted) loads.push_back({role.work, most_holders(role)});
+    for (const Wanted& role : wanted) loads.push_back({role.work, most_holders(role), role.longest});
     std::vector<RoleCandidate> candidates;
     for (const AgentId agent : agents) {
       const Profile& profile = profiles_.at(agent);
@@ -307,6 +308,8 @@ class Planner {
       wanted.push_back(work_role(kind, count));
       wanted.back().fewest = std::min<std::uint64_t>(count, std::max(role.fewest, specialists_ ? 1u : 0u));
       wanted.back().work = work[kind];
+      for (const JobTask& task : tasks)
+        if (task.kind == kind) wanted.back().longest = std::max(wanted.back().longest, task.flops / 1000);
     }
     share_rest(wanted, work, slots, workers);
     std::stable_sort(wanted.begin(), wanted.end(),

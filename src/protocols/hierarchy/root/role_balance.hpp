@@ -16,7 +16,8 @@ std::map<AgentId, std::uint32_t> relative_power(const Profiles& profiles, bool a
 
 struct RoleLoad {
   std::uint64_t work = 0;
-  std::uint64_t most = 0;  ///< holders
+  std::uint64_t most = 0;     ///< holders
+  std::uint64_t longest = 0;  ///< the work of its largest task
 };
 struct RoleCandidate {
   std::uint64_t slots = 1;
@@ -24,7 +25,9 @@ struct RoleCandidate {
 };
 
 /// By candidate: its roles, as bits of their indices. Candidates with the fewest choices go first, then the strongest.
-/// Each takes the role with the most work for its power, as in the longest-processing-time rule (Graham 1969).
+/// Each takes the role with the most work for its power, as in the longest-processing-time rule (Graham 1969). That
+/// rule gives a strong member to every role. So each may instead take the role that lacks most of its share of the
+/// power, if the busiest role then needs clearly less time.
 std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
                                          const std::vector<RoleCandidate>& candidates);
 
