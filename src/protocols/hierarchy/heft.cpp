@@ -16,19 +16,27 @@ class Heft {
       : problem_(problem), insertion_(insertion), placed_(problem.tasks.size()) {
     std::size_t usable = 0;  // cores, by all tasks together
     for (const SchedulingTask& task : problem.tasks) usable += task.memory > 0 ? kCoresMax : task.cores;
-    for (std::size_t worker = 0; worker < problem.workers.size(); worker++)
-      cores_.insert(cores_.end(), std::min<std::size_t>(problem.workers[worker].cores, usable), Core{worker, {}});
+    for (std::size_t worker = 0; worker < problem.workers.size(); worker++) {
+      Core core{worker, {}};
+      if (const Duration backlog = problem.workers[worker].backlog; backlog > Duration())
+        core.busy.emplace(Duration(), backlog);
+      cores_.insert(cores_.end(), std::min<std::size_t>(problem.workers[worker].cores, usable), core);
+    }
   }
 
-  std::vector<AgentId> run() {
+  JobSchedule run() {
     const std::vector<Duration> rank = upward_ranks(problem_);
     std::vector<std::uint32_t> order(rank.size());
     std::iota(order.begin(), order.end(), 0);
     // Predecessors have a higher rank, or a lower number where work takes no time.
     std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return rank[a] > rank[b]; });
-    std::vector<AgentId> chosen(rank.size(), kNobody);
-    for (const std::uint32_t task : order) chosen[task] = problem_.workers[place(task)].agent;
-    return chosen;
+    for (const std::uint32_t task : order) place(task);
+    JobSchedule schedule;
+    for (const Place& each : placed_) {
+      schedule.workers.push_back(problem_.workers[each.worker].agent);
+      schedule.starts.push_back(each.start);
+    }
+    return schedule;
   }
 
  private:
@@ -38,10 +46,11 @@ class Heft {
   };
   struct Place {
     std::size_t worker = 0;
+    Duration start{};
     Duration done{};
   };
 
-  std::size_t place(std::uint32_t task) {
+  void place(std::uint32_t task) {
     const auto able = [&](const Core& core) { return problem_.qualified(task, core.worker); };
     const bool anybody = std::none_of(cores_.begin(), cores_.end(), able);
     Core* best = &cores_.front();
@@ -54,12 +63,11 @@ class Heft {
       if (start + takes < done) best = &core, begins = start, done = start + takes;
     }
     best->busy.emplace(begins, done);
-    placed_[task] = {best->worker, done};
-    return best->worker;
+    placed_[task] = {best->worker, begins, done};
   }
 
   /// A task with several cores or with memory reserves its slots after all that they have already.
-  std::size_t place_wide(std::uint32_t task) {
+  void place_wide(std::uint32_t task) {
     TaskDetails needs;
     needs.cores = problem_.tasks[task].cores, needs.memory = problem_.tasks[task].memory;
     const auto end_of = [](const Core* core) { return core->busy.empty() ? Duration() : core->busy.rbegin()->second; };
@@ -77,8 +85,7 @@ class Heft {
       if (best.empty() || start + takes < done) best = own, begins = start, done = start + takes;
     }
     for (Core* core : best) core->busy.emplace(begins, done);
-    placed_[task] = {best.front()->worker, done};
-    return best.front()->worker;
+    placed_[task] = {best.front()->worker, begins, done};
   }
 
   /// When all that a task needs can be with a worker.
@@ -175,8 +182,12 @@ std::vector<Duration> upward_ranks(const std::vector<JobTask>& tasks, const std:
   return upward_ranks(scheduling_problem(tasks, nodes, facts), facts.speed.flops);
 }
 
-std::vector<AgentId> plan_by_heft(const SchedulingProblem& problem, bool insertion) {
+JobSchedule heft_schedule(const SchedulingProblem& problem, bool insertion) {
   return Heft(problem, insertion).run();
+}
+
+std::vector<AgentId> plan_by_heft(const SchedulingProblem& problem, bool insertion) {
+  return heft_schedule(problem, insertion).workers;
 }
 
 std::vector<AgentId> plan_by_heft(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
@@ -187,7 +198,7 @@ std::vector<AgentId> plan_by_heft(const std::vector<JobTask>& tasks, const std::
 JobSchedule tentative_heft(const SchedulingProblem& problem, std::uint64_t plan_up_to) {
   const auto uncertain = [](const SchedulingTask& task) { return task.uncertainty > 0 || task.varies; };
   if (std::any_of(problem.tasks.begin(), problem.tasks.end(), uncertain)) return {};
-  if (problem.tasks.size() * problem.members > plan_up_to) return {};
+  if (problem.open_jobs > 0 || problem.tasks.size() * problem.members > plan_up_to) return {};
   return {.workers = plan_by_heft(problem), .only_if_faster = true};
 }
 

@@ -24,11 +24,13 @@ SchedulingProblem scheduling_problem(const std::vector<JobTask>& tasks, const st
 std::vector<Duration> upward_ranks(const SchedulingProblem& problem, std::uint64_t speed = 1);
 /// Requires workers. Without `insertion`, a task goes after all that its worker has already.
 std::vector<AgentId> plan_by_heft(const SchedulingProblem& problem, bool insertion = true);
+/// The same with the start times, after each worker's backlog.
+JobSchedule heft_schedule(const SchedulingProblem& problem, bool insertion = true);
 
 /// Tasks times members of a job that is planned task by task.
 inline constexpr std::uint64_t kPlannedMost = 100'000;
-/// A HEFT schedule to be used only if it is faster. None if an estimate is uncertain, or tasks times members exceed
-/// `plan_up_to`.
+/// The workers of a HEFT schedule, to be used only if that is faster. None if another job is open, an estimate is
+/// uncertain, or tasks times members exceed `plan_up_to`.
 JobSchedule tentative_heft(const SchedulingProblem& problem, std::uint64_t plan_up_to);
 
 }  // namespace conclave

@@ -318,6 +318,17 @@ struct HierarchyRecall : RecordOf<HierarchyRecall> {
 /// Who may do a task: one who holds its role, or, as a fallback where nobody does, any worker, or the lowest manager.
 enum class OrderKind : std::uint8_t { by_role, by_anyone, by_manager };
 
+/// A task's position in the root's schedule of all open jobs.
+struct OrderPosition {
+  std::uint64_t turn = 0;           ///< among tasks of one priority, lower turns go first, whatever their urgency
+  std::uint32_t follows = kNoTask;  ///< the task of its job that is planned to start before it on its worker
+  bool operator==(const OrderPosition&) const = default;
+  static void fields(auto& self, auto& field) {
+    field("turn", self.turn);
+    field("follows", self.follows);
+  }
+};
+
 /// Manager to report: have this done.
 struct HierarchyDelegate : RecordOf<HierarchyDelegate> {
   static constexpr std::string_view kName = "hierarchy_delegate";
@@ -329,10 +340,14 @@ struct HierarchyDelegate : RecordOf<HierarchyDelegate> {
   OrderKind kind{};
   AgentId only = kNobody;  ///< who should do it, if that is planned
   std::vector<Filler> input;
+  std::optional<OrderPosition> position{};  ///< empty if it is the default
+  std::uint64_t turn() const { return position ? position->turn : 0; }
+  TaskName follows() const { return {name.job, position ? position->follows : kNoTask}; }
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("what", self.name);
     field("task", self.task);
+    optional_part(field, "position", self.position);
     field("urgency", self.urgency);
     field("oldest", self.oldest);
     field("kind", self.kind);

@@ -61,6 +61,10 @@ class Problem(NamedTuple):
         size: int | None = native.worker_memory(worker.number)
         return size
 
+    def backlog(self, worker: Worker) -> float:
+        """The estimated time for which open jobs of at least this job's priority occupy the worker."""
+        return float(native.worker_backlog(worker.number))
+
     def communication(self, size_bytes: int) -> float:
         """The estimated time from the end of a task until a successor on another host has this much of its result."""
         return float(native.task_communication(size_bytes))
@@ -68,8 +72,9 @@ class Problem(NamedTuple):
 
 class Schedule(NamedTuple):
     """Each list has an entry per task, or is empty."""
-    priorities: Sequence[float] = ()  # not negative; higher ones go first; by default the upward ranks in seconds
+    priorities: Sequence[float] = ()  # not negative; higher ones go first; by default older jobs, then upward ranks in seconds
     workers: Sequence[Worker | None] = ()  # a task without a worker is assigned online
+    starts: Sequence[float] = ()  # each worker starts its tasks in this order; requires `workers`
 
 
 class ReadyTask(NamedTuple):
@@ -114,17 +119,20 @@ class _SchedulerEntry(Entry):
         if not self.chooses and not overrides(cls, "plan"):
             raise TypeError(f"{cls.__name__} must define plan() or choose()")
 
-    def plan(self, instance: Scheduler, problem: Problem) -> tuple[list[int], list[int | None]]:
+    def plan(self, instance: Scheduler, problem: Problem) -> tuple[list[int], list[int | None], list[int]]:
         schedule = instance.plan(problem)
         if not isinstance(schedule, Schedule):
             raise TypeError(f"plan() must return a Schedule, not {type(schedule).__name__}")
-        if any(len(entries) not in (0, len(problem.tasks)) for entries in (schedule.priorities, schedule.workers)):
+        if any(len(entries) not in (0, len(problem.tasks)) for entries in schedule):
             raise ValueError(f"the lists of a Schedule must be empty or have {len(problem.tasks)} entries, one per task")
         if not set(schedule.workers) <= {None, *problem.workers}:
             raise ValueError("Schedule.workers must hold elements of Problem.workers, or None")
         if not all(0 <= priority < 1e10 for priority in schedule.priorities):
             raise ValueError("a priority must be at least 0 and less than 1e10")
-        return [round(each * 1e9) for each in schedule.priorities], [each.agent if each else None for each in schedule.workers]
+        if not all(0 <= start < 1e9 for start in schedule.starts):
+            raise ValueError("a start must be at least 0 and less than 1e9")
+        return ([round(each * 1e9) for each in schedule.priorities], [each.agent if each else None for each in schedule.workers],
+                [round(each * 1e9) for each in schedule.starts])
 
     def choose(self, instance: Scheduler, task: ReadyTask, candidates: Sequence[Candidate]) -> int:
         chosen = instance.choose(task, candidates)

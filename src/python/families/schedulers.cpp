@@ -35,6 +35,11 @@ std::optional<std::uint64_t> memory_of_worker(Arguments given) {
   return workers[unsigned_from_python(given[0], workers.size() - 1)].memory;
 }
 
+Duration backlog_of_worker(Arguments given) {
+  const std::vector<SchedulingWorker>& workers = current_problem().workers;
+  return workers[unsigned_from_python(given[0], workers.size() - 1)].backlog;
+}
+
 /// The classes are those of `conclave.hierarchy`.
 Object problem_to_python(const Object& entry, const SchedulingProblem& problem) {
   const Object new_task = entry["task"], new_worker = entry["worker"];
@@ -67,6 +72,8 @@ class HostedScheduler final : public Scheduler {
       const Object& entry = instance_.entry().described;
       const auto parts = entry["plan"](self, problem_to_python(entry, problem)).as<std::vector<Object>>();
       schedule = {parts.at(0).as<std::vector<std::uint64_t>>(), parts.at(1).as<std::vector<AgentId>>()};
+      for (const std::uint64_t start : parts.at(2).as<std::vector<std::uint64_t>>())
+        schedule.starts.emplace_back(static_cast<std::int64_t>(start));
     });
     planned_problem = nullptr;
     return returned ? schedule : JobSchedule();
@@ -112,6 +119,7 @@ const bool registered =
                   [](Arguments given) { return of_task_and_worker(&SchedulingProblem::duration, given); }) &&
     add_native<1>("task_needs", [](Arguments given) { return needs_of_task(given); }) &&
     add_native<1>("worker_memory", [](Arguments given) { return memory_of_worker(given); }) &&
+    add_native<1>("worker_backlog", [](Arguments given) { return backlog_of_worker(given); }) &&
     add_native<1>("task_communication",
                   [](Arguments given) { return current_problem().communication(as<std::uint64_t>(given[0])); });
 

@@ -2,7 +2,7 @@
 //
 // A scheduler has two hooks, and overrides one or both:
 //
-//   plan()     at the root, once before a job starts: priorities, and optionally a static schedule
+//   plan()     at the root, once before a job starts: priorities, and optionally workers and start times
 //   choose()   at each manager, for each ready task that has no planned worker: an online decision
 //
 // Failure handling, retransmission and speculative re-execution stay with the hierarchy. Every member has its own
@@ -14,6 +14,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/component.hpp"
@@ -48,6 +49,7 @@ struct SchedulingWorker {
   std::uint32_t skills = 0;               ///< bit k is set if it holds the role for tasks of kind k
   std::vector<std::uint32_t> paces;       ///< by kind: thousandths of `speed` that it reaches; empty if always 1000
   std::optional<std::uint64_t> memory{};  ///< in bytes; unlimited if empty
+  Duration backlog{};                     ///< estimated: for which open jobs of at least this priority occupy it
 };
 
 /// A job, and the organisation that will execute it.
@@ -60,6 +62,7 @@ struct SchedulingProblem {
   Duration message_cost{};
   Bandwidth bandwidth{1'000'000'000};
   bool direct_data = false;  ///< large results go from worker to worker instead of through the root
+  std::uint64_t open_jobs = 0;  ///< other jobs that have begun and not ended
 
   /// True if the worker has the role, the cores, the memory and the entry in the table of times that the task needs.
   bool qualified(std::size_t task, std::size_t worker) const;
@@ -70,14 +73,26 @@ struct SchedulingProblem {
   Duration communication(std::uint64_t bytes) const;
 };
 
+/// The order of jobs whose tasks have the same priority in the scenario. `rank` leaves it to JobSchedule::priorities.
+enum class JobOrder { arrival, fair_share, rank };
+template <>
+struct Choices<JobOrder> {
+  static constexpr std::pair<JobOrder, std::string_view> kNames[] = {
+      {JobOrder::arrival, "arrival"}, {JobOrder::fair_share, "fair_share"}, {JobOrder::rank, "rank"}};
+};
+
 struct JobSchedule {
-  /// By task: ready tasks with a higher priority go first, also across jobs. If empty, the upward ranks in nanoseconds.
+  /// By task: ready tasks with a higher priority go first, also across jobs unless the scenario sets a `job_order`.
+  /// If empty, older jobs go first, and the priorities are the upward ranks in nanoseconds.
   std::vector<std::uint64_t> priorities{};
   /// By task: its worker, or kNobody to decide online. If empty, all are decided online. A task is also decided online
   /// if its worker fails, lacks the role, or turns out much slower or faster than declared.
   std::vector<AgentId> workers{};
-  /// Use `workers` only if the root predicts an earlier end with them than without.
+  /// Use `workers` only if the root predicts an earlier end with them than without, and until another job begins.
   bool only_if_faster = false;
+  /// By task: its planned start, which is not before those of its predecessors. Each worker starts the job's tasks in
+  /// this order, as early as it can. Requires `workers`. If empty, it starts them as they become ready.
+  std::vector<Duration> starts{};
 };
 
 /// A task whose predecessors are complete.
@@ -102,7 +117,7 @@ class Scheduler {
  public:
   virtual ~Scheduler() = default;
 
-  /// A list of the wrong length, or an agent that is no worker, ends the run with a UserError.
+  /// A list of the wrong length, an agent that is no worker, or an impossible start ends the run with a UserError.
   virtual JobSchedule plan(const SchedulingProblem&) { return {}; }
 
   /// True if managers should call choose(). Otherwise they pick the earliest finish time from an index, without listing

@@ -45,6 +45,13 @@ std::vector<OrderPtr> Labour::queued() const {
   return orders;
 }
 
+bool Labour::ready(const Item& item) const {
+  if (item.computation != 0 || !missing_inputs(*item.order).empty()) return false;
+  const TaskName before = item.order->follows();
+  const auto waits = [&](const Item& other) { return other.order->name == before && other.computation == 0; };
+  return before.task == kNoTask || std::ranges::none_of(queue_, waits);
+}
+
 bool Labour::has_room(const TaskDetails& details) const {
   const std::optional<std::uint64_t>& memory = truth_.machine.memory;
   return details.cores <= cores_ - running_ && (!memory || details.memory <= *memory - memory_used_);

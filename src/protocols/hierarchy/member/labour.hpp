@@ -3,7 +3,7 @@
 // computation, and a task that is called off must not keep the machine busy for long.
 //
 // With several cores as many tasks run at once. With direct data a task waits for its inputs, and later ones overtake
-// it.
+// it, unless a static schedule has them follow it.
 //
 // Tasks of a higher priority go first. One that lacks cores or memory holds up those behind it, so it cannot starve. A
 // task with a time slice gives way to it at the end of a slice, and later resumes where it has stopped.
@@ -89,7 +89,7 @@ class Labour {
 
     const TaskDetails& details() const { return details_of(order->task); }
   };
-  bool ready(const Item& item) const { return item.computation == 0 && missing_inputs(*item.order).empty(); }
+  bool ready(const Item& item) const;
   bool has_room(const TaskDetails& details) const;
   void vacate(const TaskDetails& details);
   bool must_yield(const Item& item) const;

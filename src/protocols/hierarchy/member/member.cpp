@@ -95,7 +95,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
               {options.latency, options.message_cost, bandwidth_of(options), options.speed,
                options.data == DataPath::direct, options.all_cores,
                prediction_limits(options, deployment, scheduler_->chooses())},
-              options.retries, scheduler_.get()),
+              options.retries, scheduler_.get(), options.job_order),
       root_(succession_.electors().front()),
       staffing_(options.calm) {}
 

@@ -82,6 +82,7 @@ struct MemberOptions {
   std::optional<ByteCount> memory{};
   std::optional<CallerOptions> caller{};
   std::uint32_t delegation_tokens = 0;
+  std::optional<JobOrder> job_order{};
   static const ParamTable& params();
 };
 

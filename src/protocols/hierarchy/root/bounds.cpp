@@ -13,6 +13,8 @@ namespace conclave {
 namespace {
 
 constexpr double kUnlimited = std::numeric_limits<double>::infinity();
+/// The most pieces in which a worker computes a task, each of at least 1 s.
+constexpr double kTaskPiecesMax = 16;
 
 Duration whole_nanoseconds(double time) {
   return Duration(static_cast<std::int64_t>(std::min(time * 1e9, 1e18)));
@@ -113,6 +115,19 @@ class UpperBound {
         if (may_do(node, kind)) slowest_[kind] = std::max(slowest_[kind], 1 / speed_at(node, kind));
   }
 
+  /// All tasks in turn, each on the slowest qualified worker. It holds for any order, because some task always advances.
+  double seconds_in_turn() const {
+    // A task may be lent to another team. A long one is computed in pieces, each of which ends with an input.
+    const double trips = seconds(limits_.hop) * (2 * levels_ + 2 + (facts_.direct_data ? 3 : 0));
+    double total = traffic();
+    for (const JobTask& task : tasks_) {
+      const double time = most_flops(task) * slowest_.at(task.kind);
+      total += time + trips + (std::min<double>(time, kTaskPiecesMax) + 1) * (seconds(limits_.message) + 1e-6);
+    }
+    return total;
+  }
+
+  /// Holds only if no worker idles for the sake of an order.
   double seconds_most() const {
     double longest = 0;
     std::vector<double> times;
@@ -231,11 +246,12 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
 }
 
 Duration most_makespan(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
-                       const PredictionFacts& facts, bool planned) {
+                       const PredictionFacts& facts, bool planned, bool ordered) {
   if (std::ranges::any_of(tasks, [](const JobTask& task) { return task.details.has_value(); })) return {};
   const auto works = [](const OrgNode& node) { return node.skills != 0; };
   if (nodes.size() == 1 ? !works(nodes[0]) : std::none_of(nodes.begin() + 1, nodes.end(), works)) return {};
-  return whole_nanoseconds(UpperBound(tasks, nodes, facts, planned).seconds_most()) + Duration(1);
+  const UpperBound bound(tasks, nodes, facts, planned);
+  return whole_nanoseconds(std::min(bound.seconds_in_turn(), ordered ? kUnlimited : bound.seconds_most())) + Duration(1);
 }
 
 }  // namespace conclave

@@ -46,12 +46,13 @@ class SharedLink {
 class Forecast {
  public:
   Forecast(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
-           const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies)
+           const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies, const PredictionQueue& queue)
       : tasks_(tasks),
         plan_(plan),
         facts_(facts),
         rank_(urgencies.empty() ? upward_ranks(tasks, nodes, facts) : urgencies),
         successors_(tasks.size()),
+        followers_(tasks.size(), kNoTask),
         missing_(tasks.size()),
         holders_(tasks.size()),
         made_on_(tasks.size()),
@@ -64,20 +65,24 @@ class Forecast {
       const std::uint64_t speed = node.speed > 0 ? node.speed : facts.speed.flops;
       const bool specialist = i == 0 && nodes.size() > 1;
       if (specialist) root_ = node.holder;
+      const auto backlog = queue.backlog.find(node.holder);
+      const Time free = Time() + (backlog == queue.backlog.end() ? Duration() : backlog->second);
       (specialist ? working_root_ : workforce_)
-          .add(node.holder, {branch[i], node.skills, speed, node.paces}, Time(), node.cores, node.memory);
+          .add(node.holder, {branch[i], node.skills, speed, node.paces}, free, node.cores, node.memory);
       if (facts.direct_data) hosts_[node.holder] = node.machine != 0 ? node.machine : (std::uint64_t{1} << 32) + i;
       if (!specialist) depths_[branch[i]] = std::max(depths_[branch[i]], depth[i]);
       busy_[node.holder] = Duration::zero();
       cores_ += node.cores, speed_ += speed * node.cores, fastest_ = std::max(fastest_, speed);
     }
     for (const auto& [each, levels] : depths_) branches_.push_back(each), even_ &= levels == depths_.begin()->second;
+    for (std::uint32_t task = 0; task < queue.follows.size(); task++)
+      if (queue.follows[task] != kNoTask) followers_[queue.follows[task]] = task, missing_[task]++;
   }
 
   PerformancePredicted run() {
     for (std::uint32_t i = 0; i < tasks_.size(); i++) {
       for (const std::uint32_t before : tasks_[i].after) successors_[before].push_back(i);
-      missing_[i] = tasks_[i].after.size();
+      missing_[i] += tasks_[i].after.size();
       if (missing_[i] == 0) moments_.insert({Duration::zero(), true, -rank_[i], i});
     }
     while (!depths_.empty() && (!moments_.empty() || link_in_.next() < kLongestDuration)) {
@@ -88,6 +93,7 @@ class Forecast {
       }
       const auto [at, ready, rank, task] = moments_.extract(moments_.begin()).value();
       ready ? begin(task, at) : link_in_.add(task, at, transfer(bytes_up(task)));
+      if (ready && followers_[task] != kNoTask) note_met(followers_[task], at);
     }
     return summary();
   }
@@ -99,8 +105,15 @@ class Forecast {
   void note_result(std::uint32_t task, Duration at) {
     makespan_ = std::max(makespan_, at);
     known_at_[task] = at;
-    for (const std::uint32_t later : successors_[task])
-      if (--missing_[later] == 0) moments_.insert({at, true, -rank_[later], later});
+    for (const std::uint32_t later : successors_[task]) note_met(later, at);
+  }
+
+  /// One of the things that a task waits for has happened.
+  void note_met(std::uint32_t task, Duration at) {
+    if (--missing_[task] > 0) return;
+    // A root without workers notes a result when it assigns the task, so that time may be later.
+    for (const std::uint32_t before : tasks_[task].after) at = std::max(at, known_at_[before]);
+    moments_.insert({at, true, -rank_[task], task});
   }
 
   /// Gives a task to somebody. A root that has nobody does all itself.
@@ -250,7 +263,8 @@ class Forecast {
   const PredictionFacts facts_;
   const std::vector<Duration> rank_;
   std::vector<std::vector<std::uint32_t>> successors_;
-  std::vector<std::size_t> missing_;              ///< by task: results that it waits for
+  std::vector<std::uint32_t> followers_;          ///< by task: the next one on its planned worker
+  std::vector<std::size_t> missing_;              ///< by task: results that it waits for, and the task that it follows
   std::vector<std::set<std::uint32_t>> holders_;  ///< by task: branches that have its result
   std::vector<std::uint64_t> made_on_;            ///< by task: its host, with direct data
   std::vector<Duration> known_at_;                ///< by task: when the root has its result
@@ -277,9 +291,10 @@ class Forecast {
 
 PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<JobTask>& tasks,
                              const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
-                             const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies) {
-  PerformancePredicted predicted = Forecast(tasks, nodes, facts, plan, urgencies).run();
-  predicted.upper = most_makespan(tasks, nodes, facts, !plan.empty());
+                             const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
+                             const PredictionQueue& queue) {
+  PerformancePredicted predicted = Forecast(tasks, nodes, facts, plan, urgencies, queue).run();
+  predicted.upper = most_makespan(tasks, nodes, facts, !plan.empty(), !queue.follows.empty());
   predicted.epoch = epoch;
   predicted.job = job;
   return predicted;

@@ -32,11 +32,18 @@ struct PredictionFacts {
   PredictionLimits limits{};
 };
 
+/// What a task waits for besides its inputs and the tasks of its own job that were assigned earlier.
+struct PredictionQueue {
+  std::map<AgentId, Duration> backlog{};  ///< by worker: for which other jobs occupy it
+  std::vector<std::uint32_t> follows{};   ///< by task: the one before it on its planned worker; empty if in any order
+};
+
 /// A node without a speed has that of `facts`. `plan` says by task who does it, if that is fixed.
 /// `urgencies` are the upward ranks if empty.
 PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<JobTask>& tasks,
                              const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
-                             const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {});
+                             const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {},
+                             const PredictionQueue& queue = {});
 
 /// What a set of tasks demands of an organisation.
 struct TaskTotals {

@@ -8,6 +8,7 @@
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
+#include "protocols/hierarchy/root/timetable.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -38,6 +39,18 @@ bool has_whole_script(const HierarchyJob& job) {
 
 }  // namespace
 
+RootOffice::RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler,
+                       std::optional<JobOrder> order)
+    : rules_(std::move(rules)),
+      facts_(facts),
+      retries_(retries),
+      scheduler_(scheduler),
+      timetable_(std::make_unique<Timetable>(order)),
+      structure_(rules_.structure) {}
+
+RootOffice::RootOffice(RootOffice&&) noexcept = default;
+RootOffice::~RootOffice() = default;
+
 void RootOffice::note_profile(AgentId agent, Profile profile) {
   declared_[agent] = profile;
   for (std::uint32_t kind = 0; kind + 1 < profile.abilities.size(); kind++)
@@ -56,7 +69,7 @@ bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
   if (!has_whole_script(*job)) return false;
   if (!well_formed(job->tasks) || closed_.contains(job->job) || jobs_.size() >= kJobsMax) return false;
   latest_job_ = job;
-  return jobs_.try_emplace(job->job, Offer{owner, job}).second;
+  return jobs_.try_emplace(job->job, Offer{owner, job, offers_++}).second;
 }
 
 void RootOffice::note_closed(const ReportPtr& report) {
@@ -64,7 +77,7 @@ void RootOffice::note_closed(const ReportPtr& report) {
   jobs_.erase(job);
   closed_[job] = report;
   if (closed_.size() > kJobsMax) closed_.erase(closed_.begin());
-  ledgers_.erase(job), schedules_.erase(job);
+  ledgers_.erase(job), timetable_->forget(job);
   analysed_.erase(job);
   const TaskName first{job, 0}, end{job + 1, 0};
   holders_.erase(holders_.lower_bound(first), holders_.lower_bound(end));
@@ -119,18 +132,18 @@ std::vector<JobTask> RootOffice::all_tasks() const {
 
 /// Of a first job. A root that leads badly takes longer for each message.
 PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                                        const std::vector<AgentId>& plan,
-                                        const std::vector<Duration>& urgencies) const {
+                                        const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
+                                        const PredictionQueue& queue) const {
   PredictionFacts facts = facts_;
   facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
   std::uint32_t needed = 0;
   for (const JobTask& task : job.tasks) needed |= task.kind < rules_.roles.size() ? 1u << task.kind : 0;
   const std::uint32_t own = kinds_left_to_root(nodes, needed);
-  if (own == 0) return predict(epoch, job.job, job.tasks, nodes, facts, plan, urgencies);
+  if (own == 0) return predict(epoch, job.job, job.tasks, nodes, facts, plan, urgencies, queue);
   std::vector<OrgNode> with_working_root = nodes;
   with_working_root[0].skills |= own;
   rate(with_working_root);
-  return predict(epoch, job.job, job.tasks, with_working_root, facts, plan, urgencies);
+  return predict(epoch, job.job, job.tasks, with_working_root, facts, plan, urgencies, queue);
 }
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
@@ -184,7 +197,7 @@ void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& no
   const bool planned = std::exchange(planned_, false);  // then the plan has said it
   put_to_work(nodes);
   rate(nodes);
-  done_.clear(), schedules_.clear();
+  done_.clear(), timetable_->drop_schedules();
   for (OrgNode& node : nodes) {
     incumbency_.skills[node.holder] = node.skills;
     const auto known = held.find(node.position);
@@ -366,33 +379,38 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 }
 
 void RootOffice::forget_progress() {
-  ledgers_.clear(), schedules_.clear();
+  ledgers_.clear(), timetable_->clear();
   failures_.clear();
   holders_.clear(), repeated_.clear(), parked_.clear(), pushed_.clear();
   finished_.clear();
 }
 
 void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<OrgNode>& nodes, Team& team, Outbox& out) {
-  std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
   cover(epoch, nodes, false, out);
-  for (const auto& [id, offer] : jobs_) {
-    if (ledgers_.contains(id)) continue;
-    if (now.empty()) rate(now = nodes);
-    JobSchedule plan = plan_job(view, *offer.job, now);
-    std::vector<Duration> urgencies;
-    for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
-    TaskLedger& ledger =
-        ledgers_.emplace(id, TaskLedger(offer.owner, offer.job, true_time(view), std::move(urgencies))).first->second;
-    if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
-    out.emit(schedule(epoch, ledger, now, std::move(plan)));
-    out.emit(JobStarted{.epoch = epoch, .job = id});
-    release(view, epoch, ledger, team, out);
-  }
+  std::map<std::uint64_t, const Offer*> waiting;  // by arrival
+  for (const auto& [id, offer] : jobs_)
+    if (!ledgers_.contains(id)) waiting[offer.arrival] = &offer;
+  std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
+  if (!waiting.empty()) rate(now = nodes);
+  for (const auto& [arrival, offer] : waiting) begin_job(view, epoch, *offer, now, team, out);
+  for (const std::uint64_t id : timetable_->holding_back()) release(view, epoch, ledgers_.at(id), team, out);
+}
+
+void RootOffice::begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes,
+                           Team& team, Outbox& out) {
+  const std::uint64_t id = offer.job->job;
+  const TaskProgress progress = team.progress(view.now);
+  JobSchedule plan = open_ledger(view, offer, nodes, progress);
+  TaskLedger& ledger = ledgers_.at(id);
+  if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
+  out.emit(schedule(epoch, ledger, nodes, progress, std::move(plan)));
+  out.emit(JobStarted{.epoch = epoch, .job = id});
+  release(view, epoch, ledger, team, out);
 }
 
 /// Gives the tasks that are ready to the team; those that nobody can do end here.
 void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team& team, Outbox& out) {
-  for (std::vector<std::uint32_t> ready = ledger.take_ready(); !ready.empty(); ready = ledger.take_ready())
+  for (auto ready = timetable_->take_ready(ledger); !ready.empty(); ready = timetable_->take_ready(ledger))
     for (const std::uint32_t task : ready) {
       if (!uncovered(ledger.job().tasks[task].kind) || rules_.fallback != Fallback::report) {
         enqueue(view, epoch, ledger, task, team, out);
@@ -442,8 +460,9 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
   order.oldest = jobs_.begin()->first;
   const bool for_manager = rules_.fallback == Fallback::manager && !details_of(order.task).constrained();
   if (uncovered(order.task.kind)) order.kind = for_manager ? OrderKind::by_manager : OrderKind::by_anyone;
-  const auto planned = schedules_.find(order.name.job);
-  if (planned != schedules_.end() && task < planned->second.size()) order.only = planned->second[task];
+  order.only = timetable_->worker(order.name);
+  const OrderPosition position{timetable_->turn(order.name), timetable_->follows(order.name)};
+  if (position != OrderPosition()) order.position = position;
   if (auto& details = order.task.details; details && details->origin == TaskOrigin::review) {
     details->author = ledger.worker_of(details->creator);
   } else if (details && details->previous != kNoTask) {
@@ -459,8 +478,9 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
 }
 
 void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
-                             Outbox& out) const {
+                             Outbox& out) {
   for (const TaskLedger::Settled& each : settled) {
+    timetable_->note_settled({ledger.job().job, each.task});
     out.emit(TaskSettled{.epoch = epoch,
                          .job = ledger.job().job,
                          .task = each.task,

@@ -3,9 +3,12 @@
 #pragma once
 
 #include <algorithm>
+#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <vector>
 
 #include "core/protocol.hpp"
@@ -21,15 +24,15 @@ namespace conclave {
 /// Jobs that an elector remembers at most; an owner whose job is not taken offers it again.
 inline constexpr std::size_t kJobsMax = 1000;
 
+class Timetable;
+
 class RootOffice {
  public:
   /// Borrows the scheduler. Without one it schedules as `adaptive` does.
-  RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler = nullptr)
-      : rules_(std::move(rules)),
-        facts_(facts),
-        retries_(retries),
-        scheduler_(scheduler),
-        structure_(rules_.structure) {}
+  RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler = nullptr,
+             std::optional<JobOrder> order = {});
+  RootOffice(RootOffice&&) noexcept;
+  ~RootOffice();
 
   /// What has been seen of it counts more than what it claims.
   void note_profile(AgentId agent, Profile profile);
@@ -94,7 +97,7 @@ class RootOffice {
   void reopen(const View& view, const std::vector<OrgNode>& nodes, std::uint32_t ability);
   /// It is root no more.
   void forget_progress();
-  /// Begins with all jobs that wait: predicts, and gives their first tasks to the team.
+  /// Begins with all jobs that wait, oldest first: predicts, and gives their first tasks to the team.
   void begin_jobs(const View& view, Epoch epoch, const std::vector<OrgNode>& nodes, Team& team, Outbox& out);
   /// A task has ended. Whatever has come to its end by that is said.
   void settle(const View& view, Epoch epoch, const HierarchyResult& result, Team& team, Outbox& out);
@@ -119,21 +122,34 @@ class RootOffice {
   struct Offer {
     AgentId owner;
     HierarchyJobPtr job;
+    std::uint64_t arrival = 0;  ///< the number of offers before it
   };
+  void begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
+                 Outbox& out);
   std::vector<JobTask> all_tasks() const;
   JobPlan choose_plan(AgentId root, Epoch epoch) const;
   PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                              const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {}) const;
+                              const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {},
+                              const PredictionQueue& queue = {}) const;
   std::uint32_t needed_kinds() const;
   std::uint32_t kinds_left_to_root(const std::vector<OrgNode>& nodes, std::uint32_t needed) const;
   std::uint64_t result_bytes(const TaskLedger& ledger, std::uint32_t task) const;
 
   // root_office_scheduling.cpp
-  JobSchedule plan_job(const View& view, const HierarchyJob& job, const std::vector<OrgNode>& nodes) const;
+  using TaskFilter = std::function<bool(const TaskLedger&, std::uint32_t)>;
+  using TaskProgress = std::map<TaskName, Team::Progress>;
+  using Precedence = std::tuple<std::uint32_t, std::uint64_t, Duration>;  ///< a higher one goes first
+  Precedence precedence(const TaskLedger& ledger, std::uint32_t task) const;
+  Precedence least_precedence(const TaskLedger& ledger) const;
+  std::map<AgentId, Duration> backlog(const std::vector<OrgNode>& nodes, const TaskProgress& progress,
+                                      const TaskFilter& counts) const;
+  JobSchedule open_ledger(const View& view, const Offer& offer, const std::vector<OrgNode>& nodes,
+                          const TaskProgress& progress);
   PerformancePredicted schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                                JobSchedule plan);
+                                const TaskProgress& progress, JobSchedule plan);
   Duration blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
-  void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
+  void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
+                    const TaskFilter& is_ahead) const;
 
   // Vacant roles.
   std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes) const;
@@ -158,12 +174,14 @@ class RootOffice {
                Outbox& out) const;
   OrderPtr order_of(Epoch epoch, const TaskLedger& ledger, std::uint32_t task) const;
   void say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
-                   Outbox& out) const;
+                   Outbox& out);
 
   PlanningRules rules_;
   const PredictionFacts facts_;
   const std::uint32_t retries_;
   Scheduler* const scheduler_;
+  std::unique_ptr<Timetable> timetable_;  ///< of the jobs in `ledgers_`
+  std::uint64_t offers_ = 0;
   HierarchyJobPtr latest_job_;
   StructureKind structure_;      ///< as designed last
   std::set<std::uint32_t> far_;  ///< likewise: sites that have managers of their own
@@ -188,7 +206,6 @@ class RootOffice {
       observed_;  ///< likewise: abilities that were less than claimed
   std::vector<AgentId> unfit_;
   std::map<AgentId, std::uint32_t> done_;
-  std::map<std::uint64_t, std::vector<AgentId>> schedules_;  ///< by job: who should do each task, if that is planned
   std::map<TaskName, std::uint32_t> failures_;
   std::map<TaskName, AgentId> holders_;  ///< of results, with direct data
   std::set<TaskName> repeated_;          ///< settled, and executed again because the result is lost

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/root/root_office.hpp"
+#include "protocols/hierarchy/root/timetable.hpp"
 
 namespace conclave {
 
@@ -74,15 +75,14 @@ void RootOffice::resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team
 
 /// With a static schedule the workers of the successors are known, so the result need not wait for their other inputs.
 void RootOffice::push_result(const TaskLedger& ledger, const HierarchyResult& result, Outbox& out) {
-  const auto planned = schedules_.find(result.name.job);
-  if (planned == schedules_.end() || ledger.settled(result.name.task)) return;
+  if (ledger.settled(result.name.task)) return;
   const std::vector<JobTask>& tasks = ledger.job().tasks;
   std::vector<std::uint32_t> successors = ledger.successors_of(result.name.task);
   std::ranges::stable_sort(successors, std::greater(), [&](std::uint32_t task) { return ledger.urgency_of(task); });
   for (const std::uint32_t later : successors) {
-    const AgentId worker = later < planned->second.size() ? planned->second[later] : kNobody;
-    const auto input = std::ranges::find(tasks[later].after, result.name.task) - tasks[later].after.begin();
+    const AgentId worker = timetable_->worker({result.name.job, later});
     if (worker == kNobody || worker == result.worker || ledger.settled(later)) continue;
+    const auto input = std::ranges::find(tasks[later].after, result.name.task) - tasks[later].after.begin();
     const std::uint64_t bytes = bytes_taken(tasks, later, static_cast<std::size_t>(input));
     if (bytes <= kBulkBytes || !pushed_.emplace(result.name, worker).second) continue;
     HierarchyFetch fetch;

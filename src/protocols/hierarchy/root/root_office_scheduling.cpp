@@ -7,6 +7,7 @@
 #include "core/user_error.hpp"
 #include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
+#include "protocols/hierarchy/root/timetable.hpp"
 
 namespace conclave {
 
@@ -20,6 +21,14 @@ void check_schedule(const JobSchedule& schedule, const SchedulingProblem& proble
   };
   check_length(schedule.priorities.size(), "priorities");
   check_length(schedule.workers.size(), "workers");
+  check_length(schedule.starts.size(), "starts");
+  if (!schedule.starts.empty() && schedule.workers.empty())
+    throw UserError("the scheduler returned starts without workers; expected both, or no starts");
+  for (std::size_t task = 0; task < schedule.starts.size(); task++)
+    for (const std::uint32_t before : problem.tasks[task].after)
+      if (schedule.starts[task] < schedule.starts[before])
+        throw UserError(fmt::format("the scheduler starts task {} before its predecessor {}; expected no earlier start",
+                                    task, before));
   std::set<AgentId> allowed{kNobody};
   for (const SchedulingWorker& worker : problem.workers) allowed.insert(worker.agent);
   for (std::size_t task = 0; task < schedule.workers.size(); task++) {
@@ -30,35 +39,152 @@ void check_schedule(const JobSchedule& schedule, const SchedulingProblem& proble
   }
 }
 
+std::uint32_t lowest_priority(const HierarchyJob& job) {
+  std::uint32_t lowest = UINT32_MAX;
+  for (const JobTask& task : job.tasks) lowest = std::min(lowest, details_of(task).priority);
+  return lowest;
+}
+
+/// For how long tasks keep each worker busy.
+class BacklogEstimate {
+ public:
+  explicit BacklogEstimate(const std::vector<OrgNode>& nodes) : nodes_(nodes) {
+    for (const OrgNode& node : nodes) {
+      if (node.skills == 0) continue;
+      workforce_.add(node.holder, {0, node.skills, node.speed, node.paces}, Time(), node.cores, node.memory);
+      fastest_ = std::max(fastest_, static_cast<double>(node.speed));
+    }
+  }
+
+  void add_time(AgentId worker, Duration time) { core_seconds_[worker] += seconds(time); }
+  /// `worker` is kNobody if the task will be assigned online. `chain_flops` is the longest chain that it waits for.
+  void add_task(const JobTask& task, AgentId worker, double chain_flops) {
+    if (workforce_.has(worker)) {
+      const Workforce::Work work{task.flops, task.kind, true, &details_of(task)};
+      return add_time(worker, workforce_.time_on(worker, work) * details_of(task).cores);
+    }
+    unassigned_[task.kind] += static_cast<double>(task.flops);
+    chain_flops_ = std::max(chain_flops_, chain_flops);
+  }
+
+  /// The holders of a role share its unassigned work. While that waits for predecessors, they are free for other jobs.
+  std::map<AgentId, Duration> by_worker() const {
+    std::map<AgentId, double> shared;
+    for (const auto& [kind, flops] : unassigned_) {
+      double speed = 0;
+      std::vector<AgentId> holders;
+      for (const OrgNode& node : nodes_) {
+        if (kind < 32 ? !(node.skills >> kind & 1) : node.skills == 0) continue;
+        speed += static_cast<double>(workforce_.kind(node.holder).speed_at(kind)) * node.cores;
+        holders.push_back(node.holder);
+      }
+      for (const AgentId holder : holders) shared[holder] += flops / std::max(speed, 1.0);
+    }
+    std::map<AgentId, Duration> all;
+    for (const OrgNode& node : nodes_) {
+      const auto own = core_seconds_.find(node.holder);
+      const double time = (own == core_seconds_.end() ? 0 : own->second / node.cores) +
+                          std::max(0.0, shared[node.holder] - chain_flops_ / fastest_);
+      all[node.holder] = Duration(static_cast<std::int64_t>(std::min(time * 1e9, 1e18)));
+    }
+    return all;
+  }
+
+ private:
+  const std::vector<OrgNode>& nodes_;
+  Workforce workforce_;
+  double fastest_ = 1;
+  std::map<AgentId, double> core_seconds_;
+  std::map<std::uint32_t, double> unassigned_;  ///< flops, by kind
+  double chain_flops_ = 0;
+};
+
 }  // namespace
 
-/// Asks the scheduler. `priorities` of the answer is never empty, and fits a Duration.
-JobSchedule RootOffice::plan_job(const View& view, const HierarchyJob& job, const std::vector<OrgNode>& nodes) const {
+RootOffice::Precedence RootOffice::precedence(const TaskLedger& ledger, std::uint32_t task) const {
+  return {details_of(ledger.job().tasks[task]).priority, ~timetable_->turn({ledger.job().job, task}),
+          ledger.urgency_of(task)};
+}
+
+/// By worker: the time for the open tasks that `counts` selects.
+std::map<AgentId, Duration> RootOffice::backlog(const std::vector<OrgNode>& nodes, const TaskProgress& progress,
+                                                const TaskFilter& counts) const {
+  BacklogEstimate estimate(nodes);
+  std::vector<double> chain;  // by task: the flops of the longest open chain that ends with it
+  for (const auto& [id, ledger] : ledgers_) {
+    const std::vector<JobTask>& tasks = ledger.job().tasks;
+    chain.assign(tasks.size(), 0);
+    for (std::uint32_t task = 0; task < tasks.size(); task++) {
+      if (!ledger.exists(task) || ledger.settled(task) || !counts(ledger, task)) continue;
+      for (const std::uint32_t before : tasks[task].after) chain[task] = std::max(chain[task], chain[before]);
+      const auto given = progress.find({id, task});
+      given == progress.end() ? estimate.add_task(tasks[task], timetable_->worker({id, task}), chain[task])
+                              : estimate.add_time(given->second.worker, given->second.left);
+      chain[task] += static_cast<double>(tasks[task].flops);
+    }
+  }
+  return estimate.by_worker();
+}
+
+/// Asks the scheduler, enters the job into the ledgers and the timetable, and returns the scheduler's answer.
+JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const std::vector<OrgNode>& nodes,
+                                    const TaskProgress& progress) {
+  const HierarchyJob& job = *offer.job;
   SchedulingProblem problem = scheduling_problem(job.tasks, nodes, facts_);
   problem.job = job.job;
+  problem.open_jobs = ledgers_.size();
+  if (!ledgers_.empty()) {
+    const std::uint32_t priority = lowest_priority(job);
+    const auto busy = backlog(nodes, progress, [&](const TaskLedger& other, std::uint32_t task) {
+      return details_of(other.job().tasks[task]).priority >= priority;
+    });
+    for (SchedulingWorker& worker : problem.workers) worker.backlog = busy.at(worker.agent);
+  }
   JobSchedule plan;
   if (!problem.workers.empty()) plan = scheduler_ ? scheduler_->plan(problem) : tentative_heft(problem, kPlannedMost);
   check_schedule(plan, problem, view.roster);
-  if (plan.priorities.empty())
+  const bool has_priorities = !plan.priorities.empty();
+  if (!has_priorities)
     for (const Duration rank : upward_ranks(problem, facts_.speed.flops))
       plan.priorities.push_back(static_cast<std::uint64_t>(rank.count()));
-  for (std::uint64_t& priority : plan.priorities) priority = std::min<std::uint64_t>(priority, INT64_MAX);
+  const std::uint64_t most = INT64_MAX - plan.starts.size();  // leaves room for raise_to_order()
+  for (std::uint64_t& priority : plan.priorities) priority = std::min(priority, most);
+  raise_to_order(plan, job.tasks);
+  std::vector<Duration> urgencies;
+  urgencies.reserve(plan.priorities.size());
+  for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
+  const auto entry = ledgers_.try_emplace(job.job, offer.owner, offer.job, true_time(view), std::move(urgencies)).first;
+  timetable_->add(entry->second, has_priorities);
   return plan;
 }
 
-/// Adopts the static schedule unless it is optional and slower, and returns the prediction.
+/// Adopts the static schedule unless it is optional and slower, and returns the prediction. A job ends with its least
+/// urgent task, so it waits for all open tasks of other jobs that go before that one.
 PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                                          JobSchedule plan) {
+                                          const TaskProgress& progress, JobSchedule plan) {
   const HierarchyJob& job = *ledger.offered();
-  PerformancePredicted predicted = expect(epoch, job, nodes, plan.workers, ledger.urgencies());
+  const Precedence least = least_precedence(ledger);
+  const TaskFilter ahead = [&](const TaskLedger& other, std::uint32_t task) {
+    return &other != &ledger && precedence(other, task) >= least;
+  };
+  PredictionQueue queue{.follows = worker_order(plan, job.tasks)};
+  if (ledgers_.size() > 1) queue.backlog = backlog(nodes, progress, ahead);
+  PerformancePredicted predicted = expect(epoch, job, nodes, plan.workers, ledger.urgencies(), queue);
   if (!plan.workers.empty() && plan.only_if_faster) {
-    const PerformancePredicted online = expect(epoch, job, nodes, {}, ledger.urgencies());
+    const PerformancePredicted online = expect(epoch, job, nodes, {}, ledger.urgencies(), {.backlog = queue.backlog});
     if (online.makespan <= predicted.makespan) predicted = online, plan.workers.clear();
   }
-  if (!plan.workers.empty()) schedules_[job.job] = std::move(plan.workers);
-  add_queueing(predicted, ledger, nodes);
+  if (!plan.workers.empty()) timetable_->fix(job.job, std::move(plan), std::move(queue.follows));
+  add_queueing(predicted, ledger, nodes, ahead);
   if (ledgers_.size() > 1) predicted.upper = {};  // the bound is for a job that has the workers to itself
   return predicted;
+}
+
+RootOffice::Precedence RootOffice::least_precedence(const TaskLedger& ledger) const {
+  Precedence least = precedence(ledger, 0);
+  for (std::uint32_t task = 1; task < ledger.offered()->tasks.size(); task++)
+    least = std::min(least, precedence(ledger, task));
+  return least;
 }
 
 /// A job that overtakes others at the managers still waits at the workers, if these others keep all of them busy. With
@@ -66,12 +192,11 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
 /// larger than itself, it waits for the rest of a window too.
 Duration RootOffice::blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const {
   double own_flops = 0, speed = 0, cores = 0, overtaken = 0, waits = 0;
-  std::uint32_t priority = UINT32_MAX;
-  for (const JobTask& task : ledger.offered()->tasks)
-    own_flops += static_cast<double>(task.flops), priority = std::min(priority, details_of(task).priority);
+  const std::uint32_t priority = lowest_priority(*ledger.offered());
+  for (const JobTask& task : ledger.offered()->tasks) own_flops += static_cast<double>(task.flops);
   for (const OrgNode& node : nodes)
     if (node.skills != 0) cores += node.cores, speed += static_cast<double>(node.speed) * node.cores;
-  const Duration least = std::ranges::min(ledger.urgencies());
+  const Precedence least = least_precedence(ledger);
   for (const auto& [id, other] : ledgers_)
     for (std::uint32_t number = 0; speed > 0 && number < other.job().tasks.size(); number++) {
       const JobTask& task = other.job().tasks[number];
@@ -81,7 +206,7 @@ Duration RootOffice::blocking_time(const TaskLedger& ledger, const std::vector<O
       if (details.priority < priority) {
         const bool sliced = details.time_slice > Duration();
         overtaken += details.cores, waits += (sliced ? std::min(time, seconds(details.time_slice)) : time) / 2;
-      } else if (other.urgency_of(number) < least && static_cast<double>(task.flops) > own_flops) {
+      } else if (precedence(other, number) < least && static_cast<double>(task.flops) > own_flops) {
         overtaken += details.cores, waits += time * (facts_.limits.window - 0.5);
       }
     }
@@ -89,19 +214,13 @@ Duration RootOffice::blocking_time(const TaskLedger& ledger, const std::vector<O
   return Duration(static_cast<std::int64_t>(std::min(waits / overtaken * 1e9, 1e18)));
 }
 
-/// A job ends with its least urgent task, so it waits for all open tasks of other jobs that are at least as urgent.
+/// The forecast knows the backlog of the workers. The tasks that are ahead also need the root's link and processor.
 void RootOffice::add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger,
-                              const std::vector<OrgNode>& nodes) const {
-  const auto rank = [](const TaskLedger& of, std::uint32_t task) {
-    return std::pair(details_of(of.job().tasks[task]).priority, of.urgency_of(task));
-  };
-  auto least = rank(ledger, 0);
-  for (std::uint32_t task = 0; task < ledger.offered()->tasks.size(); task++)
-    least = std::min(least, rank(ledger, task));
+                              const std::vector<OrgNode>& nodes, const TaskFilter& is_ahead) const {
   TaskTotals ahead, own;
   for (const auto& [id, other] : ledgers_)
     for (std::uint32_t task = 0; task < other.job().tasks.size(); task++) {
-      if (!other.exists(task) || other.settled(task) || rank(other, task) < least) continue;
+      if (!other.exists(task) || other.settled(task) || (&other != &ledger && !is_ahead(other, task))) continue;
       (&other == &ledger ? own : ahead)
           .add(other.job().tasks[task].kind, other.job().tasks[task].flops, result_bytes(other, task));
     }

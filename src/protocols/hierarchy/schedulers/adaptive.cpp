@@ -28,8 +28,8 @@ const bool registered = SchedulerCatalog::add<AdaptiveScheduler>(
     {.name = "adaptive",
      .family = "hierarchy",
      .summary = "earliest finish time, or a HEFT schedule if that is predicted to be faster",
-     .about = "This is the default. The root computes a HEFT schedule only if all estimates are exact and the job is "
-              "small enough.",
+     .about = "This is the default. The root computes a HEFT schedule only if all estimates are exact, the job is "
+              "small enough and no other job is open. It takes the schedule's workers, but not its order.",
      .example = "hierarchy_member: { scheduler: { adaptive: { plan_up_to: 1000000 } } }"});
 
 }  // namespace

@@ -11,7 +11,8 @@ const bool registered = SchedulerCatalog::add<EarliestFinishScheduler>(
     {.name = "earliest_finish",
      .family = "hierarchy",
      .summary = "gives each ready task to the worker that should finish it first",
-     .about = "Ready tasks are taken by upward rank. A task waits for a fast worker if a slow one would finish later.",
+     .about = "The ready tasks of a job are taken by upward rank. A task waits for a fast worker if a slow one would "
+              "finish later.",
      .example = "hierarchy_member: { scheduler: earliest_finish }"});
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Heterogeneous Earliest Finish Time (Topcuoglu, Hariri, Wu 2002): every task gets its worker before the job starts.
+// Heterogeneous Earliest Finish Time (Topcuoglu, Hariri, Wu 2002): every task gets its worker and its start in advance.
 
 #include "protocols/hierarchy/heft.hpp"
 
@@ -19,7 +19,7 @@ class HeftScheduler final : public Scheduler {
   };
   HeftScheduler(const Options& options, const Deployment&) : insertion_(options.insertion) {}
 
-  JobSchedule plan(const SchedulingProblem& problem) override { return {.workers = plan_by_heft(problem, insertion_)}; }
+  JobSchedule plan(const SchedulingProblem& problem) override { return heft_schedule(problem, insertion_); }
 
  private:
   const bool insertion_;

@@ -1,6 +1,6 @@
-// Orders that a manager has assigned but not sent, because its link is full or their input is still in transit to the
-// same subordinate. They leave in the order of assignment. An order is examined again only if something that it
-// depends on has changed, so the end of a transfer does not cost a pass over all of them.
+// Orders that a manager has assigned but not sent, because its link is full, or their input or the order that they
+// follow is still in transit to the same subordinate. They leave in the order of assignment. An order is examined again
+// only if something that it depends on has changed, so the end of a transfer does not cost a pass over all of them.
 #pragma once
 
 #include <algorithm>
@@ -76,6 +76,7 @@ class PendingOrders {
       entry.indexed ? void(dependants_.insert(key)) : void(dependants_.erase(key));
     };
     apply(entry.order->name.task);
+    if (const std::uint32_t before = entry.order->follows().task; before != kNoTask) apply(before);
     for (const std::uint32_t input : entry.order->task.after) apply(input);
   }
 

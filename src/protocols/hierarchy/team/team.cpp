@@ -157,6 +157,13 @@ std::vector<TaskName> Team::held() const {
   return {all.begin(), all.end()};
 }
 
+std::map<TaskName, Team::Progress> Team::progress(Time now) const {
+  std::map<TaskName, Progress> all;
+  for (const auto& [agent, report] : reports_)
+    for (const auto& [name, given] : report.given) all[name] = {given.worker, given.left(now) * given.slots};
+  return all;
+}
+
 bool Team::all_joined() const {
   return std::all_of(reports_.begin(), reports_.end(), [](const auto& each) { return each.second.joined; });
 }

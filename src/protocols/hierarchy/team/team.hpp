@@ -4,8 +4,8 @@
 // workers, so that what waits can still go elsewhere; a task waits for a fast worker that has its fill rather than
 // going to a slow one that would be done much later.
 //
-// A task's priority comes before its urgency. Tasks of lower priorities do not count against its window, because it
-// overtakes them at the worker.
+// A task's priority comes first, then the turn of its job, then its urgency. Tasks of lower priorities do not count
+// against its window, because it overtakes them at the worker.
 //
 // What is late, and what another would have done much sooner, is given out a second time when nothing waits; the first
 // result counts. What is done is not late, however long its result travels.
@@ -20,6 +20,7 @@
 //   team_deadlines.cpp   overdue tasks, and which of them are offences
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <map>
 #include <set>
@@ -124,6 +125,12 @@ class Team {
   void withdraw(TaskName name);
   /// Waiting, given out, or taken over with those who have them; ascending.
   std::vector<TaskName> held() const;
+  struct Progress {
+    AgentId worker = kNobody;
+    Duration left{};  ///< of one core, for each core that the task reserves
+  };
+  /// The estimated progress of the tasks that are given out.
+  std::map<TaskName, Progress> progress(Time now) const;
   /// By worker: tasks that have waited for one before, since the organisation last changed. What waits for data does
   /// not count.
   const std::map<AgentId, std::uint32_t>& queued() const { return queued_; }
@@ -153,6 +160,9 @@ class Team {
     bool over = false;               ///< another has done it
     std::uint32_t slots = 1;         ///< cores of the worker that it reserves
     Duration resent_for{};           ///< of a task with calls: the time before `at` in which it was sent in vain
+
+    /// Of its work, by the estimate. A task that is late still needs some time.
+    Duration left(Time now) const { return std::clamp(due - now, takes / 8, takes); }
   };
   struct Shipment {
     AgentId to;
@@ -207,7 +217,7 @@ class Team {
     Duration expected{};  ///< of what it has done since its speed was last corrected
     Duration taken{};
   };
-  using Rank = std::tuple<std::uint32_t, std::uint64_t, TaskName>;  ///< priority and urgency, most first; name
+  using Rank = std::tuple<std::uint32_t, std::uint64_t, std::uint64_t, TaskName>;  ///< priority, turn, urgency, name
   using GivenTasks = std::map<TaskName, Given>;
 
   static constexpr std::uint32_t kKinds = 32;
@@ -223,7 +233,9 @@ class Team {
   }
 
   static std::uint32_t priority_of(const HierarchyDelegate& order) { return details_of(order.task).priority; }
-  static Rank rank_of(const HierarchyDelegate& order) { return {~priority_of(order), ~order.urgency, order.name}; }
+  static Rank rank_of(const HierarchyDelegate& order) {
+    return {~priority_of(order), order.turn(), ~order.urgency, order.name};
+  }
   /// Tasks of one class can go to the same workers: order kind, task kind, cores, memory, job of a table, author.
   using PlacementClass =
       std::tuple<OrderKind, std::uint32_t, std::uint32_t, std::uint64_t, std::optional<std::uint64_t>, AgentId>;

@@ -101,7 +101,7 @@ Workforce::Choice Team::soonest_overtaking(const View& view, const HierarchyDele
   for (const auto& [agent, report] : reports_)
     for (const auto& [name, given] : report.given) {
       WorkAhead& work = ahead[given.worker];
-      const Duration left = std::clamp(given.due - view.now, given.takes / 8, given.takes);
+      const Duration left = given.left(view.now);
       if (priority_of(*given.order) >= priority_of(order)) {
         work.equal_or_higher += left * given.slots;
         continue;

@@ -50,6 +50,9 @@ void Team::send_waiting(const View& view, Epoch epoch, Outbox& out) {
     if (given == report->second.given.end() || !given->second.waits) return Status::gone;
     const HierarchyDelegate& order = *given->second.order;
     if (any_coming(order, to)) return Status::waits_for_input;
+    const auto before = report->second.given.find(order.follows());
+    if (before != report->second.given.end() && (before->second.waits || before->second.transfer > 0))
+      return Status::waits_for_input;
     if (!link_free() && missing_bytes(order, to, true) > kBulkBytes) return Status::waits_for_link;
     given->second.at = view.now;
     hand_over(to, given->second, epoch, out);
@@ -90,6 +93,7 @@ void Team::arrived(const View& view, const WorkFinished& transfer, Epoch epoch, 
   const Shipment& shipment = known.mapped();
   const TaskName name = shipment.order->name;
   link_taken_ -= shipment.share;
+  leaving_.invalidate(shipment.to, name);
   for (const std::uint32_t before : shipment.order->task.after) {
     const auto result = results_.find({name.job, before});
     if (result == results_.end() || result->second.coming.erase(shipment.to) == 0) continue;

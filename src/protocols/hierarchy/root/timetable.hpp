@@ -1,0 +1,77 @@
+// The root's schedule of all open jobs: the order across jobs, and the static schedules within them.
+//
+// Across jobs, each task has a *turn*, and lower turns go first among the tasks of one priority. In order of arrival,
+// all tasks of a job share one turn. With fair shares, a turn is the task's start tag in fair queueing, with the work
+// of the owner's earlier tasks as its distance from the tag that was served last. Turns restart at 0 when no job is
+// open.
+//
+// Within a job, a static schedule gives a task its worker. If it has start times, the task also *follows* the one that
+// starts before it on that worker, and is held back until that one has gone to the team.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "protocols/hierarchy/root/ledger.hpp"
+#include "words/hierarchy/scheduler.hpp"
+
+namespace conclave {
+
+/// By task: the task of the same priority that starts before it on its worker, or kNoTask. Empty without start times.
+std::vector<std::uint32_t> worker_order(const JobSchedule& schedule, const std::vector<JobTask>& tasks);
+
+/// Raises the priority of each task above that of the task that follows it, so that managers keep the workers' order.
+void raise_to_order(JobSchedule& schedule, const std::vector<JobTask>& tasks);
+
+class Timetable {
+ public:
+  /// Without an `order`, jobs go by arrival unless their scheduler gives priorities.
+  explicit Timetable(std::optional<JobOrder> order) : order_(order) {}
+
+  /// Gives the tasks of a job their turns, and drops the optional schedules of the other jobs.
+  void add(const TaskLedger& ledger, bool has_priorities);
+  /// Adopts a static schedule. `follows` is its worker_order().
+  void fix(std::uint64_t job, JobSchedule schedule, std::vector<std::uint32_t> follows);
+  /// The tasks of all jobs are assigned online from now on. take_ready() returns those that were held back.
+  void drop_schedules();
+  void forget(std::uint64_t job) { jobs_.erase(job); }
+  void clear() { jobs_.clear(); }
+
+  // These require that the job has been added.
+  std::uint64_t turn(TaskName name) const;
+  /// kNobody if the task is assigned online.
+  AgentId worker(TaskName name) const;
+  std::uint32_t follows(TaskName name) const;
+  void note_settled(TaskName name);
+  /// The ready tasks of the ledger that may go to the team now. The others are held back for a later call.
+  std::vector<std::uint32_t> take_ready(TaskLedger& ledger);
+  /// The jobs that have tasks held back.
+  std::vector<std::uint64_t> holding_back() const;
+
+ private:
+  struct Job {
+    std::vector<std::uint64_t> turns;  ///< by task, or one for all
+    std::vector<AgentId> workers{};
+    bool optional = false;  ///< the schedule was chosen for the job alone
+    std::vector<std::uint32_t> follows{};
+    std::vector<std::uint32_t> followers{};  ///< the inverse
+    std::vector<bool> passed{};              ///< the task has gone to the team, or is settled
+    std::set<std::uint32_t> held{};          ///< ready, and behind a task that has not passed
+    std::vector<std::uint32_t> freed{};      ///< held until now
+  };
+
+  std::vector<std::uint64_t> fair_turns(const TaskLedger& ledger);
+  static void pass(Job& job, std::uint32_t task);
+  static void drop_schedule(Job& job);
+
+  const std::optional<JobOrder> order_;
+  std::map<std::uint64_t, Job> jobs_;
+  std::uint64_t arrivals_ = 0;
+  std::uint64_t served_ = 0;                      ///< the highest turn of a settled task
+  std::map<AgentId, std::uint64_t> owner_turns_;  ///< the turn after the last task of each owner
+};
+
+}  // namespace conclave
