@@ -19,6 +19,7 @@
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 #include "outcomes/hierarchy/job_changes.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
+#include "outcomes/hierarchy/occupation.hpp"
 #include "outcomes/hierarchy/task_executions.hpp"
 #include "outcomes/values.hpp"
 #include "words/hierarchy/events.hpp"
@@ -134,6 +135,7 @@ class HierarchyOutcome final : public Outcome {
     if (event.kind == EventKind::stopped) return on_stopped(event);
     if (event.kind == EventKind::restarted) return on_restarted(event);
     if (note_care(event)) return;
+    occupation_.observe(event);
     if (roster_.truthful(event.agent)) job_changes_.observe(*event.record);
     dispatch<ProfileDeclared, TaskAnalysed, StructureDesigned, RoleAssigned, RoleUnassigned, AssignmentCertified,
              PerformancePredicted, JobStarted, JobFinished, JobAccepted, TaskStarted, TaskFinished, TaskSettled,
@@ -366,6 +368,7 @@ class HierarchyOutcome final : public Outcome {
 
   void on_finished(const Event& event, const JobFinished& finished) {
     Job& job = jobs_[finished.job];
+    if (job.accepted && job.makespan) return;  // an outdated root ends it once more
     job.makespan = event.time - job.began.value_or(event.time - finished.makespan);
     job.attendance = attendance_.of_all(event.time) - job.attendance;
     job.completed = finished.completed, job.failed = finished.failed;
@@ -548,7 +551,7 @@ class HierarchyOutcome final : public Outcome {
                      {"roles_max", profile.roles_max},
                      {"roles_left", profile.roles_max - std::min(profile.roles_max, held)},
                      {"busy_ns", worked.count()},
-                     {"idle_ns", std::max(Duration(), attendance_.of(agent, end) - worked).count()}});
+                     {"idle_ns", std::max(Duration(), attendance_.of(agent, end) - occupation_.of(agent)).count()}});
     }
     return all;
   }
@@ -610,6 +613,7 @@ class HierarchyOutcome final : public Outcome {
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;
+  Occupation occupation_;
   JobChanges job_changes_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;

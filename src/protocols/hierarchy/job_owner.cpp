@@ -18,6 +18,7 @@
 #include "protocols/hierarchy/job_checks.hpp"
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 
 namespace conclave {
@@ -115,6 +116,7 @@ class JobOwner final : public Protocol {
         [&](const TimerFired& timer) { offer(timer.key.id, out); },
         [&](const Message& message) {
           if (const auto* report = message.body->as<HierarchyReport>()) hear(message.from, *report, out);
+          if (const auto* query = message.body->as<HierarchyJobQuery>()) answer(message.from, *query, out);
         },
         [&](const Restarted&) {
           for (const auto& [id, job] : open_) offer(id, out);
@@ -130,6 +132,7 @@ class JobOwner final : public Protocol {
     out.emit(JobSubmitted{.job = job.job, .tasks = job.tasks.size()});
     if (has_calls(job)) out.emit(ResultWanted{.task = task_key(rank_, number)});
     open_[id] = share(std::move(job));
+    latest_ = std::max(latest_, id);
     offer(id, out);
   }
 
@@ -138,6 +141,17 @@ class JobOwner final : public Protocol {
     if (job == open_.end()) return;
     out.multicast(electors_, job->second);
     pace_ ? out.set_timer_after_send({.id = id}, retry_) : out.set_timer({.id = id}, retry_);
+  }
+
+  /// From now on it refuses the reports of earlier terms, so the answer stays true until this root ends a job.
+  void answer(AgentId from, const HierarchyJobQuery& query, Outbox& out) {
+    if (std::ranges::find(electors_, from) == electors_.end() || query.epoch.term < known_.term) return;
+    known_ = std::max(known_, query.epoch);
+    HierarchyOpenJobs jobs;
+    jobs.epoch = query.epoch;
+    jobs.latest = std::max(latest_, query.latest);
+    for (const auto& [id, job] : open_) jobs.open.push_back(id);
+    out.send(from, share(std::move(jobs)));
   }
 
   void hear(AgentId from, const HierarchyReport& report, Outbox& out) {
@@ -181,6 +195,7 @@ class JobOwner final : public Protocol {
   const Stream draws_;
   std::vector<AgentId> electors_;
   std::map<std::uint64_t, HierarchyJobPtr> open_;
+  std::uint64_t latest_ = 0;  ///< the last job that it has submitted
   Epoch known_;
 };
 

@@ -55,7 +55,9 @@ void HierarchyMember::on_profile(const View& view, AgentId from, const Hierarchy
 
 void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out) {
   if (view.peers.contains(from) || (leads_ && office_.tell_again(from, job->job, known_, out))) return;
-  if (!office_.note_job(from, with_call_times(with_kinds_of(options_.roles, job)))) return;
+  const bool fresh = office_.note_job(from, with_call_times(with_kinds_of(options_.roles, job)));
+  if (leads_ && (fresh || !oversight_.on())) office_.ask_owners(view, known_, out);  // or at the next heartbeat
+  if (!fresh) return;
   if (!rooted()) return found(view, out);
   if (!place_.ready()) return;
   staffing_.waiting().empty() ? reconsider(view, out) : found(view, out);
@@ -64,6 +66,15 @@ void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobP
     office_.begin_jobs(view, known_, place_.nodes(), team_, out);
     close_jobs(view, out);
   }
+  give_out(view, out);
+}
+
+void HierarchyMember::on_open_jobs(const View& view, AgentId from, const HierarchyOpenJobs& answer, Outbox& out) {
+  if (!leads_) return;
+  office_.note_open_jobs(view, known_, from, answer, team_, out);
+  if (!placed() || (!place_.ready() && !place_.new_term())) return;
+  office_.begin_jobs(view, known_, place_.nodes(), team_, out);
+  close_jobs(view, out);
   give_out(view, out);
 }
 

@@ -24,6 +24,8 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
   out.emit(LeaderElected{.epoch = epoch});
   keep_lease(view, out);
   place_.forget_manager();
+  office_.doubt_jobs(options_.answer_within);
+  office_.ask_owners(view, known_, out);
   if (constitution_.empty()) {
     found(view, out);
   } else {
@@ -35,7 +37,7 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
     for (OrgNode& node : nodes) node.appointment = nullptr;
     office_.forget_all_but(nodes);  // the others may have crashed; those that live register again
     reorganise(view, std::move(nodes), "somebody else leads", view.self, out);
-    // The books are opened before the others say what is done.
+    // The office keeps the results of a job that waits for its owner's answer.
     office_.begin_jobs(view, known_, place_.nodes(), team_, out);
     for (const auto& [name, done] : labour_.all_done()) {
       team_.withdraw(name);

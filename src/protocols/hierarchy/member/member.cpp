@@ -43,6 +43,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/job_calls.hpp"
+#include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 
@@ -273,6 +274,7 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
     return on_superseded(view, from, *superseded, out);
   if (message.body->as<HierarchyJob>())
     return on_job(view, from, std::static_pointer_cast<const HierarchyJob>(message.body), out);
+  if (const auto* answer = message.body->as<HierarchyOpenJobs>()) return on_open_jobs(view, from, *answer, out);
   if (!elector(from)) return;
   if (const auto* constitution = message.body->as<HierarchyConstitution>()) {
     if (from == succession_.owner(constitution->epoch) && !(constitution->epoch < root_epoch_)) {

@@ -56,6 +56,7 @@ class HierarchyMember final : public Protocol {
   // formation.cpp
   void on_profile(const View& view, AgentId from, const HierarchyProfile& profile, Outbox& out);
   void on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out);
+  void on_open_jobs(const View& view, AgentId from, const HierarchyOpenJobs& answer, Outbox& out);
   void registration_over(const View& view, Outbox& out);
   void found(const View& view, Outbox& out);
   void admit(const View& view, Outbox& out);

@@ -2,6 +2,7 @@
 //
 //   order     a subordinate's heartbeat does not list the task, although the order has had time to arrive
 //   charter   the subordinate has not joined, and is silent or its answer was lost
+//   query     an owner has not told the elected root which of its jobs are open
 //   loan      the peer has not returned a result
 //   locate    a task still lacks an input from another worker
 //   recall    heartbeats go on listing a task that is settled (failure_handling.cpp)
@@ -30,6 +31,7 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   if (options_.speculate && (!teams_ || leads_team(place_.nodes()))) team_.dispatch_again(view, place_.epoch(), out);
   exchange_.repeat(view, oversight_.beat() * kBeatsPerRetry + send_queue_.recent_delay(), place_.epoch(), out);
   retransmit_charters(view, out);
+  if (leads_) office_.ask_owners(view, known_, out);
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;
   if (place_.homeless()) declare(out);
   if (options_.data == DataPath::direct)

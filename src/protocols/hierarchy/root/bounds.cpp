@@ -115,7 +115,7 @@ class UpperBound {
         if (may_do(node, kind)) slowest_[kind] = std::max(slowest_[kind], 1 / speed_at(node, kind));
   }
 
-  /// All tasks in turn, each on the slowest qualified worker. It holds for any order, because some task always advances.
+  /// All tasks in turn, each on the slowest qualified worker. It holds for any order, since some task always advances.
   double seconds_in_turn() const {
     // A task may be lent to another team. A long one is computed in pieces, each of which ends with an input.
     const double trips = seconds(limits_.hop) * (2 * levels_ + 2 + (facts_.direct_data ? 3 : 0));
@@ -251,7 +251,8 @@ Duration most_makespan(const std::vector<JobTask>& tasks, const std::vector<OrgN
   const auto works = [](const OrgNode& node) { return node.skills != 0; };
   if (nodes.size() == 1 ? !works(nodes[0]) : std::none_of(nodes.begin() + 1, nodes.end(), works)) return {};
   const UpperBound bound(tasks, nodes, facts, planned);
-  return whole_nanoseconds(std::min(bound.seconds_in_turn(), ordered ? kUnlimited : bound.seconds_most())) + Duration(1);
+  const double most = std::min(bound.seconds_in_turn(), ordered ? kUnlimited : bound.seconds_most());
+  return whole_nanoseconds(most) + Duration(1);
 }
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 #include "core/clock.hpp"
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
+#include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
 #include "words/hierarchy/bound_events.hpp"
@@ -46,6 +47,7 @@ RootOffice::RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t
       retries_(retries),
       scheduler_(scheduler),
       timetable_(std::make_unique<Timetable>(order)),
+      owner_check_(std::make_unique<OwnerCheck>()),
       structure_(rules_.structure) {}
 
 RootOffice::RootOffice(RootOffice&&) noexcept = default;
@@ -66,8 +68,9 @@ void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
 }
 
 bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
+  owner_check_->note_offer(owner);
   if (!has_whole_script(*job)) return false;
-  if (!well_formed(job->tasks) || closed_.contains(job->job) || jobs_.size() >= kJobsMax) return false;
+  if (!well_formed(job->tasks) || closed(job->job) || jobs_.size() >= kJobsMax) return false;
   latest_job_ = job;
   return jobs_.try_emplace(job->job, Offer{owner, job, offers_++}).second;
 }
@@ -75,8 +78,8 @@ bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
 void RootOffice::note_closed(const ReportPtr& report) {
   const std::uint64_t job = report->job;
   jobs_.erase(job);
-  closed_[job] = report;
-  if (closed_.size() > kJobsMax) closed_.erase(closed_.begin());
+  if (closed_.insert_or_assign(job, report).second) closed_order_.push_back(job);
+  if (closed_.size() > kJobsMax) closed_.erase(closed_order_.front()), closed_order_.pop_front();
   ledgers_.erase(job), timetable_->forget(job);
   analysed_.erase(job);
   const TaskName first{job, 0}, end{job + 1, 0};
@@ -93,6 +96,36 @@ bool RootOffice::tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbo
   again.epoch = epoch;
   out.send(owner, share(std::move(again)));
   return true;
+}
+
+bool RootOffice::closed(std::uint64_t job) const {
+  return closed_.contains(job) || owner_check_->ended(job);
+}
+
+void RootOffice::doubt_jobs(Duration patience) {
+  owner_check_->begin(patience);
+}
+
+void RootOffice::ask_owners(const View& view, Epoch epoch, Outbox& out) {
+  if (ledgers_.size() >= jobs_.size()) return;
+  std::map<AgentId, std::uint64_t> latest;
+  for (const auto& [id, offer] : jobs_) latest[offer.owner] = id;
+  for (const auto& [owner, id] : latest) owner_check_->ask(view, epoch, owner, id, out);
+}
+
+void RootOffice::note_open_jobs(const View& view, Epoch epoch, AgentId owner, const HierarchyOpenJobs& answer,
+                                Team& team, Outbox& out) {
+  if (answer.epoch.term != epoch.term || !owner_check_->note_answer(owner, answer)) return;
+  for (const std::uint64_t job : answer.open) tell_again(owner, job, epoch, out);
+  for (auto job = jobs_.begin(); job != jobs_.end();) {
+    if (ledgers_.contains(job->first) || !owner_check_->ended(job->first)) {
+      ++job;
+      continue;
+    }
+    team.forget(view, job->first);
+    analysed_.erase(job->first);
+    job = jobs_.erase(job);
+  }
 }
 
 bool RootOffice::needs_no_worker(TaskName name) const {
@@ -380,6 +413,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 
 void RootOffice::forget_progress() {
   ledgers_.clear(), timetable_->clear();
+  for (auto& [id, offer] : jobs_) offer.early.clear();
   failures_.clear();
   holders_.clear(), repeated_.clear(), parked_.clear(), pushed_.clear();
   finished_.clear();
@@ -387,17 +421,17 @@ void RootOffice::forget_progress() {
 
 void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<OrgNode>& nodes, Team& team, Outbox& out) {
   cover(epoch, nodes, false, out);
-  std::map<std::uint64_t, const Offer*> waiting;  // by arrival
-  for (const auto& [id, offer] : jobs_)
-    if (!ledgers_.contains(id)) waiting[offer.arrival] = &offer;
+  std::map<std::uint64_t, Offer*> waiting;  // by arrival
+  for (auto& [id, offer] : jobs_)
+    if (!ledgers_.contains(id) && owner_check_->passed(view.roster, offer.owner)) waiting[offer.arrival] = &offer;
   std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
   if (!waiting.empty()) rate(now = nodes);
   for (const auto& [arrival, offer] : waiting) begin_job(view, epoch, *offer, now, team, out);
   for (const std::uint64_t id : timetable_->holding_back()) release(view, epoch, ledgers_.at(id), team, out);
 }
 
-void RootOffice::begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes,
-                           Team& team, Outbox& out) {
+void RootOffice::begin_job(const View& view, Epoch epoch, Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
+                           Outbox& out) {
   const std::uint64_t id = offer.job->job;
   const TaskProgress progress = team.progress(view.now);
   JobSchedule plan = open_ledger(view, offer, nodes, progress);
@@ -406,6 +440,10 @@ void RootOffice::begin_job(const View& view, Epoch epoch, const Offer& offer, co
   out.emit(schedule(epoch, ledger, nodes, progress, std::move(plan)));
   out.emit(JobStarted{.epoch = epoch, .job = id});
   release(view, epoch, ledger, team, out);
+  for (const auto& [task, result] : std::exchange(offer.early, {})) {
+    team.withdraw(result.name);
+    settle(view, epoch, result, team, out);
+  }
 }
 
 /// Gives the tasks that are ready to the team; those that nobody can do end here.
@@ -503,7 +541,11 @@ void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::v
 
 void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& result, Team& team, Outbox& out) {
   const auto known = ledgers_.find(result.name.job);
-  if (known == ledgers_.end()) return;
+  if (known == ledgers_.end()) {
+    if (const auto offer = jobs_.find(result.name.job); offer != jobs_.end() && result.completed)
+      offer->second.early.try_emplace(result.name.task, result);
+    return;
+  }
   TaskLedger& ledger = known->second;
   if (facts_.direct_data) note_holder(epoch, ledger, result, team, out);
   if (ledger.settled(result.name.task) || (!result.completed && !ledger.exists(result.name.task))) return;

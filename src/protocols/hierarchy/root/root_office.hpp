@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -24,7 +25,9 @@ namespace conclave {
 /// Jobs that an elector remembers at most; an owner whose job is not taken offers it again.
 inline constexpr std::size_t kJobsMax = 1000;
 
+class OwnerCheck;
 class Timetable;
+struct HierarchyOpenJobs;
 
 class RootOffice {
  public:
@@ -47,6 +50,14 @@ class RootOffice {
   void note_closed(const ReportPtr& report);
   /// Tells the owner again, if that is a job that is over. False if it is not.
   bool tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbox& out) const;
+  /// It has been elected, so an owner's jobs wait until that owner has said which are open. `patience` is the time
+  /// before a query is repeated.
+  void doubt_jobs(Duration patience);
+  /// Sends the queries that are due.
+  void ask_owners(const View& view, Epoch epoch, Outbox& out);
+  /// Drops the jobs that have ended, and repeats the reports that the owner lacks.
+  void note_open_jobs(const View& view, Epoch epoch, AgentId owner, const HierarchyOpenJobs& answer, Team& team,
+                      Outbox& out);
   bool has_jobs() const { return !jobs_.empty(); }
   /// Between jobs it plans for the latest one.
   bool can_plan() const { return latest_job_ != nullptr; }
@@ -101,7 +112,7 @@ class RootOffice {
   void begin_jobs(const View& view, Epoch epoch, const std::vector<OrgNode>& nodes, Team& team, Outbox& out);
   /// A task has ended. Whatever has come to its end by that is said.
   void settle(const View& view, Epoch epoch, const HierarchyResult& result, Team& team, Outbox& out);
-  bool closed(std::uint64_t job) const { return closed_.contains(job); }
+  bool closed(std::uint64_t job) const;
   /// True if the task of an open job needs no worker now: it is settled, or it waits for a lost input.
   bool needs_no_worker(TaskName name) const;
   /// Has the inputs of a task sent to its worker, or computed again if they are lost.
@@ -123,8 +134,9 @@ class RootOffice {
     AgentId owner;
     HierarchyJobPtr job;
     std::uint64_t arrival = 0;  ///< the number of offers before it
+    std::map<std::uint32_t, HierarchyResult> early{};  ///< by task: results that came before its owner's answer
   };
-  void begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
+  void begin_job(const View& view, Epoch epoch, Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
                  Outbox& out);
   std::vector<JobTask> all_tasks() const;
   JobPlan choose_plan(AgentId root, Epoch epoch) const;
@@ -181,6 +193,7 @@ class RootOffice {
   const std::uint32_t retries_;
   Scheduler* const scheduler_;
   std::unique_ptr<Timetable> timetable_;  ///< of the jobs in `ledgers_`
+  std::unique_ptr<OwnerCheck> owner_check_;
   std::uint64_t offers_ = 0;
   HierarchyJobPtr latest_job_;
   StructureKind structure_;      ///< as designed last
@@ -191,6 +204,7 @@ class RootOffice {
   std::map<std::uint64_t, Offer> jobs_;          ///< not over
   std::map<std::uint64_t, ReportPtr> closed_;    ///< the last kJobsMax
   std::map<std::uint64_t, TaskLedger> ledgers_;  ///< of those that this root has begun
+  std::deque<std::uint64_t> closed_order_;       ///< of `closed_`, oldest first
   std::vector<ReportPtr> finished_;
   std::set<std::uint64_t> analysed_;
   bool planned_ = false;  ///< a plan has been made and not enacted

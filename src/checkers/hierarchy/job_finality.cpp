@@ -1,0 +1,101 @@
+// Finality: a job that its owner has accepted stays finished. No root of the accepted term or a later one begins it
+// again, so none of its tasks is ordered, executed or paid for anew.
+//
+// What was ordered earlier cannot always be stopped: a speculative copy whose recall is on its way, or the work of a
+// member or an outdated root that is cut off. Such executions are counted, and `copies_most` limits them. In the
+// pipeline, a member pays for a task in the step in which it finishes it, so this count covers payments.
+
+#include <fmt/core.h>
+
+#include <map>
+#include <optional>
+#include <set>
+#include <tuple>
+
+#include "checkers/job_name.hpp"
+#include "checkers/violation.hpp"
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "words/hierarchy/events.hpp"
+
+namespace conclave {
+namespace {
+
+class JobFinality final : public Checker {
+ public:
+  struct Options {
+    std::optional<std::uint32_t> copies_most;
+    static const ParamTable& params() {
+      static const auto table =
+          Params<Options>().add("copies_most", &Options::copies_most,
+                                "maximum number of executions that were ordered before their job was accepted, and "
+                                "start or finish after it; unlimited by default");
+      return table;
+    }
+  };
+
+  JobFinality(const Options& options, const RunFacts& facts)
+      : roster_(facts.roster), copies_most_(options.copies_most) {}
+
+  void observe(const Event& event) override {
+    if (!roster_.truthful(event.agent) || violation_) return;
+    dispatch<JobAccepted, JobStarted, TaskStarted, TaskFinished>(
+        *event.record, Overload{
+                           [&](const JobAccepted& job) {
+                             accepted_.try_emplace(job.job, Acceptance{job.epoch.term, event});
+                           },
+                           [&](const JobStarted& job) { on_started(event, job); },
+                           [&](const TaskStarted& task) { on_execution(event, task.job, task.task, "starts"); },
+                           [&](const TaskFinished& task) { on_execution(event, task.job, task.task, "finishes"); },
+                       });
+  }
+
+  Verdict conclude(const RunEnd&) override {
+    if (violation_) return violation_.verdict(accepted_.size());
+    if (accepted_.empty()) return {false, "no job has been accepted", 0};
+    return {true,
+            fmt::format("{} accepted jobs stayed finished; {} copies of their tasks ran afterwards", accepted_.size(),
+                        copies_.size()),
+            accepted_.size()};
+  }
+
+ private:
+  struct Acceptance {
+    std::uint64_t term = 0;
+    EventPlace place;
+  };
+
+  void on_started(const Event& event, const JobStarted& started) {
+    const auto job = accepted_.find(started.job);
+    if (job != accepted_.end() && started.epoch.term >= job->second.term) fail(event, "begins", started.job);
+  }
+
+  void on_execution(const Event& event, std::uint64_t job, std::uint32_t task, std::string_view verb) {
+    if (!accepted_.contains(job)) return;
+    copies_.emplace(job, task, event.agent);
+    if (copies_most_ && copies_.size() > *copies_most_) fail(event, fmt::format("{} task {} of", verb, task), job);
+  }
+
+  void fail(const Event& event, std::string_view action, std::uint64_t job) {
+    const EventPlace& accepted = accepted_.at(job).place;
+    violation_.note(
+        roster_, event,
+        fmt::format("{} {}, accepted at {:.6f} s, again", action, job_name(roster_, job), seconds(accepted.time)),
+        {{accepted.agent}, {{"job", job}}, {accepted}});
+  }
+
+  const Roster& roster_;
+  const std::optional<std::uint32_t> copies_most_;
+  std::map<std::uint64_t, Acceptance> accepted_;
+  std::set<std::tuple<std::uint64_t, std::uint32_t, AgentId>> copies_;  ///< job, task and worker
+  Violation violation_;
+};
+
+const bool registered =
+    CheckerCatalog::add<JobFinality>({.name = "job_finality",
+                                      .family = "hierarchy",
+                                      .summary = "an accepted job is not begun, executed or paid for again",
+                                      .traits = {.checker = {.property = PropertyKind::safety}}});
+
+}  // namespace
+}  // namespace conclave

@@ -1,0 +1,40 @@
+// An elector may have missed the end of a job, and an offer may arrive after it. So an elected root begins an owner's
+// jobs only after that owner has told it which are open (owner_messages.hpp). The first root needs no such check.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+
+#include "core/protocol.hpp"
+#include "protocols/hierarchy/owner_messages.hpp"
+
+namespace conclave {
+
+class OwnerCheck {
+ public:
+  /// The member has been elected. `patience` is the time before the first repetition of a query.
+  void begin(Duration patience);
+  /// True if the owner's jobs may begin. Owners with other protocols than `job_owner` are not asked.
+  bool passed(const Roster& roster, AgentId owner) const;
+  /// True if the job's owner has said that it has ended.
+  bool ended(std::uint64_t job) const;
+
+  /// Sends a query if one is due. The interval doubles, because the owner may be gone for ever.
+  void ask(const View& view, Epoch epoch, AgentId owner, std::uint64_t latest, Outbox& out);
+  /// The owner is alive, so the interval starts anew.
+  void note_offer(AgentId owner);
+  /// False if the owner has not been asked, or has answered already.
+  bool note_answer(AgentId owner, const HierarchyOpenJobs& answer);
+
+ private:
+  struct Owner {
+    Time asked;
+    Duration wait{};  ///< until the next query; 0 before the first
+    std::optional<HierarchyOpenJobs> answer{};
+  };
+  std::optional<Duration> patience_;  ///< empty until the member is elected
+  std::map<AgentId, Owner> owners_;
+};
+
+}  // namespace conclave
