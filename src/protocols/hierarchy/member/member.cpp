@@ -44,6 +44,7 @@
 
 #include "core/group_stack.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
+#include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 
@@ -96,7 +97,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
               {options.latency, options.message_cost, bandwidth_of(options), options.speed,
                options.data == DataPath::direct, options.all_cores,
                prediction_limits(options, deployment, scheduler_->chooses())},
-              options.retries, scheduler_.get()),
+              options.retries, scheduler_.get(), options.job_order),
       root_(succession_.electors().front()),
       staffing_(options.calm) {}
 
@@ -274,6 +275,7 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
     return on_superseded(view, from, *superseded, out);
   if (message.body->as<HierarchyJob>())
     return on_job(view, from, std::static_pointer_cast<const HierarchyJob>(message.body), out);
+  if (const auto* answer = message.body->as<HierarchyOpenJobs>()) return on_open_jobs(view, from, *answer, out);
   if (!elector(from)) return;
   if (const auto* constitution = message.body->as<HierarchyConstitution>()) {
     if (from == succession_.owner(constitution->epoch) && !(constitution->epoch < root_epoch_)) {
