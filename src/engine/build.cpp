@@ -267,9 +267,12 @@ std::string key_of(const Value& answer) {
 
 ProtocolCatalog::Chosen with_answer(const ProtocolCatalog::Chosen& protocol, const Value& answer) {
   Value options = protocol.options;
-  for (const Value::Entry& told : answer.entries)
+  const std::vector<std::string> names = find_component(ProtocolKind::kName, protocol.name)->params->names();
+  for (const Value::Entry& told : answer.entries) {
+    if (std::find(names.begin(), names.end(), told.key) == names.end()) continue;
     if (const Value* said = options.find(told.key); !said || said->kind == Value::Kind::null)
       options.set(told.key, told.value);
+  }
   Diagnostics none;
   return ProtocolCatalog::configure(protocol.name, options, none);
 }

@@ -320,7 +320,7 @@ OF_COMPONENT = {
     "auctioneer": [*AUCTIONS, auction(auctioneer={"tasks": [{"operations": "5Gf"}]}),
                    with_twin(auction(), "bidder"), model_auction()],
     "bidder": [*AUCTIONS, model_auction()],
-    "cbba": [bundles(), bundles([cut("bidder[0]", "0s", "1s")]), bundles(travel="tour"),
+    "cbba": [bundles(), bundles([cut("bidder[0]", "0s", "1s")]), bundles(travel="tour", operations="100Mf"),
              bundles(tasks=[{"name": "a"}], costs=[["a", "other"], *["1 200"] * 4]),
              bundles(members=[{}] * 4), bundles(members=[{}] * 4, travel="tour"),
              bundles(star={"bandwidth": "100kbps"}, round="1ms"),

@@ -172,16 +172,10 @@ class CbbaBundles final : public Checker, public TcpStalls {
     for (const auto& [id, member] : members) {
       if (!member.begun || !member.agreed || member.agreed->tasks.size() >= member.begun->capacity) continue;
       for (std::size_t task = 0; task < member.begun->worth.scores.size(); task++)
-        if (wants(member, task) && !holders.contains(task + 1) && !taken_elsewhere(id, task + 1))
+        if (member.begun->worth.scores[task] > 0 && !holders.contains(task + 1) && !taken_elsewhere(id, task + 1))
           fail(fmt::format("nobody has task {}, which {} wants and has room for", task + 1, roster_.name(id)),
                {{id}, {{"task", task + 1}}, {member.said}});
     }
-  }
-
-  /// Whether the task would add anything to what it has.
-  static bool wants(const Member& member, std::size_t task) {
-    const BundleWorth& worth = member.begun->worth;
-    return worth.scores[task] > 0 && worth.best_insertion(member.agreed->route(), task).gain > 0;
   }
 
   bool taken_elsewhere(AgentId id, std::uint64_t task) const {

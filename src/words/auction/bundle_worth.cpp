@@ -1,5 +1,6 @@
 #include "words/auction/bundle_worth.hpp"
 
+#include <algorithm>
 #include <numeric>
 
 #include "core/distribution.hpp"
@@ -13,14 +14,14 @@ Duration Journey::between(const Place& from, const Place& to) const {
 std::vector<Duration> BundleWorth::arrivals(const TaskRoute& route) const {
   std::vector<Duration> times(route.size());
   if (!journey) return times;
-  Duration now{};
+  Duration now = journey->work ? journey->work->backlog : Duration();
   Place here = journey->home;
   for (std::size_t i = 0; i < route.size(); i++) {
     const Place& next = journey->places[route[i]];
     now += journey->between(here, next);
     times[i] = now;
     here = journey->shuttle ? journey->home : next;
-    now += journey->between(next, here);
+    now = std::min(now + journey->work_at(route[i]) + journey->between(next, here), kLongestDuration);
   }
   return times;
 }

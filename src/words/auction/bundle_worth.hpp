@@ -1,6 +1,7 @@
 // What a bundle of tasks is worth to an agent that does one after the other. Without a journey each task has its score,
 // whatever else is done. With one it has to be reached, and what is reached later is worth less: the time-discounted
-// reward of Choi, Brunet, How (IEEE Transactions on Robotics 25, 2009), score * 2 ^ -(time / half_life).
+// reward of Choi, Brunet, How (IEEE Transactions on Robotics 25, 2009), score * 2 ^ -(time / half_life). The time is
+// that of the arrival: it includes the agent's backlog, and the travel and the work for the earlier tasks of the route.
 //
 // Greedy algorithms such as CBBA live on diminishing marginal gain: a task adds less to a larger bundle.
 //
@@ -16,18 +17,33 @@
 
 namespace conclave {
 
+/// The time that an agent needs besides its travel.
+struct JourneyWork {
+  Duration backlog{};           ///< until it can set out
+  std::vector<Duration> tasks;  ///< as `places`
+  static void fields(auto& self, auto& field) {
+    field("backlog", self.backlog);
+    field("tasks", self.tasks);
+  }
+};
+
 struct Journey {
   Place home;
   std::vector<Place> places;  ///< of the tasks
   Duration crossing{};        ///< time for a way as long as the unit of places
   Duration half_life{};       ///< a task that is reached so much later is worth half
   bool shuttle = false;       ///< home after each task
+  std::optional<JourneyWork> work{};
   static void fields(auto& self, auto& field) {
     field("home", self.home);
     field("places", self.places);
     field("crossing", self.crossing);
     field("half_life", self.half_life);
     field("shuttle", self.shuttle);
+    optional_part(field, "work", self.work);
+  }
+  Duration work_at(std::size_t task) const {
+    return work && task < work->tasks.size() ? work->tasks[task] : Duration();
   }
   Duration between(const Place& from, const Place& to) const;
 };

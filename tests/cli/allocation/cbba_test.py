@@ -1,6 +1,9 @@
 """CBBA over an overlay, with a workload, and with agents that stay silent."""
 
+import itertools
 import json
+import math
+import random
 import unittest
 
 from auction_faults_test import AuctionTest
@@ -25,6 +28,95 @@ def greedy(costs, capacity):
         if len(bundles[agent]) < capacity and not any(task in bundle for bundle in bundles):
             bundles[agent].append(task)
     return bundles
+
+
+class Fleet:
+    """Robots on unequal hosts, and the time-discounted reward of Choi, Brunet and How in floating point."""
+    HALF_LIFE = 20
+    SPEEDS = (1, 4, 0.5)
+
+    def __init__(self, seed, shuttle):
+        rng = random.Random(seed)
+        self.shuttle = shuttle
+        self.homes = [(rng.randint(0, 9), rng.randint(0, 9)) for _ in self.SPEEDS]
+        self.places = [(rng.randint(0, 9), rng.randint(0, 9)) for _ in range(5)]
+        self.work = [rng.randint(5, 40) for _ in self.places]
+        self.costs = [[rng.randint(1, 3000) / 100 for _ in self.places] for _ in self.homes]
+
+    def platform(self):
+        hosts = "".join(f'<host id="h{rank}" speed="{speed}Gf"/>' for rank, speed in enumerate(self.SPEEDS))
+        routes = "".join(f'<route src="h{a}" dst="h{b}"><link_ctn id="l"/></route>' for a, b in ((0, 1), (0, 2), (1, 2)))
+        return ('<?xml version="1.0"?><!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd"><platform version="4.1">'
+                f'<zone id="z" routing="Full">{hosts}<link id="l" bandwidth="1Gbps" latency="1ms"/>{routes}</zone></platform>')
+
+    def options(self):
+        return json.dumps({"tasks": [{"x": x, "y": y, "operations": f"{work}Gf"} for (x, y), work in zip(self.places, self.work)],
+                           "members": [{"x": x, "y": y} for x, y in self.homes], "costs": self.costs, "capacity": 3,
+                           "travel": "shuttle" if self.shuttle else "tour", "crossing": "1s",
+                           "half_life": f"{self.HALF_LIFE}s"})[1:-1]
+
+    def arrivals(self, robot, route):
+        now, here = 0, self.homes[robot]
+        for task in route:
+            way = math.dist(here, self.places[task])
+            yield now + way
+            now += way * (1 + self.shuttle) + self.work[task] / self.SPEEDS[robot]
+            here = here if self.shuttle else self.places[task]
+
+    def reward(self, robot, route):
+        return sum((100 - self.costs[robot][task]) * 0.5 ** (time / self.HALF_LIFE)
+                   for task, time in zip(route, self.arrivals(robot, route)))
+
+    def sequential_greedy(self):
+        routes = [[] for _ in self.homes]
+        for _ in self.places:
+            longer = [(robot, route[:at] + [task] + route[at:]) for robot, route in enumerate(routes) if len(route) < 3
+                      for task in set(range(len(self.places))).difference(*routes) for at in range(len(route) + 1)]
+            robot, route = max(longer, key=lambda each: self.reward(*each) - self.reward(each[0], routes[each[0]]))
+            routes[robot] = route
+        return routes
+
+    def optimum(self):
+        def best(robot, owners):
+            tasks = [task for task, owner in enumerate(owners) if owner == robot]
+            return max(self.reward(robot, route) for route in itertools.permutations(tasks, min(3, len(tasks))))
+        return max(sum(best(robot, owners) for robot in range(3)) for owners in itertools.product(range(3), repeat=5))
+
+
+class Scores(AuctionTest):
+    def test_value_optimum_and_times_are_those_of_the_paper(self):
+        for seed, shuttle in itertools.product(range(4), (True, False)):
+            with self.subTest(seed=seed, shuttle=shuttle):
+                fleet = Fleet(seed, shuttle)
+                self.write("fleet.xml", fleet.platform())
+                text = robots(3, fleet.options(), stop_at="10min").replace("star: { hosts: 3 }", "file: fleet.xml")
+                result = self.simulate(text)["outcome"]["bundles"]
+                routes = [[task - 1 for task in robot["tasks"]] for robot in result["bundles"]]
+                if shuttle:  # the paper's Theorem 1 requires diminishing marginal gain
+                    self.assertEqual(fleet.sequential_greedy(), routes)
+                self.assertAlmostEqual(sum(fleet.reward(*each) for each in enumerate(routes)), result["value"], delta=1e-4)
+                self.assertAlmostEqual(fleet.optimum(), result["optimum"], delta=1e-4)
+                for robot, route in enumerate(routes):
+                    for expected, piece in zip(fleet.arrivals(robot, route), result["bundles"][robot]["work"], strict=True):
+                        self.assertAlmostEqual(expected + 0.1, piece["from_ns"] / 1e9, delta=0.1)
+
+    def test_a_task_is_taken_however_late_it_is_reached(self):
+        options = "tasks: 4, capacity: 2, operations: 600Gf, travel: tour, half_life: 1s, crossing: 1s"
+        self.assertEqual(4, self.simulate(robots(2, options, stop_at="30min"))["outcome"]["bundles"]["done"])
+
+    def arrival(self, at, distance):
+        """The robot at the place of two tasks of 100 s has begun the first when the second arrives."""
+        self.write("arrival.csv", f"time\n{at}\n")
+        options = (f"tasks: [{{ x: 0, y: 0, operations: 100Gf }}], members: [{{ x: 0, y: 0 }}, {{ x: {distance}, y: 0 }}], "
+                   "costs: [[0], [0]], travel: tour, crossing: 1s, half_life: 60s")
+        return self.simulate(robots(2, options, "workload: { replay: { file: arrival.csv } }", stop_at="5min"))["outcome"]["bundles"]
+
+    def test_the_backlog_of_a_busy_robot_counts(self):
+        for at, distance, tasks, delay in ((10, 30, [1, 1], 30), (80, 30, [2, 0], 20)):
+            with self.subTest(at=at):
+                result = self.arrival(at, distance)
+                self.assertEqual(tasks, [len(robot["work"]) for robot in result["bundles"]])
+                self.assertAlmostEqual(100 + 100 * 0.5 ** (delay / 60), result["value"], delta=0.3)
 
 
 class Overlays(AuctionTest):

@@ -13,8 +13,8 @@ void BundleBuilder::build(const Limits& limits) {
       if (beliefs_.winners[task] == self_ || worth_.scores[task] <= 0) continue;
       if (!limits.outbid && beliefs_.winners[task] != kNobody) continue;
       BundleWorth::Insertion way = worth_.best_insertion(route_, task);
-      way.gain = std::max(way.gain, limits.least_gain);
-      if (way.gain <= 0 || (best && way.gain <= best_way.gain)) continue;
+      way.gain = std::max<Millionths>(way.gain, 1);  // a discounted score is never 0, but may be rounded to it
+      if (best && way.gain <= best_way.gain) continue;
       if (!outbids(bid_for(way.gain), self_, beliefs_.bids[task], beliefs_.winners[task])) continue;
       best = task;
       best_way = way;
@@ -55,7 +55,7 @@ TaskRoute BundleBuilder::take(std::size_t count) {
   return taken;
 }
 
-void BundleBuilder::replace(std::size_t task, Millionths score, Place place) {
+void BundleBuilder::replace(std::size_t task, Millionths score, Place place, Duration work) {
   const std::size_t size = std::max(worth_.scores.size(), task + 1);
   worth_.scores.resize(size);
   beliefs_.bids.resize(size);
@@ -65,6 +65,19 @@ void BundleBuilder::replace(std::size_t task, Millionths score, Place place) {
   if (!worth_.journey) return;
   worth_.journey->places.resize(size);
   worth_.journey->places[task] = place;
+  journey_work().tasks.resize(size);
+  journey_work().tasks[task] = work;
+}
+
+void BundleBuilder::set_departure(Place place, Duration backlog) {
+  worth_.journey->home = place;
+  journey_work().backlog = backlog;
+}
+
+JourneyWork& BundleBuilder::journey_work() {
+  std::optional<JourneyWork>& work = worth_.journey->work;
+  if (!work) work = JourneyWork{};
+  return *work;
 }
 
 void BundleBuilder::trim_route() {

@@ -13,8 +13,7 @@ class BundleBuilder {
  public:
   struct Limits {
     std::size_t capacity = 0;
-    bool outbid = true;         ///< false: only tasks without a winner
-    Millionths least_gain = 0;  ///< that a wanted task counts for, however late it is reached
+    bool outbid = true;  ///< false: only tasks without a winner
   };
 
   BundleBuilder(AgentId self, BundleWorth worth, std::size_t agents)
@@ -38,13 +37,14 @@ class BundleBuilder {
   TaskRoute take(std::size_t count);
 
   /// Puts another task, without a bid, at a position or at the end. Call give_up_lost() afterwards.
-  void replace(std::size_t task, Millionths score, Place place);
-  /// Later routes begin here. Requires a journey.
-  void move_to(Place place) { worth_.journey->home = place; }
+  void replace(std::size_t task, Millionths score, Place place, Duration work);
+  /// Later bids are for routes that begin at `place` after `backlog`. Requires a journey.
+  void set_departure(Place place, Duration backlog);
 
  private:
   Millionths bid_for(Millionths gain) const;
   void trim_route();
+  JourneyWork& journey_work();
 
   AgentId self_;
   BundleWorth worth_;

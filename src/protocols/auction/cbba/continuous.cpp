@@ -13,6 +13,8 @@
 //
 // Boards are sent in every round while anything changes, at heartbeats while tasks are unfinished, and otherwise only
 // as replies.
+//
+// With `travel`, a route begins where and when the agent expects to have finished the tasks that it holds or claims.
 
 #include <algorithm>
 #include <vector>
@@ -37,7 +39,9 @@ class ContinuousCbba final : public Protocol {
                              : repeated(options.round + options.board_delay(deployment), 2 * graph_.diameter() + 2)),
         tasks_(options, deployment),
         peers_(group_.count, group_.rank(self_), options.silence),
-        recovering_(deployment.instance > 0) {}
+        recovering_(deployment.instance > 0) {
+    if (const std::optional<Journey>& journey = tasks_.builder().worth().journey) route_end_.place = journey->home;
+  }
 
   void step(const View& view, const Input& input, Outbox& out) override {
     if (active_ && view.now - last_round_ > peers_.lease()) rejoin(view, "it was absent", out);
@@ -57,6 +61,10 @@ class ContinuousCbba final : public Protocol {
           rejoin(view, "it was down", out);
         });
     note_ended_work(view, out);
+    if (const std::uint64_t first = first_task(); first != current_task_) {
+      current_task_ = first;
+      current_since_ = view.now;
+    }
   }
 
  private:
@@ -69,6 +77,10 @@ class ContinuousCbba final : public Protocol {
   struct OwnClaim {
     OpenBundleTasks::Won won;
     Time confirm_after;
+  };
+  struct RouteEnd {
+    Place place;          ///< from which the agent sets out for a further task
+    Duration way_home{};  ///< that a shuttle travels first
   };
 
   void begin(const View& view, Outbox& out) {
@@ -170,6 +182,7 @@ class ContinuousCbba final : public Protocol {
   void allocate(const View& view, Outbox& out) {
     const bool may_bid = has_quorum_ && !recovering_;
     const std::size_t taken = work_.items().size() + claims_.size(), capacity = tasks_.source().capacity();
+    plan_departure(view.now);
     if (tasks_.bid(may_bid ? capacity - std::min(capacity, taken) : 0, view.now)) changed_ = bids_changed_ = view.now;
     if (!may_bid) return;
     const Time since = view.now - (view.now - bids_changed_ >= quiet_ ? quiet_ : repeated(quiet_, kQuietPeriodsMax));
@@ -200,18 +213,45 @@ class ContinuousCbba final : public Protocol {
     tasks_.set_claim(won.task, claim);
     changed_ = view.now;
     out.emit(BundleTaskWon{.task = won.task, .attempt = claim.attempt, .worth = won.worth});
-    work_.add({won.task, tasks_.source().operations(won.task), travel_to(view, won.task)}, out);
+    work_.add({won.task, tasks_.source().operations(won.task), travel_to(view.now, won.task)}, out);
   }
 
   /// From the end of the route so far, which this task then is.
-  std::optional<Duration> travel_to(const View& view, std::uint64_t task) {
-    const std::optional<Journey>& journey = tasks_.builder().worth().journey;
-    if (!journey) return std::nullopt;
+  std::optional<Duration> travel_to(Time now, std::uint64_t task) {
+    if (!tasks_.builder().worth().journey) return std::nullopt;
+    route_end_.way_home = way_home_left(now);
+    return extend(route_end_, task);
+  }
+
+  /// Appends a task to a route, and returns the travel to it. Requires a journey.
+  Duration extend(RouteEnd& end, std::uint64_t task) {
+    const Journey& journey = *tasks_.builder().worth().journey;
     const Place place = tasks_.source().place(task);
-    const Duration way = journey->between(journey->home, place);
-    if (!journey->shuttle) tasks_.builder().move_to(place);
-    const Duration back = std::exchange(way_home_, journey->shuttle ? way : Duration());
-    return way + (work_.items().empty() ? std::max(Duration(), back - (view.now - last_ended_)) : back);
+    const Duration way = journey.between(end.place, place);
+    if (!journey.shuttle) end.place = place;
+    return way + std::exchange(end.way_home, journey.shuttle ? way : Duration());
+  }
+
+  Duration way_home_left(Time now) const {
+    return std::max(Duration(), route_end_.way_home - (work_.items().empty() ? now - last_ended_ : Duration()));
+  }
+
+  std::uint64_t first_task() const { return work_.items().empty() ? 0 : work_.items().front().task; }
+
+  /// The backlog is estimated only after a change of the tasks. If it shrank in every round, two busy agents with
+  /// nearly equal bids would outbid each other until one of them is idle.
+  void plan_departure(Time now) {
+    if (!tasks_.builder().worth().journey || planned_revision_ == tasks_.revision()) return;
+    planned_revision_ = tasks_.revision();
+    Duration backlog{};
+    const auto add = [&](Duration time) { backlog = std::min(backlog + std::max(time, Duration()), kLongestDuration); };
+    for (const BundleWork::Item& item : work_.items())
+      add(item.travel.value_or(Duration()) + tasks_.source().work(item.task) -
+          (item.task == current_task_ ? now - current_since_ : Duration()));
+    RouteEnd end{route_end_.place, way_home_left(now)};
+    for (const OwnClaim& claim : claims_) add(extend(end, claim.won.task) + tasks_.source().work(claim.won.task));
+    add(end.way_home);
+    tasks_.builder().set_departure(end.place, backlog);
   }
 
   void note_ended_work(const View& view, Outbox& out) {
@@ -300,10 +340,13 @@ class ContinuousCbba final : public Protocol {
   Time last_round_;
   Time next_round_ = kNever;
   Time last_probe_;
-  Time changed_;         ///< a task, a claim or a bid
-  Time bids_changed_;    ///< a best bid
-  Time last_ended_;      ///< of its work
-  Duration way_home_{};  ///< from the last task that a shuttle has won
+  Time changed_;                    ///< a task, a claim or a bid
+  Time bids_changed_;               ///< a best bid
+  Time last_ended_;                 ///< of its work
+  RouteEnd route_end_;              ///< of the tasks that it has held so far
+  std::uint64_t current_task_ = 0;  ///< the first that it holds, as of the last step
+  Time current_since_;
+  std::uint64_t planned_revision_ = 0;  ///< of the tasks, when it last planned its departure
 };
 
 }  // namespace

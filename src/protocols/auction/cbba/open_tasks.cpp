@@ -53,14 +53,17 @@ void OpenBundleTasks::add(std::uint64_t task, Outbox& out) {
 
 void OpenBundleTasks::finish(std::uint64_t task) {
   free_.push_back(entries_.extract(task).mapped().position);
-  builder_.replace(free_.back(), 0, {});
+  revision_++;
+  builder_.replace(free_.back(), 0, {}, {});
   builder_.give_up_lost();
 }
 
 void OpenBundleTasks::set_claim(std::uint64_t task, const BundleClaim& claim) {
   Entry& entry = entries_.at(task);
   entry = {.position = entry.position, .claim = claim};
-  builder_.replace(entry.position, claim.holder == kNobody ? source_.score(task) : 0, source_.place(task));
+  revision_++;
+  builder_.replace(entry.position, claim.holder == kNobody ? source_.score(task) : 0, source_.place(task),
+                   source_.work(task));
   builder_.give_up_lost();
 }
 
@@ -77,7 +80,7 @@ void OpenBundleTasks::forget_bids_of(AgentId agent) {
 }
 
 bool OpenBundleTasks::bid(std::size_t room, Time now) {
-  builder_.build({.capacity = room, .least_gain = 1});
+  builder_.build({.capacity = room});
   const BundleBeliefs& beliefs = builder_.beliefs();
   bool changed = false;
   for (auto& [task, entry] : entries_) {

@@ -38,6 +38,8 @@ class OpenBundleTasks {
   const std::map<std::uint64_t, Entry>& entries() const { return entries_; }
   BundleBuilder& builder() { return builder_; }
   const std::vector<Time>& heard() const { return builder_.beliefs().heard; }
+  /// Grows whenever a task is added or finished, or its claim changes.
+  std::uint64_t revision() const { return revision_; }
 
   /// Adds the task of one of this agent's requests. Requires ascending numbers.
   void issue(std::uint64_t request, Outbox& out);
@@ -74,6 +76,7 @@ class OpenBundleTasks {
   std::vector<std::uint64_t> tasks_;        ///< by position
   std::vector<std::size_t> free_;           ///< positions of finished tasks
   std::vector<std::uint64_t> issued_;       ///< by rank
+  std::uint64_t revision_ = 0;
 };
 
 }  // namespace conclave

@@ -70,8 +70,13 @@ const ParamTable& CbbaOptions::params() {
           .add("crossing", &Options::crossing,
                "travel time per unit of distance; random homes and tasks lie in the unit square")
           .only_if("travel is not none")
-          .add("half_life", &Options::half_life, "a task that is reached this much later is worth half",
+          .add("half_life", &Options::half_life,
+               "a task that is reached this much later is worth half; the work of earlier tasks delays it too",
                {.least = Duration(1)})
+          .only_if("travel is not none")
+          .add("speed", &Options::speed,
+               "the speed with which an agent estimates its work; by default the speed that its host guarantees",
+               {.least = ComputeSpeed{1}})
           .only_if("travel is not none")
           .add("neighbours", &Options::neighbours,
                "communication graph: all to all, or each agent with its two neighbours in a ring; an `overlay` "

@@ -105,6 +105,7 @@ struct CbbaRules {
   Factor cost_least = Factor::of(10);
   Factor cost_most = Factor::of(90);
   ComputeSpeed operations{0};
+  std::optional<ComputeSpeed> speed;  ///< if it is not given, the engine fills it in
   Travel travel = Travel::none;
   Duration crossing = std::chrono::seconds(10);
   Duration half_life = std::chrono::seconds(10);

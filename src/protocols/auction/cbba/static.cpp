@@ -256,7 +256,9 @@ class StaticCbba final : public Protocol {
     event.rounds = quiet_.rounds_until_last_change();
     for (const std::size_t task : route) event.tasks.push_back(task + 1);
     out.emit(std::move(event));
-    const std::vector<Duration> arrivals = builder_.worth().arrivals(route);
+    BundleWorth ways = builder_.worth();
+    if (ways.journey) ways.journey->work.reset();
+    const std::vector<Duration> arrivals = ways.arrivals(route);
     for (std::size_t i = 0; i < route.size(); i++) {
       const Duration travel = arrivals[i] - (i == 0 ? Duration() : arrivals[i - 1]);
       work_.add({route[i] + 1, source_.operations(route[i] + 1),

@@ -1,5 +1,7 @@
 #include "protocols/auction/cbba/tasks.hpp"
 
+#include <algorithm>
+
 #include "core/distribution.hpp"
 
 namespace conclave {
@@ -37,6 +39,10 @@ BundleWorth BundleTaskSource::worth() const {
                           .half_life = rules_.half_life,
                           .shuttle = rules_.travel == Travel::shuttle};
   for (std::uint64_t task = 1; task <= tasks_.count; task++) worth.journey->places.push_back(place(task));
+  JourneyWork times;
+  for (std::uint64_t task = 1; task <= tasks_.count; task++) times.tasks.push_back(work(task));
+  if (std::ranges::any_of(times.tasks, [](Duration time) { return time > Duration(); }))
+    worth.journey->work = std::move(times);
   return worth;
 }
 
@@ -59,6 +65,13 @@ Place BundleTaskSource::place(std::uint64_t task) const {
 
 std::uint64_t BundleTaskSource::operations(std::uint64_t task) const {
   return row(task).operations.value_or(rules_.operations).flops;
+}
+
+Duration BundleTaskSource::work(std::uint64_t task) const {
+  constexpr ComputeSpeed kUnknownHost{1'000'000'000};
+  const double time_ns =
+      1e9 * static_cast<double>(operations(task)) / static_cast<double>(rules_.speed.value_or(kUnknownHost).flops);
+  return Duration(static_cast<std::int64_t>(std::min(time_ns, static_cast<double>(kLongestDuration.count()))));
 }
 
 }  // namespace conclave

@@ -22,6 +22,8 @@ class BundleTaskSource {
   Millionths score(std::uint64_t task) const;
   Place place(std::uint64_t task) const;
   std::uint64_t operations(std::uint64_t task) const;
+  /// The time that this agent expects to compute the task.
+  Duration work(std::uint64_t task) const;
 
  private:
   const BundleTask& row(std::uint64_t task) const;
