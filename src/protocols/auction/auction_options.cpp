@@ -168,7 +168,8 @@ const ParamTable& AuctioneerOptions::params() {
           .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
           .add("bid_window", &Self::bid_window,
                "time from the call for bids to the deadline. By default twice the time that the call and all bids "
-               "take, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h",
+               "take plus the bidders' `thinking`, and at least 100ms; for bertsekas as many rounds as prices can "
+               "fall, up to 1h",
                {.least = Duration(1)})
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
           .add("answer_within", &Self::answer_within,

@@ -61,6 +61,7 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       lots_(Stream(deployment.seed, "auction lots").child(deployment.roster.random_key(deployment.self))),
       deadlines_(deployment.estimate),
       bidding_most_(options.bidding_most()),
+      thinking_(longest_thinking(options, deployment.estimate)),
       contract_most_(options.contract_most()),
       limits_(options, deployment),
       model_tasks_(options, deployment),
@@ -280,7 +281,9 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, Outbox& 
   out.set_timer({.name = kDeadline, .id = session.number}, bidding_most_);
   if (!mechanism_->in_rounds()) return;
   session.rounds = PriceRounds(session.tasks, terms_.epsilon, lots_.child(session.number));
-  quote(session, out);
+  // Rounds in which the bidders still think would be quiet, and end the auction.
+  if (thinking_ <= options_.round) return quote(session, out);
+  out.set_timer({.name = kRound, .id = session.number}, thinking_);
 }
 
 Time Auctioneer::latest_end(const View& view, const Session& session) const {
@@ -309,7 +312,8 @@ void Auctioneer::call(const View& view, const Session& session, Outbox& out) con
 
 // Bidding in rounds, where the mechanism does so: everybody hears the prices, who holds nothing may undercut.
 
-void Auctioneer::quote(const Session& session, Outbox& out) const {
+void Auctioneer::quote(Session& session, Outbox& out) const {
+  session.quoted = true;
   PriceQuote prices;
   prices.auction = session.number;
   prices.round = session.rounds.round();
@@ -321,7 +325,7 @@ void Auctioneer::quote(const Session& session, Outbox& out) const {
 }
 
 void Auctioneer::close_round(const View& view, Session& session, Outbox& out) {
-  if (!session.rounds.close_round()) return quote(session, out);
+  if (!session.quoted || !session.rounds.close_round()) return quote(session, out);
   out.cancel_timer({.name = kDeadline, .id = session.number});
   close_bidding(view, session, out);
 }

@@ -59,7 +59,7 @@ class Auctioneer final : public Protocol {
   void call(const View& view, const Session& session, Outbox& out) const;
   /// When all contracts of the auction are over at the latest.
   Time latest_end(const View& view, const Session& session) const;
-  void quote(const Session& session, Outbox& out) const;
+  void quote(Session& session, Outbox& out) const;
   void close_round(const View& view, Session& session, Outbox& out);
   void on_bid(const View& view, AgentId from, BidPtr bid, Outbox& out);
   std::string why_refused(const View& view, AgentId from, const Bid& bid, const Session* session) const;
@@ -133,6 +133,7 @@ class Auctioneer final : public Protocol {
   const Stream lots_;
   const AuctionDeadlines deadlines_;
   const Duration bidding_most_;
+  const Duration thinking_;       ///< of the slowest bidder
   const Duration contract_most_;  ///< of the plans
   TaskLimits limits_;
   const ModelTasks model_tasks_;

@@ -54,6 +54,7 @@ struct Session {
   bool settled = false;
   std::set<AgentId> excluded;  ///< bidders that are not asked, because they failed at this task before
   bool overlapped = false;     ///< another auction of this auctioneer reserved capacity when this one was opened
+  bool quoted = false;         ///< its first round has begun
   RecordPtr results;           ///< of its first awards, if the mechanism publishes any
 
   std::size_t position(std::uint64_t task) const { return task - tasks.front().number; }

@@ -105,7 +105,8 @@ Duration publishing_time(const AuctioneerOptions& options, const PathEstimate& p
   return path.broadcast(results) - path.message(results);
 }
 
-void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Duration queue, Derivation& derivation) {
+void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Duration queue, Duration thinking,
+                    Derivation& derivation) {
   const std::string reason = fmt::format("the bids of {} bidders take that long to arrive", path.receivers.count);
   const bool in_rounds = options.make_mechanism()->in_rounds();
   const Duration first =
@@ -116,7 +117,8 @@ void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Durati
   }
   const Duration plain = options.bidding_most();
   Duration window = plain;
-  derivation.at_least("bid_window", window, 2 * (first + queue), first, reason);
+  const Duration bidding = std::max(2 * (first + queue), in_rounds && thinking > options.round ? plain : Duration());
+  derivation.at_least("bid_window", window, bidding + thinking, first, reason);
   if (window != plain) options.bid_window = window;
 }
 
@@ -164,7 +166,7 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
   const AuctioneerOptions plain = options;
   const PathEstimate path = path_to_bidders(options, deployment);
   const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path.receivers.count);
-  derive_bidding(options, path, queue, derivation);
+  derive_bidding(options, path, queue, longest_thinking(options, deployment.estimate), derivation);
   derive_contracts(options, deployment, path, queue, derivation);
   warn_of_overlap(options, deployment, path, derivation);
   // A task's `due` is the user's value, so it takes precedence over derived timers.
@@ -179,6 +181,17 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
   options.bid_window = plain.bid_window;
   options.round = plain.round;
   options.answer_within = plain.answer_within;
+}
+
+Duration longest_thinking(const AuctioneerOptions& options, const NetworkEstimate& estimate) {
+  Duration longest{};
+  for (const std::string& group : options.bidders.names) {
+    const Value* bidder = estimate.options(group, "bidder");
+    const Value* thinking = bidder && bidder->is_map() ? bidder->find("thinking") : nullptr;
+    Diagnostics already_checked;
+    if (thinking) longest = std::max(longest, ParamType<Duration>::read(*thinking, already_checked).value_or(longest));
+  }
+  return longest;
 }
 
 void derive_timers(BidderOptions& options, const Deployment& deployment, Derivation& derivation) {

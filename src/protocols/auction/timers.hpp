@@ -11,4 +11,7 @@ namespace conclave {
 void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation);
 void derive_timers(BidderOptions& options, const Deployment& deployment, Derivation& derivation);
 
+/// The longest `thinking` of the bidders that are asked.
+Duration longest_thinking(const AuctioneerOptions& options, const NetworkEstimate& estimate);
+
 }  // namespace conclave

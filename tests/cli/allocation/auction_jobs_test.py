@@ -101,6 +101,20 @@ checks: [auction_payments]
             self.assert_work(report, 4, 4, kind="job_tasks")
 
 
+class Thinking(AuctionTest):
+    def test_the_default_window_waits_for_the_slowest_bidder(self):
+        for mechanism, gap in ("first_price", 0), ("bertsekas", 0.002):
+            with self.subTest(mechanism):
+                text = auction(f"mechanism: {mechanism}", workload="requests: 5, every: 5s", bidder="thinking: 300ms")
+                result = self.simulate(text)["outcome"]["auction"]
+                self.assertEqual((5, 5, 0), (result["done"], result["auctions_total"], result["bids_late"]))
+                self.assertLessEqual(result["gap"], gap)
+
+    def test_a_given_window_stays(self):
+        result = self.simulate(auction("bid_window: 100ms", bidder="thinking: 300ms"))["outcome"]["auction"]
+        self.assertGreater(result["bids_late"], 20)
+
+
 class TimedLots(AuctionTest):
     def lots(self, mechanism, tasks, lot, bidders, checks="auction_optimum, auction_payments, auction_progress"):
         text = auction(f"mechanism: {mechanism}, lot: {lot}", workload="requests: 1", bidders=bidders, task=" }, { ".join(tasks),
