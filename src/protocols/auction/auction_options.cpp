@@ -190,7 +190,8 @@ const ParamTable& AuctioneerOptions::params() {
                "time for the data of a whole lot",
                {.least = Duration(1)})
           .add("call_again", &Self::call_again,
-               "delay before a task is offered in a new auction; doubled each time for a task without `due`",
+               "delay before a task is offered in a new auction after a failure; doubled each time for a task without "
+               "`due`",
                {.least = Duration(1)})
           .add("grace", &Self::grace,
                "time that a result may arrive after its contract has ended. By default at least twice the one-way "

@@ -35,11 +35,11 @@
 #include <numeric>
 
 #include "core/backoff.hpp"
-#include "core/distribution.hpp"
 #include "core/estimate.hpp"
 #include "core/offered_tokens.hpp"
 #include "protocols/auction/announcements.hpp"
 #include "protocols/auction/timers.hpp"
+#include "protocols/auction/waiting_tasks.hpp"
 #include "words/auction/missed.hpp"
 
 namespace conclave {
@@ -65,7 +65,10 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       contract_most_(options.contract_most()),
       limits_(options, deployment),
       model_tasks_(options, deployment),
-      history_(options.learning()) {}
+      history_(options.learning()),
+      waiting_(std::make_unique<WaitingTasks>()) {}
+
+Auctioneer::~Auctioneer() = default;
 
 void Auctioneer::check(const Options& options, const Deployment& deployment, const Value& written,
                        Diagnostics& diagnostics) {
@@ -130,7 +133,8 @@ void Auctioneer::on_timer(const View& view, TimerKey key, Outbox& out) {
     if (session == sessions_.end() || session->second.settled) return;
     return key.name == kRound ? close_round(view, session->second, out) : close_bidding(view, session->second, out);
   }
-  if (key.name == kCall) return run_errand(view, key.id, out);
+  if (key.name == kCall)
+    return waiting_->contains(key.id) ? call_waiting(view, key.id, out) : run_errand(view, key.id, out);
   Session* session = session_of(key.id);
   if (!session || !session->states[session->position(key.id)].contract) return;
   const bool answered = key.name != kAnswer;  // then its work, or data, take too long
@@ -196,7 +200,7 @@ void Auctioneer::on_request(const View& view, std::optional<std::uint64_t> opera
     timed = timed || plan.due || plan.earliest > Duration::zero();
   }
   requests_++;
-  if (!timed) return open(view, std::move(tasks), out);
+  if (!timed && !waiting_->in_use()) return open(view, std::move(tasks), out);
   for (const AuctionTask& task : tasks) {
     const TaskOptions& plan = options_.plan(task.number);
     errands_[task.number] = {.task = task,
@@ -205,7 +209,8 @@ void Auctioneer::on_request(const View& view, std::optional<std::uint64_t> opera
     if (plan.earliest > Duration::zero()) out.set_timer({.name = kCall, .id = task.number}, plan.earliest);
   }
   for (const AuctionTask& task : tasks)
-    if (options_.plan(task.number).earliest == Duration::zero()) run_errand(view, task.number, out);
+    if (options_.plan(task.number).earliest == Duration::zero() && !waiting_->contains(task.number))
+      run_errand(view, task.number, out);
 }
 
 Duration Auctioneer::time_limit(const AuctionTask& task) const {
@@ -214,13 +219,17 @@ Duration Auctioneer::time_limit(const AuctionTask& task) const {
   return limits_.within(plan, task.operations);
 }
 
-/// Calls for a task whose time has come, or come again. What time is left until it is due, bidders may take.
+/// Calls for a task whose time has come, or come again, unless older ones wait.
 void Auctioneer::run_errand(const View& view, std::uint64_t task, Outbox& out) {
   const auto found = errands_.find(task);
   if (found == errands_.end() || auctions_.contains(task)) return;
   std::vector<AuctionTask> tasks{found->second.task};
   add_rest_of_lot(tasks, out);
-  take_from_queue(tasks, out);
+  if (!queue_behind_others(view, tasks, out)) call_errands(view, std::move(tasks), out);
+}
+
+/// Opens an auction for errands. What time is left until a task is due, bidders may take.
+void Auctioneer::call_errands(const View& view, std::vector<AuctionTask> tasks, Outbox& out) {
   for (AuctionTask& wanted : tasks) {
     Errand& errand = errands_.at(wanted.number);
     errand.calls++;
@@ -239,7 +248,7 @@ void Auctioneer::add_rest_of_lot(std::vector<AuctionTask>& tasks, Outbox& out) {
   const auto joins = [&](std::uint64_t task) {
     const auto errand = errands_.find(task);
     return errand != errands_.end() && (task - 1) / options_.lot == (own - 1) / options_.lot &&
-           !auctions_.contains(task) && errand->second.call_at == call_at &&
+           !auctions_.contains(task) && !waiting_->contains(task) && errand->second.call_at == call_at &&
            (errand->second.due || errand->second.calls == 0);
   };
   if (!joins(own)) return;
@@ -258,14 +267,19 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, Outbox& 
   session.overlapped = !reserving_.empty();
   reserving_.insert(opened_);
   for (const AuctionTask& task : session.tasks) auctions_[task.number] = opened_;
-  if (const auto errand = errands_.find(session.tasks.front().number); errand != errands_.end())
-    session.excluded = errand->second.excluded;
+  session.ends_before = contracts_ended_;
   session.states.resize(session.tasks.size());
   for (std::size_t at = 0; at < session.tasks.size(); at++)
     if (const auto errand = errands_.find(session.tasks[at].number); errand != errands_.end()) {
       session.states[at].due = errand->second.due;
       session.due = std::max(session.due, errand->second.due);
     }
+  if (const auto errand = errands_.find(session.tasks.front().number); errand != errands_.end()) {
+    session.excluded = session.skipped = std::exchange(errand->second.skipped, {});
+    session.excluded.insert(errand->second.excluded.begin(), errand->second.excluded.end());
+    session.needs_room =
+        mechanism_->confirms() && errand->second.waits_since != kNever && waits_for_workers(session.states.front());
+  }
   session.deadline = view.now + bidding_most_;
   AuctionOpened event;
   event.auction = session.number;
@@ -307,6 +321,7 @@ void Auctioneer::call(const View& view, const Session& session, Outbox& out) con
   call.deadline = AuctionDeadlines::to_send(view, session.deadline);
   call.answer_by = AuctionDeadlines::to_send(view, session.deadline + options_.answer_within);
   call.valid_until = AuctionDeadlines::to_send(view, latest_end(view, session));
+  if (session.needs_room) call.needs_room = true;
   tell_bidders(session, share(std::move(call)), out);
 }
 
@@ -423,10 +438,10 @@ std::map<AgentId, Assessment> Auctioneer::assess_bidders(Session& session, Outbo
 
 // Offering a task again, in an auction of its own, after an auction has ended without the task being done.
 //
-// A task with `due` is offered every `call_again` while there is time. Any other task is offered again only if a lost
-// message or a failed or busy bidder can explain the failure, with exponential backoff, and within the same budget as
-// the awards of one auction: `reawards` further attempts. Retries with the same delay run one after the other, because
-// a bidder keeps room for each auction in which it bids.
+// Unless it waits for busy bidders, a task with `due` is offered every `call_again` while there is time. Any other task
+// is offered again only if a lost message or a failed or busy bidder can explain the failure, with exponential backoff,
+// and within the same budget as the awards of one auction: `reawards` further attempts. Retries with the same delay run
+// one after the other, because a bidder keeps room for each auction in which it bids.
 //
 // When that budget is used up, the task gets `recalls` further auctions. If the ranking still had bidders, the next
 // auction starts at once and leaves out those that have failed.
@@ -436,8 +451,8 @@ bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, con
   const std::uint64_t task = session.tasks[at].number;
   const bool due = session.states[at].due.has_value();
   std::optional<Time> again = next_call_with_longer_limit(view.now, session, at);
-  if (!again) again = due ? next_call_until_due(view.now, task) : wait_for_bidders(view, session, at);
-  if (!again && !due) again = next_call_after_failure(view.now, session, at);
+  if (!again) again = wait_for_bidders(view, session, at);
+  if (!again) again = due ? next_call_until_due(view.now, task) : next_call_after_failure(view.now, session, at);
   if (!again) return false;
   errands_.at(task).call_at = *again;
   out.set_timer({.name = kCall, .id = task}, *again - view.now);
@@ -449,6 +464,8 @@ bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, con
   event.reason = reason;
   event.again = std::max(true_time_at(view, *again), true_time(view));
   out.emit(std::move(event));
+  // After a later award, the auction has no bidders to release, and its bids say nothing about the present.
+  if (waiting_->contains(task) && !reserving_.contains(session.number)) note_free_capacity(view, out);
   return true;
 }
 
@@ -486,7 +503,8 @@ std::optional<Time> Auctioneer::next_call_after_failure(Time now, const Session&
   const TaskState& state = session.states[at];
   const auto known = errands_.find(task.number);
   const std::uint32_t recalls = known == errands_.end() ? 0 : known->second.recalls;
-  const std::uint32_t attempts = earlier_attempts(task.number) + std::max(1U, state.attempts);
+  const std::uint32_t failures = state.attempts - static_cast<std::uint32_t>(state.busy.size());
+  const std::uint32_t attempts = earlier_attempts(task.number) + std::max(1U, failures);
   const bool recall = recalls > 0 || attempts > options_.reawards;
   const bool ranking_left = attempts > options_.reawards && state.attempts > 0 && session.has_untried_bid(at);
   if ((recall && recalls >= options_.recalls.value_or(0)) || !(ranking_left || another_call_may_help(session, at)))
@@ -534,95 +552,6 @@ Auctioneer::Errand& Auctioneer::errand_of(const AuctionTask& task) {
 std::uint32_t Auctioneer::earlier_attempts(std::uint64_t task) const {
   const auto errand = errands_.find(task);
   return errand == errands_.end() ? 0 : errand->second.attempts;
-}
-
-// Tasks that wait for bidders. A bid reserves capacity until its auction is awarded, so idle bidders decline a call
-// that overlaps another. Such a task joins a queue. Whenever an auction of this auctioneer releases its bidders, the
-// first task of the queue is offered again. Auctions of other auctioneers are not visible, so there is randomised
-// exponential backoff between calls that they may have blocked.
-//
-// If the auctioneer knows that the busy bidders work on its own contracts, a task waits only for `busy_wait`. The end
-// of a contract then calls the oldest task of the queue.
-
-namespace {
-constexpr std::uint32_t kBlockedDoublingsMax = 5;
-}  // namespace
-
-/// True if a bidder may have declined only because it had reserved its capacity for another auction.
-bool Auctioneer::bidders_were_reserved(const View& view, const Session& session) const {
-  std::set<AgentId> busy;
-  for (const auto& [bidder, reason] : session.declined)
-    if (reason == "busy") busy.insert(bidder);
-  if (busy.empty()) return false;
-  if (session.overlapped || view.peers.count > 1) return true;
-  for (const auto& [number, other] : sessions_)
-    for (const TaskState& state : other.states)
-      if (state.contract) busy.erase(state.contract->bidder);
-  return !busy.empty();
-}
-
-/// Queues the task if it may wait, and returns the latest time of its next call.
-std::optional<Time> Auctioneer::wait_for_bidders(const View& view, const Session& session, std::size_t at) {
-  const AuctionTask& task = session.tasks[at];
-  const auto known = errands_.find(task.number);
-  const std::uint32_t retries = known == errands_.end() ? 0 : known->second.busy_retries;
-  if (session.states[at].attempts > 0 || session.busy_bidders() == 0) return std::nullopt;
-  const Time since = known == errands_.end() ? view.now : std::min(view.now, known->second.waits_since);
-  const bool reserved = bidders_were_reserved(view, session);
-  if (view.now - since >= options_.busy_wait && (retries >= options_.busy_retries || !reserved)) return std::nullopt;
-  Errand& errand = errand_of(task);
-  errand.busy_retries++;
-  errand.queued_from = session.number;
-  errand.waits_since = since;
-  const auto younger = [&](std::uint64_t other) { return other > task.number; };
-  const bool is_last = reserved || queue_.empty() || queue_.back() < task.number;
-  queue_.insert(is_last ? queue_.end() : std::find_if(queue_.begin(), queue_.end(), younger), task.number);
-  const Duration turn = backed_off(usual_bidding(), kBlockedDoublingsMax + 1) + bidding_most_ +
-                        repeated(options_.answer_within, std::uint64_t{options_.reawards} + 1);
-  const Time latest = view.now + repeated(turn, queue_.size() + reserving_.size());
-  return view.now - since < options_.busy_wait ? std::min(latest, since + options_.busy_wait) : latest;
-}
-
-/// Schedules the first task of the queue after `ended` has released its bidders.
-void Auctioneer::call_next_waiting(const View& view, const Session& ended, Outbox& out) {
-  const bool had_bids = !ended.bids.empty();
-  if (had_bids) blocked_calls_ = 0;
-  if (queue_.empty() || (!had_bids && !reserving_.empty())) return;
-  if (!had_bids && options_.busy_wait > Duration() && ended.busy_bidders() > 0 && !bidders_were_reserved(view, ended))
-    return;
-  const bool blocked = !had_bids && !ended.overlapped;
-  if (blocked) blocked_calls_ = std::min(blocked_calls_ + 1, kBlockedDoublingsMax);
-  Duration delay{};
-  if (blocked || view.peers.count > 1) {
-    const Duration window = backed_off(usual_bidding(), blocked_calls_);
-    delay =
-        Duration(static_cast<std::int64_t>(draw_below(view.random.next(), static_cast<std::uint64_t>(window.count()))));
-  }
-  call_first_waiting(view, delay, out);
-}
-
-void Auctioneer::call_first_waiting(const View& view, Duration delay, Outbox& out) {
-  if (queue_.empty()) return;
-  const std::uint64_t task = queue_.front();
-  queue_.pop_front();
-  Errand& errand = errands_.at(task);
-  errand.call_at = std::min(errand.call_at, view.now + delay);
-  out.set_timer({.name = kCall, .id = task}, std::max(Duration::zero(), errand.call_at - view.now));
-}
-
-/// Removes the task of `tasks` from the queue, and appends the tasks that were declined in one lot with it.
-void Auctioneer::take_from_queue(std::vector<AuctionTask>& tasks, Outbox& out) {
-  const std::uint64_t lot = std::exchange(errands_.at(tasks.front().number).queued_from, 0);
-  if (lot == 0) return;
-  std::erase(queue_, tasks.front().number);
-  while (!queue_.empty() && queue_.front() == tasks.back().number + 1) {
-    Errand& next = errands_.at(queue_.front());
-    if (next.queued_from != lot) return;
-    next.queued_from = 0;
-    tasks.push_back(next.task);
-    out.cancel_timer({.name = kCall, .id = queue_.front()});
-    queue_.pop_front();
-  }
 }
 
 namespace {

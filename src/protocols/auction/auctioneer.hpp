@@ -1,8 +1,7 @@
-// An auctioneer. auctioneer.cpp tells how an auction goes up to the award, and how a task is offered again or waits
-// for bidders. auctioneer_contracts.cpp tells what follows the award.
+// An auctioneer. auctioneer.cpp tells how an auction goes up to the award, and how a task is offered again.
+// auctioneer_contracts.cpp tells what follows the award, and auctioneer_waiting.cpp how a task waits for bidders.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -28,11 +27,14 @@ inline std::uint64_t numbering_base(bool restarted, Time start) {
   return restarted ? static_cast<std::uint64_t>(nanoseconds(start) / 1000) : 0;
 }
 
+class WaitingTasks;
+
 class Auctioneer final : public Protocol {
  public:
   using Options = AuctioneerOptions;
 
   Auctioneer(const Options& options, const Deployment& deployment);
+  ~Auctioneer() override;
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
@@ -55,6 +57,7 @@ class Auctioneer final : public Protocol {
   Duration time_limit(const AuctionTask& task) const;
   void run_errand(const View& view, std::uint64_t task, Outbox& out);
   void add_rest_of_lot(std::vector<AuctionTask>& tasks, Outbox& out);
+  void call_errands(const View& view, std::vector<AuctionTask> tasks, Outbox& out);
   void open(const View& view, std::vector<AuctionTask> tasks, Outbox& out);
   void call(const View& view, const Session& session, Outbox& out) const;
   /// When all contracts of the auction are over at the latest.
@@ -100,13 +103,6 @@ class Auctioneer final : public Protocol {
   std::uint32_t earlier_attempts(std::uint64_t task) const;
   Duration usual_bidding() const;
 
-  // Waiting for bidders.
-  bool bidders_were_reserved(const View& view, const Session& session) const;
-  std::optional<Time> wait_for_bidders(const View& view, const Session& session, std::size_t at);
-  void call_next_waiting(const View& view, const Session& ended, Outbox& out);
-  void call_first_waiting(const View& view, Duration delay, Outbox& out);
-  void take_from_queue(std::vector<AuctionTask>& tasks, Outbox& out);
-
   /// A task with a time of its own, or one that is offered again, until it is closed.
   struct Errand {
     AuctionTask task;
@@ -117,10 +113,25 @@ class Auctioneer final : public Protocol {
     std::set<AgentId> excluded{};  ///< bidders that are left out of its next auction
     std::uint32_t recalls = 0;
     std::uint32_t busy_retries = 0;
-    std::uint64_t queued_from = 0;  ///< the auction whose bidders it waits for; 0 if it does not wait
-    Time waits_since = kNever;      ///< when it first waited for bidders
+    Time waits_since = kNever;    ///< when it first waited for bidders
+    std::set<AgentId> skipped{};  ///< busy bidders that are left out of its next auction only
   };
   Errand& errand_of(const AuctionTask& task);
+
+  // Waiting for bidders.
+  bool waits_for_workers(const TaskState& state) const;
+  bool bidders_were_reserved(const View& view, const Session& session) const;
+  bool lacks_bidder(const Session& session, std::size_t at) const;
+  Time end_of_wait(std::optional<Time> due, Time since) const;
+  Duration longest_turn() const;
+  Time enqueue(Time now, Errand& errand, std::set<AgentId> unsuitable);
+  std::optional<Time> wait_for_bidders(const View& view, const Session& session, std::size_t at);
+  bool queue_behind_others(const View& view, const std::vector<AuctionTask>& tasks, Outbox& out);
+  void call_waiting(const View& view, std::uint64_t task, Outbox& out);
+  std::vector<AuctionTask> take_from_queue(std::uint64_t first, Outbox& out);
+  void note_call_result(const View& view, const Session& ended, Outbox& out);
+  void note_free_capacity(const View& view, Outbox& out);
+  void schedule_turn(const View& view, bool jitter, Outbox& out);
 
   const Options options_;
   const AuctionTerms terms_;
@@ -148,8 +159,9 @@ class Auctioneer final : public Protocol {
   std::map<std::uint32_t, Time> retries_free_at_;
   std::uint64_t first_sale_ = 0;       ///< see numbering_base()
   std::set<std::uint64_t> reserving_;  ///< auctions whose bidders have not been released
-  std::deque<std::uint64_t> queue_;    ///< tasks that wait for bidders
   std::uint32_t blocked_calls_ = 0;    ///< in a row, by reservations for other auctioneers
+  std::uint64_t contracts_ended_ = 0;  ///< of tasks that wait for workers
+  const std::unique_ptr<WaitingTasks> waiting_;
 };
 
 }  // namespace conclave

@@ -82,7 +82,7 @@ void Auctioneer::release_bidders(const View& view, Session& session, Outbox& out
   if (!session.nothing_to_award() || reserving_.erase(session.number) == 0) return;
   release_losers(session, out);
   if (session.results) tell_bidders(session, session.results, out);
-  call_next_waiting(view, session, out);
+  note_call_result(view, session, out);
 }
 
 void Auctioneer::award(const View& view, Session& session, const std::vector<std::size_t>& open, Outbox& out) {
@@ -127,10 +127,14 @@ void Auctioneer::on_answer(const View& view, AgentId from, const AwardAnswer& an
   TaskState& state = session->states[at];
   if (!state.contract || state.contract->bidder != from || answer.attempt != state.attempts) return;
   const bool refused = !answer.accepted && !options_.acknowledge;  // it says so although nobody has asked
-  if (refused) return end_contract(view, *session, answer.task, ContractEnd::declined, 0, out);
+  const auto decline = [&] {
+    if (answer.reason == kBusyReason && waits_for_workers(state)) state.busy.insert(from);
+    end_contract(view, *session, answer.task, ContractEnd::declined, 0, out);
+  };
+  if (refused) return decline();
   if (state.contract->accepted || view.now > state.contract->answer_by) return;
   out.cancel_timer({.name = kAnswer, .id = answer.task});
-  if (!answer.accepted) return end_contract(view, *session, answer.task, ContractEnd::declined, 0, out);
+  if (!answer.accepted) return decline();
   hand_out(view, *session, at, out);
   // Handing out may have ended the task and its session.
   if (const auto left = sessions_.find(answer.auction); left != sessions_.end())
@@ -251,7 +255,7 @@ void Auctioneer::end_contract(const View& view, Session& session, std::uint64_t 
   out.cancel_timer({.name = contract.ready ? kData : kResult, .id = task});
   state.maybe_lost |= end == ContractEnd::unanswered || end == ContractEnd::late || end == ContractEnd::declined;
   learn(view, session, at, contract, end, quality, out);
-  if (options_.busy_wait > Duration() && reserving_.empty()) call_first_waiting(view, Duration(), out);
+  if (end != ContractEnd::declined && waits_for_workers(state)) note_free_capacity(view, out);
   if (end == ContractEnd::fulfilled) {
     pay(session.number, task, contract, out);
     return close(view, session, at, contract.bidder, {}, out);

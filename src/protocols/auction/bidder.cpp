@@ -9,8 +9,9 @@
 //
 // It can serve `capacity` auctions and contracts at once. In the contract net a bid is a promise, so room is kept from
 // the bid until the award, or until losers are told; a bidder without room declines to bid. Where the mechanism
-// confirms, bids promise nothing and room is looked for when the award comes. An offer stands until the auction is
-// over, for the winner may fail: but without room kept for it, an award that comes late may be declined.
+// confirms, bids promise nothing and room is looked for when the award comes, and also at the call if the task has been
+// waiting for bidders. An offer stands until the auction is over, for the winner may fail: but without room kept for
+// it, an award that comes late may be declined.
 //
 // Its cost is drawn for each task, its quality once, unless the scenario says what they are (own_data.hpp): both are
 // its own secret, and told only to the observers of the run. With a language model, they come from that model
@@ -165,8 +166,9 @@ class Bidder final : public Protocol {
     for (const AuctionTask& task : call->tasks) part.promised.push_back(promise(view, task, earliest));
     part.call = std::move(call);
     const auto [work, spare] = needs(part);
-    if (promises && (used() >= options_.capacity || !spare || !commitments_.bears(view.now, work)))
-      return decline(auctioneer, part.call->auction, "busy", out);
+    const bool needs_room = promises || part.call->needs_room;
+    if (!spare || (needs_room && (used() >= options_.capacity || !commitments_.bears(view.now, work))))
+      return decline(auctioneer, part.call->auction, std::string(kBusyReason), out);
     part.number = ++numbers_;
     if (promises) {
       reserved_.push_back(part.number);
@@ -401,7 +403,7 @@ class Bidder final : public Protocol {
       refusal = "no such bid";
     } else if (!std::ranges::binary_search(reserved_, part->number) &&
                !has_room(view, *task, duration_offered(*part, *task))) {
-      refusal = "busy";
+      refusal = kBusyReason;
     }
     if (award.acknowledged || !refusal.empty()) {
       AwardAnswer answer;

@@ -30,7 +30,7 @@ std::string Session::why_no_bids(std::size_t asked) const {
 }
 
 std::size_t Session::busy_bidders() const {
-  const auto is_busy = [](const auto& each) { return each.second == "busy"; };
+  const auto is_busy = [](const auto& each) { return each.second == kBusyReason; };
   return static_cast<std::size_t>(std::ranges::count_if(declined, is_busy));
 }
 

@@ -36,6 +36,7 @@ struct TaskState {
   bool closed = false;
   bool maybe_lost = false;  ///< a contract has ended in a way that a lost message or a restart can explain
   std::optional<Time> due{};
+  std::set<AgentId> busy{};  ///< of those tried, the ones that had no room; empty unless the task waits for workers
 };
 
 struct Session {
@@ -56,6 +57,10 @@ struct Session {
   bool overlapped = false;     ///< another auction of this auctioneer reserved capacity when this one was opened
   bool quoted = false;         ///< its first round has begun
   RecordPtr results;           ///< of its first awards, if the mechanism publishes any
+
+  std::set<AgentId> skipped;      ///< of those excluded, the ones that have just declined an award as busy
+  bool needs_room = false;        ///< as in its call
+  std::uint64_t ends_before = 0;  ///< contracts of this auctioneer that had ended when it was opened
 
   std::size_t position(std::uint64_t task) const { return task - tasks.front().number; }
   /// By task, what was offered in sealed bids.

@@ -32,6 +32,8 @@ struct CallForBids : RecordOf<CallForBids> {
   Time deadline;
   Time answer_by;    ///< losers know by then that they have lost
   Time valid_until;  ///< offers stand so long
+  /// Present if only bidders that have room now may bid, although the mechanism confirms.
+  std::optional<bool> needs_room{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("terms", self.terms);
@@ -39,6 +41,7 @@ struct CallForBids : RecordOf<CallForBids> {
     field("deadline", self.deadline);
     field("answer_by", self.answer_by);
     field("valid_until", self.valid_until);
+    optional_part(field, "needs_room", self.needs_room);
   }
 };
 
@@ -108,6 +111,9 @@ struct PriceQuote : RecordOf<PriceQuote> {
     field("holders", self.holders);
   }
 };
+
+/// The reason of a bidder that declines a call or an award for lack of room.
+inline constexpr std::string_view kBusyReason = "busy";
 
 /// refuse: no bid, and why.
 struct BidDeclined : RecordOf<BidDeclined> {

@@ -1,5 +1,8 @@
 """Auctions and the pipeline on real jobs: waste, busy bidders, long tasks and lots with deadlines."""
 
+import heapq
+import json
+import random
 import unittest
 
 from auction_faults_test import AuctionTest, auction
@@ -56,6 +59,68 @@ class BusyBidders(AuctionTest):
         awarded = [task["task"] for each in result["auctions"] for task in each["tasks"] if task["awards"]]
         self.assertEqual(list(range(1, 9)), awarded)
         self.assertLess(result["waste"]["makespan_ns"], 1.03 * result["waste"]["makespan_lower_bound_ns"])
+
+
+class Waiting(AuctionTest):
+    MECHANISMS = ("contract_net", "confirmed_contract_net", "second_price", "vcg", "bertsekas")
+    PATIENCE = (("busy_wait: 1h", ""), ("", ", due: 1h"))
+
+    def ends(self, text):
+        """The time at which each task was done, in the order of their requests."""
+        auctions = self.simulate(text)["outcome"]["auction"]["auctions"]
+        done = {task["task"]: task["closed_at_ns"] / 1e9 for each in auctions for task in each["tasks"] if task["status"] == "done"}
+        return [done[task] for task in sorted(done)]
+
+    def test_every_mechanism_serves_a_stream_like_a_fifo_queue(self):
+        rng, arrivals = random.Random(1), [0.0]
+        while len(arrivals) < 20:
+            arrivals.append(round(arrivals[-1] + 0.5 + rng.expovariate(1 / 5), 3))
+        self.write("arrivals.csv", "time\n" + "".join(f"{at}\n" for at in arrivals))
+        free, expected = [0.0] * 3, []
+        for at in arrivals:
+            expected.append(max(at, heapq.heappop(free)) + 20)
+            heapq.heappush(free, expected[-1])
+        for mechanism in self.MECHANISMS:
+            for option, due in self.PATIENCE:
+                with self.subTest(mechanism, due=due):
+                    ends = self.ends(auction(f"mechanism: {mechanism}, {option}", workload="replay: { file: arrivals.csv }", bidders=3,
+                                             task="operations: 20Gf" + due, checks="auction_holders, auction_progress"))
+                    self.assertEqual(sorted(ends), ends)
+                    for ideal, end in zip(expected, ends, strict=True):  # a bidder serves 7 tasks, and each may cost two calls
+                        self.assertTrue(ideal < end < ideal + 7 * 0.21, (ideal, end))
+
+    def test_a_confirmed_award_waits_as_long_as_any_other(self):
+        for wait, done in ("30s", 4), ("2min", 8):
+            text = auction(f"mechanism: confirmed_contract_net, busy_wait: {wait}", workload="requests: 8, every: 1s", bidders=2,
+                           task="operations: 20Gf")
+            self.assert_work(self.simulate(text), 8, done, 8 - done)
+
+    def test_the_rest_of_a_lot_waits_for_its_winners(self):
+        for mechanism in "vcg", "bertsekas":
+            with self.subTest(mechanism):
+                text = auction(f"mechanism: {mechanism}, lot: 6, busy_wait: 1h", workload="requests: 1", bidders=2,
+                               task="operations: 3Gf", checks="auction_progress")
+                self.assert_work(self.simulate(text), 6, 6)
+
+    def test_an_idle_bidder_gets_a_task_that_waits_behind_others(self):
+        costs = json.dumps([["long", "short"], [10, None], [None, 10]])
+        tasks = " }, { ".join(["name: long, operations: 50Gf"] * 3 + ["name: short, operations: 1Gf"])
+        ends = self.ends(auction("busy_wait: 1h", workload="requests: 4, every: 1s", bidders=2, task=tasks, bidder=f"costs: {costs}"))
+        self.assertLess(ends[3], 4.5)
+        self.assertEqual([50, 100, 150], [int(end) for end in ends[:3]])
+
+    def test_a_long_queue_costs_few_calls(self):
+        text = auction(workload="requests: 50, every: 200ms", bidders=2, task="operations: 5Gf, due: 1h")
+        result = self.simulate(text)["outcome"]["auction"]
+        self.assertEqual(50, result["done"])
+        self.assertLess(result["auctions_total"], 5 * 50)
+
+    def test_a_backlog_is_called_in_parallel_if_bidders_have_room(self):
+        text = auction("mechanism: confirmed_contract_net, busy_wait: 1h", workload="requests: 200, every: 1ms", bidders=20,
+                       task="operations: 1Mf", bidder="capacity: 2")
+        report = self.simulate(text)
+        self.assert_work(report, 200, 200)
+        self.assertLess(report["outcome"]["auction"]["waste"]["makespan_ns"], 3e9)
 
 
 class Limits(AuctionTest):

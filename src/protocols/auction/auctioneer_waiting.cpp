@@ -1,0 +1,209 @@
+// Tasks that wait for busy bidders, in every mechanism. A bidder is busy if it declines a call or an award for lack of
+// room, or wins another task of the lot.
+//
+// A task with `due` or `busy_wait` waits for any busy bidder until that time is over. Other tasks wait only for bidders
+// that another auction may have reserved, `busy_retries` times. All wait in one queue (waiting_tasks.hpp), which new
+// tasks join without a call.
+//
+// Auctions and contracts of other auctioneers are not visible, so there is randomised exponential backoff between calls
+// that they may have blocked. If all busy bidders work for this auctioneer, the end of a contract calls the next task.
+
+#include <algorithm>
+#include <utility>
+
+#include "core/backoff.hpp"
+#include "core/distribution.hpp"
+#include "core/estimate.hpp"
+#include "protocols/auction/auctioneer.hpp"
+#include "protocols/auction/waiting_tasks.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::uint32_t kBlockedDoublingsMax = 5;
+
+/// Bidders that have answered and have room, as far as the auctioneer knows.
+std::set<AgentId> idle_bidders(const Session& session) {
+  std::set<AgentId> idle;
+  for (const auto& [bidder, bid] : session.bids) idle.insert(bidder);
+  for (const auto& [bidder, reason] : session.declined)
+    if (reason != kBusyReason) idle.insert(bidder);
+  for (const TaskState& state : session.states)
+    for (const AgentId bidder : state.tried) idle.erase(bidder);
+  return idle;
+}
+
+/// Idle bidders without a considered bid for the task at this position.
+std::set<AgentId> unsuitable_bidders(const Session& session, std::size_t at, bool awards_ran_out) {
+  std::set<AgentId> idle = idle_bidders(session);
+  for (const Evaluated& each : session.evaluated)
+    if (awards_ran_out && each.offer.task == session.tasks[at].number) idle.erase(each.bidder);
+  return idle;
+}
+
+}  // namespace
+
+bool Auctioneer::waits_for_workers(const TaskState& state) const {
+  return state.due || options_.busy_wait > Duration();
+}
+
+/// True if a bidder may have been busy for another reason than a contract of this auctioneer.
+bool Auctioneer::bidders_were_reserved(const View& view, const Session& session) const {
+  std::set<AgentId> busy;
+  for (const auto& [bidder, reason] : session.declined)
+    if (reason == kBusyReason) busy.insert(bidder);
+  for (const TaskState& state : session.states) busy.insert(state.busy.begin(), state.busy.end());
+  if (busy.empty()) return false;
+  if (session.overlapped || view.peers.count > 1) return true;
+  for (const auto& [number, other] : sessions_)
+    for (const TaskState& state : other.states)
+      if (state.contract) busy.erase(state.contract->bidder);
+  return !busy.empty();
+}
+
+/// True if no contract of the task has failed, and a busy bidder might take it later.
+bool Auctioneer::lacks_bidder(const Session& session, std::size_t at) const {
+  const TaskState& state = session.states[at];
+  if (state.attempts > state.busy.size()) return false;
+  if (session.busy_bidders() > 0 || !state.busy.empty()) return true;
+  if (!waits_for_workers(state)) return false;
+  // Rounds leave only the winning bid of each task.
+  return std::ranges::any_of(session.evaluated, [&](const Evaluated& each) {
+    return (mechanism_->in_rounds() || each.offer.task == session.tasks[at].number) &&
+           session.holds_contract(each.bidder);
+  });
+}
+
+/// The time of the last call of a task that has waited since `since`.
+Time Auctioneer::end_of_wait(std::optional<Time> due, Time since) const {
+  return due ? *due - options_.answer_within - bidding_most_ - options_.call_again : since + options_.busy_wait;
+}
+
+/// The longest time from one turn to the next, if bidders are only reserved.
+Duration Auctioneer::longest_turn() const {
+  return backed_off(usual_bidding(), kBlockedDoublingsMax + 1) + bidding_most_ +
+         repeated(options_.answer_within, std::uint64_t{options_.reawards} + 1);
+}
+
+/// Returns the latest time of the task's next call.
+Time Auctioneer::enqueue(Time now, Errand& errand, std::set<AgentId> unsuitable) {
+  errand.waits_since = std::min(now, errand.waits_since);
+  waiting_->add(errand.task.number, std::move(unsuitable), opened_);
+  const Time end = end_of_wait(errand.due, errand.waits_since);
+  return now < end ? end : now + repeated(longest_turn(), waiting_->size() + reserving_.size());
+}
+
+/// Queues the task if it may wait, and returns the latest time of its next call.
+std::optional<Time> Auctioneer::wait_for_bidders(const View& view, const Session& session, std::size_t at) {
+  if (!lacks_bidder(session, at)) return std::nullopt;
+  const TaskState& state = session.states[at];
+  const auto known = errands_.find(session.tasks[at].number);
+  const std::uint32_t retries = known == errands_.end() ? 0 : known->second.busy_retries;
+  const Time since = known == errands_.end() ? view.now : std::min(view.now, known->second.waits_since);
+  if (view.now >= end_of_wait(state.due, since) &&
+      (state.due || retries >= options_.busy_retries || !bidders_were_reserved(view, session)))
+    return std::nullopt;
+  Errand& errand = errand_of(session.tasks[at]);
+  errand.busy_retries++;
+  const bool awards_ran_out = state.attempts > 0 && session.has_untried_bid(at);
+  // Bidders that claim to have room and then decline must not use up the awards of every call.
+  if (awards_ran_out && session.needs_room) {
+    errand.skipped = session.skipped;
+    errand.skipped.insert(state.busy.begin(), state.busy.end());
+  }
+  return enqueue(view.now, errand, unsuitable_bidders(session, at, awards_ran_out));
+}
+
+/// Queues tasks before their first call if older ones wait. False if they are to be called now.
+bool Auctioneer::queue_behind_others(const View& view, const std::vector<AuctionTask>& tasks, Outbox& out) {
+  const auto can_queue = [&](const AuctionTask& task) {
+    const Errand& errand = errands_.at(task.number);
+    return errand.calls == 0 && (!errand.due || view.now < end_of_wait(errand.due, view.now));
+  };
+  if (!waiting_->in_use() || !std::ranges::all_of(tasks, can_queue)) return false;
+  for (const AuctionTask& task : tasks) {
+    Errand& errand = errands_.at(task.number);
+    errand.call_at = enqueue(view.now, errand, {});
+    out.set_timer({.name = kCall, .id = task.number}, errand.call_at - view.now);
+  }
+  if (!waiting_->turn_is_over(reserving_)) return true;
+  if (const WaitingTasks::Next next = waiting_->next(); next.task == tasks.front().number)
+    schedule_turn(view, view.peers.count > 1, out);
+  return true;
+}
+
+/// The timer of a queued task has fired: its turn has come, or its wait is over.
+void Auctioneer::call_waiting(const View& view, std::uint64_t task, Outbox& out) {
+  if (!waiting_->turn_is_over(reserving_)) return call_errands(view, take_from_queue(task, out), out);
+  const std::vector<std::uint64_t> others = waiting_->begin_turn(task);
+  call_errands(view, take_from_queue(task, out), out);
+  for (const std::uint64_t other : others) {
+    if (!waiting_->contains(other)) continue;
+    out.cancel_timer({.name = kCall, .id = other});
+    call_errands(view, take_from_queue(other, out), out);
+  }
+  waiting_->end_calls(opened_);
+}
+
+/// Removes the task from the queue, and with it the following tasks of its lot.
+std::vector<AuctionTask> Auctioneer::take_from_queue(std::uint64_t first, Outbox& out) {
+  const auto joins = [&](std::uint64_t task) {
+    return (task - 1) % options_.lot != 0 && waiting_->contains(task) &&
+           errands_.at(task).excluded == errands_.at(first).excluded;
+  };
+  std::vector<AuctionTask> tasks;
+  for (std::uint64_t task = first; task == first || joins(task); task++) {
+    tasks.push_back(errands_.at(task).task);
+    waiting_->remove(task);
+    if (task != first) out.cancel_timer({.name = kCall, .id = task});
+  }
+  return tasks;
+}
+
+/// `ended` has released its bidders.
+void Auctioneer::note_call_result(const View& view, const Session& ended, Outbox& out) {
+  const bool had_bids = !ended.bids.empty();
+  if (had_bids) blocked_calls_ = 0;
+  if (!waiting_->in_use()) return;
+  const auto has_contract = [](const TaskState& state) { return state.contract.has_value(); };
+  WaitingTasks::CallResult result{.awarded = std::ranges::any_of(ended.states, has_contract),
+                                  .outdated = ended.overlapped || !ended.skipped.empty(),
+                                  .idle = idle_bidders(ended)};
+  result.spare = !result.idle.empty() || (result.awarded && asked() == 1);
+  result.only_own = !result.awarded && waits_for_workers(ended.states.front()) && lacks_bidder(ended, 0) &&
+                    !bidders_were_reserved(view, ended);
+  waiting_->note(result);
+  if (ended.ends_before != contracts_ended_) waiting_->note_free_capacity();
+  if (!had_bids && !result.outdated && !result.only_own && waiting_->size() > 0)
+    blocked_calls_ = std::min(blocked_calls_ + 1, kBlockedDoublingsMax);
+  schedule_turn(view, view.peers.count > 1, out);
+}
+
+/// A bidder may have room now.
+void Auctioneer::note_free_capacity(const View& view, Outbox& out) {
+  contracts_ended_++;
+  waiting_->note_free_capacity();
+  schedule_turn(view, false, out);
+}
+
+/// With `jitter`, even a call that may succeed at once is delayed, so that competing auctioneers do not collide.
+void Auctioneer::schedule_turn(const View& view, bool jitter, Outbox& out) {
+  if (!waiting_->turn_is_over(reserving_)) return;
+  const WaitingTasks::Next next = waiting_->next();
+  if (next.task == 0) return;
+  Errand& errand = errands_.at(next.task);
+  const Duration longest = errand.due ? options_.call_again : longest_turn();
+  Duration delay{};
+  if (next.delay == WaitingTasks::Delay::poll) {
+    delay = longest;  // a bidder may also come back after a failure
+  } else if (next.delay == WaitingTasks::Delay::backoff || jitter) {
+    const Duration window = std::min(backed_off(usual_bidding(), blocked_calls_), longest);
+    delay =
+        Duration(static_cast<std::int64_t>(draw_below(view.random.next(), static_cast<std::uint64_t>(window.count()))));
+  }
+  errand.call_at = std::min(errand.call_at, view.now + delay);
+  out.set_timer({.name = kCall, .id = next.task}, std::max(Duration::zero(), errand.call_at - view.now));
+}
+
+}  // namespace conclave
