@@ -178,9 +178,10 @@ OVERLOADED = scenario([group("member", 24, "hierarchy_member", handling="6ms", h
 UNEVEN = hierarchy(job={"tasks": 30, "layers": 6, "spread": "90%", "bytes": "5MB"}, count=4)
 
 
-def outsourced(faults=(), **auctioneer):
+def outsourced(faults=(), job=None, **auctioneer):
     return scenario([group("member", 3, "auctioned hierarchy_member", auctioned={"auctioneer": auctioneer}),
-                     group("owner", 1, "job_owner", 1, job_owner={"job": {"tasks": 4}}), group("bidder", 1, "bidder")], faults)
+                     group("owner", 1, "job_owner", 1, job_owner={"job": {"tasks": 4, **(job or {})}}),
+                     group("bidder", 1, "bidder")], faults)
 
 
 def growing():
@@ -319,7 +320,7 @@ OF_COMPONENT = {
         {"conversations": {"orders": ["causal"]}, "exactly_once": {"attempts": 2, "timeout": "20ms"}})),
     "auctioneer": [*AUCTIONS, auction(auctioneer={"tasks": [{"operations": "5Gf"}]}),
                    with_twin(auction(), "bidder"), model_auction()],
-    "bidder": [*AUCTIONS, model_auction()],
+    "bidder": [*AUCTIONS, model_auction(), outsourced(job={"memory": "1TB"})],
     "cbba": [bundles(), bundles([cut("bidder[0]", "0s", "1s")]), bundles(travel="tour", operations="100Mf"),
              bundles(tasks=[{"name": "a"}], costs=[["a", "other"], *["1 200"] * 4]),
              bundles(members=[{}] * 4), bundles(members=[{}] * 4, travel="tour"),

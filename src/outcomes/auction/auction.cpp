@@ -80,7 +80,7 @@ class AuctionOutcome final : public StreamedOutcome {
     dispatch<BidderAbility, PricesCutOff, TaskPutOff, TaskHeld, TaskBegun, TaskLeft, ContractEnded, BidderPaid,
              TaskClosed>(
         *event.record, Overload{
-                           [&](const BidderAbility& ability) { bidders_.emplace(event.agent, record(ability)); },
+                           [&](const BidderAbility& ability) { bidders_[event.agent] = record(ability); },
                            [&](const PricesCutOff&) { cut_off_++; },
                            [&](const TaskPutOff& later) { on_put_off(event, later); },
                            [&](const TaskHeld& held) {

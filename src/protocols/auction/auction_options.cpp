@@ -187,7 +187,7 @@ const ParamTable& AuctioneerOptions::params() {
                "default 24h, unless `busy_retries` is set")
           .add("data_within", &Self::data_within,
                "timeout for the transfer of a task's input, and for that of its result. By default at least twice the "
-               "time for the data of a whole lot",
+               "time for the data of a whole lot. In `auctioned`, an estimate for the data of each task is added",
                {.least = Duration(1)})
           .add("call_again", &Self::call_again,
                "delay before a task is offered in a new auction after a failure; doubled each time for a task without "

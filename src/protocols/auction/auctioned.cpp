@@ -1,7 +1,7 @@
 // Auctioned: what the protocol inside would compute itself, others compute who offer it best. Each computation becomes
 // a task of an auctioneer at its side, and ends for the inside when the task is closed: done, or failed if no bidder
 // has fulfilled it. Around a worker of a hierarchy this makes it the leader of a team of contractors; around a bidder
-// it makes subcontracts.
+// it makes subcontracts. The inside can describe a computation's data, cores, memory and priority with a WorkWanted.
 //
 //   inside                 auctioneer                 bidders
 //     |-- compute 200 Mf ---->|-- call, award, start --->|
@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <map>
 #include <string>
+#include <utility>
 
 #include "core/backoff.hpp"
 #include "core/clock.hpp"
@@ -40,7 +41,7 @@ class Auctioned final : public Companion {
           Params<Options>()
               .require("auctioneer", &Options::auctioneer,
                        "options of the auctioneer that sells the work; `operations` of its `tasks` is taken from each "
-                       "computation")
+                       "computation, and so are `input` and `result` unless they are set")
               .add("backoff", &Options::backoff,
                    "mean delay of a sale after two failed sales in a row, doubled with each further failure, up to 32 "
                    "times. A task that busy bidders declined is offered again up to 8 times, first after 1/16 of this "
@@ -70,10 +71,16 @@ class Auctioned final : public Companion {
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    if (const auto* emit = std::get_if<Emit>(&wanted); emit && emit->event->as<WorkWanted>()) {
+      next_work_ = *emit->event->as<WorkWanted>();
+      return;
+    }
     const auto* computation = std::get_if<Compute>(&wanted);
     if (!computation) return out.put(wanted);
-    if (failures_ < 2 || backoff_ == Duration()) return sell(view, {*computation}, out);
-    sell_later(view, {*computation}, backed_off(backoff_, failures_ - 2, kDoublingsMax), out);
+    Sale sale{computation->key, std::exchange(next_work_, {})};
+    sale.work.operations = computation->flops;
+    if (failures_ < 2 || backoff_ == Duration()) return sell(view, sale, out);
+    sell_later(view, sale, backed_off(backoff_, failures_ - 2, kDoublingsMax), out);
   }
 
   void on_input(const View& view, const Input& input, Outbox& out) override {
@@ -96,10 +103,10 @@ class Auctioned final : public Companion {
         closed->reason.find("no bids") != std::string::npos && closed->reason.find(" busy") != std::string::npos;
     if (busy && sale.resales < kResalesMax && backoff_ > Duration()) {
       const Duration mean = repeated(backoff_ / kFirstResaleDivisor, std::uint64_t{1} << sale.resales);
-      return sell_later(view, {sale.computation, sale.resales + 1}, mean, out);
+      return sell_later(view, {sale.key, sale.work, sale.resales + 1}, mean, out);
     }
     failures_ = closed->done ? 0 : failures_ + 1;
-    forward(view, WorkFinished{sale.computation.key, closed->done}, out);
+    forward(view, WorkFinished{sale.key, closed->done}, out);
   }
 
  private:
@@ -109,15 +116,14 @@ class Auctioned final : public Companion {
   static constexpr std::int64_t kFirstResaleDivisor = 16;
 
   struct Sale {
-    Compute computation;
+    WorkKey key;
+    WorkWanted work;
     std::uint32_t resales = 0;
   };
 
   void sell(const View& view, const Sale& sale, Outbox& out) {
     for_sale_.emplace(++tasks_, sale);
-    WorkWanted work;
-    work.operations = sale.computation.flops;
-    ask(view, Message{view.self, share(std::move(work))}, out);
+    ask(view, Message{view.self, share(WorkWanted(sale.work))}, out);
   }
 
   /// The delay is uniform between 50% and 150% of `mean`.
@@ -130,6 +136,7 @@ class Auctioned final : public Companion {
   const Duration backoff_;
   const bool restarted_;        ///< it replaces an instance that has lost its state
   std::uint32_t failures_ = 0;  ///< of the latest sales, in a row
+  WorkWanted next_work_;        ///< the description of the next computation
   std::uint64_t delays_ = 0;
   std::map<std::uint64_t, Sale> delayed_;  ///< by timer
   std::uint64_t tasks_ = 0;

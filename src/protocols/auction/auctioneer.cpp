@@ -97,7 +97,7 @@ void Auctioneer::step(const View& view, const Input& input, Outbox& out) {
       [&](const Request& request) {
         // Requests that came while it was down keep their task numbers.
         requests_ = std::max(requests_ + 1, request.number) - 1;
-        on_request(view, std::nullopt, out);
+        on_request(view, nullptr, out);
       },
       [&](const Message& message) { on_message(view, message.from, message.body, out); },
       [&](const TimerFired& timer) { on_timer(view, timer.key, out); },
@@ -109,7 +109,7 @@ void Auctioneer::on_message(const View& view, AgentId from, const RecordPtr& bod
   if (const auto* shown = body->as<BidShown>()) return on_shown(view, from, *shown, out);
   if (const auto* work = body->as<WorkWanted>(); work && from == view.self) {
     requests_ = std::max(requests_, first_sale_);
-    return on_request(view, work->operations, out);
+    return on_request(view, work, out);
   }
   if (!asks(from)) return;
   dispatch<Bid, BidDeclined, BidWithdrawn, AwardAnswer, ResultReady, ContractResult, ContractQuery>(
@@ -158,7 +158,7 @@ void Auctioneer::set_timers_again(const View& view, Outbox& out) {
       } else if (contract->started && !contract->ready) {
         out.set_timer({.name = kResult, .id = task}, left(contract->vacated + options_.grace));
       } else {
-        out.set_timer({.name = kData, .id = task}, options_.data_within);
+        out.set_timer({.name = kData, .id = task}, data_limit(session.tasks[at]));
       }
     }
   }
@@ -188,13 +188,13 @@ void Auctioneer::tell_bidders(const Session& session, const RecordPtr& body, Out
 
 // Calling for bids.
 
-void Auctioneer::on_request(const View& view, std::optional<std::uint64_t> operations, Outbox& out) {
+void Auctioneer::on_request(const View& view, const WorkWanted* work, Outbox& out) {
   std::vector<AuctionTask> tasks;
   bool timed = false;
   for (std::uint32_t i = 0; i < options_.lot; i++) {
     AuctionTask& task = tasks.emplace_back(options_.task(requests_ * options_.lot + i + 1, task_draws_));
     const TaskOptions& plan = options_.plan(task.number);
-    task.operations = operations.value_or(task.operations);
+    if (work) describe(task, *work);
     model_tasks_.prepare(task, plan, out);
     task.within = time_limit(task);
     timed = timed || plan.due || plan.earliest > Duration::zero();
@@ -211,6 +211,30 @@ void Auctioneer::on_request(const View& view, std::optional<std::uint64_t> opera
   for (const AuctionTask& task : tasks)
     if (options_.plan(task.number).earliest == Duration::zero() && !waiting_->contains(task.number))
       run_errand(view, task.number, out);
+}
+
+/// Sizes that the options give take precedence. Small data travel in the messages of the contract, if they hardly delay
+/// them.
+void Auctioneer::describe(AuctionTask& task, const WorkWanted& work) const {
+  constexpr std::uint64_t kAttachedBytesMax = 4096;
+  task.operations = work.operations;
+  TaskNeeds needs{.cores = work.cores, .memory_bytes = work.memory_bytes, .priority = work.priority};
+  const auto place = [&](std::uint64_t bytes, std::uint64_t& bulk, std::uint32_t& attached) {
+    if (bulk > 0) return;
+    if (bytes <= kAttachedBytesMax && limits_.transmission(bytes) <= options_.grace / 4)
+      attached = static_cast<std::uint32_t>(bytes);
+    else
+      bulk = bytes;
+  };
+  place(work.input_bytes, task.input_bytes, needs.attached_input_bytes);
+  place(work.result_bytes, task.result_bytes, needs.attached_result_bytes);
+  if (needs.constrained() || work.priority > 0 || work.input_bytes > 0 || work.result_bytes > 0) task.needs = needs;
+}
+
+/// `data_within` is derived from the options, which do not know the data of a job.
+Duration Auctioneer::data_limit(const AuctionTask& task) const {
+  const std::uint64_t bytes = task.needs ? std::max(task.input_bytes, task.result_bytes) : 0;
+  return options_.data_within + limits_.shared_transfer(bytes);
 }
 
 Duration Auctioneer::time_limit(const AuctionTask& task) const {
@@ -302,7 +326,8 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, Outbox& 
 
 Time Auctioneer::latest_end(const View& view, const Session& session) const {
   Duration contract = contract_most_;
-  for (const AuctionTask& task : session.tasks) contract = std::max(contract, options_.contract_most(task));
+  for (const AuctionTask& task : session.tasks)
+    contract = std::max(contract, options_.contract_most(task) + 2 * (data_limit(task) - options_.data_within));
   if (deadlines_.perfect()) return session.deadline + repeated(contract, std::uint64_t{options_.reawards} + 1);
   Time end = session.deadline;
   for (std::uint64_t attempt = 0; attempt <= options_.reawards && end - session.deadline < kLongestDuration;

@@ -52,9 +52,12 @@ class Auctioneer final : public Protocol {
   void tell_bidders(const Session& session, const RecordPtr& body, Outbox& out) const;
 
   // Up to the award.
-  /// `operations` are given when it is asked for some, otherwise by the options.
-  void on_request(const View& view, std::optional<std::uint64_t> operations, Outbox& out);
+  /// `work` is null for a request of the workload, whose tasks the options describe.
+  void on_request(const View& view, const WorkWanted* work, Outbox& out);
+  void describe(AuctionTask& task, const WorkWanted& work) const;
   Duration time_limit(const AuctionTask& task) const;
+  /// For the transfer of the task's input, and for that of its result.
+  Duration data_limit(const AuctionTask& task) const;
   void run_errand(const View& view, std::uint64_t task, Outbox& out);
   void add_rest_of_lot(std::vector<AuctionTask>& tasks, Outbox& out);
   void call_errands(const View& view, std::vector<AuctionTask> tasks, Outbox& out);

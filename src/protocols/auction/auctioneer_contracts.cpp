@@ -17,7 +17,13 @@ Millionths delivered_performance(const View& view, const AuctionTask& task, cons
   const Time done = contract.ready.value_or(view.now);
   if (!contract.started || task.operations == 0 || done == contract.begun)
     return contract.offer.performance.value_or(0);
-  return scaled(static_cast<Millionths>(task.operations), 1'000'000'000, nanoseconds(done - contract.begun));
+  const std::uint64_t per_core = task.operations / task.needed().cores;
+  return scaled(static_cast<Millionths>(per_core), 1'000'000'000, nanoseconds(done - contract.begun));
+}
+
+std::optional<Filler> attached_input(const AuctionTask& task) {
+  const std::uint32_t bytes = task.needed().attached_input_bytes;
+  return bytes > 0 ? std::optional(Filler{bytes}) : std::nullopt;
 }
 
 /// The award of a task that is under contract; if that has started, it says until when.
@@ -31,6 +37,7 @@ RecordPtr award_of(const View& view, const Session& session, std::size_t at, boo
   award.answer_by = AuctionDeadlines::to_send(view, state.contract->answer_by);
   award.acknowledged = acknowledged;
   if (state.contract->started) award.until = AuctionDeadlines::to_send(view, state.contract->until);
+  if (state.contract->started) award.input = attached_input(session.tasks[at]);
   return share(std::move(award));
 }
 
@@ -164,7 +171,7 @@ void Auctioneer::hand_out(const View& view, Session& session, std::size_t at, Ou
   data.task = task.number;
   out.transfer({.name = state.attempts, .id = task.number}, state.contract->bidder, task.input_bytes,
                share(std::move(data)));
-  out.set_timer({.name = kData, .id = task.number}, options_.data_within);
+  out.set_timer({.name = kData, .id = task.number}, data_limit(task));
 }
 
 void Auctioneer::on_data_through(const View& view, const WorkFinished& transfer, Outbox& out) {
@@ -196,6 +203,7 @@ void Auctioneer::start(const View& view, Session& session, std::size_t at, Outbo
     start.task = session.tasks[at].number;
     start.attempt = session.states[at].attempts;
     start.until = AuctionDeadlines::to_send(view, contract.until);
+    start.input = attached_input(session.tasks[at]);
     out.send(contract.bidder, share(std::move(start)));
   } else {
     out.send(contract.bidder, award_of(view, session, at, false));
@@ -217,7 +225,7 @@ void Auctioneer::on_ready(const View& view, AgentId from, const ResultReady& rea
   if (ready.attempt != state.attempts || view.now > state.contract->until + options_.grace) return;
   state.contract->ready = view.now;
   out.cancel_timer({.name = kResult, .id = ready.task});
-  out.set_timer({.name = kData, .id = ready.task}, options_.data_within);
+  out.set_timer({.name = kData, .id = ready.task}, data_limit(session->tasks[session->position(ready.task)]));
 }
 
 void Auctioneer::on_result(const View& view, AgentId from, const ContractResult& result, Outbox& out) {

@@ -89,7 +89,7 @@ Duration Auctioneer::longest_turn() const {
 /// Returns the latest time of the task's next call.
 Time Auctioneer::enqueue(Time now, Errand& errand, std::set<AgentId> unsuitable) {
   errand.waits_since = std::min(now, errand.waits_since);
-  waiting_->add(errand.task.number, std::move(unsuitable), opened_);
+  waiting_->add(errand.task.number, errand.task.needed().priority, std::move(unsuitable), opened_);
   const Time end = end_of_wait(errand.due, errand.waits_since);
   return now < end ? end : now + repeated(longest_turn(), waiting_->size() + reserving_.size());
 }

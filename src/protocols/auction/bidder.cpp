@@ -13,6 +13,9 @@
 // waiting for bidders. An offer stands until the auction is over, for the winner may fail: but without room kept for
 // it, an award that comes late may be declined.
 //
+// A task of a job may need several cores, or memory. The bidder reserves these with its room, so such a task never
+// queues for them. A task of a higher priority overtakes the queued ones whose contracts leave time for that.
+//
 // Its cost is drawn for each task, its quality once, unless the scenario says what they are (own_data.hpp): both are
 // its own secret, and told only to the observers of the run. With a language model, they come from that model
 // (model_bidding.hpp), and its conversations need no core.
@@ -23,7 +26,6 @@
 #include <deque>
 #include <map>
 #include <optional>
-#include <set>
 
 #include "core/distribution.hpp"
 #include "protocols/auction/bidder_options.hpp"
@@ -91,6 +93,7 @@ class Bidder final : public Protocol {
   }
 
   enum Timer : std::uint32_t { kBid, kFree, kForget, kPatience, kLease, kOverdue };
+  /// A task computes as kExecute on its first core, and on the others as the names after kDeliver.
   enum Work : std::uint32_t { kExecute, kDeliver };
 
   /// A task that it was awarded. It holds it once it may begin.
@@ -104,6 +107,12 @@ class Bidder final : public Protocol {
     bool executed = false;
     std::optional<std::uint64_t> answer{};
     Duration query_after{};  ///< while it waits for its input data
+    Time until{};            ///< the end of its contract
+  };
+  struct Execution {
+    std::uint32_t cores = 1;
+    std::uint32_t cores_left = 1;  ///< that still compute
+    bool failed = false;
   };
 
   static std::unique_ptr<BiddingStrategy> make_strategy(const NameIn<StrategyCatalog>& chosen,
@@ -166,15 +175,37 @@ class Bidder final : public Protocol {
     for (const AuctionTask& task : call->tasks) part.promised.push_back(promise(view, task, earliest));
     part.call = std::move(call);
     const auto [work, spare] = needs(part);
-    const bool needs_room = promises || part.call->needs_room;
-    if (!spare || (needs_room && (used() >= options_.capacity || !commitments_.bears(view.now, work))))
+    const TaskNeeds needed = part.call->tasks.front().needed();  // tasks of jobs are sold one at a time
+    if (needed.constrained()) declare_resources(out);
+    const bool room = used() < options_.capacity && commitments_.bears(view.now, work) && has_resources(needed);
+    if (!spare || (!room && (promises || part.call->needs_room)))
       return decline(auctioneer, part.call->auction, std::string(kBusyReason), out);
     part.number = ++numbers_;
     if (promises) {
       reserved_.push_back(part.number);
       commitments_.promise(part.number, work, *spare);
+      if (needed.constrained()) constrained_[part.number] = needed;
     }
     take_part(view, parts_.add(std::move(part)), out);
+  }
+
+  void declare_resources(Outbox& out) {
+    if (ability_.resources) return;
+    ability_.resources = resources();
+    out.emit(ability_);
+  }
+
+  BidderResources resources() const {
+    return {options_.at_once(), options_.memory ? std::optional(options_.memory->bytes) : std::nullopt};
+  }
+
+  /// False if a task must wait for cores or memory. True if it could never have them, because waiting does not help.
+  bool has_resources(const TaskNeeds& needed) const {
+    if (!resources().suffice_for(needed)) return true;
+    std::uint64_t further_cores = needed.cores - 1, memory = needed.memory_bytes;
+    for (const auto& [number, other] : constrained_) further_cores += other.cores - 1, memory += other.memory_bytes;
+    return (further_cores == 0 || used() + 1 + further_cores <= options_.at_once()) &&
+           (!options_.memory || memory <= options_.memory->bytes);
   }
 
   std::shared_ptr<const CallForBids> on_own_clock(const View& view, AgentId auctioneer, CallForBids call) const {
@@ -338,8 +369,8 @@ class Bidder final : public Protocol {
   }
   /// Time that a task takes a core at most.
   Duration work_on(const AuctionTask& task) const {
-    const Millionths ideal =
-        scaled(static_cast<Millionths>(task.operations), 1'000'000'000, static_cast<Millionths>(speed_));
+    const std::uint64_t per_core = task.operations / std::max(1U, task.needed().cores);
+    const Millionths ideal = scaled(static_cast<Millionths>(per_core), 1'000'000'000, static_cast<Millionths>(speed_));
     return Duration(scaled(ideal, static_cast<Millionths>(options_.slack.millionths), kOne));
   }
   /// From the start of its contract to its end; nothing if it has promised too much for that already. What would take
@@ -377,6 +408,7 @@ class Bidder final : public Protocol {
     const auto kept = std::ranges::lower_bound(reserved_, number);
     if (kept == reserved_.end() || *kept != number) return;
     reserved_.erase(kept);
+    constrained_.erase(number);
     commitments_.end(number);
   }
   void forget(const OpenBid& part) {
@@ -425,6 +457,7 @@ class Bidder final : public Protocol {
     const Duration patience =  // its data may take as long as the offer stands
         task->input_bytes > 0 ? part->call->valid_until - view.now : options_.patience;
     const std::uint64_t input_bytes = task->input_bytes;
+    if (task->needed().constrained()) constrained_[number] = task->needed();
     forget(*part);
     commitments_.promise(number, work, offered - work - options_.margin);
     if (award.until > Time()) return begin(view, number, deadlines_.received(view, from, award.until), out);
@@ -460,7 +493,7 @@ class Bidder final : public Protocol {
   bool has_room(const View& view, const AuctionTask& task, Duration offered) const {
     const Duration work = work_on(task);
     return used() < options_.capacity && commitments_.ahead(view.now) <= offered - work - options_.margin &&
-           commitments_.bears(view.now, work);
+           commitments_.bears(view.now, work) && has_resources(task.needed());
   }
 
   static Duration duration_offered(const OpenBid& part, const AuctionTask& task) {
@@ -491,6 +524,7 @@ class Bidder final : public Protocol {
     if (until <= view.now) return leave(number, {}, out);
     Job& job = jobs_.at(number);
     job.held = true;
+    job.until = until;
     TaskHeld event;
     event.auctioneer = job.auctioneer;
     event.task = job.task.number;
@@ -502,19 +536,33 @@ class Bidder final : public Protocol {
       return model_->begin(view, number, job.task, out);
     }
     if (job.task.operations == 0) return deliver(number, out);
-    waiting_.push_back(number);
+    auto place = waiting_.end();
+    while (place != waiting_.begin() && may_overtake(view.now, job, jobs_.at(*std::prev(place)))) --place;
+    waiting_.insert(place, number);
     work_on_next(view, out);
   }
 
+  /// The other job must end in time even if all promised work comes first.
+  bool may_overtake(Time now, const Job& job, const Job& other) const {
+    if (job.task.needed().priority <= other.task.needed().priority) return false;
+    const Duration own = work_on(other.task);
+    return now + commitments_.ahead(now) - own / options_.at_once() + own <= other.until;
+  }
+
   void work_on_next(const View& view, Outbox& out) {
-    while (!waiting_.empty() && running_.size() < options_.at_once()) {
+    while (!waiting_.empty()) {
       const std::uint64_t number = waiting_.front();
-      waiting_.pop_front();
       const Job& job = jobs_.at(number);
-      running_.insert(number);
+      const std::uint32_t cores = std::max(1U, job.task.needed().cores);
+      if (cores > options_.at_once() - cores_in_use_) return;
+      waiting_.pop_front();
+      running_[number] = {cores, cores};
+      cores_in_use_ += cores;
       commitments_.run(number, view.now);
       say_begun(job, out);
-      out.compute({.name = kExecute, .id = number}, job.task.operations);
+      for (std::uint32_t core = 0; core < cores; core++)
+        out.compute({.name = core == 0 ? std::uint32_t{kExecute} : kDeliver + core, .id = number},
+                    job.task.operations / cores + (core < job.task.operations % cores));
     }
   }
 
@@ -540,13 +588,19 @@ class Bidder final : public Protocol {
 
   void on_work(const View& view, const WorkFinished& work, Outbox& out) {
     const auto job = jobs_.find(work.key.id);
-    if (work.key.name == kExecute && running_.erase(work.key.id) > 0) {
+    bool completed = work.completed;
+    if (const auto running = running_.find(work.key.id); work.key.name != kDeliver && running != running_.end()) {
+      running->second.failed |= !work.completed;
+      if (--running->second.cores_left > 0) return;
+      completed = !running->second.failed;
+      cores_in_use_ -= running->second.cores;
+      running_.erase(running);
       commitments_.end(work.key.id);
       work_on_next(view, out);
     }
     if (job == jobs_.end()) return;  // the contract is over
     if (work.key.name == kDeliver) return leave(work.key.id, work.completed ? "delivered" : "not delivered", out);
-    if (work.completed) return deliver(work.key.id, out);
+    if (completed) return deliver(work.key.id, out);
     give_up(work.key.id, "the computation failed", out);
   }
 
@@ -576,6 +630,8 @@ class Bidder final : public Protocol {
     result.completed = completed;
     result.quality = completed ? job.quality : 0;
     result.answer = job.answer;
+    if (const std::uint32_t bytes = job.task.needed().attached_result_bytes; completed && bytes > 0)
+      result.output = Filler{bytes};
     return result;
   }
 
@@ -590,6 +646,8 @@ class Bidder final : public Protocol {
     reserved_.clear();
     waiting_.clear();
     running_.clear();
+    cores_in_use_ = 0;
+    constrained_.clear();
     while (!jobs_.empty()) leave(jobs_.begin()->first, "its host was off", out);
     commitments_.clear();
   }
@@ -600,6 +658,7 @@ class Bidder final : public Protocol {
     out.cancel_timer({.name = kPatience, .id = number});
     if (jobs_.at(number).query_after > Duration::zero()) out.cancel_timer({.name = kOverdue, .id = number});
     std::erase(waiting_, number);
+    constrained_.erase(number);
     if (model_ && model_->caller().is_open(number)) left_.push_back(number);
     if (!running_.contains(number)) commitments_.end(number);  // a computation cannot be stopped
     jobs_.erase(number);
@@ -634,8 +693,10 @@ class Bidder final : public Protocol {
   std::shared_ptr<const Mechanism> mechanism_;
   BidderAbility ability_;
   Commitments commitments_;
-  std::deque<std::uint64_t> waiting_;  ///< jobs that have begun, in turn
-  std::set<std::uint64_t> running_;    ///< those that it works on, and computations of contracts that are over
+  std::deque<std::uint64_t> waiting_;           ///< jobs that have begun, in turn
+  std::map<std::uint64_t, Execution> running_;  ///< those that it works on, and computations of contracts that are over
+  std::uint32_t cores_in_use_ = 0;
+  std::map<std::uint64_t, TaskNeeds> constrained_;  ///< reservations and jobs that need cores or memory
   std::uint64_t numbers_ = 0;
   OpenBids parts_;
   std::vector<std::uint64_t> reserved_;  ///< the numbers of those in which room is kept, ascending

@@ -76,6 +76,9 @@ const ParamTable& BidderOptions::params() {
                "tasks that it computes at once, while others wait; by default the cores that its host guarantees",
                {.least = 1})
           .only_if("caller is not given")
+          .add("memory", &BidderOptions::memory,
+               "limit on the `memory` of the job tasks that it holds at once, which `auctioned` sells; by default none")
+          .only_if("caller is not given")
           .add("slack", &BidderOptions::slack, "it promises the expected computing time multiplied by this factor")
           .only_if("caller is not given")
           .add("margin", &BidderOptions::margin,

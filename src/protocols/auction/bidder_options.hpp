@@ -49,6 +49,7 @@ struct BidderTraits {
   Duration patience = std::chrono::seconds(1);
   StrategyChoice strategy;
   std::optional<Place> place;
+  std::optional<ByteCount> memory{};
 
   std::uint32_t at_once() const { return cores.value_or(1); }
 };

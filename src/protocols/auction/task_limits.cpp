@@ -27,11 +27,18 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
   const BidderTraits plain;
   for (const std::string& group : options.bidders.names) {
     const Value* bidder = deployment.estimate.options(group, "bidder");
-    const ComputeSpeed host = deployment.estimate.of(deployment.roster.find(group)->agents).speed;
+    const AgentRange agents = deployment.roster.find(group)->agents;
+    const ComputeSpeed host = deployment.estimate.of(agents).speed;
+    std::uint32_t capacity = bidder_option<std::uint32_t>(bidder, "capacity").value_or(plain.capacity);
     ComputeSpeed speed = bidder_option<ComputeSpeed>(bidder, "speed").value_or(host.flops > 0 ? host : kUnknownHost);
     if (const Value* members = bidder ? bidder->find("members") : nullptr)
-      for (const Value& member : members->items)
+      for (const Value& member : members->items) {
         speed = std::min(speed, bidder_option<ComputeSpeed>(&member, "speed").value_or(speed));
+        capacity = std::max(capacity, bidder_option<std::uint32_t>(&member, "capacity").value_or(capacity));
+      }
+    capacity_ += std::uint64_t{capacity} * agents.count;
+    const Bandwidth route = deployment.estimate.between(deployment.group.agents, agents).bandwidth;
+    if (link_.bandwidth == Bandwidth{0} || (route > Bandwidth{0} && route < link_.bandwidth)) link_.bandwidth = route;
     const Factor slack = bidder_option<Factor>(bidder, "slack").value_or(plain.slack);
     seconds_per_operation_ = std::max(seconds_per_operation_, slack.value() / static_cast<double>(speed.flops));
     margin_ = std::max(margin_, bidder_option<Duration>(bidder, "margin").value_or(plain.margin));
@@ -52,6 +59,10 @@ bool TaskLimits::relax(const TaskOptions& plan, std::uint64_t operations, Durati
     if (slower.doublings_++ == kLimitDoublingsMax) return false;
   *this = slower;
   return true;
+}
+
+Duration TaskLimits::shared_transfer(std::uint64_t bytes) const {
+  return repeated(transmission(bytes), 2 * capacity_);
 }
 
 }  // namespace conclave

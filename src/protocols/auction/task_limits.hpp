@@ -1,8 +1,9 @@
-// The default of a task's `within`, which follows its operations and the slowest bidder.
+// The default of a task's `within`, which follows its operations and the slowest bidder, and the time for its data.
 #pragma once
 
 #include <cstdint>
 
+#include "core/estimate.hpp"
 #include "protocols/auction/auction_options.hpp"
 
 namespace conclave {
@@ -19,10 +20,17 @@ class TaskLimits {
   /// share their hosts or follow a speed profile. False, without a change, if they would be implausibly slow.
   bool relax(const TaskOptions& plan, std::uint64_t operations, Duration needed);
 
+  /// The time for so many bytes on the slowest link to a bidder.
+  Duration transmission(std::uint64_t bytes) const { return link_.transmission(bytes); }
+  /// Twice that time, if as many transfers share the link as all bidders can hold contracts.
+  Duration shared_transfer(std::uint64_t bytes) const;
+
  private:
   double seconds_per_operation_ = 0;  ///< with the bidder's slack
   Duration margin_{};
   std::uint32_t doublings_ = 0;
+  AgentsEstimate link_;
+  std::uint64_t capacity_ = 0;  ///< of all bidders together, at most
 };
 
 }  // namespace conclave

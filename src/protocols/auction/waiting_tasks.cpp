@@ -5,17 +5,19 @@
 
 namespace conclave {
 
-void WaitingTasks::add(std::uint64_t task, std::set<AgentId> unsuitable, std::uint64_t last_auction) {
+void WaitingTasks::add(std::uint64_t task, std::uint32_t priority, std::set<AgentId> unsuitable,
+                       std::uint64_t last_auction) {
   if (!in_use()) {  // the auctions that are open form the first turn
     results_ = {};
     in_turn_ = true;
     last_auction_ = last_auction;
   }
-  tasks_[task] = std::move(unsuitable);
+  priorities_[task] = priority;
+  tasks_[{priority, task}] = std::move(unsuitable);
 }
 
 void WaitingTasks::remove(std::uint64_t task) {
-  tasks_.erase(task);
+  if (const auto entry = priorities_.extract(task)) tasks_.erase({entry.mapped(), task});
 }
 
 bool WaitingTasks::turn_is_over(const std::set<std::uint64_t>& reserving) const {
@@ -51,7 +53,7 @@ WaitingTasks::Next WaitingTasks::next() {
   in_turn_ = false;
   if (tasks_.empty()) return {};
   if (const std::vector<std::uint64_t> first = promising(1); !first.empty()) return {first.front(), Delay::none};
-  return {tasks_.begin()->first, results_.only_own ? Delay::poll : Delay::backoff};
+  return {tasks_.begin()->first.task, results_.only_own ? Delay::poll : Delay::backoff};
 }
 
 std::vector<std::uint64_t> WaitingTasks::promising(std::size_t count) const {
@@ -59,7 +61,7 @@ std::vector<std::uint64_t> WaitingTasks::promising(std::size_t count) const {
   std::vector<std::uint64_t> found;
   if (!any && results_.idle.empty()) return found;
   for (auto entry = tasks_.begin(); entry != tasks_.end() && found.size() < count; ++entry)
-    if (any || !std::ranges::includes(entry->second, results_.idle)) found.push_back(entry->first);
+    if (any || !std::ranges::includes(entry->second, results_.idle)) found.push_back(entry->first.task);
   return found;
 }
 

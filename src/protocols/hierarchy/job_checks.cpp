@@ -81,20 +81,29 @@ bool declares_memory(const Value& member) {
   return has_memory(member) || (profiles && std::ranges::any_of(profiles->items, has_memory));
 }
 
-void report_beside_members(const JobSection& job, const Value& member, Derivation& derivation) {
+/// Whether a group that the options of `auctioned` ask for bids has a `memory`.
+bool bidders_declare_memory(const Value* auctioned, const NetworkEstimate& estimate) {
+  const Value* bidders = auctioned ? auctioned->find("auctioneer")->find("bidders") : nullptr;
+  const auto has_memory = [&](const Value& group) {
+    const Value* bidder = estimate.options(group.text, "bidder");
+    return bidder && bidder->find("memory") != nullptr;
+  };
+  return bidders && (bidders->is_list() ? std::ranges::any_of(bidders->items, has_memory) : has_memory(*bidders));
+}
+
+void report_beside_members(const JobSection& job, const Value& member, bool bidders_have_memory,
+                           Derivation& derivation) {
   if (member.find("all_cores")->text != "true" &&
       any_rules(job, [](const TaskRules& rules) { return rules.cores > 1u; }))
     derivation.warn("job", "has tasks with several `cores`, which no worker can run without `all_cores: true`");
-  if (!declares_memory(member) && any_rules(job, [](const TaskRules& rules) { return rules.memory.has_value(); }))
+  if (!bidders_have_memory && !declares_memory(member) &&
+      any_rules(job, [](const TaskRules& rules) { return rules.memory.has_value(); }))
     derivation.note("job", "has tasks with `memory`, which has no effect because no member has a `memory`");
 }
 
 void report_inside_auctioned(const JobSection& job, Derivation& derivation) {
   if (any_rules(job, [](const TaskRules& rules) { return rules.time_slice.has_value(); }))
     derivation.note("job", "has a `time_slice`, which has no effect inside `auctioned`: a task is sold whole");
-  if (any_rules(job, [](const TaskRules& rules) { return rules.cores > 1u || rules.memory; }))
-    derivation.note("job",
-                    "has `cores` or `memory`, which have no effect on bidders: they limit the sales of a member");
   if (any_times(job))
     derivation.note("job", "has `times`, which have no effect on bidders: a task is sold as its mean time at 1Gf");
 }
@@ -136,7 +145,8 @@ void report_unused_job_options(const JobSection& job, bool has_model, const Grou
   if (!has_model && !creates && !job.types.empty()) derivation.note("job.types", "has no effect without `creates`");
   if (!job.workers.empty() && !any_times(job)) derivation.note("job.workers", "has no effect without `times`");
   if (const Value* member = estimate.options(members.name, "hierarchy_member"))
-    report_beside_members(job, *member, derivation);
+    report_beside_members(job, *member, bidders_declare_memory(estimate.options(members.name, "auctioned"), estimate),
+                          derivation);
   if (estimate.options(members.name, "auctioned")) report_inside_auctioned(job, derivation);
 }
 

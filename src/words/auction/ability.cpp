@@ -27,7 +27,7 @@ std::optional<Millionths> KnownCosts::of(const std::string& name, std::uint64_t 
 
 std::optional<Millionths> BidderAbility::cost(const Stream& draws, std::uint64_t auctioneer_key,
                                               const AuctionTask& task) const {
-  if (task.calls) return std::nullopt;
+  if (task.calls || (resources && !resources->suffice_for(task.needed()))) return std::nullopt;
   const auto range = static_cast<std::uint64_t>(cost_most - cost_least);
   std::optional<Millionths> own = known.any()
                                       ? known.of(task.name, task.number)

@@ -31,6 +31,18 @@ struct KnownCosts {
   std::optional<Millionths> of(const std::string& name, std::uint64_t number) const;
 };
 
+struct BidderResources {
+  std::uint32_t cores = 1;
+  std::optional<std::uint64_t> memory_bytes;  ///< unlimited if absent
+  static void fields(auto& self, auto& field) {
+    field("cores", self.cores);
+    field("memory_bytes", self.memory_bytes);
+  }
+  bool suffice_for(const TaskNeeds& needs) const {
+    return needs.cores <= cores && needs.memory_bytes <= memory_bytes.value_or(needs.memory_bytes);
+  }
+};
+
 struct BidderAbility : RecordOf<BidderAbility> {
   static constexpr std::string_view kName = "bidder_ability";
   Millionths cost_least = 0;  ///< its cost is drawn for each task, from here
@@ -40,6 +52,8 @@ struct BidderAbility : RecordOf<BidderAbility> {
   Millionths way_cost = 0;  ///< of a unit of the way to a task, where both have a place
   Millionths quality = 0;
   Millionths performance = 0;
+  /// A bidder emits its ability again, with these, when it first hears of a task that needs cores or memory.
+  std::optional<BidderResources> resources{};
   static void fields(auto& self, auto& field) {
     field("cost_least", self.cost_least);
     field("cost_most", self.cost_most);
@@ -48,6 +62,7 @@ struct BidderAbility : RecordOf<BidderAbility> {
     field("way_cost", self.way_cost);
     field("quality", self.quality);
     field("performance", self.performance);
+    optional_part(field, "resources", self.resources);
   }
   /// What a task of that auctioneer costs it; nothing if it cannot do it, or if the task has calls. The key is its
   /// Roster::random_key().

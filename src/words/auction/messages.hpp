@@ -17,10 +17,25 @@
 namespace conclave {
 
 /// From the layer `auctioned` to the auctioneer of the same agent: so much work is for sale.
+///
+/// A protocol inside that layer may emit one directly before a computation, to describe it. The layer removes it, and
+/// takes `operations` from the computation.
 struct WorkWanted : RecordOf<WorkWanted> {
   static constexpr std::string_view kName = "work_wanted";
   std::uint64_t operations = 0;
-  static void fields(auto& self, auto& field) { field("operations", self.operations); }
+  std::uint64_t input_bytes = 0;
+  std::uint64_t result_bytes = 0;
+  std::uint32_t cores = 1;
+  std::uint64_t memory_bytes = 0;
+  std::uint32_t priority = 0;
+  static void fields(auto& self, auto& field) {
+    field("operations", self.operations);
+    field("input_bytes", self.input_bytes);
+    field("result_bytes", self.result_bytes);
+    field("cores", self.cores);
+    field("memory_bytes", self.memory_bytes);
+    field("priority", self.priority);
+  }
 };
 
 /// cfp: what is to be done, how bids will be judged, and until when.
@@ -144,6 +159,7 @@ struct Award : RecordOf<Award> {
   Time answer_by;
   bool acknowledged = false;
   Time until;  ///< the contract ends then, done or not; where the award is the start
+  std::optional<Filler> input{};  ///< as in ContractStart; where the award is the start
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
@@ -152,6 +168,7 @@ struct Award : RecordOf<Award> {
     field("answer_by", self.answer_by);
     field("acknowledged", self.acknowledged);
     field("until", self.until);
+    optional_part(field, "input", self.input);
   }
 };
 struct AwardAnswer : RecordOf<AwardAnswer> {
@@ -175,12 +192,14 @@ struct ContractStart : RecordOf<ContractStart> {
   std::uint64_t auction = 0;
   std::uint64_t task = 0;
   std::uint32_t attempt = 0;
-  Time until;  ///< the contract ends then, done or not
+  Time until;                     ///< the contract ends then, done or not
+  std::optional<Filler> input{};  ///< see TaskNeeds
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
     field("attempt", self.attempt);
     field("until", self.until);
+    optional_part(field, "input", self.input);
   }
 };
 
@@ -212,10 +231,12 @@ struct ContractResult : RecordOf<ContractResult> {
   bool completed = false;
   Millionths quality = 0;
   std::optional<std::uint64_t> answer{};  ///< of the model, for a task with calls
+  std::optional<Filler> output{};         ///< see TaskNeeds
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
     field("attempt", self.attempt);
+    optional_part(field, "output", self.output);
     field("completed", self.completed);
     field("quality", self.quality);
     optional_part(field, "answer", self.answer);

@@ -118,6 +118,25 @@ struct AuctionedCalls {
   }
 };
 
+/// What a task of a job brings to its auction, besides its work and its bulk data.
+struct TaskNeeds {
+  std::uint32_t cores = 1;  ///< that share its operations
+  std::uint64_t memory_bytes = 0;
+  std::uint32_t priority = 0;  ///< higher goes first
+  /// Data that are small enough to travel in the message that starts the contract, and in its result.
+  std::uint32_t attached_input_bytes = 0;
+  std::uint32_t attached_result_bytes = 0;
+  static void fields(auto& self, auto& field) {
+    field("cores", self.cores);
+    field("memory_bytes", self.memory_bytes);
+    field("priority", self.priority);
+    field("attached_input_bytes", self.attached_input_bytes);
+    field("attached_result_bytes", self.attached_result_bytes);
+  }
+  /// True if it takes more of a bidder than one core.
+  bool constrained() const { return cores > 1 || memory_bytes > 0; }
+};
+
 /// A piece of work and what is required of it.
 struct AuctionTask {
   std::uint64_t number = 0;  ///< the auctioneer's own, from 1
@@ -130,6 +149,7 @@ struct AuctionTask {
   Duration within{};  ///< the longest that a bidder may ask for
   std::optional<Place> place{};
   std::optional<AuctionedCalls> calls{};
+  std::optional<TaskNeeds> needs{};
   static void fields(auto& self, auto& field) {
     field("number", self.number);
     field("name", self.name);
@@ -139,9 +159,11 @@ struct AuctionTask {
     field("reserve", self.reserve);
     field("quality_least", self.quality_least);
     field("within", self.within);
+    optional_part(field, "needs", self.needs);
     field("place", self.place);
     optional_part(field, "calls", self.calls);
   }
+  TaskNeeds needed() const { return needs.value_or(TaskNeeds()); }
 };
 
 /// The rules of an auction.

@@ -6,6 +6,7 @@
 #include "core/clock.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/models/caller/model_caller.hpp"
+#include "words/auction/messages.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -99,6 +100,12 @@ void Labour::compute(Item& item, Outbox& out) {
   item.computation = computations_ + 1;
   item.parts = item.parts_left =
       second == 0 ? 1 : static_cast<std::uint32_t>(std::clamp<std::uint64_t>(piece, 1, details.cores));
+  if (sells_)
+    out.emit(WorkWanted{.input_bytes = bytes_taken(item.order->task),
+                        .result_bytes = item.order->task.bytes,
+                        .cores = details.cores,
+                        .memory_bytes = details.memory,
+                        .priority = details.priority});
   for (std::uint32_t part = 0; part < item.parts; part++)
     out.compute({.id = ++computations_}, piece / item.parts + (part < piece % item.parts));
 }

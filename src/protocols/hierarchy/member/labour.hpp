@@ -32,14 +32,16 @@ inline constexpr std::uint64_t kSlowdownMax = 100;
 class Labour {
  public:
   /// Borrows the caller, which tasks with calls require. `model` replaces the caller's, unless it is empty.
+  /// With `sells`, it describes each computation to the layer `auctioned`.
   Labour(Profile truth, std::vector<std::uint32_t> needs, std::uint32_t cores = 1, bool direct_data = false,
-         ModelCaller* caller = nullptr, std::string model = {})
+         ModelCaller* caller = nullptr, std::string model = {}, bool sells = false)
       : truth_(std::move(truth)),
         needs_(std::move(needs)),
         cores_(cores),
         direct_data_(direct_data),
         caller_(caller),
-        model_(std::move(model)) {}
+        model_(std::move(model)),
+        sells_(sells) {}
 
   /// Queues a task, which must fit its cores and its memory. False if it has it already, or has done it.
   bool take(const View& view, AgentId manager, const OrderPtr& order, Outbox& out);
@@ -108,6 +110,7 @@ class Labour {
   bool direct_data_;
   ModelCaller* caller_;
   std::string model_;
+  bool sells_;
   AgentId self_ = kNobody;
   std::deque<Item> queue_;     ///< by priority, then by arrival
   std::uint32_t running_ = 0;  ///< cores in use
