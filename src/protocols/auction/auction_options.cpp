@@ -168,7 +168,8 @@ const ParamTable& AuctioneerOptions::params() {
           .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
           .add("bid_window", &Self::bid_window,
                "time from the call for bids to the deadline. By default twice the time that the call and all bids "
-               "take, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h",
+               "take plus the bidders' `thinking`, and at least 100ms; for bertsekas as many rounds as prices can "
+               "fall, up to 1h",
                {.least = Duration(1)})
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
           .add("answer_within", &Self::answer_within,
@@ -186,10 +187,11 @@ const ParamTable& AuctioneerOptions::params() {
                "default 24h, unless `busy_retries` is set")
           .add("data_within", &Self::data_within,
                "timeout for the transfer of a task's input, and for that of its result. By default at least twice the "
-               "time for the data of a whole lot",
+               "time for the data of a whole lot. In `auctioned`, an estimate for the data of each task is added",
                {.least = Duration(1)})
           .add("call_again", &Self::call_again,
-               "delay before a task is offered in a new auction; doubled each time for a task without `due`",
+               "delay before a task is offered in a new auction after a failure; doubled each time for a task without "
+               "`due`",
                {.least = Duration(1)})
           .add("grace", &Self::grace,
                "time that a result may arrive after its contract has ended. By default at least twice the one-way "
