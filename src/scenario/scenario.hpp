@@ -217,6 +217,15 @@ struct OverTimeSection {
   static const ParamTable& params();
 };
 
+/// How the loader has read one column of a table, or one attribute of a graph, recording or workflow.
+struct ColumnReading {
+  std::string file;     ///< as the scenario names it
+  std::string column;   ///< its title, or its number from 1
+  std::string read_as;  ///< its meaning, such as `latency`
+  std::string unit;     ///< of its plain numbers; empty if it has none, or if each cell gives its own
+  bool operator==(const ColumnReading&) const = default;
+};
+
 struct Scenario {
   std::filesystem::path file;  ///< as given on the command line
   std::string name;            ///< the file's stem
@@ -249,6 +258,7 @@ struct Scenario {
   /// then.
   std::set<AgentId> suspects;
   Value resolved;  ///< everything as one could have written it, defaults included
+  std::vector<ColumnReading> columns_read;
 };
 
 }  // namespace conclave
