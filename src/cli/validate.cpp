@@ -15,6 +15,17 @@ namespace conclave {
 
 namespace {
 
+/// A line for each file.
+void print_columns_read(const std::string& scenario, const std::vector<ColumnReading>& columns) {
+  for (std::size_t i = 0; i < columns.size(); i++) {
+    const ColumnReading& read = columns[i];
+    if (i == 0 || columns[i - 1].file != read.file) fmt::print(stderr, "{}: read: {}: ", scenario, read.file);
+    const bool last = i + 1 == columns.size() || columns[i + 1].file != read.file;
+    fmt::print(stderr, "`{}` as {}{}{}{}", read.column, read.read_as, read.unit.empty() ? "" : " in ", read.unit,
+               last ? "\n" : ", ");
+  }
+}
+
 /// Prints the errors of a scenario or a sweep.
 bool is_valid(const std::string& file) {
   try {
@@ -25,6 +36,7 @@ bool is_valid(const std::string& file) {
     if (!loaded.scenario) return false;
     for (const std::string& warning : loaded.scenario->warnings) fmt::print(stderr, "{}: warning: {}\n", file, warning);
     for (const std::string& note : loaded.scenario->notes) fmt::print(stderr, "{}: note: {}\n", file, note);
+    print_columns_read(file, loaded.scenario->columns_read);
     return true;
   } catch (const UserError& error) {
     fmt::print(stderr, "conclave: error: {}\n", error.what());

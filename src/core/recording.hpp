@@ -23,6 +23,8 @@ struct RecordedTokens {
   std::uint32_t input = 0;  ///< includes `cached`
   std::uint32_t cached = 0;
   std::uint32_t output = 0;
+  /// Of a request that a workload replays; empty if its row names none. It borrows from the scenario.
+  std::string_view model{};
 };
 
 struct RecordedCall {

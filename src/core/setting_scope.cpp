@@ -22,7 +22,8 @@ constexpr std::pair<std::string_view, std::string_view> kSharedSettings[] = {
     {"crypto", "uses signatures"},
     {"wall_clock", "reads the wall clock"},
     {"host", "computes or transfers data on its host"},
-    {"workload.tokens", "calls a model with the token counts of requests"}};
+    {"workload.tokens", "calls a model with the token counts of requests"},
+    {"workload.models", "calls the model that a request names"}};
 
 std::vector<std::string_view> pieces_of(std::string_view text, std::string_view separator) {
   std::vector<std::string_view> pieces;

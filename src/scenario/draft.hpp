@@ -24,7 +24,7 @@ struct Draft {
   Diagnostics& diagnostics;
   ScenarioSection section;  ///< the keys as read; agents, faults and checks become their resolved selves
   Scenario scenario;
-  OptionTables tables{files, scenario.warnings};
+  OptionTables tables{files, scenario};
   GraphFiles graphs{};
   bool roster_complete = false;  ///< every group is well-formed: what depends on who takes part can be judged
   std::vector<std::function<void()>> checks_of_components;  ///< to be made once the roster is complete

@@ -42,9 +42,14 @@ const ParamTable& GraphColumnsSection::params() {
 const ParamTable& GraphSection::params() {
   static const auto table =
       Params<GraphSection>()
-          .require("file", &GraphSection::file, "edge list, Matrix Market or GraphML file, relative to the scenario")
+          .require("file", &GraphSection::file,
+                   "edge list, Matrix Market, GraphML or GML file, relative to the scenario")
           .add("columns", &GraphSection::columns, "the columns to read, if their titles are not recognised")
           .add("latency", &GraphSection::latency, "one-way latency of edges that have none in the file")
+          .add("latency_per_km", &GraphSection::latency_per_km,
+               "replaces `latency` by the great-circle distance times this, if both nodes have coordinates; 5us in "
+               "fibre",
+               {.most = std::chrono::seconds(1)})
           .add("edge_bandwidth", &GraphSection::edge_bandwidth,
                "bandwidth of edges that have none in the file, in each direction", {.least = Bandwidth{8}})
           .add("bandwidth", &GraphSection::bandwidth, "bandwidth of each host's access link, which all its edges share",
@@ -81,9 +86,9 @@ void GraphFiles::read_platform(GraphSection& section, const Value& written, Draf
   try {
     if (file->graph.nodes.size() > kHostsMax)
       throw TableError(fmt::format("the graph has more than {} nodes, the limit for a platform", kHostsMax));
-    GraphLinks links = graph_links(file->graph, columns, {section.latency, section.edge_bandwidth});
-    add_file_warnings(name->text, links.warnings, draft.scenario.warnings);
-    for (const std::string& note : links.notes) draft.diagnostics.note(fmt::format("{}: {}", name->text, note));
+    GraphLinks links =
+        graph_links(file->graph, columns, {section.latency, section.edge_bandwidth, section.latency_per_km});
+    report_file(name->text, links.report, draft.scenario);
     section.file = file->path.string();
     platform_ = std::make_shared<PlatformGraph>(PlatformGraph{section, {}, std::move(links.links)});
     for (const GraphNode& node : file->graph.nodes) platform_->hosts.push_back(node.label);

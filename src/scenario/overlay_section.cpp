@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "scenario/draft.hpp"
-#include "scenario/import/edge_columns.hpp"
 #include "scenario/import/edge_list.hpp"
 #include "scenario/overlay_generators.hpp"
 
@@ -112,11 +111,11 @@ class OverlayBuilder {
     draft_.section.agents.written.items[position].find("overlay")->set("file",
                                                                        Value::scalar(file->path.string(), true));
     try {
-      const EdgeList list = overlay_edges(file->graph, draft_.scenario.roster, groups_);
-      add_file_warnings(name.text, list.warnings, draft_.scenario.warnings);
+      EdgeList list = overlay_edges(file->graph, draft_.scenario.roster, groups_);
       auto overlay = std::make_shared<const Overlay>(owner_.name, groups_, list.edges);
       const bool placed = draft_.graphs.place_members(file->graph, list, *overlay);
-      add_notes(name.text, file->graph, list.renumbered ? overlay.get() : nullptr, placed);
+      add_notes(name.text, file->graph, list.renumbered ? overlay.get() : nullptr, placed, list.report);
+      report_file(name.text, list.report, draft_.scenario);
       return overlay;
     } catch (const TableError& error) {
       draft_.diagnostics.error(name.at, fmt::format("{}: {}", name.text, error.what()));
@@ -124,18 +123,24 @@ class OverlayBuilder {
     }
   }
 
-  void add_notes(const std::string& name, const GraphFile& graph, const Overlay* renumbered, bool placed) {
+  void add_notes(const std::string& name, const GraphFile& graph, const Overlay* renumbered, bool placed,
+                 FileReport& report) const {
     const Roster& roster = draft_.scenario.roster;
     if (renumbered)
-      draft_.diagnostics.note(fmt::format("{}: the nodes become agents in sorted order, from `{}` as {} to `{}` as {}",
-                                          name, graph.nodes.front().label, roster.name(renumbered->member(0)),
-                                          graph.nodes.back().label, roster.name(renumbered->member(members_ - 1))));
-    std::vector<EdgeColumn> unused = time_columns(graph.table);
-    if (unused.empty()) unused = bandwidth_columns(graph.table);
-    if (!placed && !unused.empty())
-      draft_.diagnostics.note(
-          fmt::format("{0}: an overlay does not use the column `{1}`; `platform: {{ graph: {{ file: {0} }} }}` does",
-                      name, unused.front().title));
+      report.notes.push_back(fmt::format("the nodes become agents in sorted order, from `{}` as {} to `{}` as {}",
+                                         graph.nodes.front().label, roster.name(renumbered->member(0)),
+                                         graph.nodes.back().label, roster.name(renumbered->member(members_ - 1))));
+    const EdgeTable& table = graph.table;
+    std::vector<std::string> unused;
+    for (std::size_t i = 0; !placed && i < table.header.cells.size(); i++)
+      if (i != table.ends[0] && i != table.ends[1] &&
+          looks_like_measurement(table.header.cells[i], table.rows[0].cell(i)))
+        unused.push_back(table.header.cells[i]);
+    if (!unused.empty())
+      report.notes.push_back(fmt::format(
+          "an overlay does not use the column{} {}; `platform: {{ graph: {{ file: {} }} }}` reads latencies "
+          "and bandwidths",
+          unused.size() > 1 ? "s" : "", listed_names(unused), name));
   }
 
   Draft& draft_;
@@ -215,7 +220,8 @@ const ParamTable& OverlaySection::params() {
           .add("small_world", &OverlaySection::small_world, "Watts-Strogatz graph: a ring with random shortcuts")
           .add("scale_free", &OverlaySection::scale_free, "Barabási-Albert graph: preferential attachment creates hubs")
           .add("file", &OverlaySection::file,
-               "edge list, Matrix Market or GraphML file, relative to the scenario; the group's `count` may be omitted")
+               "edge list, Matrix Market, GraphML or GML file, relative to the scenario; the group's `count` may be "
+               "omitted")
           .add("columns", &OverlaySection::columns, "the columns of `file` to read, if their titles are not recognised")
           .add("join", &OverlaySection::join, "group whose overlay also includes the agents of this group")
           .add("seed", &OverlaySection::seed, "seed of a generated graph; the seed of the run by default");

@@ -38,7 +38,7 @@ void read_table(Draft& draft, RegionsPlatform& regions, const Value& written) {
   if (path.empty()) return;
   try {
     RoundTripTable table = read_round_trips(text_of_file(path));
-    add_file_warnings(*regions.file, table.warnings, draft.scenario.warnings);
+    report_file(*regions.file, table.report, draft.scenario);
     regions.names = std::move(table.names);
     regions.round_trips = std::move(table.round_trips);
   } catch (const TableError& error) {

@@ -21,6 +21,7 @@ struct GraphSection {
   std::string file;
   std::optional<GraphColumnsSection> columns;
   std::optional<Duration> latency;
+  std::optional<Duration> latency_per_km;
   Bandwidth edge_bandwidth{10'000'000'000};
   Bandwidth bandwidth{1'000'000'000};
   std::optional<Bandwidth> upload;

@@ -84,14 +84,14 @@ std::vector<StakeAmount> amounts_in_table(const StakeSection& stake, std::uint32
   const std::filesystem::path path = find_named_file(draft.files.folder(at), *stake.file, at, draft.diagnostics);
   const auto lines_before = path.empty() ? std::nullopt : draft.files.add(*stake.file, path, at, draft.diagnostics);
   if (!lines_before) return {};
-  std::vector<std::string> warnings;
+  FileReport report;
   std::vector<StakeAmount> amounts;
   try {
-    amounts = read_stake_table(text_of_file(path), stake.column, {draft.diagnostics, warnings, *lines_before});
+    amounts = read_stake_table(text_of_file(path), stake.column, {draft.diagnostics, report, *lines_before});
   } catch (const TableError& error) {
     draft.diagnostics.error(at, fmt::format("{}: {}", *stake.file, error.what()));
   }
-  add_file_warnings(*stake.file, warnings, draft.scenario.warnings);
+  report_file(*stake.file, report, draft.scenario);
   if (stake.rows == StakeRows::largest)
     std::ranges::stable_sort(amounts, [](const StakeAmount& a, const StakeAmount& b) { return b < a; });
   if (stake.rows != StakeRows::all && amounts.size() > count) amounts.resize(count);
@@ -159,7 +159,7 @@ const ParamTable& StakeSection::params() {
                "tail index of `pareto`, deviation of the logarithm of `lognormal`, or exponent of `zipf`; 1 by default",
                {.least = Factor::of(0.1), .most = Factor::of(10)})
           .add("seed", &StakeSection::seed, "seed of the weights; by default that of the run")
-          .add("file", &StakeSection::file, "table with one row per member, relative to the scenario")
+          .add("file", &StakeSection::file, "table or JSON records with one entry per member, relative to the scenario")
           .add("column", &StakeSection::column,
                "title of the column with the amounts, or its number from 1; by default the one called `stake`, "
                "`weight`, `power` or `voting power`, or else the only column of numbers")

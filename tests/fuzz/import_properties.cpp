@@ -7,6 +7,7 @@
 #include <sstream>
 #include <stdexcept>
 
+#include "scenario/import/arrival_table.hpp"
 #include "scenario/import/edge_list.hpp"
 #include "scenario/import/graph_links.hpp"
 #include "scenario/import/gzip.hpp"
@@ -50,11 +51,17 @@ void require_import(bool holds, const char* property) {
   if (!holds) throw ImportViolation(property);
 }
 
+void require_columns(const FileReport& report, std::string_view read_as) {
+  require_import(std::ranges::count(report.columns, read_as, &FileReport::Column::read_as) > 0,
+                 "a reader says which column it has read");
+}
+
 // Each of the following returns the meaning of a table as text, or the empty string if the table is rejected.
 
 std::string meaning_as_round_trips(std::string_view text) {
   const RoundTripTable table = read_round_trips(text);
   const std::size_t size = table.names.size();
+  require_columns(table.report, "round-trip time");
   require_import(size > 0 && std::set(table.names.begin(), table.names.end()).size() == size, "regions are distinct");
   require_import(table.round_trips.size() == size, "there is a row for each region");
   std::string meaning;
@@ -73,8 +80,8 @@ std::string meaning_as_round_trips(std::string_view text) {
 
 std::string meaning_as_costs(std::string_view text) {
   Diagnostics diagnostics;
-  std::vector<std::string> warnings;
-  const Value rows = read_cost_table(text, 3, {diagnostics, warnings});
+  FileReport report;
+  const Value rows = read_cost_table(text, 3, {diagnostics, report});
   if (!diagnostics.empty()) return {};
   std::set<std::size_t> lengths;
   for (const Value& row : rows.items) {
@@ -91,9 +98,9 @@ std::string meaning_as_costs(std::string_view text) {
 
 std::string meaning_as_records(std::string_view text) {
   Diagnostics diagnostics;
-  std::vector<std::string> warnings;
-  const Value rows = read_record_table(text, FuzzedRecord::params(), {diagnostics, warnings});
-  require_import(!rows.items.empty(), "a table of records has a row");
+  FileReport report;
+  const Value rows = read_record_table(text, FuzzedRecord::params(), {diagnostics, report});
+  require_import(!rows.items.empty() || !diagnostics.empty(), "a table of records has a row or an error");
   for (const Value& row : rows.items) {
     FuzzedRecord record;
     FuzzedRecord::params().read(row, &record, diagnostics);
@@ -109,30 +116,31 @@ std::string meaning_of_tokens(const RecordedTokens& tokens) {
 
 std::string meaning_as_arrivals(std::string_view text) {
   Diagnostics diagnostics;
-  std::vector<std::string> warnings, notes;
-  const ArrivalTable table = read_arrivals(text, {}, {.sizes = true, .tokens = true}, {diagnostics, warnings}, notes);
+  FileReport report;
+  const ArrivalTable table = read_arrivals(text, {}, {.sizes = true, .tokens = true}, {diagnostics, report});
   require_import(table.times.empty() != diagnostics.empty(), "a table of arrivals has rows or an error");
   require_import(table.sizes.empty() || table.sizes.size() == table.times.size(), "each arrival has a size, or none");
   require_import(table.tokens.empty() || table.tokens.size() == table.times.size(), "each arrival has tokens, or none");
   std::string meaning;
   Duration previous{};
+  if (!table.times.empty()) require_columns(report, "time");
   for (const Duration time : table.times) {
     require_import(time >= previous && time <= kLongestDuration, "arrivals ascend within the longest run");
     meaning += fmt::format(" {}", time.count());
     previous = time;
   }
   for (const std::uint32_t size : table.sizes) meaning += fmt::format(" {}B", size);
-  for (const RecordedTokens& tokens : table.tokens) meaning += meaning_of_tokens(tokens);
+  for (const RecordedTokens& tokens : table.tokens) meaning += meaning_of_tokens(tokens) + std::string(tokens.model);
   return meaning;
 }
 
 template <RecordingUse kUse>
 std::string meaning_as_calls(std::string_view text) {
   Diagnostics diagnostics;
-  std::vector<std::string> warnings, notes;
+  FileReport report;
   CallRecording option;
   option.failures = CallRecording::Failures::replay;
-  const RecordedCalls rows = read_recorded_calls(text, option, kUse, {diagnostics, warnings}, notes);
+  const RecordedCalls rows = read_recorded_calls(text, option, kUse, {diagnostics, report});
   require_import(rows.calls.empty() != diagnostics.empty(), "a recording has calls or an error");
   for (const Diagnostic& error : diagnostics.all())
     require_import(error.at.line > 0 && error.at.column > 0, "an error in a recording has a position");
@@ -178,7 +186,10 @@ std::string meaning_as_graph(std::string_view text) {
   }
   for (const OverlayEdge edge : graph.edges)
     require_import(edge.from < graph.nodes.size() && edge.to < graph.nodes.size(), "an edge joins two nodes");
-  const GraphLinks links = graph_links(graph, {}, {std::chrono::milliseconds(1), Bandwidth{1000}});
+  GraphLinkDefaults defaults{std::chrono::milliseconds(1), Bandwidth{1000}};
+  if (graph.table.node_attributes.header.cells.size() > 2) defaults.latency_per_km = std::chrono::seconds(1);
+  const GraphLinks links = graph_links(graph, {}, defaults);
+  require_columns(links.report, "from");
   for (std::size_t i = 0; i < links.links.size(); i++) {
     const GraphLink& link = links.links[i];
     require_import(link.nodes[0] < link.nodes[1] && (i == 0 || links.links[i - 1].nodes < link.nodes),
@@ -196,12 +207,13 @@ std::string meaning_as_graph(std::string_view text) {
 
 std::string meaning_as_stake(std::string_view text) {
   Diagnostics diagnostics;
-  std::vector<std::string> warnings;
-  const std::vector<StakeAmount> amounts = read_stake_table(text, std::nullopt, {diagnostics, warnings});
+  FileReport report;
+  const std::vector<StakeAmount> amounts = read_stake_table(text, std::nullopt, {diagnostics, report});
   const std::vector<std::uint64_t> weights = scaled_stake(amounts).weights;
   require_import(weights.size() == amounts.size(), "each amount of stake has a weight");
   std::string meaning;
   std::uint64_t total = 0;
+  if (!amounts.empty()) require_columns(report, "stake");
   for (std::size_t i = 0; i < weights.size(); i++) {
     require_import(weights[i] <= kWrittenStakeMax - total, "the total stake is within its limit");
     require_import(i == 0 || amounts[i] < amounts[i - 1] || weights[i] >= weights[i - 1], "scaling keeps the order");
@@ -240,7 +252,7 @@ bool accepted_as_workflow(std::string_view text) {
   for (std::size_t i = 0; i < workflow.tasks.size(); i++) {
     const WorkflowTask& task = workflow.tasks[i];
     require_import(ids.insert(task.id).second, "task ids are distinct");
-    require_import(task.flops.value_or(0) >= 0, "work is not negative");
+    require_import(task.flops.value_or(0) >= 0 && task.cores > 0, "work is not negative, and has a core");
     std::set<std::uint32_t> before;
     for (const WorkflowDependency& dependency : task.after) {
       require_import(dependency.task < i && before.insert(dependency.task).second, "a task follows its dependencies");

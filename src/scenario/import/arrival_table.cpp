@@ -1,232 +1,180 @@
 #include "scenario/import/arrival_table.hpp"
 
 #include <fmt/core.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
-#include <span>
+#include <numeric>
 #include <utility>
 
-#include "scenario/import/recordings/token_columns.hpp"
-#include "scenario/import/time_column.hpp"
+#include "scenario/import/recordings/call_selection.hpp"
 
 namespace conclave {
 
 namespace {
 
-constexpr std::string_view kTimeTitles[] = {"time",     "timestamp", "arrival",   "arrivaltime", "arrivedat",
-                                            "at",       "t",         "ts",        "datetime",    "epoch",
-                                            "unixtime", "start",     "starttime", "submittime",  "createdat"};
-constexpr std::string_view kDateTitles[] = {"date"};
-constexpr std::string_view kSizeTitles[] = {"payload", "size", "bytes", "payloadsize", "requestsize"};
-
-bool is_time_value(const std::string& cell) {
-  return scan_timestamp(cell) || scan_number(cell);
+/// From the earliest to the latest.
+WideCount extent_of(const Table::Instants& instants) {
+  std::optional<WideCount> first, last;
+  for (const std::optional<WideCount>& time : instants.times) {
+    if (time && (!first || time < first)) first = time;
+    last = std::max(last, time);
+  }
+  return last.value_or(0) - first.value_or(0);
 }
 
 class ArrivalReader {
  public:
-  ArrivalReader(std::string_view text, const ArrivalColumns& columns, const TableMessages& messages)
-      : sheet_(read_sheet(text)),
-        wanted_(columns),
-        messages_(messages),
-        numbers_(sheet_.separator, SheetNumbers::IfAmbiguous::reject, messages.warnings) {}
+  ArrivalReader(std::string_view text, const ArrivalColumns& columns, ArrivalContent content, FileReport& report)
+      : wanted_(columns),
+        request_{.titles = {.input_tokens = columns.input_tokens,
+                            .cached_tokens = columns.cached_tokens,
+                            .output_tokens = columns.output_tokens},
+                 .time = columns.time,
+                 .payload = columns.payload,
+                 .time_unit = columns.time_unit,
+                 .payload_unit = columns.payload_unit,
+                 .arrivals = true,
+                 .sizes = content.sizes,
+                 .tokens = content.tokens},
+        report_(report),
+        file_(text, request_, report),
+        table_(file_.table()) {}
 
-  ArrivalTable read(ArrivalContent content) {
-    take_header();
-    if (content.sizes) find_size_column();
-    if (content.tokens) tokens_ = TokenColumns::find(header_, token_titles(wanted_));
-    take_units_row();
-    if (sheet_.rows.empty()) throw TableError("there are no rows below the header");
-    if (wanted_.time_unit) time_.unit = static_cast<std::uint64_t>(wanted_.time_unit->count());
-    if (wanted_.payload_unit) size_->unit = wanted_.payload_unit->bytes;
-    TimeColumn times(time_.unit, numbers_);
-    for (const SheetRow& row : sheet_.rows) {
-      times.learn(time_cell(row), row.line);
-      if (size_) numbers_.learn(row.cell(size_->index), row.line);
-      if (tokens_) tokens_->learn(row, numbers_);
+  ArrivalTable read() {
+    read_times();
+    const bool sized = has_sizes();
+    select_rows();
+    for (const Arrival& arrival : arrivals_)
+      if (!times_.times[arrival.row]) throw CellError(table_.cell(arrival.row, time_).at, "the time is missing");
+    for (Arrival& arrival : arrivals_) arrival.bytes = sized ? read_size(arrival.row) : 0;
+    std::ranges::stable_sort(arrivals_, {}, [&](const Arrival& arrival) { return time_of(arrival); });
+    const WideCount origin = times_.absolute ? time_of(arrivals_.front()) : 0;
+    check_extent(origin);
+    for (const Arrival& arrival : arrivals_) {
+      out_.times.emplace_back(static_cast<std::int64_t>(time_of(arrival) - origin));
+      if (sized) out_.sizes.push_back(arrival.bytes);
+      if (!tokens_.empty()) out_.tokens.push_back(tokens_[arrival.call]);
     }
-    numbers_.reject_totals(sheet_.rows);
-    std::vector<Arrival> arrivals;
-    arrivals.reserve(sheet_.rows.size());
-    for (const SheetRow& row : sheet_.rows) {
-      const std::optional<Arrival> arrival = read_row(row, times);
-      if (!arrival) return {};
-      arrivals.push_back(*arrival);
-    }
-    std::ranges::stable_sort(arrivals, {}, &Arrival::time);
-    return table_of(arrivals, times.absolute(arrivals.front().time) ? arrivals.front().time : 0);
+    table_.report_columns();
+    return std::move(out_);
   }
 
  private:
-  struct Column {
-    std::size_t index = 0;
-    std::optional<std::uint64_t> unit;
-  };
   struct Arrival {
-    WideCount time;
-    std::uint32_t bytes;
-    const SheetRow* row;
-    RecordedTokens tokens;
+    std::uint32_t row = 0, call = 0, bytes = 0;
   };
 
-  /// The column with the given title, or else with one of the usual titles.
-  static std::optional<Column> find_column(const SheetRow& row, const std::optional<std::string>& given,
-                                           std::span<const std::string_view> usual, QuantityKind kind) {
-    const auto exact = given ? std::ranges::find(row.cells, *given) : row.cells.end();
-    std::optional<Column> found;
-    for (auto cell = row.cells.begin(); cell != row.cells.end(); ++cell) {
-      const MeasuredTitle title = measured_title(*cell, kind);
-      const bool named = exact != row.cells.end() ? *cell == *given
-                         : given                  ? title.key == measured_title(*given, kind).key
-                                                  : std::ranges::find(usual, title.key) != usual.end();
-      if (!named) continue;
-      if (found)
-        throw TableError(fmt::format("line {}: both `{}` and `{}` can be meant; give one title as `{}` in `replay`",
-                                     row.line, row.cells[found->index], *cell,
-                                     kind == QuantityKind::size ? "payload" : "time"));
-      found = Column{static_cast<std::size_t>(cell - row.cells.begin()), unit_value(kind, title.unit)};
-    }
-    return found;
+  WideCount time_of(const Arrival& arrival) const { return times_.times[arrival.row].value_or(0); }
+
+  void read_times() {
+    if (!table_.find(CallField::start) && (wanted_.time || !table_.find(CallField::date)))
+      table_.require(CallField::start);
+    if (!table_.find(CallField::start) || (!wanted_.time && numbers_contradict_dates())) time_ = CallField::date;
+    if (time_ == CallField::date) table_.forget(CallField::start);
+    times_ = table_.instants(time_, time_ == CallField::start ? std::optional(CallField::date) : std::nullopt);
   }
 
-  /// The header is the first row that names the column of times. It may be a comment, as `numpy.savetxt` writes it.
-  void take_header() {
-    constexpr std::size_t kRowsAboveMax = 200;
-    std::vector<SheetRow>& rows = sheet_.rows;
-    const auto is_comment = [](const SheetRow& row) { return row.is_comment(); };
-    const auto first = std::ranges::find_if_not(rows, is_comment);
-    if (first == rows.end()) throw TableError("the table is empty");
-    if (first != rows.begin() && std::ranges::any_of(first->cells, is_time_value) &&
-        names_times(sheet_.uncommented(first[-1])))
-      first[-1] = sheet_.uncommented(first[-1]);
-    std::erase_if(rows, is_comment);
-    for (std::size_t i = 0; i < std::min(rows.size(), kRowsAboveMax); i++) {
-      if (!names_times(rows[i])) continue;
-      header_ = std::move(rows[i]);
-      rows.erase(rows.begin(), rows.begin() + static_cast<std::ptrdiff_t>(i) + 1);
-      return;
-    }
-    if (!wanted_.time && rows[0].width() == 1 && is_time_value(rows[0].cells[0])) return;  // a plain list of times
-    const auto widest =
-        std::ranges::max_element(std::span(rows).first(std::min(rows.size(), kRowsAboveMax)), {}, &SheetRow::filled);
-    if (wanted_.time)
-      throw TableError(
-          fmt::format("there is no column `{}`; {}", *wanted_.time, suggestion(*wanted_.time, widest->cells)));
-    throw TableError(fmt::format(
-        "line {}: no column has a title such as `time` or `timestamp`; add a header, or give the title as `time` in "
-        "`replay`",
-        widest->line));
+  /// A log can have its timestamps under `date` and its response times under `time_ms`. Numbers are arrival times only
+  /// if they cover about as long a period as the timestamps.
+  bool numbers_contradict_dates() {
+    constexpr WideCount kSecondNs = 1'000'000'000;
+    if (!table_.find(CallField::date)) return false;
+    const Table::Cell date = table_.cell(0, CallField::date), time = table_.cell(0, CallField::start);
+    const bool stamped = date.text && date.text->find(':') != std::string::npos && scan_timestamp(*date.text);
+    const WideCount dated = stamped && time.text && !scan_timestamp(*time.text) ? extent_or_zero(CallField::date) : 0;
+    table_.forget(CallField::date);
+    if (dated == 0) return false;
+    const WideCount counted = extent_or_zero(CallField::start);
+    return std::max(counted - dated, dated - counted) > kSecondNs + dated / 2 || counted == 0;
   }
 
-  /// Takes the columns of times and dates from this row, if it has them.
-  bool names_times(const SheetRow& row) {
-    const auto time = find_column(row, wanted_.time, kTimeTitles, QuantityKind::duration);
-    const auto date = find_column(row, std::nullopt, kDateTitles, QuantityKind::duration);
-    // `Date,2024-03-04` above the header is a caption.
-    if ((!time && (!date || wanted_.time)) || std::ranges::any_of(row.cells, is_timestamp)) return false;
-    time_ = time ? *time : *date;
-    date_ = time && date && date->index != time->index ? date : std::nullopt;
-    return true;
-  }
-  static bool is_timestamp(const std::string& cell) { return scan_timestamp(cell).has_value(); }
-
-  void find_size_column() {
-    size_ = find_column(header_, wanted_.payload, kSizeTitles, QuantityKind::size);
-    if (size_ || (!wanted_.payload && !wanted_.payload_unit)) return;
-    const std::string title = wanted_.payload.value_or("payload");
-    throw TableError(fmt::format("there is no column `{}`; {}", title, suggestion(title, header_.cells)));
-  }
-
-  /// The row below the header may give the units.
-  void take_units_row() {
-    if (sheet_.rows.empty() || is_time_value(sheet_.rows[0].cell(time_.index))) return;
-    const SheetRow& row = sheet_.rows[0];
-    const auto time = unit_value(QuantityKind::duration, unit_in_cell(row.cell(time_.index)));
-    const auto size = size_ ? unit_value(QuantityKind::size, unit_in_cell(row.cell(size_->index))) : std::nullopt;
-    if (!time && !size && !(tokens_ && row.cell(time_.index).empty() && tokens_->is_units_row(row))) return;
-    if (time) time_.unit = time;
-    if (size) size_->unit = size;
-    sheet_.rows.erase(sheet_.rows.begin());
-  }
-
-  /// A time of day is joined with the column of dates.
-  std::string time_cell(const SheetRow& row) const {
-    const std::string& cell = row.cell(time_.index);
-    const std::optional<WrittenTimestamp> stamp = date_ ? scan_timestamp(cell) : std::nullopt;
-    return stamp && !stamp->date && !stamp->elapsed ? row.cell(date_->index) + " " + cell : cell;
-  }
-
-  /// Reports the first bad cell.
-  std::optional<Arrival> read_row(const SheetRow& row, TimeColumn& times) {
-    const std::size_t titles = std::max<std::size_t>(header_.cells.size(), 1);
-    std::size_t column = titles;
+  /// The errors of the column that is chosen come when it is read again.
+  WideCount extent_or_zero(std::size_t column) {
     try {
-      if (row.width() > titles && scan_number(row.cell(titles)))
-        throw TableError(
-            fmt::format("the row has {} cells, but the first row has {}; quote cells that contain the "
-                        "separator, such as numbers with decimal commas",
-                        row.width(), titles));
-      column = time_.index;
-      const WideCount time = times.read(time_cell(row), row.line);
-      const RecordedTokens tokens = tokens_ ? tokens_->read(row, numbers_) : RecordedTokens{};
-      if (!size_) return Arrival{time, 0, &row, tokens};
-      column = size_->index;
-      return Arrival{time, read_size(row.cell(column), row.line), &row, tokens};
-    } catch (const RecordingError& error) {
-      report_at_place(error, messages_);
-      return std::nullopt;
-    } catch (const TableError& error) {
-      messages_.diagnostics.error(messages_.place(row, column), error.what());
-      return std::nullopt;
+      return extent_of(table_.instants(column));
+    } catch (const CellError&) {
+      return 0;
     }
   }
 
-  std::uint32_t read_size(const std::string& cell, std::size_t line) {
-    const std::optional<WideCount> bytes = scaled_cell(cell, line, QuantityKind::size, size_->unit, numbers_);
-    if (!bytes)
-      throw TableError(
-          fmt::format("`{}` lacks its unit; give it in the title, as in `size (B)`, or set `payload_unit`, as in "
-                      "`payload_unit: 1B`",
-                      cell));
-    if (*bytes > kPayloadMax.bytes)
-      throw TableError(fmt::format("`{}` is above the largest payload, {}", cell, text(kPayloadMax)));
-    return static_cast<std::uint32_t>(*bytes);
+  /// In records, `payload` and `size` are often something else, so they count only with a unit.
+  bool has_sizes() {
+    if (wanted_.payload || wanted_.payload_unit) {
+      if (request_.sizes) table_.require(CallField::size);
+      return request_.sizes;
+    }
+    if (!table_.find(CallField::size)) return false;
+    if (file_.rows().is_sheet()) return true;
+    const Table::Cell first = table_.cell(0, CallField::size);
+    const std::optional<WrittenNumber> number = first.text ? scan_number(*first.text) : std::nullopt;
+    table_.forget(CallField::size);
+    return number &&
+           standard_unit(QuantityKind::size, number->suffix.empty() ? first.source->match.unit : number->suffix);
   }
 
-  ArrivalTable table_of(const std::vector<Arrival>& arrivals, WideCount origin) const {
-    if (arrivals.back().time - origin > kLongestDuration.count()) {
-      const SheetRow &first = *arrivals.front().row, &last = *arrivals.back().row;
-      messages_.diagnostics.error(
-          messages_.place(last, time_.index),
-          fmt::format("`{}` is too long after `{}` in line {}", time_cell(last), time_cell(first), first.line),
-          fmt::format("a recording can span at most {}", text(kLongestDuration)));
-      return {};
-    }
-    ArrivalTable table;
-    for (const Arrival& arrival : arrivals) {
-      table.times.emplace_back(static_cast<std::int64_t>(arrival.time - origin));
-      if (size_) table.sizes.push_back(arrival.bytes);
-      if (tokens_) table.tokens.push_back(arrival.tokens);
-    }
-    return table;
+  std::uint32_t read_size(std::size_t row) {
+    const Table::Cell cell = table_.cell(row, CallField::size);
+    if (!cell.has_value()) throw CellError(cell.at, "the size is missing");
+    const WideCount bytes = table_.scaled(cell);
+    if (bytes > kPayloadMax.bytes)
+      throw CellError(cell.at, fmt::format("`{}` is above the largest payload, {}", *cell.text, text(kPayloadMax)));
+    return static_cast<std::uint32_t>(bytes);
   }
 
-  Sheet sheet_;  ///< after take_header(), only the data rows
+  /// With token counts, the rows are model calls.
+  void select_rows() {
+    const auto is_wanted = [&](std::size_t field) { return table_.find(field) || table_.column(field).chosen; };
+    if (is_wanted(CallField::input_tokens) || is_wanted(CallField::output_tokens) ||
+        table_.column(CallField::cached_tokens).chosen)
+      return select_calls();
+    if (wanted_.model && request_.tokens) table_.require(CallField::input_tokens);
+    for (std::uint32_t row = 0; row < table_.size(); row++) arrivals_.push_back({row});
+  }
+
+  void select_calls() {
+    CallSelection selection(table_, request_, report_);
+    if (wanted_.model) selection.keep_model(wanted_.model);
+    const auto has_failed = [](const MeasuredCall& call) { return call.status == RecordedCall::Status::failed; };
+    if (std::ranges::all_of(selection.calls(), has_failed) && !is_number(selection.file().first_failure))
+      selection.count_all_as_answered();
+    selection.keep_answered("");
+    selection.keep_counted();
+    const auto models = std::make_shared<const std::vector<std::string>>(selection.file().models);
+    out_.model_names = models;
+    out_.models = selection.model_names();
+    for (const MeasuredCall& call : selection.calls()) {
+      arrivals_.push_back({call.row, static_cast<std::uint32_t>(tokens_.size())});
+      tokens_.push_back(selection.tokens(call));
+      tokens_.back().model = (*models)[call.model];
+    }
+  }
+
+  void check_extent(WideCount origin) {
+    if (time_of(arrivals_.back()) - origin <= kLongestDuration.count()) return;
+    const Table::Cell first = table_.cell(arrivals_.front().row, time_),
+                      last = table_.cell(arrivals_.back().row, time_);
+    throw CellError(last.at,
+                    fmt::format("`{}` is too long after `{}` in line {}", *last.text, *first.text, first.at.line),
+                    fmt::format("a recording can span at most {}", text(kLongestDuration)));
+  }
+
   const ArrivalColumns& wanted_;
-  const TableMessages& messages_;
-  SheetNumbers numbers_;
-  SheetRow header_;
-  Column time_;
-  std::optional<Column> date_, size_;
-  std::optional<TokenColumns> tokens_;
+  const CallRequest request_;
+  FileReport& report_;
+  CallTable file_;
+  Table& table_;
+  std::size_t time_ = CallField::start;
+  Table::Instants times_;
+  std::vector<Arrival> arrivals_;
+  std::vector<RecordedTokens> tokens_;  ///< by call
+  ArrivalTable out_;
 };
 
 }  // namespace
 
-ArrivalTable read_arrival_table(std::string_view text, const ArrivalColumns& columns, ArrivalContent content,
-                                const TableMessages& messages) {
-  return reporting_position(messages, [&] { return ArrivalReader(text, columns, messages).read(content); });
+ArrivalTable read_arrivals(std::string_view text, const ArrivalColumns& columns, ArrivalContent content,
+                           const TableMessages& messages) {
+  return reporting_position(messages, [&] { return ArrivalReader(text, columns, content, messages.report).read(); });
 }
 
 }  // namespace conclave

@@ -1,7 +1,9 @@
-// Reads a recording of requests: one row for each, with its time and optionally its size.
+// Reads a recording of requests: one row for each, with its time and optionally its size or its token counts. It can
+// have any format of a recording of model calls.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,7 +11,7 @@
 
 #include "core/recording.hpp"
 #include "core/units.hpp"
-#include "scenario/import/table_options.hpp"
+#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 
@@ -23,13 +25,16 @@ struct ArrivalColumns {
   std::optional<std::string> payload;
   std::optional<ByteCount> payload_unit;
   std::optional<std::string> input_tokens, cached_tokens, output_tokens;
+  std::optional<std::string> model;  ///< only its calls are read
 };
 
 struct ArrivalTable {
   /// In ascending order. Dates, times of day and Unix times count from the earliest row.
   std::vector<Duration> times;
-  std::vector<std::uint32_t> sizes;    ///< in bytes; empty if the table has none
-  std::vector<RecordedTokens> tokens;  ///< empty if the table has none
+  std::vector<std::uint32_t> sizes;                             ///< in bytes; empty if the table has none
+  std::vector<RecordedTokens> tokens;                           ///< empty if the table has none
+  std::vector<std::string> models;                              ///< the distinct names in `tokens`
+  std::shared_ptr<const std::vector<std::string>> model_names;  ///< owns the text of those names
 };
 
 /// The optional columns that are looked for.
@@ -40,7 +45,7 @@ struct ArrivalContent {
 
 /// Reports a bad cell in `messages` and then returns no rows.
 /// Throws TableError for a problem of the whole table.
-ArrivalTable read_arrival_table(std::string_view text, const ArrivalColumns& columns, ArrivalContent content,
-                                const TableMessages& messages);
+ArrivalTable read_arrivals(std::string_view text, const ArrivalColumns& columns, ArrivalContent content,
+                           const TableMessages& messages);
 
 }  // namespace conclave

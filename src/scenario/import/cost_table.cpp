@@ -42,7 +42,7 @@ class CostRows {
   CostRows(const SheetMatrix& matrix, char separator, const TableMessages& messages)
       : matrix_(matrix),
         messages_(messages),
-        numbers_(separator, SheetNumbers::IfAmbiguous::reject, messages.warnings) {}
+        numbers_(separator, SheetNumbers::IfAmbiguous::reject, messages.report.warnings) {}
 
   Value read() {
     if (matrix_.rows.empty() || matrix_.columns.empty()) throw TableError("there are no rows of numbers");
@@ -52,6 +52,12 @@ class CostRows {
     Value list = Value::list();
     if (matrix_.has_header()) list.items.push_back(read_titles());
     for (const SheetRow& row : matrix_.rows) list.items.push_back(read_row(row));
+    const auto title = [&](std::size_t column) {
+      return matrix_.header.cell(column).empty() ? std::to_string(column + 1) : matrix_.header.cell(column);
+    };
+    if (matrix_.label_column) messages_.report.columns.push_back({title(*matrix_.label_column), "row label", ""});
+    const std::string first = title(matrix_.columns.front()), last = title(matrix_.columns.back());
+    messages_.report.columns.push_back({first == last ? first : first + " … " + last, "cost", ""});
     return list;
   }
 
@@ -124,7 +130,7 @@ Value read_cost_table(std::string_view text, std::size_t rows, const TableMessag
   Sheet sheet = read_sheet(text);
   regroup_or_library(sheet);
   const char separator = sheet.separator;
-  const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows}, messages.warnings);
+  const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows}, messages.report.warnings);
   return CostRows(matrix, separator, messages).read();
 }
 

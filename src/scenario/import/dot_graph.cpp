@@ -147,6 +147,7 @@ class DotParser {
         if (name == "size") list.attributes.size = value;
         if (name == "label") list.attributes.label = value;
         if (name == "shape") list.attributes.shape = value;
+        if (name != "size" && graph_.other_attributes.size() < 1000) graph_.other_attributes.insert(name);
         if (name == "key") list.key = keys_.emplace(value->text, keys_.size() + 1).first->second;
         while (token_.is(",") || token_.is(";")) take();
       }

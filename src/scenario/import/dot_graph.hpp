@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,7 @@ struct DotGraph {
   std::vector<DotNode> nodes;  ///< in the order of their first mention
   std::vector<DotEdge> edges;
   std::vector<std::string> warnings;
+  std::set<std::string> other_attributes;  ///< the names of those that are not kept, up to 1,000
 };
 
 /// Reads the first graph of the file. Throws WorkflowError.

@@ -33,7 +33,12 @@ class EdgeListBuilder {
       : graph_(graph), roster_(roster), members_("", {members.begin(), members.end()}, {}) {}
 
   EdgeList build() {
-    out_.warnings = graph_.table.warnings;
+    out_.report = graph_.table.report;
+    for (const std::size_t end : {0u, 1u}) {
+      const std::size_t column = graph_.table.ends.at(end);
+      const std::string& title = graph_.table.header.cell(column);
+      out_.report.columns.push_back({title.empty() ? std::to_string(column + 1) : title, end == 0 ? "from" : "to", ""});
+    }
     choose_ranks();
     for (std::size_t i = 0; i < graph_.edges.size(); i++) add_edge(graph_.edges[i], graph_.table.rows[i]);
     return std::move(out_);
@@ -72,13 +77,15 @@ class EdgeListBuilder {
     if (edge.from != edge.to) {
       out_.edges.push_back(edge);
     } else if (!std::exchange(warned_of_loop_, true)) {
-      out_.warnings.push_back(fmt::format("line {}: {} is connected to itself; such rows are ignored", row.line,
-                                          roster_.name(members_.member(edge.from))));
+      out_.report.warnings.push_back(fmt::format("line {}: {} is connected to itself; such rows are ignored", row.line,
+                                                 roster_.name(members_.member(edge.from))));
     }
     const auto [from, to] = graph_.table.ends;
-    const bool wider = row.width() > to + 1 && !row.cell(to + 1).starts_with('{');
+    // A number beside two names is no node.
+    const bool wider = row.width() > to + 1 && !row.cell(to + 1).starts_with('{') &&
+                       !(is_number(row.cell(to + 1)) && !is_number(row.cell(from)) && !is_number(row.cell(to)));
     if (wider && graph_.table.ends_guessed && !std::exchange(warned_of_cells_, true))
-      out_.warnings.push_back(
+      out_.report.warnings.push_back(
           fmt::format("line {}: only columns {} and {} are read; to choose the columns, give them "
                       "the titles `from` and `to`",
                       row.line, from + 1, to + 1));

@@ -13,7 +13,7 @@ namespace conclave {
 
 struct EdgeList {
   std::vector<OverlayEdge> edges;  ///< in the order of the file, without loops; an edge may occur several times
-  std::vector<std::string> warnings;
+  FileReport report;
   std::vector<std::uint32_t> ranks;  ///< of the members, by node
   bool renumbered = false;           ///< the labels are not the members' names or ranks
 };

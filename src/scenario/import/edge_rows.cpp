@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
+#include <iterator>
 #include <span>
 
 #include "core/diagnostics.hpp"
@@ -23,21 +23,24 @@ constexpr std::string_view kEdgeTargetTitles[] = {"to",          "target",   "ds
 /// Two titles also name the ends if they differ only by such a pair: `node1_pub` and `node2_pub`.
 constexpr std::pair<std::string_view, std::string_view> kEdgeTitlePairs[] = {
     {"from", "to"},  {"source", "target"}, {"source", "destination"}, {"source", "dest"},     {"src", "dst"},
-    {"src", "dest"}, {"start", "end"},     {"origin", "destination"}, {"sender", "receiver"}, {"1", "2"}};
+    {"src", "dest"}, {"start", "end"},     {"origin", "destination"}, {"sender", "receiver"}, {"provider", "customer"},
+    {"1", "2"}};
 /// A header of named nodes is sought among this many rows, and this many of its columns.
 constexpr std::size_t kEdgeHeaderRowsMax = 30;
 constexpr std::size_t kEdgeTitlesMax = 200;
 
-/// Without letter case, spaces and underscores.
-std::string plain_title(std::string_view cell) {
-  std::string title = folded(cell);
-  std::erase_if(title, [](char c) { return c == ' ' || c == '_'; });
-  return title;
+/// The column with this title or number.
+std::optional<std::size_t> find_chosen_column(const SheetRow& header, const std::string& chosen) {
+  if (const std::optional<std::size_t> position = chosen_position(chosen)) return position;
+  const Column wanted{.chosen = chosen};
+  for (std::size_t column = 0; column < header.cells.size(); column++)
+    if (!match_title({&wanted, 1}, header.cells[column]).empty()) return column;
+  return std::nullopt;
 }
 
 std::optional<std::size_t> edge_column(const SheetRow& header, std::span<const std::string_view> titles) {
   for (std::size_t column = 0; column < header.cells.size(); column++)
-    if (std::find(titles.begin(), titles.end(), plain_title(header.cells[column])) != titles.end()) return column;
+    if (std::find(titles.begin(), titles.end(), title_key(header.cells[column])) != titles.end()) return column;
   return std::nullopt;
 }
 
@@ -58,7 +61,7 @@ std::optional<EdgeEnds> paired_ends(const SheetRow& header) {
   std::vector<std::string> titles;
   for (const std::string& cell : header.cells) {
     if (titles.size() == kEdgeTitlesMax) break;
-    titles.push_back(scan_number(cell) || is_agent_name(cell) ? "" : plain_title(cell));
+    titles.push_back(scan_number(cell) || is_agent_name(cell) ? "" : title_key(cell));
   }
   for (const auto& [source, target] : kEdgeTitlePairs) {
     for (std::size_t column = 0; column < titles.size(); column++) {
@@ -70,6 +73,22 @@ std::optional<EdgeEnds> paired_ends(const SheetRow& header) {
     }
   }
   return std::nullopt;
+}
+
+/// Columns of a matrix are often numbered alike, `us-east-1` and `us-east-2`, and so are nodes.
+std::optional<EdgeEnds> named_ends(const SheetRow& row) {
+  const std::optional<EdgeEnds> ends = usual_ends(row) ? usual_ends(row) : paired_ends(row);
+  return ends && row.cell((*ends)[0]).find('1') == std::string::npos ? ends : std::nullopt;
+}
+
+/// The position of a comment that has the titles of the row below it, as NumPy and SNAP write them.
+std::optional<std::size_t> header_in_comment(const Sheet& sheet) {
+  const auto first = std::ranges::find_if_not(sheet.rows, &SheetRow::is_comment);
+  if (first == sheet.rows.begin() || first == sheet.rows.end() || !holds_data(*first)) return std::nullopt;
+  const SheetRow titles = sheet.uncommented(first[-1]);
+  const std::optional<EdgeEnds> ends = named_ends(titles);
+  if (!ends || (*ends)[1] != (*ends)[0] + 1 || titles.width() != first->width()) return std::nullopt;
+  return static_cast<std::size_t>(first - sheet.rows.begin()) - 1;
 }
 
 EdgeEnds first_filled(const SheetRow& row) {
@@ -119,10 +138,15 @@ void split_edges_at_spaces(std::vector<SheetRow>& rows) {
 
 class EdgeRowsReader {
  public:
-  EdgeRowsReader(Sheet sheet, const GraphColumns& chosen) : rows_(std::move(sheet.rows)), chosen_(chosen) {
+  EdgeRowsReader(Sheet sheet, const GraphColumns& chosen) : chosen_(chosen) {
+    if (const std::optional<std::size_t> header = header_in_comment(sheet))
+      sheet.rows[*header] = sheet.uncommented(sheet.rows[*header]);
+    rows_ = std::move(sheet.rows);
     out_.separator = sheet.separator;
     // KONECT files have `%` comments.
-    std::erase_if(rows_, [](const SheetRow& row) { return row.is_comment() || row.cell(0).starts_with('%'); });
+    const auto is_comment = [](const SheetRow& row) { return row.is_comment() || row.cell(0).starts_with('%'); };
+    std::ranges::copy_if(rows_, std::back_inserter(out_.captions), is_comment);
+    std::erase_if(rows_, is_comment);
     if (sheet.separator == ',') split_edges_at_spaces(rows_);
   }
 
@@ -136,7 +160,9 @@ class EdgeRowsReader {
     std::size_t end = rows_.size();
     while (end > first && rows_[end - 1].filled() == 1 && agent_cells(rows_[end - 1]) == 0) end--;
     if (end > first && end < rows_.size())
-      out_.warnings.push_back(fmt::format("line {}: the text below the edges is ignored", rows_[end].line));
+      out_.report.warnings.push_back(fmt::format("line {}: the text below the edges is ignored", rows_[end].line));
+    for (std::size_t i = 0; i < rows_.size(); i++)
+      if ((i < first && rows_[i].line < out_.header.line) || i >= end) out_.captions.push_back(rows_[i]);
     for (std::size_t i = first; i < end; i++)
       if (rows_[i].cells != out_.header.cells) out_.rows.push_back(std::move(rows_[i]));
     return std::move(out_);
@@ -194,12 +220,10 @@ class EdgeRowsReader {
     return std::nullopt;
   }
 
-  /// If the row holds the units of the columns, adds them to their titles.
   bool take_units(const SheetRow& row) {
     const auto is_label = [&](std::size_t column) { return is_units_label(row.cell(column)); };
     if (!is_label(out_.ends[0]) || !is_label(out_.ends[1]) || agent_cells(row) > 0) return false;
-    for (std::size_t column = 0; column < out_.header.cells.size(); column++)
-      if (!is_label(column)) out_.header.cells[column] += fmt::format(" ({})", unit_in_cell(row.cell(column)));
+    out_.units = row;
     return true;
   }
 
@@ -223,7 +247,8 @@ class EdgeRowsReader {
     while (!header && first > 0 && agent_cells(rows_[first - 1]) > 0) first--;  // edges with a mistake
     for (const SheetRow& row : std::span(rows_).first(first))
       if (&row != header && agent_cells(row) > 0)
-        out_.warnings.push_back(fmt::format("line {}: the row is ignored, as it does not name two agents", row.line));
+        out_.report.warnings.push_back(
+            fmt::format("line {}: the row is ignored, as it does not name two agents", row.line));
     if (header) out_.header = *header;
     return first;
   }
@@ -239,7 +264,7 @@ class EdgeRowsReader {
       if (i == first) break;
       out_.ends = first_filled(rows_[i]);
       out_.header = rows_[i - 1];
-      out_.warnings.push_back(
+      out_.report.warnings.push_back(
           fmt::format("line {}: the edges are taken to begin here, and the rows above to be titles; to be sure, give "
                       "the columns the titles `from` and `to`",
                       rows_[i].line));
@@ -269,24 +294,9 @@ EdgeTable read_edge_rows(Sheet sheet, const GraphColumns& chosen) {
 }
 
 bool has_edge_titles(const Sheet& sheet) {
-  for (const SheetRow& row : std::span(sheet.rows).first(std::min(sheet.rows.size(), kEdgeHeaderRowsMax))) {
-    if (row.is_comment()) continue;
-    // Columns of a matrix are often numbered alike: `us-east-1` and `us-east-2`.
-    const std::optional<EdgeEnds> ends = usual_ends(row) ? usual_ends(row) : paired_ends(row);
-    if (ends && row.cell((*ends)[0]).find('1') == std::string::npos) return true;
-  }
-  return false;
-}
-
-std::optional<std::size_t> find_chosen_column(const SheetRow& header, const std::string& chosen) {
-  const std::string name = split_title(chosen).name;
-  if (std::size_t number = 0; is_whole_number(name)) {
-    std::from_chars(name.data(), name.data() + name.size(), number);
-    return number > 0 ? std::optional(number - 1) : std::nullopt;
-  }
-  for (std::size_t column = 0; column < header.cells.size(); column++)
-    if (plain_title(split_title(header.cells[column]).name) == plain_title(name)) return column;
-  return std::nullopt;
+  const auto top = std::span(sheet.rows).first(std::min(sheet.rows.size(), kEdgeHeaderRowsMax));
+  return header_in_comment(sheet) ||
+         std::ranges::any_of(top, [](const SheetRow& row) { return !row.is_comment() && named_ends(row); });
 }
 
 std::optional<std::string> node_number(const std::string& cell) {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenario/import/sheet.hpp"
+#include "scenario/import/table_rows.hpp"
 
 namespace conclave {
 
@@ -20,26 +20,24 @@ struct GraphColumns {
   std::optional<std::string> bandwidth;
 };
 
-struct EdgeTable {
-  char separator = ' ';
-  SheetRow header;  ///< has no cells if the columns have no titles
-  std::vector<SheetRow> rows;
+struct EdgeTable : TableRows {
   std::array<std::size_t, 2> ends{0, 1};  ///< the columns of an edge's nodes
   bool ends_guessed = false;              ///< neither titles nor the format tell them
   std::vector<std::string> nodes;         ///< those that the file declares, with or without edges
-  std::vector<std::string> warnings;
+  TableRows node_attributes;              ///< a row for each of those, which begins with its label; or none
+  FileReport report;
 };
 
-/// All three throw TableError. The last two require the result of decoded_text().
+/// All throw TableError. Those that take a text require the result of decoded_text().
 EdgeTable read_edge_rows(Sheet sheet, const GraphColumns& chosen);
 EdgeTable read_matrix_market(std::string_view text);
 EdgeTable read_graphml(std::string_view text);
+EdgeTable read_gml(std::string_view text);
+
+bool is_gml(std::string_view text);
 
 /// Whether one of the first rows has titles for a source and a destination.
 bool has_edge_titles(const Sheet& sheet);
-
-/// The column with this title, in any letter case and with any unit in brackets, or with this number.
-std::optional<std::size_t> find_chosen_column(const SheetRow& header, const std::string& chosen);
 
 /// The digits of `3`, or of a whole number as pandas and NumPy write it: `3.0`, `3.000000e+00`. `3.000` is ambiguous.
 std::optional<std::string> node_number(const std::string& cell);

@@ -19,8 +19,6 @@ std::string_view unsupported_graph_format(std::string_view start) {
   if (text.starts_with('{') || text.starts_with("[{") || text.starts_with("[[") || text.starts_with("[\n"))
     return "JSON";
   if (text.starts_with("*vertices") || text.starts_with("*network")) return "Pajek";
-  for (const std::string_view opening : {"graph [\n", "graph\n[", "graph[\n"})
-    if (text.find(opening) != std::string::npos && !text.starts_with("graph {")) return "GML";
   const std::size_t brace = text.substr(0, text.find('\n')).find('{');
   const bool keyword = text.starts_with("graph ") || text.starts_with("digraph") || text.starts_with("strict ");
   return keyword && brace != std::string::npos ? "DOT" : "";
@@ -31,15 +29,16 @@ EdgeTable read_edge_table(std::string_view bytes, const GraphColumns& columns) {
   const std::string_view start = std::string_view(text).substr(std::min(text.find_first_not_of(" \t\n"), text.size()));
   const std::string first_word = folded(start.substr(0, 14));
   const bool xml = start.starts_with("<?") || start.starts_with("<!") || start.starts_with("<graphml");
-  if (xml || first_word == "%%matrixmarket" || first_word.starts_with("%matrixmarket")) {
+  const bool gml = is_gml(text);
+  if (xml || gml || first_word == "%%matrixmarket" || first_word.starts_with("%matrixmarket")) {
     if (columns.from || columns.to)
       throw TableError(
           "`columns.from` and `columns.to` apply to edge lists; this format defines the ends of its edges");
-    return xml ? read_graphml(text) : read_matrix_market(text);
+    return xml ? read_graphml(text) : gml ? read_gml(text) : read_matrix_market(text);
   }
   if (const std::string_view format = unsupported_graph_format(start); !format.empty())
     throw TableError(
-        fmt::format("the file is in the format {}; expected an edge list, Matrix Market or GraphML", format));
+        fmt::format("the file is in the format {}; expected an edge list, Matrix Market, GraphML or GML", format));
   return read_edge_rows(read_sheet(text), columns);
 }
 
@@ -107,14 +106,14 @@ class GraphBuilder {
       if (is_numbered(node)) continue;
       const GraphNode* first = spoken.try_emplace(label_as_spoken(node.label), &node).first->second;
       if (first != &node)
-        return out_.table.warnings.push_back(
+        return out_.table.report.warnings.push_back(
             fmt::format("line {}: `{}` and `{}` are read as two nodes", node.line, first->label, node.label));
       // The first bytes of most combining accents, and of the accented letters of Latin-1.
       if (node.label.find('\xcc') != std::string::npos) combining = &node;
       if (node.label.find('\xc3') != std::string::npos) composed = &node;
     }
     if (combining && composed && combining != composed)
-      out_.table.warnings.push_back(
+      out_.table.report.warnings.push_back(
           fmt::format("line {}: `{}` and `{}` encode accents in two ways, so labels that look equal may be two nodes",
                       combining->line, combining->label, composed->label));
   }

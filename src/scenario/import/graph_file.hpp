@@ -1,5 +1,5 @@
-// Reads a graph from an edge list, Matrix Market or GraphML, which may be compressed with gzip. The content tells the
-// format.
+// Reads a graph from an edge list, Matrix Market, GraphML or GML, which may be compressed with gzip. The content tells
+// the format.
 #pragma once
 
 #include <cstdint>

@@ -3,10 +3,12 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <utility>
 
 #include "scenario/import/edge_columns.hpp"
+#include "scenario/import/node_positions.hpp"
 
 namespace conclave {
 
@@ -15,62 +17,87 @@ namespace {
 class GraphLinksBuilder {
  public:
   GraphLinksBuilder(const GraphFile& graph, const GraphColumns& columns, const GraphLinkDefaults& defaults)
-      : graph_(graph), defaults_(defaults) {
-    out_.warnings = graph.table.warnings;
-    choose(times_, columns.latency, time_columns(graph.table), QuantityKind::duration, "latency");
-    choose(bandwidths_, columns.bandwidth, bandwidth_columns(graph.table), QuantityKind::bandwidth, "bandwidth");
-  }
+      : graph_(graph),
+        defaults_(defaults),
+        out_{{}, graph.table.report},
+        values_(graph.table, edge_columns(graph.table, columns), out_.report),
+        nodes_(graph.table.node_attributes, position_columns(), out_.report),
+        round_trips_(values_.has_round_trips()) {}
 
   GraphLinks build() {
-    if (!times_ && !defaults_.latency)
+    const bool has_positions = nodes_.find(0) && nodes_.find(1);
+    if (defaults_.latency_per_km && !has_positions)
       throw TableError(
-          "no column has a title such as `latency_ms` or `rtt (us)`; name one with `columns: { latency: TITLE }`, by "
-          "its title or number, or give all edges one `latency`");
+          "`latency_per_km` needs nodes with the attributes `latitude` and `longitude`, in GraphML or GML");
+    if (!values_.table().find(EdgeField::latency) && !defaults_.latency && !defaults_.latency_per_km)
+      throw TableError(fmt::format(
+          "no column has a title such as `latency_ms` or `rtt (us)`; name one with `columns: {{ latency: TITLE }}`, by "
+          "its title or number, or give all edges one `latency`{}",
+          has_positions ? "; or take latencies from the nodes' coordinates, with `latency_per_km: 5us` for fibre"
+                        : ""));
+    if (defaults_.latency_per_km) positions_ = read_positions(graph_.table.node_attributes, nodes_);
     for (std::size_t i = 0; i < graph_.edges.size(); i++)
-      if (graph_.edges[i].from != graph_.edges[i].to) add(graph_.edges[i], graph_.table.rows[i]);
+      if (graph_.edges[i].from != graph_.edges[i].to) add(graph_.edges[i], i);
     for (const auto& [nodes, given] : directions_) {
       const GraphLink::Direction either = given[0].value_or(given[1].value_or(GraphLink::Direction{}));
       out_.links.push_back({nodes, {given[0].value_or(either), given[1].value_or(either)}});
     }
-    if (times_ && (times_->assumed_unit() || times_->column().round_trip))
-      out_.notes.push_back(fmt::format("the column `{}` is read as {}{}", times_->column().title,
-                                       times_->column().round_trip ? "round-trip times" : "one-way latencies",
-                                       times_->assumed_unit() ? " in milliseconds" : ""));
+    report();
     return std::move(out_);
   }
 
  private:
-  void choose(std::optional<EdgeCells>& cells, const std::optional<std::string>& chosen, std::vector<EdgeColumn> found,
-              QuantityKind kind, std::string_view key) {
-    if (chosen) found = {chosen_column(graph_.table, *chosen, kind, key)};
-    if (found.size() > 1)
-      throw TableError(fmt::format("both `{0}` and `{1}` may hold the {2}; choose one with `columns: {{ {2}: {0} }}`",
-                                   found[0].title, found[1].title, key));
-    if (!found.empty()) cells.emplace(graph_.table, found.front(), out_.warnings);
+  void report() {
+    values_.table().report_columns();
+    nodes_.report_columns();
+    std::vector<std::string>& notes = out_.report.notes;
+    const Table::Source* times = values_.table().find(EdgeField::latency);
+    if (times && (times->unit_assumed || round_trips_))
+      notes.push_back(fmt::format("the column `{}` is read as {}{}", times->title,
+                                  round_trips_ ? "round-trip times" : "one-way latencies",
+                                  times->unit_assumed ? " in milliseconds" : ""));
+    for (FileReport::Column& column : out_.report.columns)
+      if (round_trips_ && column.read_as == "latency") column.read_as = "round-trip time";
+    if (defaults_.latency_per_km && by_distance_ == 0)
+      notes.emplace_back("`latency_per_km` has no effect: each edge has a latency, or a node without coordinates");
+    if (by_default_ > 0 && (times || defaults_.latency_per_km))
+      notes.push_back(fmt::format("{} of {} edges take the platform's `latency`", by_default_, graph_.edges.size()));
   }
 
-  GraphLink::Direction read_direction(const SheetRow& row) {
-    std::optional<Duration> latency = times_ ? times_->time(row) : std::nullopt;
-    if (latency && times_ && times_->column().round_trip) *latency /= 2;
+  std::optional<Duration> latency_of_distance(const SheetRow& row) {
+    const auto from = positions_.find(row.cell(graph_.table.ends[0])),
+               to = positions_.find(row.cell(graph_.table.ends[1]));
+    if (!defaults_.latency_per_km || from == positions_.end() || to == positions_.end()) return std::nullopt;
+    by_distance_++;
+    return Duration(
+        std::llround(distance_km(from->second, to->second) * static_cast<double>(defaults_.latency_per_km->count())));
+  }
+
+  GraphLink::Direction read_direction(std::size_t index) {
+    const SheetRow& row = graph_.table.rows[index];
+    std::optional<Duration> latency = values_.time(index);
+    if (latency && round_trips_) *latency /= 2;
+    if (!latency) latency = latency_of_distance(row);
+    by_default_ += !latency;
     if (!latency) latency = defaults_.latency;
     if (!latency)
-      throw TableError(
-          fmt::format("line {}: the edge has no latency; give the platform a `latency` for such edges", row.line));
-    const Bandwidth bandwidth =
-        (bandwidths_ ? bandwidths_->bandwidth(row) : std::nullopt).value_or(defaults_.bandwidth);
+      throw TableError(fmt::format("line {}: the edge has no latency{}; give the platform a `latency` for such edges",
+                                   row.line, defaults_.latency_per_km ? ", and a node without coordinates" : ""));
+    const Bandwidth bandwidth = values_.bandwidth(index).value_or(defaults_.bandwidth);
     if (bandwidth.bits_per_second < 8)
       throw TableError(
           fmt::format("line {}: the edge has a bandwidth of {}; expected at least 8bps", row.line, text(bandwidth)));
     return {*latency, bandwidth};
   }
 
-  void add(OverlayEdge edge, const SheetRow& row) {
-    const GraphLink::Direction direction = read_direction(row);
+  void add(OverlayEdge edge, std::size_t index) {
+    const SheetRow& row = graph_.table.rows[index];
+    const GraphLink::Direction direction = read_direction(index);
     auto& known = directions_[{std::min(edge.from, edge.to), std::max(edge.from, edge.to)}].at(edge.from > edge.to);
     if (directions_.size() > kGraphLinksMax)
       throw TableError(fmt::format("the graph has more than {} edges, the limit for a platform", kGraphLinksMax));
     if (known && *known != direction && !std::exchange(noted_parallel_, true))
-      out_.notes.push_back(
+      out_.report.notes.push_back(
           fmt::format("line {}: of several edges from `{}` to `{}`, the one with the lowest latency is used", row.line,
                       graph_.nodes[edge.from].label, graph_.nodes[edge.to].label));
     if (!known || direction.latency < known->latency) known = direction;
@@ -79,7 +106,11 @@ class GraphLinksBuilder {
   const GraphFile& graph_;
   const GraphLinkDefaults& defaults_;
   GraphLinks out_;
-  std::optional<EdgeCells> times_, bandwidths_;
+  EdgeValues values_;
+  Table nodes_;
+  const bool round_trips_;
+  std::map<std::string, NodePosition> positions_;
+  std::size_t by_distance_ = 0, by_default_ = 0;  ///< edges whose latency comes from there
   std::map<std::array<std::uint32_t, 2>, std::array<std::optional<GraphLink::Direction>, 2>> directions_;
   bool noted_parallel_ = false;
 };

@@ -28,14 +28,14 @@ struct GraphLink {
 
 struct GraphLinks {
   std::vector<GraphLink> links;  ///< in the order of their nodes
-  std::vector<std::string> warnings;
-  std::vector<std::string> notes;
+  FileReport report;
 };
 
 /// The values of edges that have none in the file.
 struct GraphLinkDefaults {
   std::optional<Duration> latency;
   Bandwidth bandwidth;
+  std::optional<Duration> latency_per_km{};  ///< comes before `latency` for an edge whose nodes have coordinates
 };
 
 /// An edge that is listed in one direction has the same values in the other. Of several rows for one direction, the one

@@ -7,7 +7,7 @@
 #include <map>
 
 #include "core/utf8.hpp"
-#include "scenario/import/edge_table.hpp"
+#include "scenario/import/graph_attributes.hpp"
 #include "scenario/import/xml.hpp"
 
 namespace conclave {
@@ -20,14 +20,12 @@ class GraphmlReader {
 
   EdgeTable read() {
     const XmlNode& root = parse();
-    out_.header.cells = {"source", "target"};
-    defaults_.resize(2);
     for (const XmlNode* key = root.first_node("key"); key; key = key->next_sibling("key")) read_key(*key);
     const XmlNode* graph = root.first_node("graph");
     if (!graph) fail(root, "there is no element `graph`");
     if (const XmlNode* second = graph->next_sibling("graph")) fail(*second, "there is a second graph; expected one");
     read_graph(*graph);
-    return std::move(out_);
+    return graph_.take();
   }
 
  private:
@@ -71,14 +69,24 @@ class GraphmlReader {
     return value;
   }
 
+  /// NetworkX writes one key for each type that the values of an attribute have.
   void read_key(const XmlNode& key) {
-    const std::string scope = attribute_of(key, "for"), name = checked(key, attribute_of(key, "attr.name"));
-    if (!scope.empty() && scope != "edge" && scope != "all") return;
-    const std::string id = required(key, "id");
-    columns_.emplace(id, defaults_.size());
-    out_.header.cells.push_back(name.empty() ? id : name);
+    const std::string scope = attribute_of(key, "for"), written = checked(key, attribute_of(key, "attr.name"));
+    const bool all = scope.empty() || scope == "all";
+    if (!all && scope != "edge" && (scope != "node" || attribute_of(key, "id").empty())) return;
+    const std::string id = required(key, "id"), name = written.empty() ? id : written;
     const XmlNode* value = key.first_node("default");
-    defaults_.push_back(value ? checked(key, {value->value(), value->value_size()}) : std::string());
+    const std::string preset = value ? checked(key, {value->value(), value->value_size()}) : std::string();
+    if (scope != "node") edge_keys_.emplace(id, name), graph_.set_edge_default(name, preset);
+    if (scope != "edge") node_keys_.emplace(id, name), graph_.set_node_default(name, preset);
+  }
+
+  GraphAttributes::Values values_of(const XmlNode& element, const std::map<std::string, std::string>& keys) {
+    GraphAttributes::Values values;
+    for (const XmlNode* data = element.first_node("data"); data; data = data->next_sibling("data"))
+      if (const auto name = keys.find(attribute_of(*data, "key")); name != keys.end())
+        values.emplace_back(name->second, checked(*data, {data->value(), data->value_size()}));
+    return values;
   }
 
   void read_graph(const XmlNode& graph) {
@@ -88,29 +96,28 @@ class GraphmlReader {
       if (name == "edge") read_edge(*element);
       if (name != "node") continue;
       const XmlNode* nested = element->first_node("graph");  // yEd's groups
-      nested ? read_graph(*nested) : out_.nodes.push_back(required(*element, "id"));
+      nested ? read_graph(*nested) : read_node(*element);
     }
   }
 
+  void read_node(const XmlNode& node) {
+    std::string id = required(node, "id");
+    const std::size_t line = line_of(node.name());
+    graph_.add_node(line, std::move(id), values_of(node, node_keys_));
+  }
+
   void read_edge(const XmlNode& edge) {
-    if ((out_.rows.size() + 1) * defaults_.size() > kSheetCellsMax)
-      fail(edge, fmt::format("the edges have more than {} attributes in all", kSheetCellsMax));
-    SheetRow row{line_of(edge.name()), defaults_};
-    row.cells[0] = required(edge, "source");
-    row.cells[1] = required(edge, "target");
-    for (const XmlNode* data = edge.first_node("data"); data; data = data->next_sibling("data"))
-      if (const auto column = columns_.find(attribute_of(*data, "key")); column != columns_.end())
-        row.cells[column->second] = checked(*data, {data->value(), data->value_size()});
-    out_.rows.push_back(std::move(row));
+    std::string source = required(edge, "source"), target = required(edge, "target");
+    const std::size_t line = line_of(edge.name());
+    graph_.add_edge(line, std::move(source), std::move(target), values_of(edge, edge_keys_));
   }
 
   const std::string_view text_;
   std::string buffer_;  ///< the parser overwrites it, and its nodes point into it
   rapidxml::xml_document<char> document_;
-  std::map<std::string, std::size_t> columns_;  ///< by the id of a key
-  std::vector<std::string> defaults_;           ///< by column
+  std::map<std::string, std::string> edge_keys_, node_keys_;  ///< the name of each id
   std::size_t counted_ = 0, line_ = 1;
-  EdgeTable out_;
+  GraphAttributes graph_;
 };
 
 }  // namespace

@@ -74,13 +74,60 @@ void match_roles(Workflow& workflow, const Value* roles) {
     if (!task.skill.empty() && unmatched.size() < kListedMax) unmatched.insert(cut_off(task.skill, kListedBytesMax));
   }
   if (matched || offered.empty() || unmatched.empty()) return;
-  workflow.warnings.push_back(fmt::format(
+  workflow.report.warnings.push_back(fmt::format(
       "no task has the skill of a role (`{}`), so any worker executes any task; the tasks' skills include `{}`",
       join_text(offered, "`, `"), join_text(unmatched, "`, `")));
 }
 
+/// The needs of a file's tasks that the scenario uses.
+struct UsedNeeds {
+  bool cores = false, memory = false;
+  std::optional<double> lowest_priority;  ///< absent if the priorities are not used
+};
+
+bool has_memory_limit(const Value* members) {
+  const Value* profiles = member_option(members, "profiles");
+  const auto has_memory = [](const Value& profile) { return profile.is_map() && profile.find("memory"); };
+  return member_option(members, "memory") || (profiles && std::ranges::any_of(profiles->items, has_memory));
+}
+
+/// An option of the job replaces the file's values. Cores and memory count only if the members have them.
+UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* members) {
+  const std::vector<WorkflowTask>& tasks = workflow.tasks;
+  const auto is_used = [&](const std::string& need, bool in_file, bool supported, std::string_view lack) {
+    const bool used = supported && !job.find(need);
+    if (in_file && !used)
+      workflow.report.notes.push_back(fmt::format("the tasks' `{}` in the file are not used, because {}", need,
+                                                  job.find(need) ? "the job sets that option" : lack));
+    if (!used)
+      std::erase_if(workflow.report.columns, [&](const FileReport::Column& read) { return read.read_as == need; });
+    return in_file && used;
+  };
+  const Value* all_cores = member_option(members, "all_cores");
+  Diagnostics reported_later;
+  const auto [lowest, highest] = std::ranges::minmax_element(tasks, {}, &WorkflowTask::priority);
+  UsedNeeds used;
+  used.cores = is_used("cores", std::ranges::any_of(tasks, [](const WorkflowTask& task) { return task.cores > 1; }),
+                       all_cores && ParamType<bool>::read(*all_cores, reported_later).value_or(false),
+                       "the members lack `all_cores: true`; each task takes its run time on one core");
+  used.memory =
+      is_used("memory", std::ranges::any_of(tasks, [](const WorkflowTask& task) { return task.memory_bytes > 0; }),
+              has_memory_limit(members), "no member has a `memory`");
+  if (is_used("priority", lowest->priority != highest->priority, true, "")) used.lowest_priority = lowest->priority;
+  return used;
+}
+
+void warn_of_missing_run_times(Workflow& workflow, const Value& job) {
+  const auto lacks_time = [](const WorkflowTask& task) { return !task.flops; };
+  const auto first = std::ranges::find_if(workflow.tasks, lacks_time);
+  if (first == workflow.tasks.end() || job.find("work")) return;
+  workflow.report.warnings.push_back(fmt::format(
+      "{} of {} tasks, such as `{}`, have no run time and take the default `work`; set `work` beside `file`",
+      std::ranges::count_if(workflow.tasks, lacks_time), workflow.tasks.size(), cut_off(first->name, 60)));
+}
+
 /// The tasks in the form of the option `graph`. Properties that no file gives come from `job`.
-Value graph_of(const std::vector<WorkflowTask>& tasks, const Value& job, Location at) {
+Value graph_of(const std::vector<WorkflowTask>& tasks, const Value& job, const UsedNeeds& needs, Location at) {
   Value graph = Value::list({}, at);
   graph.items.reserve(tasks.size());
   for (const WorkflowTask& task : tasks) {
@@ -92,8 +139,15 @@ Value graph_of(const std::vector<WorkflowTask>& tasks, const Value& job, Locatio
     if (!task.skill.empty()) written.set("skill", Value::scalar(task.skill, true, at));
     for (const std::string_view key : {"work", "uncertainty", "failure_cost"})
       if (const Value* given = job.find(key)) written.set(std::string(key), *given);
+    const std::uint32_t cores = needs.cores ? task.cores : 1;  // they share the work, so the run time stays
     if (task.flops)
-      set("work", text(ComputeSpeed{static_cast<std::uint64_t>(std::clamp(std::round(*task.flops), 1.0, 1e18))}));
+      set("work",
+          text(ComputeSpeed{static_cast<std::uint64_t>(std::clamp(std::round(*task.flops * cores), 1.0, 1e18))}));
+    if (cores > 1) set("cores", std::to_string(cores));
+    if (needs.memory && task.memory_bytes > 0) set("memory", text(ByteCount{task.memory_bytes}));
+    if (needs.lowest_priority)
+      set("priority",
+          std::to_string(std::llround(std::min(task.priority - std::min(*needs.lowest_priority, 0.0), 4e9))));
     set("bytes", text(ByteCount{task.output_bytes}));
     Value after = Value::list({}, at), takes = Value::list({}, at);
     for (const WorkflowDependency& dependency : task.after) {
@@ -140,9 +194,11 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
   if (!path.empty()) {
     try {
       Workflow workflow = read_workflow(text_of_file(path), speed);
-      match_roles(workflow, member_option(members_entry(entry.find(protocol_of(entry)), draft.document), "roles"));
-      add_file_warnings(file.text, workflow.warnings, draft.scenario.warnings);
-      tasks.set("graph", graph_of(workflow.tasks, *job, file.at));
+      const Value* members = members_entry(entry.find(protocol_of(entry)), draft.document);
+      match_roles(workflow, member_option(members, "roles"));
+      warn_of_missing_run_times(workflow, *job);
+      tasks.set("graph", graph_of(workflow.tasks, *job, choose_needs(workflow, *job, members), file.at));
+      report_file(file.text, workflow.report, draft.scenario);
     } catch (const WorkflowError& error) {
       draft.diagnostics.error(file.at, fmt::format("{}: {}", file.text, error.what()));
     }

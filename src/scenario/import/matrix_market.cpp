@@ -45,7 +45,9 @@ EdgeTable read_matrix_market(std::string_view text) {
   const std::string banner = folded(text.substr(0, text.find('\n', text.find('%'))));
   if (banner.find("coordinate") == std::string::npos)
     throw TableError("line 1: a Matrix Market file of a graph must have the format `coordinate`");
-  EdgeTable table{.rows = matrix_market_rows(text)};
+  EdgeTable table;
+  table.separator = ' ';
+  table.rows = matrix_market_rows(text);
   if (table.rows.empty()) throw TableError("the line with the size of the matrix is missing, such as `4 4 6`");
   const SheetRow size = std::move(table.rows.front());
   table.rows.erase(table.rows.begin());

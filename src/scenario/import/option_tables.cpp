@@ -68,16 +68,15 @@ void OptionTables::read_recording(Value& option, RecordingUse use, Diagnostics& 
   const auto [known, added] = recordings_.try_emplace(key);
   const auto lines_before = added ? files_.add(recording->file, path, name.at, diagnostics) : std::nullopt;
   if (lines_before) {
-    std::vector<std::string> found, notes;
+    FileReport report;
     try {
       RecordedCalls rows =
-          read_recorded_calls(text_of_file(path), *recording, use, {diagnostics, found, *lines_before}, notes);
+          read_recorded_calls(text_of_file(path), *recording, use, {diagnostics, report, *lines_before});
       if (!rows.calls.empty()) known->second = std::make_shared<const RecordedCalls>(std::move(rows));
     } catch (const TableError& error) {
       diagnostics.error(name.at, fmt::format("{}: {}", recording->file, error.what()));
     }
-    add_file_warnings(recording->file, found, warnings_);
-    for (const std::string& note : notes) diagnostics.note(fmt::format("{}: {}", recording->file, note));
+    report_file(recording->file, report, scenario_);
   }
   if (known->second) attach_rows(option, known->second);
 }
@@ -89,8 +88,8 @@ Value OptionTables::read_table(const Value& name, const ParamTable* keys, std::s
   const std::filesystem::path path = find_named_file(files_.folder(name.at), name.text, name.at, diagnostics);
   const auto lines_before = path.empty() ? std::nullopt : files_.add(name.text, path, name.at, diagnostics);
   if (!lines_before) return rows;
-  std::vector<std::string> found;
-  const TableMessages messages{diagnostics, found, *lines_before};
+  FileReport report;
+  const TableMessages messages{diagnostics, report, *lines_before};
   try {
     const std::string text = text_of_file(path);
     rows = keys ? read_record_table(text, *keys, messages) : read_cost_table(text, agents, messages);
@@ -98,17 +97,8 @@ Value OptionTables::read_table(const Value& name, const ParamTable* keys, std::s
   } catch (const TableError& error) {
     diagnostics.error(name.at, fmt::format("{}: {}", name.text, error.what()));
   }
-  add_file_warnings(name.text, found, warnings_);
+  report_file(name.text, report, scenario_);
   return rows;
-}
-
-void add_file_warnings(const std::string& file, const std::vector<std::string>& found,
-                       std::vector<std::string>& warnings) {
-  constexpr std::size_t kFileWarningsMax = 20;
-  for (std::size_t i = 0; i < std::min(found.size(), kFileWarningsMax); i++) {
-    std::string warning = fmt::format("{}: {}", file, found[i]);
-    if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end()) warnings.push_back(std::move(warning));
-  }
 }
 
 static_assert(kSheetLinesMax < OtherFiles::kLinesMax, "every line of a table needs a Location");

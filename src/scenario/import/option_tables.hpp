@@ -6,7 +6,6 @@
 #include <map>
 #include <memory>
 #include <string>
-#include <vector>
 
 #include "core/params.hpp"
 #include "scenario/other_files.hpp"
@@ -14,12 +13,13 @@
 namespace conclave {
 
 struct RecordedCalls;
+struct Scenario;
 enum class RecordingUse : std::uint8_t;
 
 class OptionTables {
  public:
-  /// Borrows `files`, to which each table is added, and `warnings`.
-  OptionTables(OtherFiles& files, std::vector<std::string>& warnings) : files_(files), warnings_(warnings) {}
+  /// Borrows `files`, to which each table is added, and `scenario`, which gets their reports.
+  OptionTables(OtherFiles& files, Scenario& scenario) : files_(files), scenario_(scenario) {}
 
   /// The options of a component with each named table replaced by its rows. `agents` is the size of the group, which
   /// is the expected number of rows in a table of costs.
@@ -32,13 +32,9 @@ class OptionTables {
   void read_recording(Value& option, RecordingUse use, Diagnostics& diagnostics);
 
   OtherFiles& files_;
-  std::vector<std::string>& warnings_;
+  Scenario& scenario_;
   /// By use and options, so that each is read once. Null after an error. Configured components own them afterwards.
   std::map<std::string, std::shared_ptr<const RecordedCalls>> recordings_;
 };
-
-/// Appends each of `found` to `warnings` with the name of its file in front, unless it is there already.
-void add_file_warnings(const std::string& file, const std::vector<std::string>& found,
-                       std::vector<std::string>& warnings);
 
 }  // namespace conclave

@@ -16,33 +16,44 @@ namespace {
 constexpr std::size_t kPairedRegionsMax = 2048;
 constexpr std::size_t kRegionsWithGapsMax = 512;
 
-/// The column with a time in its title, or else the only other column that has a title.
-EdgeColumn round_trip_column(const EdgeTable& table) {
-  std::vector<EdgeColumn> found = time_columns(table);
-  for (std::size_t index = 0, named = found.size(); named == 0 && index < table.header.cells.size(); index++)
-    if (index != table.ends[0] && index != table.ends[1] && !table.header.cells[index].empty())
-      found.push_back(chosen_column(table, std::to_string(index + 1), QuantityKind::duration, "latency"));
-  if (found.size() == 1) return found.front();
-  throw TableError(fmt::format(
-      "line {}: {}; give exactly one column a title such as `rtt_ms`", table.header.line,
-      found.empty() ? "there is no column of times"
-                    : fmt::format("both `{}` and `{}` may hold the times", found[0].title, found[1].title)));
+/// The times are in the column with a time in its title, or else in the only other column that has a title.
+std::vector<Column> round_trip_columns(const EdgeTable& table) {
+  std::vector<Column> columns = edge_columns(table, {});
+  columns.resize(EdgeField::latency + 1);
+  Column& times = columns.back();
+  times.name = "round-trip time";
+  times.option.clear();
+  std::vector<std::size_t> others;
+  for (std::size_t index = 0; index < table.header.cells.size(); index++) {
+    if (index == table.ends[0] || index == table.ends[1] || table.header.cells[index].empty()) continue;
+    if (!match_title({&times, 1}, table.header.cells[index]).empty()) return columns;
+    others.push_back(index);
+  }
+  if (others.size() != 1)
+    throw TableError(fmt::format("line {}: {}; give exactly one column a title such as `rtt_ms`", table.header.line,
+                                 others.empty()
+                                     ? "there is no column of times"
+                                     : fmt::format("both `{}` and `{}` may hold the times",
+                                                   table.header.cells[others[0]], table.header.cells[others[1]])));
+  times.chosen = std::to_string(others.front() + 1);
+  return columns;
 }
 
-MeasuredRoundTrips mean_round_trips(const GraphFile& graph, std::vector<std::string>& warnings) {
+MeasuredRoundTrips mean_round_trips(const GraphFile& graph, FileReport& report) {
   __extension__ using Wide = __int128;
-  EdgeCells cells(graph.table, round_trip_column(graph.table), warnings);
+  EdgeValues values(graph.table, round_trip_columns(graph.table), report);
   const std::size_t regions = graph.nodes.size();
   std::vector<Wide> sums(regions * regions);
   std::vector<std::uint32_t> counts(regions * regions);
   for (std::size_t i = 0; i < graph.edges.size(); i++) {
-    const SheetRow& row = graph.table.rows[i];
-    const std::optional<Duration> time = is_infinite(row.cell(cells.column().index)) ? std::nullopt : cells.time(row);
+    const Table::Cell cell = values.table().cell(i, EdgeField::latency);
+    const std::optional<Duration> time = !cell.text || is_infinite(*cell.text) ? std::nullopt : values.time(i);
     if (!time) continue;
     const std::size_t pair = graph.edges[i].from * regions + graph.edges[i].to;
     sums[pair] += time->count();
     counts[pair]++;
   }
+  values.table().report_columns();
   MeasuredRoundTrips means(regions, std::vector<std::optional<Duration>>(regions));
   for (std::size_t pair = 0; pair < sums.size(); pair++)
     if (counts[pair] > 0)
@@ -85,7 +96,7 @@ void fill_gaps(MeasuredRoundTrips& times, RoundTripTable& table) {
   const std::vector<Duration> shortest = shortest_round_trips(times);
   for (const auto& [a, b] : gaps)
     if (shortest[a * regions + b] <= kLongestDuration) times[a][b] = shortest[a * regions + b];
-  table.warnings.push_back(problem + "; they take the shortest path through other regions");
+  table.report.warnings.push_back(problem + "; they take the shortest path through other regions");
 }
 
 }  // namespace
@@ -95,9 +106,9 @@ RoundTripTable read_round_trip_rows(Sheet sheet) {
   if (graph.nodes.size() > kPairedRegionsMax)
     throw TableError(fmt::format("the table has {} regions; above {}, use `platform: {{ graph: {{ file: FILE }} }}`",
                                  graph.nodes.size(), kPairedRegionsMax));
-  RoundTripTable table{.warnings = graph.table.warnings};
+  RoundTripTable table{.report = graph.table.report};
   for (const GraphNode& node : graph.nodes) table.names.push_back(node.label);
-  MeasuredRoundTrips times = mean_round_trips(graph, table.warnings);
+  MeasuredRoundTrips times = mean_round_trips(graph, table.report);
   fill_gaps(times, table);
   complete_round_trips(times, table);
   return table;

@@ -19,26 +19,19 @@ namespace conclave {
 
 namespace {
 
-/// The unit of time in brackets in a title, or the empty string. `US` is the country unless the title mentions a time.
-std::string bracketed_time_unit(const std::string& title) {
-  const ColumnTitle parts = split_title(title);
-  if (parts.unit == "US" && !is_about_time(parts.name)) return "";
-  return standard_unit(QuantityKind::duration, parts.unit).value_or("");
-}
-
 /// The cell above the row labels may also end with its unit: `us`, `rtt_us`, `RTT in us`.
 std::string corner_time_unit(const std::string& title) {
   if (title.find_first_of("([") != title.npos) return bracketed_time_unit(title);
-  const std::size_t word = title.find_last_of(" _/") + 1;
-  const std::string unit = bracketed_time_unit(fmt::format("{}({})", title.substr(0, word), title.substr(word)));
+  const SplitTitle parts = split_unit("_" + title, QuantityKind::duration);
+  const std::string unit = bracketed_time_unit(fmt::format("{}({})", parts.key, parts.unit));
   return unit == "min" || unit == "h" ? "" : unit;  // `rtt_min` is a minimum
 }
 
 class RoundTripReader {
  public:
   explicit RoundTripReader(Sheet sheet)
-      : numbers_(sheet.separator, SheetNumbers::IfAmbiguous::assume_decimals, out_.warnings),
-        matrix_(read_matrix(std::move(sheet), {.square = true}, out_.warnings)) {}
+      : numbers_(sheet.separator, SheetNumbers::IfAmbiguous::assume_decimals, out_.report.warnings),
+        matrix_(read_matrix(std::move(sheet), {.square = true}, out_.report.warnings)) {}
 
   RoundTripTable read() {
     if (matrix_.rows.empty() || matrix_.columns.empty())
@@ -51,6 +44,7 @@ class RoundTripReader {
     times_.resize(out_.names.size());
     for (std::size_t i = 0; i < matrix_.rows.size(); i++) read_row(matrix_.rows[i], region_of_row(i));
     complete_round_trips(times_, out_);
+    report_columns();
     return std::move(out_);
   }
 
@@ -64,11 +58,7 @@ class RoundTripReader {
     if (columns_.empty()) throw TableError(fmt::format("line {}: the header names no region", matrix_.header.line));
     const std::size_t titles = matrix_.header.cells.size();
     for (const SheetRow& row : matrix_.rows) {
-      if (matrix_.has_header() && scan_number(row.cell(titles)))
-        throw TableError(
-            fmt::format("line {}: the row has {} cells, but the header has {}; quote cells that contain the "
-                        "separator, such as numbers with decimal commas",
-                        row.line, row.cells.size(), titles));
+      if (matrix_.has_header() && scan_number(row.cell(titles))) throw surplus_cells(row, titles, "header");
     }
   }
 
@@ -81,33 +71,21 @@ class RoundTripReader {
   std::string table_unit() {
     const std::string corner = matrix_.label_column ? matrix_.header.cell(*matrix_.label_column) : "";
     if (std::string unit = corner_time_unit(corner); !unit.empty()) return unit;
-    for (auto row = matrix_.preamble.rbegin(); row != matrix_.preamble.rend(); ++row) {
-      std::string unit = bracketed_time_unit(caption_text(*row));
-      if (!unit.empty() && unit != "min" && unit != "h") return unit;
-    }
     std::vector<SheetRow> texts = matrix_.preamble;
     texts.push_back({matrix_.header.line, {corner}});
     texts.insert(texts.end(), matrix_.notes.begin(), matrix_.notes.end());
-    return unit_in_prose(texts);
+    const CaptionVerdict verdict = unit_of_captions(texts, matrix_.rows[0].line, QuantityKind::duration);
+    if (!verdict.doubt.empty()) out_.report.warnings.push_back(verdict.doubt);
+    return verdict.unit.empty() ? "ms" : verdict.unit;
   }
 
-  /// Warns if the texts state several units, or mention one without stating any.
-  std::string unit_in_prose(const std::vector<SheetRow>& texts) {
-    std::set<std::string> stated;
-    std::string doubt;
-    for (const SheetRow& row : texts) {
-      for (const CaptionUnit& found : caption_units(caption_text(row))) {
-        if (found.stated) stated.insert(found.unit);
-        if (found.unit != "ms" && doubt.empty())
-          doubt = fmt::format(
-              "line {}: the text mentions `{}`, but numbers are read as milliseconds; write the unit in brackets "
-              "above the table, as in `RTT ({})` or `RTT (ms)`",
-              row.line, found.written, found.unit == "s" || found.unit == "ns" ? found.unit : "us");
-      }
+  /// One entry for each run of columns with the same unit.
+  void report_columns() {
+    for (std::size_t first = 0, last = 0; first < units_.size(); first = ++last) {
+      while (last + 1 < units_.size() && units_[last + 1] == units_[first]) last++;
+      const std::string titles = out_.names[first] + (last > first ? " … " + out_.names[last] : "");
+      out_.report.columns.push_back({titles, "round-trip time", units_[first]});
     }
-    if (stated.size() == 1) return *stated.begin();
-    if (!doubt.empty()) out_.warnings.push_back(std::move(doubt));
-    return "ms";
   }
 
   void read_names() {
@@ -131,7 +109,7 @@ class RoundTripReader {
       for (std::size_t i = 0; i < labels_.size(); i++) add_name(labels_[i], matrix_.rows[i].line, "rows");
     } else if (!matrix_.has_header()) {
       for (std::size_t i = 0; i < columns_.size(); i++) out_.names.push_back(std::to_string(i));
-      out_.warnings.push_back(
+      out_.report.warnings.push_back(
           fmt::format("the table has no names, so its regions are numbered 0 to {}", columns_.size() - 1));
     }
   }
@@ -205,7 +183,7 @@ class RoundTripReader {
   }
 
   void warn_once(std::string_view topic, std::string message) {
-    if (warned_.insert(topic).second) out_.warnings.push_back(std::move(message));
+    if (warned_.insert(topic).second) out_.report.warnings.push_back(std::move(message));
   }
 
   RoundTripTable out_;
@@ -239,7 +217,8 @@ void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& ta
       const Duration there = given(from, to).value_or(Duration()), back = given(to, from).value_or(Duration());
       times[to] = std::min(there, back) > Duration() ? (there + back) / 2 : std::max(there, back);
       if (times[to] == Duration() && !std::exchange(warned, true))
-        table.warnings.push_back(fmt::format("the round-trip time between `{}` and `{}` is 0", names[from], names[to]));
+        table.report.warnings.push_back(
+            fmt::format("the round-trip time between `{}` and `{}` is 0", names[from], names[to]));
       nearest = std::min(nearest, times[to]);
     }
     const Duration within = given(from, from).value_or(Duration());

@@ -7,14 +7,14 @@
 #include <vector>
 
 #include "core/time.hpp"
-#include "scenario/import/sheet.hpp"
+#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 
 struct RoundTripTable {
   std::vector<std::string> names;
   std::vector<std::vector<Duration>> round_trips;  ///< [from][to], symmetric
-  std::vector<std::string> warnings;
+  FileReport report;
 };
 
 /// The round-trip time within a region if the table omits it, unless another region is nearer.

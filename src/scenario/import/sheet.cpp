@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/utf8.hpp"
+#include "scenario/import/access_log.hpp"
 #include "scenario/import/gzip.hpp"
 #include "scenario/import/sheet_cell.hpp"
 
@@ -40,6 +41,12 @@ class SeparatorCounts {
     commas_ += line.find(',') != line.npos;
     lines_++;
     if (commas_ == 0) add_fields(line);
+    if (spaced_labels_) add_labels(line);
+    if (!has_outside_quotes(line, '|')) return;
+    bars_++;
+    spaced_bars_ = spaced_bars_ || line.find(" | ") != line.npos;
+    if (!barred_numbers_)
+      each_filled_part(line, '|', [&](std::string_view part) { barred_numbers_ |= is_digit(part[0]); });
   }
 
   bool empty() const { return lines_ == 0; }
@@ -50,7 +57,10 @@ class SeparatorCounts {
     if (2 * tabs_ > lines_) return '\t';
     if (semicolons_ > std::max<std::size_t>(commas_, 1)) return ';';  // below several title lines
     if (tabs_ > std::max<std::size_t>(commas_, 1)) return '\t';
-    return commas_ == 0 && (only_values_ || (aligned_ && lines_ > 1)) ? ' ' : ',';
+    const bool spaces = commas_ == 0 && (only_values_ || (aligned_ && lines_ > 1));
+    const bool bars = bars_ == lines_ || (2 * bars_ >= lines_ && bars_ > 1 && barred_numbers_);
+    if (bars && commas_ < bars_ && (!spaces || spaced_bars_)) return '|';
+    return spaces || (spaced_labels_ && has_comma_labels_) ? ' ' : ',';
   }
 
  private:
@@ -67,7 +77,23 @@ class SeparatorCounts {
     aligned_ = aligned_ && fields > 1 && fits;
   }
 
-  std::size_t lines_ = 0, semicolons_ = 0, tabs_ = 0, commas_ = 0;
+  /// Looks for rows such as `Bern,+CH Gent,+BE 6`, whose commas are parts of labels.
+  void add_labels(std::string_view line) {
+    std::size_t fields = 0, with_comma = 0;
+    each_filled_part(line, ' ', [&](std::string_view field) {
+      with_comma += ++fields <= 2 && field.find(',') != field.npos;
+      spaced_labels_ = spaced_labels_ && !field.starts_with(',') && !field.ends_with(',');
+    });
+    each_filled_part(line, ',', [&](std::string_view cell) { spaced_labels_ = spaced_labels_ && !scan_number(cell); });
+    spaced_labels_ = spaced_labels_ && line.find('"') == line.npos && (lines_ == 1 || fields == label_fields_);
+    label_fields_ = fields;
+    has_comma_labels_ = has_comma_labels_ || with_comma == 2;
+  }
+
+  std::size_t lines_ = 0, semicolons_ = 0, tabs_ = 0, commas_ = 0, bars_ = 0, label_fields_ = 0;
+  bool spaced_bars_ = false, barred_numbers_ = false;
+  bool spaced_labels_ = true;  ///< spaces give equal rows, and commas give no number
+  bool has_comma_labels_ = false;
   bool only_values_ = true;
   bool aligned_ = true;  ///< every line has several fields, and all lines below the first end with a value
 };
@@ -91,12 +117,18 @@ class RowSplitter {
     for (; at_ < text_.size(); line_++) {
       SheetRow row = read_row();
       const bool fence = row.width() == 1 && row.cells[0].starts_with("```");  // copied from Markdown
-      if (row.filled() > 0 && !fence) rows.push_back(std::move(row));
+      if (row.filled() > 0 && !fence && !is_markdown_rule(row)) rows.push_back(std::move(row));
     }
     return rows;
   }
 
  private:
+  bool is_markdown_rule(const SheetRow& row) const {
+    return separator_ == '|' && std::ranges::all_of(row.cells, [](const std::string& cell) {
+             return cell.empty() || (cell.size() > 1 && cell.find_first_not_of("-:+") == std::string::npos);
+           });
+  }
+
   SheetRow read_row() {
     SheetRow row{line_, {}};
     skip_spaces();
@@ -140,6 +172,16 @@ class RowSplitter {
   const char separator_;
   std::size_t at_ = 0, line_ = 1, cells_ = 0;
 };
+
+/// Markdown has a bar at both ends of each row.
+void remove_frame(std::vector<SheetRow>& rows) {
+  const auto is_framed = [](const SheetRow& row) {
+    return row.cells.size() > 2 && row.cells.front().empty() && row.cells.back().empty();
+  };
+  if (!std::ranges::all_of(rows, [&](const SheetRow& row) { return row.cells.size() == 1 || is_framed(row); })) return;
+  for (SheetRow& row : rows)
+    if (is_framed(row)) row.cells = {row.cells.begin() + 1, row.cells.end() - 1};
+}
 
 }  // namespace
 
@@ -199,6 +241,7 @@ Sheet read_sheet(std::string_view text) {
   const std::string plain = decoded_text(text);
   if (static_cast<std::size_t>(std::count(plain.begin(), plain.end(), '\n')) > kSheetLinesMax)
     throw TableError(fmt::format("the table has more than {} lines", kSheetLinesMax));
+  if (is_access_log(plain)) return read_access_log(plain);
   std::string_view rest = plain;
   char separator = 0;
   if (rest.starts_with("sep=") && rest.size() > 4 && rest[4] != '\n') {  // Excel's declaration of the separator
@@ -207,7 +250,9 @@ Sheet read_sheet(std::string_view text) {
   } else {
     separator = find_separator(rest);
   }
-  return {separator, RowSplitter(rest, separator).split()};
+  Sheet sheet{separator, RowSplitter(rest, separator).split()};
+  if (separator == '|') remove_frame(sheet.rows);
+  return sheet;
 }
 
 std::string trimmed(std::string_view cell) {

@@ -1,4 +1,4 @@
-// The first stage of the table reader: splits CSV, TSV or whitespace-separated text into rows of cells.
+// The first stage of the table reader: splits text with separators, or an access log, into rows of cells.
 #pragma once
 
 #include <cstddef>

@@ -1,10 +1,13 @@
 #include "scenario/import/sheet_caption.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <optional>
+#include <set>
 
 #include "core/utf8.hpp"
-#include "scenario/import/sheet_units.hpp"
+#include "scenario/import/sheet_cell.hpp"
 
 namespace conclave {
 
@@ -29,6 +32,19 @@ std::optional<CaptionUnit> caption_unit(const std::string& previous, std::string
   const bool only_a_unit = lower.ends_with("seconds") || lower == "ms" || (*unit == "us" && lower != "us");
   const bool possible = word != "US" && *unit != "min" && *unit != "h";
   return CaptionUnit{std::string(word), *unit, possible && introduces_unit(previous) && (ends_clause || only_a_unit)};
+}
+
+std::string unit_at_end_of_captions(std::span<const SheetRow> captions, QuantityKind kind) {
+  std::set<std::string> stated;
+  for (const SheetRow& row : captions) {
+    const std::string text = trimmed(caption_text(row));
+    const std::size_t space = text.rfind(' ');
+    const std::string before = folded(text.substr(0, space));
+    const std::optional<std::string> unit = standard_unit(kind, text.substr(space + 1));
+    if (unit && (before.ends_with(" in") || before.ends_with("unit:") || before.ends_with("units:")))
+      stated.insert(*unit);
+  }
+  return stated.size() == 1 ? *stated.begin() : "";
 }
 
 }  // namespace
@@ -59,6 +75,33 @@ std::vector<CaptionUnit> caption_units(std::string_view text) {
     at = text.find_first_not_of(kCaptionBreaks, end);
   }
   return units;
+}
+
+std::string bracketed_time_unit(const std::string& title) {
+  const ColumnTitle parts = split_title(title);
+  if (parts.unit == "US" && !is_about_time(parts.name)) return "";
+  return standard_unit(QuantityKind::duration, parts.unit).value_or("");
+}
+
+CaptionVerdict unit_of_captions(std::span<const SheetRow> captions, std::size_t first_data_line, QuantityKind kind) {
+  if (kind != QuantityKind::duration) return {unit_at_end_of_captions(captions, kind), {}};
+  for (auto row = captions.rbegin(); row != captions.rend(); ++row) {
+    std::string unit = row->line < first_data_line ? bracketed_time_unit(caption_text(*row)) : "";
+    if (!unit.empty() && unit != "min" && unit != "h") return {std::move(unit), {}};
+  }
+  std::set<std::string> stated;
+  std::string doubt;
+  for (const SheetRow& row : captions) {
+    for (const CaptionUnit& found : caption_units(caption_text(row))) {
+      if (found.stated) stated.insert(found.unit);
+      if (found.unit != "ms" && doubt.empty())
+        doubt = fmt::format(
+            "line {}: the text mentions `{}`, but numbers are read as milliseconds; write the unit in brackets "
+            "above the table, as in `RTT ({})` or `RTT (ms)`",
+            row.line, found.written, found.unit == "s" || found.unit == "ns" ? found.unit : "us");
+    }
+  }
+  return stated.size() == 1 ? CaptionVerdict{*stated.begin(), {}} : CaptionVerdict{{}, doubt};
 }
 
 }  // namespace conclave

@@ -1,11 +1,13 @@
 // Finds units of time in the prose around a table: `Round trips in µs`, `# unit: s`.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "scenario/import/sheet.hpp"
+#include "scenario/import/sheet_units.hpp"
 
 namespace conclave {
 
@@ -23,5 +25,17 @@ std::string caption_text(const SheetRow& row);
 
 /// Omits the units of quantities (`every 10 s`), and `us` and `min` where they are probably not units.
 std::vector<CaptionUnit> caption_units(std::string_view text);
+
+/// The unit of time in brackets in a title, or the empty string. `US` is the country unless the title mentions a time.
+std::string bracketed_time_unit(const std::string& title);
+
+struct CaptionVerdict {
+  std::string unit;   ///< empty unless the captions state exactly one
+  std::string doubt;  ///< a warning for a reader that assumes milliseconds, if they mention another unit
+};
+
+/// For a time, a unit in brackets above `first_data_line` counts first, and then the prose of all captions. For another
+/// kind, only `in MB` and `unit: MB` count.
+CaptionVerdict unit_of_captions(std::span<const SheetRow> captions, std::size_t first_data_line, QuantityKind kind);
 
 }  // namespace conclave

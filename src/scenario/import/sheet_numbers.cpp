@@ -47,9 +47,9 @@ void SheetNumbers::learn(const std::string& cell, std::size_t line) {
 char SheetNumbers::decimal_mark(const WrittenNumber& number) const {
   if (number.mark != WrittenNumber::Mark::ambiguous) return number.mark == WrittenNumber::Mark::comma ? ',' : '.';
   if (with_point_.empty() != with_comma_.empty()) return with_point_.empty() ? ',' : '.';
-  // Programs that separate cells by commas or spaces write decimal points.
+  // Programs that separate cells by commas, spaces or bars write decimal points.
   const bool has_point = number.mantissa.find('.') != std::string::npos;
-  return has_point && with_comma_.empty() && (separator_ == ',' || separator_ == ' ') ? '.' : '\0';
+  return has_point && with_comma_.empty() && (separator_ == ',' || separator_ == ' ' || separator_ == '|') ? '.' : '\0';
 }
 
 char SheetNumbers::assumed_mark(const WrittenNumber& number, const std::string& cell, std::size_t line) {
@@ -65,14 +65,15 @@ char SheetNumbers::assumed_mark(const WrittenNumber& number, const std::string& 
 
 std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, QuantityKind kind,
                                    const std::string& title_unit) {
+  const bool strict = kind != QuantityKind::other && kind != QuantityKind::amount;
   if (is_spreadsheet_error(cell)) throw TableError(fmt::format("`{}` is the error of a spreadsheet formula", cell));
-  if (kind != QuantityKind::other && is_currency_amount(cell))
+  if (strict && is_currency_amount(cell))
     throw TableError(fmt::format("`{}` has a currency; format the cells as plain numbers", cell));
-  if (kind != QuantityKind::other && is_timedelta(cell))
+  if (strict && is_timedelta(cell))
     throw TableError(fmt::format(
         "`{}` is a pandas timedelta; save numbers instead: dividing by `pandas.Timedelta('1ms')` gives milliseconds",
         cell));
-  if (kind != QuantityKind::other && is_infinite(cell))
+  if (strict && is_infinite(cell))
     throw TableError(
         fmt::format("`{}` is infinite; write a finite value, or leave the cell empty for the default", cell));
   const std::optional<WrittenNumber> number = scan_number(cell);

@@ -18,9 +18,9 @@ struct UnitSpellings {
 };
 
 constexpr UnitSpellings kUnitSpellings[] = {
-    {QuantityKind::duration, "ns", " nsec nanosecond nanoseconds "},
-    {QuantityKind::duration, "us", " \u00b5s \u03bcs \u039cs usec microsecond microseconds "},
-    {QuantityKind::duration, "ms", " msec millisecond milliseconds "},
+    {QuantityKind::duration, "ns", " nsec nanos nanosecond nanoseconds "},
+    {QuantityKind::duration, "us", " \u00b5s \u03bcs \u039cs usec usecs micros microsecond microseconds "},
+    {QuantityKind::duration, "ms", " msec msecs millis millisecond milliseconds "},
     {QuantityKind::duration, "s", " sec secs second seconds "},
     {QuantityKind::duration, "min", " mins minute minutes "},
     {QuantityKind::duration, "h", " hr hrs hour hours "},
@@ -32,9 +32,9 @@ constexpr UnitSpellings kUnitSpellings[] = {
     {QuantityKind::size, "GB", ""},
     {QuantityKind::size, "GiB", ""},
     {QuantityKind::bandwidth, "bps", " bit/s "},
-    {QuantityKind::bandwidth, "kbps", " kbit/s "},
-    {QuantityKind::bandwidth, "Mbps", " mbit/s "},
-    {QuantityKind::bandwidth, "Gbps", " gbit/s "},
+    {QuantityKind::bandwidth, "kbps", " kbit/s kbit "},
+    {QuantityKind::bandwidth, "Mbps", " mbit/s mbit "},
+    {QuantityKind::bandwidth, "Gbps", " gbit/s gbit "},
     {QuantityKind::bandwidth, "Tbps", " tbit/s "},
     {QuantityKind::speed, "f", " flop flops "},
     {QuantityKind::speed, "kf", " kflop kflops "},
@@ -85,7 +85,7 @@ QuantityKind quantity_kind(std::string_view type) {
   if (type == ParamType<Bandwidth>::name()) return QuantityKind::bandwidth;
   if (type == ParamType<ComputeSpeed>::name()) return QuantityKind::speed;
   if (type == ParamType<Probability>::name()) return QuantityKind::probability;
-  return QuantityKind::other;
+  return type == ParamType<std::string>::name() ? QuantityKind::text : QuantityKind::other;
 }
 
 std::optional<std::string> standard_unit(QuantityKind kind, std::string_view written) {

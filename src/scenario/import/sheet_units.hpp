@@ -7,7 +7,8 @@
 
 namespace conclave {
 
-enum class QuantityKind { number, integer, duration, size, bandwidth, speed, probability, other };
+/// An `amount` has any unit or none, such as a currency.
+enum class QuantityKind { number, integer, duration, size, bandwidth, speed, probability, amount, text, other };
 
 /// The kind of an option, given the name of its type (ParamTable::Param::type).
 QuantityKind quantity_kind(std::string_view type);

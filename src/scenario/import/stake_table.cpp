@@ -3,30 +3,21 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <tuple>
 #include <utility>
 
-#include "scenario/import/sheet_numbers.hpp"
+#include "scenario/import/table.hpp"
 
 namespace conclave {
 
 namespace {
 
-constexpr std::array<std::string_view, 4> kStakeTitles{"stake", "weight", "power", "voting power"};
-
 /// Converts cells to amounts. All must have the same unit, or none.
 class AmountReader {
  public:
-  AmountReader(char separator, std::vector<std::string>& warnings)
-      : numbers_(separator, SheetNumbers::IfAmbiguous::reject, warnings) {}
-
-  SheetNumbers& numbers() { return numbers_; }
-
-  /// Throws TableError, without a position.
-  StakeAmount read(const std::string& cell, std::size_t line) {
+  /// `text` is the cell with a plain decimal number. Throws TableError, without a position.
+  StakeAmount read(const std::string& cell, const std::string& text) {
     if (is_missing(cell)) throw TableError("the amount of stake is missing; write 0 for a member without stake");
-    const std::string text = numbers_.quantity(cell, line, QuantityKind::other, {});
     const std::optional<WrittenNumber> number = scan_number(cell);
     if (!number || number->suffix.find_first_of("0123456789") != std::string::npos)
       throw TableError(fmt::format("`{}` is not an amount of stake; expected a plain number", cell));
@@ -46,88 +37,52 @@ class AmountReader {
       throw TableError(fmt::format("`{}` and `{}` have different units; write plain numbers", first_cell_, cell));
   }
 
-  SheetNumbers numbers_;
   std::string first_cell_;
   std::string unit_;
 };
 
-std::string comparable_title(std::string_view title) {
-  std::string text = folded(trimmed(title));
-  std::ranges::replace(text, '_', ' ');
-  std::ranges::replace(text, '-', ' ');
-  return text;
+/// The number, from 1, of the only column of numbers.
+std::string only_numeric_column(const TableRows& rows) {
+  std::vector<std::string> numbers;
+  const std::vector<std::string>& cells = rows.rows.front().cells;
+  for (std::size_t i = 0; i < cells.size(); i++)
+    if (is_number(cells[i])) numbers.push_back(std::to_string(i + 1));
+  if (numbers.size() == 1) return numbers.front();
+  if (numbers.empty()) throw TableError("there is no row with a number");
+  throw TableError(
+      fmt::format("several columns hold numbers, so set `column` to a title or a number: {}",
+                  rows.header.cells.empty() ? "the table has no header" : suggestion("stake", rows.header.cells)));
 }
 
-template <class Predicate>
-std::vector<std::size_t> cells_where(const SheetRow& row, const Predicate& predicate) {
-  std::vector<std::size_t> columns;
-  for (std::size_t i = 0; i < row.cells.size(); i++)
-    if (predicate(row.cells[i])) columns.push_back(i);
-  return columns;
-}
-
-/// The columns that have one of the titles, exactly or else with a unit in brackets.
-std::vector<std::size_t> titled_columns(const SheetRow& row, const std::vector<std::string>& titles) {
-  const auto is_wanted = [&](std::string_view title) { return std::ranges::count(titles, comparable_title(title)); };
-  std::vector<std::size_t> exact = cells_where(row, is_wanted);
-  if (!exact.empty()) return exact;
-  return cells_where(row, [&](const std::string& cell) { return is_wanted(split_title(cell).name); });
-}
-
-bool holds_numbers(const SheetRow& row) {
-  return !row.is_comment() && std::ranges::any_of(row.cells, is_number);
-}
-
-/// A row of units has neither a number nor the name of a member.
-bool holds_only_units(const SheetRow& row) {
-  const std::string& first = row.cell(0);
-  return std::ranges::none_of(row.cells, [](const std::string& cell) { return scan_number(cell).has_value(); }) &&
-         (first.empty() || (!is_missing(first) && is_units_label(first)) || split_title(first).name.empty());
-}
-
-struct StakeColumn {
-  std::size_t index = 0;
-  std::size_t first_row = 0;
-  std::size_t width = 0;  ///< of the header, or else of the first row
-};
-
-std::optional<StakeColumn> column_by_title(const Sheet& sheet, const std::vector<std::string>& titles) {
-  std::optional<StakeColumn> found;
-  // The last candidate above the numbers is the header, because a caption can have the same word.
-  for (std::size_t i = 0; i < sheet.rows.size() && !(found && holds_numbers(sheet.rows[i])); i++) {
-    if (found && sheet.rows[i].is_comment()) continue;
-    const SheetRow row = sheet.rows[i].is_comment() ? sheet.uncommented(sheet.rows[i]) : sheet.rows[i];
-    const std::vector<std::size_t> columns = titled_columns(row, titles);
-    if (columns.size() > 1)
-      throw TableError(
-          fmt::format("line {}: both `{}` and `{}` could be the stake; set `column` to a title or a number", row.line,
-                      row.cells[columns[0]], row.cells[columns[1]]));
-    if (!columns.empty()) found = {columns.front(), i + 1, row.cells.size()};
+std::vector<StakeAmount> read_amounts(std::string_view text, const std::optional<std::string>& chosen,
+                                      const TableMessages& messages) {
+  std::vector<Column> columns{{.name = "stake",
+                               .kind = QuantityKind::amount,
+                               .titles = {"stake", "weight", "power", "voting_power"},
+                               .fallbacks = {"activated_stake", "active_stake", "effective_balance", "tokens"},
+                               .chosen = chosen,
+                               .option = "column: {}",
+                               .nested = true,
+                               .number_first = true}};
+  const TableRows rows = read_rows(decoded_text(text), columns, messages.report);
+  if (rows.rows.empty()) throw TableError("there is no row with a number");
+  if (!chosen && rows.is_sheet() && !rows.has(columns[0])) columns[0].chosen = only_numeric_column(rows);
+  Table table(rows, columns, messages.report);
+  table.require(0);
+  AmountReader reader;
+  std::vector<StakeAmount> amounts;
+  for (std::size_t row = 0; row < table.size(); row++) {
+    const Table::Cell cell = table.cell(row, 0);
+    try {
+      amounts.push_back(cell.text ? reader.read(*cell.text, table.quantity(cell)) : reader.read("", ""));
+    } catch (const CellError& error) {
+      messages.error(error);
+    } catch (const TableError& error) {
+      messages.error({cell.at, error.what()});
+    }
   }
-  return found;
-}
-
-StakeColumn find_stake_column(const Sheet& sheet, const std::optional<std::string>& column) {
-  constexpr std::size_t kColumnDigitsMax = 6;
-  const bool by_number = column && is_whole_number(*column) && column->size() <= kColumnDigitsMax;
-  const std::vector<std::string> titles = column ? std::vector{comparable_title(*column)}
-                                                 : std::vector<std::string>(kStakeTitles.begin(), kStakeTitles.end());
-  if (const std::optional<StakeColumn> found = by_number ? std::nullopt : column_by_title(sheet, titles)) return *found;
-  const auto first = std::ranges::find_if(sheet.rows, holds_numbers);
-  if (first == sheet.rows.end()) throw TableError("there is no row with a number");
-  const auto first_row = static_cast<std::size_t>(first - sheet.rows.begin());
-  if (by_number) {
-    const std::size_t number = std::stoul(*column);
-    if (number == 0 || number > first->cells.size())
-      throw TableError(fmt::format("there is no column {}; expected 1 to {}", number, first->cells.size()));
-    return {number - 1, first_row, first->cells.size()};
-  }
-  const std::vector<std::size_t> numeric = cells_where(*first, [](const std::string& cell) { return is_number(cell); });
-  if (!column && numeric.size() == 1) return {numeric.front(), first_row, first->cells.size()};
-  const std::string hint =
-      first_row == 0 ? "the table has no header" : suggestion(column.value_or("stake"), first[-1].cells);
-  if (column) throw TableError(fmt::format("there is no column `{}`: {}", *column, hint));
-  throw TableError(fmt::format("several columns hold numbers, so set `column` to a title or a number: {}", hint));
+  table.report_columns();
+  return amounts;
 }
 
 /// The amount times ten to the power, rounded. Requires a result below 10^18.
@@ -152,7 +107,8 @@ bool StakeAmount::operator<(const StakeAmount& other) const {
 
 std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnostics) {
   std::vector<std::string> no_warnings;  // only numbers with commas cause any
-  AmountReader reader(',', no_warnings);
+  SheetNumbers numbers(',', SheetNumbers::IfAmbiguous::reject, no_warnings);
+  AmountReader reader;
   std::vector<StakeAmount> amounts;
   for (const Value& item : list.items) {
     if (!item.is_scalar() || item.text.find(',') != std::string::npos) {
@@ -160,7 +116,7 @@ std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnos
       continue;
     }
     try {
-      amounts.push_back(reader.read(item.text, item.at.line));
+      amounts.push_back(reader.read(item.text, numbers.quantity(item.text, item.at.line, QuantityKind::amount, {})));
     } catch (const TableError& error) {
       diagnostics.error(item.at, error.what());
     }
@@ -170,26 +126,7 @@ std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnos
 
 std::vector<StakeAmount> read_stake_table(std::string_view text, const std::optional<std::string>& column,
                                           const TableMessages& messages) {
-  Sheet sheet = read_sheet(text);
-  const StakeColumn found = find_stake_column(sheet, column);
-  sheet.rows.erase(sheet.rows.begin(), sheet.rows.begin() + static_cast<std::ptrdiff_t>(found.first_row));
-  std::erase_if(sheet.rows, [](const SheetRow& row) { return row.is_comment(); });
-  if (!sheet.rows.empty() && holds_only_units(sheet.rows.front())) sheet.rows.erase(sheet.rows.begin());
-  AmountReader reader(sheet.separator, messages.warnings);
-  for (const SheetRow& row : sheet.rows) reader.numbers().learn(row.cell(found.index), row.line);
-  reader.numbers().reject_totals(sheet.rows);
-  std::vector<StakeAmount> amounts;
-  for (const SheetRow& row : sheet.rows) {
-    try {
-      if (row.width() > found.width && scan_number(row.cells[row.width() - 1]))
-        throw TableError(fmt::format("the row has {} cells instead of {}; quote cells that contain the separator",
-                                     row.width(), found.width));
-      amounts.push_back(reader.read(row.cell(found.index), row.line));
-    } catch (const TableError& error) {
-      messages.diagnostics.error(messages.place(row, found.index), error.what());
-    }
-  }
-  return amounts;
+  return reporting_position(messages, [&] { return read_amounts(text, column, messages); });
 }
 
 ScaledStake scaled_stake(const std::vector<StakeAmount>& amounts) {

@@ -1,4 +1,4 @@
-// Amounts of stake from a list or from a column of a table, and their conversion to integer weights.
+// Amounts of stake from a list, a column of a table or JSON records, and their conversion to integer weights.
 #pragma once
 
 #include <cstdint>

@@ -31,18 +31,6 @@ std::optional<std::uint64_t> unit_value(QuantityKind kind, std::string_view writ
   return kind == QuantityKind::duration ? static_cast<std::uint64_t>(time.count()) : size.bytes;
 }
 
-MeasuredTitle measured_title(const std::string& title, QuantityKind kind) {
-  auto [name, unit] = split_title(title);
-  if (const std::size_t last = name.find_last_of(" _/"); last != name.npos && unit.empty()) {
-    if (standard_unit(kind, name.substr(last + 1))) unit = name.substr(last + 1), name.resize(last);
-    if (!unit.empty() && (name.ends_with(" in") || name.ends_with("_in"))) name.resize(name.size() - 3);
-  }
-  std::string key = folded(name);
-  if (unit.empty() && key == "bytes") unit = key;
-  std::erase_if(key, [](char c) { return c == ' ' || c == '_' || c == '-' || c == '@'; });
-  return {std::move(key), std::move(unit)};
-}
-
 std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, QuantityKind kind,
                                      std::optional<std::uint64_t> unit, SheetNumbers& numbers) {
   constexpr std::size_t kWholeDigitsMax = 20, kDecimalsMax = 18;  // with any unit, both parts fit 128 bits
@@ -78,9 +66,11 @@ void TimeColumn::learn(const std::string& cell, std::size_t line) {
   month_first_ = month_first_ || stamp->date->day > 12;
 }
 
-WideCount TimeColumn::read(const std::string& cell, std::size_t line) {
+std::optional<WideCount> TimeColumn::read(const std::string& cell, std::size_t line) {
   const std::optional<WrittenTimestamp> stamp = scan_timestamp(cell);
-  WideCount time = stamp ? (stamp->time - stamp->zone.value_or(Duration{})).count() : read_number(cell, line);
+  const std::optional<WideCount> number = stamp ? std::nullopt : read_number(cell, line);
+  if (!stamp && !number) return std::nullopt;
+  WideCount time = stamp ? (stamp->time - stamp->zone.value_or(Duration{})).count() : number.value_or(0);
   if (stamp && stamp->date) {
     const std::int64_t day = days_of(*stamp->date, cell);
     if (stamp->date->year == 0) check_without_year(day, cell);
@@ -103,17 +93,14 @@ WideCount TimeColumn::read(const std::string& cell, std::size_t line) {
   return time;
 }
 
-WideCount TimeColumn::read_number(const std::string& cell, std::size_t line) {
+std::optional<WideCount> TimeColumn::read_number(const std::string& cell, std::size_t line) {
   if (const auto time = scaled_cell(cell, line, QuantityKind::duration, unit_, numbers_)) return *time;
   const WideCount plain = *scaled_cell(cell, line, QuantityKind::duration, 1, numbers_);
   if (!form_) unix_unit_ = unix_time_unit(plain);
-  if (!unix_unit_)
-    throw TableError(fmt::format(
-        "`{}` lacks its unit; give it in the title, as in `time (s)`, or set `time_unit`, as in `time_unit: 1s`",
-        cell));
+  if (!unix_unit_) return scaled_cell(cell, line, QuantityKind::duration, fallback_, numbers_);
   if (unix_time_unit(plain) != unix_unit_)
     throw TableError(fmt::format("`{}` is not a Unix time like `{}` above", cell, first_cell_));
-  return *scaled_cell(cell, line, QuantityKind::duration, unix_unit_, numbers_);
+  return scaled_cell(cell, line, QuantityKind::duration, unix_unit_, numbers_);
 }
 
 std::int64_t TimeColumn::days_of(const WrittenDate& date, const std::string& cell) const {

@@ -22,35 +22,34 @@ std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, 
 /// The nanoseconds or bytes in a unit as people spell it; nothing if it is no unit of this kind.
 std::optional<std::uint64_t> unit_value(QuantityKind kind, std::string_view written);
 
-struct MeasuredTitle {
-  std::string key;  ///< in lower case, without spaces, `_`, `-` and `@`
-  std::string unit;
-};
-
-/// `Arrival time (ms)`, `arrival_time_ms` and `Arrival time in ms` give the same.
-MeasuredTitle measured_title(const std::string& title, QuantityKind kind);
-
 class TimeColumn {
  public:
-  /// `unit` is the nanoseconds of the number 1, if it is known. Borrows `numbers`.
-  TimeColumn(std::optional<std::uint64_t> unit, SheetNumbers& numbers) : unit_(unit), numbers_(numbers) {}
+  /// Units are the nanoseconds of the number 1. Without `unit`, numbers are Unix times or else have the unit
+  /// `fallback`. Borrows `numbers`.
+  TimeColumn(std::optional<std::uint64_t> unit, std::optional<std::uint64_t> fallback, SheetNumbers& numbers)
+      : unit_(unit), fallback_(fallback), numbers_(numbers) {}
 
   /// Must be called for all cells before the first call of read().
   void learn(const std::string& cell, std::size_t line);
-  /// Must be called in the order of the rows. Throws TableError, without a position.
-  WideCount read(const std::string& cell, std::size_t line);
+  /// Must be called in the order of the rows. Returns nothing for a number without a unit. Throws TableError, without a
+  /// position.
+  std::optional<WideCount> read(const std::string& cell, std::size_t line);
+  /// That of Unix times, or the fallback, if a number has needed it.
+  std::optional<std::uint64_t> inferred_unit() const {
+    return unix_unit_ ? unix_unit_ : form_ ? fallback_ : std::nullopt;
+  }
   /// Whether the values count from an origin outside the recording, such as 1970 or midnight.
   bool absolute(WideCount earliest) const;
 
  private:
   enum class Form { number, elapsed, time_of_day, local_date, zoned_date };
 
-  WideCount read_number(const std::string& cell, std::size_t line);
+  std::optional<WideCount> read_number(const std::string& cell, std::size_t line);
   std::int64_t days_of(const WrittenDate& date, const std::string& cell) const;
   /// Throws if the distance of a date without a year from the others depends on the year.
   void check_without_year(std::int64_t day, const std::string& cell);
 
-  std::optional<std::uint64_t> unit_;
+  std::optional<std::uint64_t> unit_, fallback_;
   SheetNumbers& numbers_;
   std::optional<Form> form_;
   std::string first_cell_;

@@ -4,6 +4,7 @@
 #include <array>
 #include <chrono>
 #include <string>
+#include <utility>
 
 #include "core/utf8.hpp"
 #include "scenario/import/sheet.hpp"
@@ -18,6 +19,12 @@ constexpr std::array<std::string_view, 12> kMonthNames{"january",   "february", 
 constexpr std::array<std::string_view, 7> kWeekdayNames{"monday", "tuesday",  "wednesday", "thursday",
                                                         "friday", "saturday", "sunday"};
 
+/// Minutes ahead of UTC. Where an abbreviation has several meanings, only a change of zone within a file depends on it.
+constexpr std::pair<std::string_view, int> kZoneNames[] = {
+    {"utc", 0},    {"gmt", 0},    {"wet", 0},    {"west", 60},  {"bst", 60},   {"cet", 60},   {"cest", 120},
+    {"eet", 120},  {"eest", 180}, {"ist", 330},  {"jst", 540},  {"kst", 540},  {"est", -300}, {"edt", -240},
+    {"cst", -360}, {"cdt", -300}, {"mst", -420}, {"mdt", -360}, {"pst", -480}, {"pdt", -420}, {"z", 0}};
+
 /// Each function consumes what it recognises. After a failure the position is unspecified.
 class TimestampScanner {
  public:
@@ -29,6 +36,8 @@ class TimestampScanner {
     if (const std::optional<unsigned> days = elapsed_days()) {
       stamp.elapsed = true;
       stamp.time = std::chrono::days(*days);
+    } else if (at_basic_format()) {
+      return basic_format();
     } else if (!at_time()) {
       stamp.date = date();
       if (!stamp.date) return std::nullopt;
@@ -36,7 +45,13 @@ class TimestampScanner {
       skip("t:, _");
     }
     const std::optional<Duration> time = time_of_day(stamp.date.has_value());
-    if (!time || !zone(stamp.zone) || (bracket && !take("]")) || !rest_.empty()) return std::nullopt;
+    if (!time || !zone(stamp.zone)) return std::nullopt;
+    if (stamp.date && stamp.date->year == 0) {  // ctime puts the year last
+      skip(" ");
+      stamp.date->year = static_cast<int>(number(4, 4).value_or(0));
+      if (!stamp.zone && !zone(stamp.zone)) return std::nullopt;
+    }
+    if ((bracket && !take("]")) || !rest_.empty()) return std::nullopt;
     stamp.time += *time;
     return stamp;
   }
@@ -121,6 +136,26 @@ class TimestampScanner {
     return second_name || (dotted && !first_name) ? month_first.swapped() : month_first;
   }
 
+  /// ISO 8601 without separators: `20240304T100001Z`.
+  bool at_basic_format() const { return digits() == 8 && rest_.size() >= 15 && rest_[8] == 't'; }
+
+  std::optional<WrittenTimestamp> basic_format() {
+    WrittenTimestamp stamp;
+    stamp.date = {static_cast<int>(number(4, 4).value_or(0)), number(2, 2).value_or(0), number(2, 2).value_or(0)};
+    if (!take("t") || digits() != 6) return std::nullopt;
+    const unsigned hour = number(2, 2).value_or(0), minute = number(2, 2).value_or(0),
+                   second = number(2, 2).value_or(0);
+    stamp.time = std::chrono::hours(hour) + std::chrono::minutes(minute) + std::chrono::seconds(second) + fraction();
+    if (hour > 23 || minute > 59 || second > 60 || !zone(stamp.zone) || !rest_.empty()) return std::nullopt;
+    return stamp;
+  }
+
+  std::optional<Duration> zone_name() {
+    for (const auto& [written, minutes] : kZoneNames)
+      if (take(written)) return std::chrono::minutes(minutes);
+    return std::nullopt;
+  }
+
   /// Digits beyond the nanosecond are dropped.
   Duration fraction() {
     constexpr std::size_t kDigits = 9;
@@ -153,14 +188,15 @@ class TimestampScanner {
   /// Returns false for a malformed offset.
   bool zone(std::optional<Duration>& offset) {
     skip(" ");
-    if (take("z") || take("utc") || take("gmt")) offset = Duration::zero();
+    offset = zone_name();
     const bool behind = take("-");
     if (!behind && !take("+")) return true;
     const std::optional<unsigned> hours = number(1, 2);
     const std::optional<unsigned> minutes = take(":") || digits() > 0 ? number(2, 2) : 0U;
     if (!hours || !minutes || *hours > 14 || *minutes > 59) return false;
     offset = (std::chrono::hours(*hours) + std::chrono::minutes(*minutes)) * (behind ? -1 : 1);
-    take(" utc");  // Go repeats the zone by name
+    skip(" ");
+    zone_name();  // Go repeats the zone by name
     return true;
   }
 

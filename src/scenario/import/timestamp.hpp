@@ -29,8 +29,9 @@ struct WrittenTimestamp {
 };
 
 /// Reads `2024-03-04T10:00:00.25Z`, `2024/03/04 10:00`, `4.3.2024 10:00:00,25`, `3/4/2024 10:00:00 AM`,
-/// `04/Mar/2024:10:00:00 +0100`, `Mon, 4 Mar 2024 10:00:00 GMT`, `March 4, 2024`, `Mar 4 10:00:00`, `10:00:00.25` and
-/// their mixtures. Does not check that the date exists.
+/// `04/Mar/2024:10:00:00 +0100`, `Mon, 4 Mar 2024 10:00:00 GMT`, `March 4, 2024`, `Mar 4 10:00:00`,
+/// `Mon Mar 4 10:00:00 CET 2024`, `20240304T100000Z`, `10:00:00.25` and their mixtures. Does not check that the date
+/// exists.
 std::optional<WrittenTimestamp> scan_timestamp(std::string_view cell);
 
 }  // namespace conclave

@@ -12,7 +12,7 @@ Workflow read_workflow(std::string_view text, std::optional<ComputeSpeed> speed)
   if (first == text.npos) throw WorkflowError("the file is empty");
   WorkflowGraph graph(text);
   if (text[first] == '{') {
-    read_wfcommons(graph, speed.value_or(kWorkflowSpeed));
+    read_wfcommons(graph, speed);
   } else if (text[first] == '<') {
     read_dax(graph, speed.value_or(kDaxSpeed));
   } else {

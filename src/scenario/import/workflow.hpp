@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/units.hpp"
+#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 
@@ -30,14 +31,17 @@ struct WorkflowTask {
   std::string name;                        ///< for traces and outcomes
   std::string skill;                       ///< the program or process that it runs; may be empty
   std::vector<std::string> skill_aliases;  ///< other names by which a role may refer to the skill
-  std::optional<double> flops;             ///< absent if the file gives no run time
+  std::optional<double> flops;             ///< of each of its cores; absent if the file gives no run time
+  std::uint32_t cores = 1;
+  std::uint64_t memory_bytes = 0;
+  double priority = 0;  ///< higher ones go first
   std::uint64_t output_bytes = 0;
   std::vector<WorkflowDependency> after;  ///< at most one for each task
 };
 
 struct Workflow {
   std::vector<WorkflowTask> tasks;  ///< in topological order; ties keep the order of the file
-  std::vector<std::string> warnings;
+  FileReport report;
 };
 
 /// A workflow that cannot be read. The message begins with the line, if it is known.
@@ -49,7 +53,8 @@ struct WorkflowError : std::runtime_error {
 inline constexpr ComputeSpeed kDaxSpeed{4'200'000'000};
 inline constexpr ComputeSpeed kWorkflowSpeed{1'000'000'000};
 
-/// Detects the format from the content. `speed` converts run times to work. Throws WorkflowError.
+/// Detects the format from the content. `speed` converts run times to work; by default it is that of the machine that
+/// the file names for a task, at one operation per cycle, or else the default of the format. Throws WorkflowError.
 Workflow read_workflow(std::string_view text, std::optional<ComputeSpeed> speed);
 
 }  // namespace conclave

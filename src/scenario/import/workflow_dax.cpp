@@ -3,14 +3,22 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
+#include <span>
 
-#include "scenario/import/sheet.hpp"
+#include "scenario/import/sheet_cell.hpp"
 #include "scenario/import/workflow_graph.hpp"
 #include "scenario/import/xml.hpp"
 
 namespace conclave {
 
 namespace {
+
+struct DaxProperty {
+  std::string text;
+  std::size_t at = 0;
+};
+using DaxProperties = std::map<std::string, DaxProperty>;
 
 class DaxReader {
  public:
@@ -22,9 +30,14 @@ class DaxReader {
     for (const XmlNode* node = root.first_node(); node; node = node->next_sibling())
       if (const std::string_view name = name_of(*node); name == "job" || name == "dag" || name == "dax")
         jobs.push_back(node);
+    for (const XmlNode* file = root.first_node("file"); file; file = file->next_sibling("file")) learn_size(*file);
     for (const XmlNode* job : jobs)
-      for (const XmlNode* uses = job->first_node("uses"); uses; uses = uses->next_sibling("uses"))
-        if (uses->first_attribute("size")) sized_uses_.emplace(file_of(*uses), uses);
+      for (const XmlNode* uses = job->first_node("uses"); uses; uses = uses->next_sibling("uses")) learn_size(*uses);
+    for (const XmlNode* program = root.first_node("executable"); program;
+         program = program->next_sibling("executable")) {
+      const DaxProperties properties = properties_of(*program);
+      for (const std::string& key : program_keys(*program)) programs_.try_emplace(key, properties);
+    }
     for (const XmlNode* job : jobs) graph_.add_node(read_job(*job));
     for (const XmlNode* child = root.first_node("child"); child; child = child->next_sibling("child"))
       read_parents(*child);
@@ -57,32 +70,95 @@ class DaxReader {
     return file.empty() ? attribute_of(uses, "name") : file;
   }
 
-  /// Version 2 has the run time in an attribute, version 3 in a profile.
-  static std::string run_time_of(const XmlNode& job) {
-    std::string seconds = attribute_of(job, "runtime");
-    for (const XmlNode* profile = job.first_node("profile"); profile && seconds.empty();
-         profile = profile->next_sibling("profile")) {
-      if (attribute_of(*profile, "key") != "runtime") continue;
-      for (const XmlNode* part = profile->first_node(); part; part = part->next_sibling())
-        seconds.append(part->value(), part->value_size());
-    }
-    return seconds;
+  /// An element's own attributes come first, then its profiles and metadata, then those of its physical files.
+  DaxProperties properties_of(const XmlNode& element) const {
+    DaxProperties properties;
+    for (const auto* attribute = element.first_attribute(); attribute; attribute = attribute->next_attribute())
+      if (attribute->value_size() > 0)
+        properties.try_emplace({attribute->name(), attribute->name_size()},
+                               DaxProperty{{attribute->value(), attribute->value_size()}, offset_of(element.name())});
+    add_profiles(element, properties);
+    for (const XmlNode* file = element.first_node("pfn"); file; file = file->next_sibling("pfn"))
+      add_profiles(*file, properties);
+    return properties;
   }
 
-  WorkflowNode read_job(const XmlNode& job) const {
+  /// Profiles of the namespace `env` are environment variables.
+  void add_profiles(const XmlNode& element, DaxProperties& properties) const {
+    for (const XmlNode* child = element.first_node(); child; child = child->next_sibling()) {
+      if (name_of(*child) != "profile" && name_of(*child) != "metadata") continue;
+      const std::string key = attribute_of(*child, "key");
+      DaxProperty property{{}, offset_of(child->name())};
+      for (const XmlNode* part = child->first_node(); part; part = part->next_sibling())
+        property.text.append(part->value(), part->value_size());
+      if (!property.text.empty() && (key == "runtime" || attribute_of(*child, "namespace") != "env"))
+        properties.try_emplace(key, std::move(property));
+    }
+  }
+
+  /// A job names its executable by name, and perhaps by namespace and version. The most specific key is the first.
+  static std::array<std::string, 3> program_keys(const XmlNode& element) {
+    const std::string name = attribute_of(element, "name"), spaced = name + "\n" + attribute_of(element, "namespace");
+    return {spaced + "\n" + attribute_of(element, "version"), spaced, name};
+  }
+
+  void learn_size(const XmlNode& element) {
+    const DaxProperties properties = properties_of(element);
+    if (const auto size = properties.find("size"); size != properties.end())
+      sizes_.try_emplace(file_of(element), size->second);
+  }
+
+  /// The job's own value, or else that of its executable. HTCondor's can be expressions, which are not read.
+  const DaxProperty* find_need(std::span<const DaxProperties* const> owners, std::initializer_list<const char*> keys,
+                               const char* read_as, std::string_view unit = {}) {
+    for (const DaxProperties* properties : owners) {
+      for (const char* key : keys) {
+        const auto found = properties->find(key);
+        if (found == properties->end() || (std::string_view(key) != "runtime" && !is_number(found->second.text)))
+          continue;
+        graph_.reads(key, read_as, unit);
+        return &found->second;
+      }
+    }
+    return nullptr;
+  }
+
+  void read_needs(const XmlNode& job, WorkflowTask& task) {
+    constexpr double kMebibyte = 1024 * 1024, kBytesMax = 1e18;
+    const DaxProperties own = properties_of(job);
+    std::vector<const DaxProperties*> owners{&own};
+    for (const std::string& key : program_keys(job))
+      if (const auto program = programs_.find(key); program != programs_.end() && owners.size() == 1)
+        owners.push_back(&program->second);
+    const WorkflowSource& source = graph_.source();
+    if (const DaxProperty* seconds = find_need(owners, {"runtime", "job.runtime"}, "run time", "s"))
+      task.flops = source.number(seconds->text, seconds->at, "run time", task.id) * static_cast<double>(speed_.flops);
+    if (const DaxProperty* cores = find_need(owners, {"cores", "request_cpus"}, "cores"))
+      task.cores = source.cores(cores->text, cores->at, task.id);
+    if (const DaxProperty* memory = find_need(owners, {"memory", "request_memory"}, "memory", "MiB"))
+      task.memory_bytes = static_cast<std::uint64_t>(
+          std::min(source.number(memory->text, memory->at, "memory", task.id) * kMebibyte, kBytesMax));
+    if (const DaxProperty* priority = find_need(owners, {"priority", "PRIORITY"}, "priority"))
+      task.priority = source.priority(priority->text, priority->at, task.id);
+    for (const DaxProperties* properties : owners)
+      if (properties == &own ||
+          (!properties->empty() && listed_programs_.insert(properties->begin()->second.at).second))
+        for (const auto& [key, property] : *properties) graph_.ignores(key);
+  }
+
+  WorkflowNode read_job(const XmlNode& job) {
     WorkflowNode node{.at = offset_of(job.name())};
     WorkflowTask& task = node.task;
     task.id = attribute_of(job, "id");
     task.skill = attribute_of(job, "name");
     if (task.id.empty()) fail(job, fmt::format("the job `{}` has no `id`", task.skill));
     task.name = task.skill.empty() ? task.id : task.skill;
-    if (const std::string seconds = run_time_of(job); !seconds.empty())
-      task.flops = graph_.source().number(seconds, node.at, "run time", task.id) * static_cast<double>(speed_.flops);
+    read_needs(job, task);
     for (const XmlNode* uses = job.first_node("uses"); uses; uses = uses->next_sibling("uses")) read_uses(*uses, node);
     return node;
   }
 
-  void read_uses(const XmlNode& uses, WorkflowNode& node) const {
+  void read_uses(const XmlNode& uses, WorkflowNode& node) {
     const std::string file = file_of(uses), link = folded(attribute_of(uses, "link"));
     const bool reads = link == "input" || link == "inout";
     const bool writes = link == "output" || link == "inout" || link == "checkpoint" || link.empty();
@@ -91,13 +167,13 @@ class DaxReader {
                              file, link));
     if (reads) node.inputs.insert(file);
     if (!writes) return;
-    // A file that is updated keeps the size that another job gives it.
-    const auto other = reads && !uses.first_attribute("size") ? sized_uses_.find(file) : sized_uses_.end();
-    const XmlNode& sized = other == sized_uses_.end() ? uses : *other->second;
-    const auto* size = sized.first_attribute("size");
-    node.outputs[file] = size && size->value_size() > 0
-                             ? graph_.source().bytes({size->value(), size->value_size()}, offset_of(sized.name()), file)
-                             : 0;
+    // Without a size of its own, the file has the one that the catalog or another job gives it.
+    const DaxProperties properties = properties_of(uses);
+    const auto own = properties.find("size");
+    const auto other = sizes_.find(file);
+    const DaxProperty* size = own != properties.end() ? &own->second : other != sizes_.end() ? &other->second : nullptr;
+    if (size) graph_.reads("size", "data", "B");
+    node.outputs[file] = size ? graph_.source().bytes(size->text, size->at, file) : 0;
   }
 
   void read_parents(const XmlNode& child) {
@@ -116,7 +192,9 @@ class DaxReader {
   const ComputeSpeed speed_;
   std::string buffer_;  ///< the parser overwrites it, and its nodes point into it
   rapidxml::xml_document<char> document_;
-  std::map<std::string, const XmlNode*> sized_uses_;  ///< for each file, the first use that gives a size
+  DaxProperties sizes_;                            ///< for each file, the first that is given
+  std::map<std::string, DaxProperties> programs_;  ///< by each of program_keys()
+  std::set<std::size_t> listed_programs_;          ///< offsets of the executables whose properties were reported
 };
 
 }  // namespace

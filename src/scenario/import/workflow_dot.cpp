@@ -98,6 +98,11 @@ void read_dot(WorkflowGraph& graph) {
   const WorkflowSource& source = graph.source();
   DotGraph dot = parse_dot(source);
   for (std::string& warning : dot.warnings) graph.warn(std::move(warning));
+  for (const std::string& name : dot.other_attributes) graph.ignores(name);
+  if (std::ranges::any_of(dot.nodes, [](const DotNode& node) { return is_set(node.attributes.size); }))
+    graph.reads("node.size", "work", "f");
+  if (std::ranges::any_of(dot.edges, [](const DotEdge& edge) { return is_set(edge.size); }))
+    graph.reads("edge.size", "data", "B");
   const bool dask = is_dask_export(dot);
   const auto connects = [&](const DotNode& node) { return is_connector(node, dask); };
   const bool only_a_style = std::all_of(dot.nodes.begin(), dot.nodes.end(), connects);

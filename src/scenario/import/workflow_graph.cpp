@@ -6,6 +6,9 @@
 #include <queue>
 #include <tuple>
 
+#include "core/utf8.hpp"
+#include "scenario/import/column.hpp"
+
 namespace conclave {
 
 namespace {
@@ -93,6 +96,61 @@ void WorkflowGraph::add_file_sizes(std::uint32_t node, const FileWriters& writer
   }
 }
 
+/// A file may pass over tasks between its writer and its reader. Then it becomes a dependency of its own, which keeps
+/// `order` valid. Requires the dependencies of each node to be sorted by task.
+void WorkflowGraph::add_distant_writers(const std::vector<std::uint32_t>& order, const FileWriters& writers) {
+  std::vector<std::size_t> positions(nodes_.size());
+  for (std::size_t i = 0; i < order.size(); i++) positions[order[i]] = i;
+  std::size_t lost = 0;
+  std::string example;
+  for (const std::uint32_t node : order) {
+    std::map<std::uint32_t, std::uint64_t> added;
+    std::vector<WorkflowDependency>& edges = incoming_[node];
+    for (const std::string& file : nodes_[node].inputs) {
+      const auto found = writers.find(file);
+      if (found == writers.end()) continue;
+      const std::vector<std::uint32_t>& all = found->second;
+      const auto is_parent = [&](std::uint32_t writer) {
+        return std::ranges::binary_search(edges, writer, {}, &WorkflowDependency::task);
+      };
+      const auto writes = [&](const WorkflowDependency& edge) { return nodes_[edge.task].outputs.contains(file); };
+      if (all.size() <= edges.size() ? std::ranges::any_of(all, is_parent) : std::ranges::any_of(edges, writes))
+        continue;
+      const std::uint32_t writer = all.front();
+      const std::uint64_t bytes = nodes_[writer].outputs.at(file);
+      const bool updates = nodes_[node].outputs.contains(file);
+      if (bytes == 0 || writer == node || (updates && nodes_[writer].inputs.contains(file))) continue;
+      if ((all.size() == 1 || (all.size() == 2 && updates)) && positions[writer] < positions[node])
+        add_saturating(added[writer], bytes);
+      else if (lost++ == 0)
+        example = fmt::format("`{}` of `{}`", cut_off(file, 100), cut_off(nodes_[node].task.id, 100));
+    }
+    count_dependencies(added.size());
+    for (const auto& [writer, bytes] : added) edges.push_back({writer, bytes});
+  }
+  if (lost > 0)
+    warn(
+        fmt::format("{} input files, such as {}, are not transferred: they have several writers or a later one, and "
+                    "none is a parent of their reader",
+                    lost, example));
+}
+
+void WorkflowGraph::reads(const std::string& attribute, const char* read_as, std::string_view unit) {
+  if (read_.insert(attribute).second) report_.columns.push_back({attribute, read_as, std::string(unit)});
+}
+
+void WorkflowGraph::ignores(const std::string& attribute) {
+  constexpr std::size_t kIgnoredMax = 1000;
+  if (ignored_.size() < kIgnoredMax) ignored_.insert(attribute);
+}
+
+void WorkflowGraph::note_ignored_attributes() {
+  std::vector<std::string> names;
+  for (const std::string& name : ignored_)
+    if (!read_.contains(name) && looks_like_measurement(name)) names.push_back(name);
+  if (!names.empty()) report_.notes.push_back(unread_note("attribute", names));
+}
+
 std::vector<std::uint32_t> WorkflowGraph::topological_order() const {
   std::vector<std::vector<std::uint32_t>> outgoing(nodes_.size());
   std::vector<std::size_t> waiting(nodes_.size());
@@ -169,12 +227,15 @@ Workflow WorkflowGraph::finish() {
         if (nodes_[node].inputs.contains(file) == updates) writers[file].push_back(node);
   if (dependencies_ == 0) infer_dependencies(writers);
   for (std::uint32_t node = 0; node < nodes_.size(); node++) add_file_sizes(node, writers);
+  const std::vector<std::uint32_t> order = topological_order();
+  add_distant_writers(order, writers);
+  note_ignored_attributes();
 
-  Workflow workflow{{}, std::move(warnings_)};
+  Workflow workflow{{}, std::move(report_)};
   std::vector<std::uint32_t> positions(nodes_.size());  // of each node among the tasks
   std::vector<std::uint32_t> file_order;                // the inverse
   std::vector<std::vector<Flow>> flows(nodes_.size());
-  for (const std::uint32_t node : topological_order()) {
+  for (const std::uint32_t node : order) {
     std::vector<Flow> incoming = flows_into(node, positions, flows);
     if (nodes_[node].connector) {
       flows[node] = std::move(incoming);

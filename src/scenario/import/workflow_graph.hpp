@@ -32,7 +32,11 @@ class WorkflowGraph {
   std::optional<std::uint32_t> find(std::string_view id) const;
   /// The bytes of parallel dependencies add up. Throws WorkflowError beyond kWorkflowDependenciesMax.
   void add_dependency(std::uint32_t before, std::uint32_t after, std::uint64_t bytes = 0);
-  void warn(std::string message) { warnings_.push_back(std::move(message)); }
+  void warn(std::string message) { report_.warnings.push_back(std::move(message)); }
+  /// Reports how an attribute is read. Repetitions count once.
+  void reads(const std::string& attribute, const char* read_as, std::string_view unit = {});
+  /// An attribute that is not read gets a note if it looks like a measurement.
+  void ignores(const std::string& attribute);
 
   /// Consumes the graph. Throws WorkflowError if it has no task or has a cycle.
   Workflow finish();
@@ -48,6 +52,8 @@ class WorkflowGraph {
 
   void infer_dependencies(const FileWriters& writers);
   void add_file_sizes(std::uint32_t node, const FileWriters& writers);
+  void add_distant_writers(const std::vector<std::uint32_t>& order, const FileWriters& writers);
+  void note_ignored_attributes();
   std::vector<std::uint32_t> topological_order() const;
   [[noreturn]] void report_cycle(const std::vector<std::size_t>& waiting) const;
   std::vector<Flow> flows_into(std::uint32_t node, const std::vector<std::uint32_t>& positions,
@@ -58,13 +64,14 @@ class WorkflowGraph {
   std::vector<WorkflowNode> nodes_;
   std::vector<std::vector<WorkflowDependency>> incoming_;  ///< by node; `task` is the index of a node
   std::map<std::string, std::uint32_t, std::less<>> ids_;
-  std::vector<std::string> warnings_;
+  FileReport report_;
+  std::set<std::string> read_, ignored_;  ///< attributes
   std::size_t tasks_ = 0, dependencies_ = 0;
   std::uint32_t edges_numbered_ = 0;
 };
 
 // The readers of the formats. Each reads graph.source() and throws WorkflowError.
-void read_wfcommons(WorkflowGraph& graph, ComputeSpeed speed);
+void read_wfcommons(WorkflowGraph& graph, std::optional<ComputeSpeed> speed);
 void read_dax(WorkflowGraph& graph, ComputeSpeed speed);
 void read_dot(WorkflowGraph& graph);
 

@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "core/json.hpp"
@@ -46,7 +47,7 @@ SortedJson parse_workflow_json(const WorkflowSource& source) {
 
 class WfCommonsReader {
  public:
-  WfCommonsReader(WorkflowGraph& graph, ComputeSpeed speed)
+  WfCommonsReader(WorkflowGraph& graph, std::optional<ComputeSpeed> speed)
       : graph_(graph), source_(graph.source()), speed_(speed), document_(parse_workflow_json(source_)) {}
 
   void read() {
@@ -59,10 +60,13 @@ class WfCommonsReader {
     nextflow_ = folded(text_of(member(document_, "runtimeSystem", "wms"), "name")) == "nextflow";
     for (const SortedJson& file : member(specification, "files")) {
       const std::string id = text_of(file, "id");
-      sizes_[id] = bytes(member(file, "sizeInBytes"), id);
+      sizes_[id] = size_of(file, id);
     }
     for (const SortedJson& task : member(member(workflow, "execution"), "tasks"))
       executed_[text_of(task, "id")] = &task;
+    for (const SortedJson& machine :
+         member(workflow.contains("execution") ? workflow["execution"] : workflow, "machines"))
+      machines_[text_of(machine, "nodeName")] = &machine;
     for (std::uint32_t i = 0; i < tasks.size(); i++) read_task(tasks[i], i);
     for (std::uint32_t i = 0; i < tasks.size(); i++) read_dependencies(tasks[i], i);
   }
@@ -90,8 +94,52 @@ class WfCommonsReader {
     return id.empty() ? text_of(task, "name") : id;
   }
 
-  std::uint64_t bytes(const SortedJson& value, const std::string& file) const {
-    return value.is_null() ? 0 : source_.bytes(as_text(value), std::nullopt, file);
+  /// The text of the first of the keys that the object has, which is reported as read.
+  std::optional<std::string> read_value(const SortedJson& object, std::initializer_list<const char*> keys,
+                                        const char* read_as, std::string_view unit = {}) {
+    for (const char* key : keys) {
+      if (member(object, key).is_null()) continue;
+      graph_.reads(key, read_as, unit);
+      return as_text(member(object, key));
+    }
+    return std::nullopt;
+  }
+
+  std::uint64_t size_of(const SortedJson& file, const std::string& name) {
+    const std::optional<std::string> size = read_value(file, {"sizeInBytes", "size"}, "data", "B");
+    return size ? source_.bytes(*size, std::nullopt, name) : 0;
+  }
+
+  /// Of the first machine that has run the task, or of the only one in the file. In operations per second.
+  double speed_of(const SortedJson& run) {
+    if (speed_) return static_cast<double>(speed_->flops);
+    const SortedJson& named = member(run, "machines", "machine");
+    const SortedJson& first = named.is_array() && !named.empty() ? named.front() : named;
+    const auto machine = first.is_string()       ? machines_.find(first.get<std::string>())
+                         : machines_.size() == 1 ? machines_.begin()
+                                                 : machines_.end();
+    const std::optional<std::string> clock =
+        machine == machines_.end()
+            ? std::nullopt
+            : read_value(member(*machine->second, "cpu"), {"speedInMHz", "speed"}, "machine speed", "MHz");
+    const double flops = clock ? source_.number(*clock, std::nullopt, "speed", machine->first) * 1e6 : 0;
+    return flops > 0 ? flops : static_cast<double>(kWorkflowSpeed.flops);
+  }
+
+  void read_needs(const SortedJson& run, WorkflowTask& task) {
+    constexpr std::uint64_t kKilobytesMax = 1'000'000'000'000'000;
+    if (const auto seconds = read_value(run, {"runtimeInSeconds", "runtime"}, "run time", "s"))
+      task.flops = source_.number(*seconds, std::nullopt, "run time", task.id) * speed_of(run);
+    if (const auto cores = read_value(run, {"coreCount", "cores"}, "cores"))
+      task.cores = source_.cores(*cores, std::nullopt, task.id);
+    if (const auto bytes = read_value(run, {"memoryInBytes"}, "memory", "B"))
+      task.memory_bytes = source_.bytes(*bytes, std::nullopt, task.id);
+    else if (const auto kilobytes = read_value(run, {"memory"}, "memory", "kB"))
+      task.memory_bytes = 1000 * std::min(source_.bytes(*kilobytes, std::nullopt, task.id), kKilobytesMax);
+    if (const auto priority = read_value(run, {"priority"}, "priority"))
+      task.priority = source_.priority(*priority, std::nullopt, task.id);
+    for (auto entry = run.begin(); run.is_object() && entry != run.end(); ++entry)
+      if (entry->is_primitive() && !entry->is_null()) graph_.ignores(entry.key());
   }
 
   void read_task(const SortedJson& written, std::uint32_t index) {
@@ -103,9 +151,7 @@ class WfCommonsReader {
     const auto executed = executed_.find(task.id);
     const SortedJson& run = executed == executed_.end() ? written : *executed->second;
     choose_skill(task, text_of(written, "category"), text_of(member(run, "command"), "program"));
-    if (const SortedJson& seconds = member(run, "runtimeInSeconds", "runtime"); !seconds.is_null())
-      task.flops =
-          source_.number(as_text(seconds), std::nullopt, "run time", task.id) * static_cast<double>(speed_.flops);
+    read_needs(run, task);
     read_files(written, node);
     if (task.name != task.id) by_name_.emplace(task.name, index);
     graph_.add_node(std::move(node));
@@ -127,7 +173,7 @@ class WfCommonsReader {
     if (process) task.skill_aliases.push_back(task.skill.substr(task.skill.find_last_of(".:") + 1));
   }
 
-  void read_files(const SortedJson& written, WorkflowNode& node) const {
+  void read_files(const SortedJson& written, WorkflowNode& node) {
     for (const SortedJson& file : member(written, "inputFiles")) node.inputs.insert(as_text(file));
     for (const SortedJson& file : member(written, "outputFiles")) {
       const auto size = sizes_.find(as_text(file));
@@ -138,7 +184,7 @@ class WfCommonsReader {
       if (folded(text_of(file, "link")) == "input")
         node.inputs.insert(name);
       else
-        node.outputs[name] = bytes(member(file, "sizeInBytes", "size"), name);
+        node.outputs[name] = size_of(file, name);
     }
   }
 
@@ -160,17 +206,17 @@ class WfCommonsReader {
 
   WorkflowGraph& graph_;
   const WorkflowSource& source_;
-  const ComputeSpeed speed_;
+  const std::optional<ComputeSpeed> speed_;
   const SortedJson document_;
   bool nextflow_ = false;
   std::map<std::string, std::uint64_t> sizes_;
-  std::map<std::string, const SortedJson*> executed_;
+  std::map<std::string, const SortedJson*> executed_, machines_;
   std::map<std::string, std::uint32_t> by_name_;
 };
 
 }  // namespace
 
-void read_wfcommons(WorkflowGraph& graph, ComputeSpeed speed) {
+void read_wfcommons(WorkflowGraph& graph, std::optional<ComputeSpeed> speed) {
   WfCommonsReader(graph, speed).read();
 }
 

@@ -58,4 +58,15 @@ std::uint64_t WorkflowSource::bytes(std::string_view written, SourceOffset at, s
   return static_cast<std::uint64_t>(value);
 }
 
+std::uint32_t WorkflowSource::cores(std::string_view written, SourceOffset at, std::string_view owner) const {
+  constexpr double kTaskCoresMax = 1e6;
+  return static_cast<std::uint32_t>(
+      std::clamp(std::ceil(number(written, at, "core count", owner)), 1.0, kTaskCoresMax));
+}
+
+double WorkflowSource::priority(std::string_view written, SourceOffset at, std::string_view owner) const {
+  const bool negative = written.starts_with('-');
+  return (negative ? -1 : 1) * number(written.substr(negative), at, "priority", owner);
+}
+
 }  // namespace conclave

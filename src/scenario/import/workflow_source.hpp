@@ -29,6 +29,10 @@ class WorkflowSource {
   double number(std::string_view written, SourceOffset at, std::string_view property, std::string_view owner) const;
   /// The same for a size in bytes; fractions are dropped.
   std::uint64_t bytes(std::string_view written, SourceOffset at, std::string_view owner) const;
+  /// The same for a number of cores, which is at least 1; fractions are rounded up.
+  std::uint32_t cores(std::string_view written, SourceOffset at, std::string_view owner) const;
+  /// The same for a priority, which may be negative.
+  double priority(std::string_view written, SourceOffset at, std::string_view owner) const;
 
  private:
   std::string_view text_;

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "scenario/draft.hpp"
-#include "scenario/import/recordings/recorded_calls.hpp"
 #include "scenario/named_file.hpp"
 #include "scenario/workload/rate_profile.hpp"
 
@@ -90,24 +89,28 @@ void select_rows(ReplaySection& replay, const WorkloadSection& workload, std::ui
 }
 
 /// Only a protocol that declares it, so that such columns stay without meaning for all others.
-bool reads_token_counts(const GroupSection& group) {
+bool reads_of_workload(const GroupSection& group, std::string_view setting) {
   return !group.stack.empty() &&
-         traits_of(ProtocolKind::kName, group.stack.back()).reads.find("workload.tokens") != std::string_view::npos;
+         traits_of(ProtocolKind::kName, group.stack.back()).reads.find(setting) != std::string_view::npos;
 }
 
 /// Returns false after an error.
-bool read_replay_file(ReplaySection& replay, Location at, ArrivalContent content, Draft& draft) {
+bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& group, bool sizes, Draft& draft) {
+  const ArrivalContent content{.sizes = sizes, .tokens = reads_of_workload(group, "workload.tokens")};
   const std::filesystem::path path = find_named_file(draft.files.folder(at), replay.file, at, draft.diagnostics);
   const auto lines_before = path.empty() ? std::nullopt : draft.files.add(replay.file, path, at, draft.diagnostics);
   if (!lines_before) return false;
-  std::vector<std::string> found, notes;
+  FileReport report;
   try {
-    replay.table = read_arrivals(text_of_file(path), replay, content, {draft.diagnostics, found, *lines_before}, notes);
+    replay.table = read_arrivals(text_of_file(path), replay, content, {draft.diagnostics, report, *lines_before});
   } catch (const TableError& error) {
     draft.diagnostics.error(at, fmt::format("{}: {}", replay.file, error.what()));
   }
-  add_file_warnings(replay.file, found, draft.scenario.warnings);
-  for (const std::string& note : notes) draft.diagnostics.note(fmt::format("{}: {}", replay.file, note));
+  if (replay.table.models.size() > 1 && !reads_of_workload(group, "workload.models"))
+    report.notes.push_back(
+        fmt::format("`{}` does not use the models of the rows ({}); `model` in `replay` selects the rows of one",
+                    group.stack.back(), listed_names(replay.table.models)));
+  report_file(replay.file, report, draft.scenario);
   replay.file = path.string();
   return !replay.table.times.empty();
 }
@@ -125,8 +128,8 @@ void complete_replay(GroupSection& group, const Value& written, Draft& draft) {
     draft.diagnostics.error(place_of(written, "payload"), "the sizes are given both here and by the table",
                             "remove `payload` here, or the options for it in `replay`");
   const Value& section = *written.find("replay");
-  const ArrivalContent content{.sizes = !own_sizes, .tokens = reads_token_counts(group)};
-  if (!read_replay_file(replay, section.is_map() ? place_of(section, "file") : section.at, content, draft)) return;
+  if (!read_replay_file(replay, section.is_map() ? place_of(section, "file") : section.at, group, !own_sizes, draft))
+    return;
   select_rows(replay, workload, agents);
   const ArrivalTable& table = replay.table;
   workload.requests = (table.times.size() + agents - 1) / agents;
@@ -217,9 +220,9 @@ const ParamTable& SizeSection::params() {
 const ParamTable& ReplaySection::params() {
   static const auto table =
       Params<ReplaySection>()
-          .require(
-              "file", &ReplaySection::file,
-              "table with one row per request, or a recording of model calls in JSON; the agents take the rows in turn")
+          .require("file", &ReplaySection::file,
+                   "table, JSON records, spans or an access log with one entry per request; the agents take the rows "
+                   "in turn")
           .add("time", &ReplaySection::time,
                "title of the column of arrival times; by default one such as `time`, `timestamp` or `arrival`")
           .add("time_unit", &ReplaySection::time_unit, "duration of the number 1 in that column, if it gives no unit",
@@ -238,6 +241,8 @@ const ParamTable& ReplaySection::params() {
           .only_if("stack reads workload.tokens")
           .add("output_tokens", &ReplaySection::output_tokens,
                "title of the column of output tokens; by default one such as `output_tokens` or `GeneratedTokens`")
+          .only_if("stack reads workload.tokens")
+          .add("model", &ReplaySection::model, "only the calls of this model are replayed; by default all")
           .only_if("stack reads workload.tokens")
           .add("speed", &ReplaySection::speed, "how many times faster than recorded the requests arrive",
                {.least = Factor{1}});

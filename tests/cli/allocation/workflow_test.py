@@ -107,9 +107,54 @@ class Workflow(CliTest):
         self.assertEqual([], warnings)
 
     def test_warns_if_no_task_matches_a_role(self):
-        _, warnings = self.job("digraph { a [label=fold] }")
+        _, warnings = self.job("digraph { a [label=fold, size=1000] }")
         self.assertEqual(["jobs/press.json: no task has the skill of a role (`bind`, `print`), so any worker executes any task; "
                           "the tasks' skills include `fold`"], warnings)
+
+    def four_tasks(self, needs, *settings, machine=None):
+        """The second at which each of four independent tasks of 2 s ends, on one worker with four cores."""
+        run = [{"id": f"t{i}", "runtimeInSeconds": 2, **(needs(i) if callable(needs) else needs)} for i in range(4)]
+        workflow = {"workflow": {"specification": {"tasks": [{"id": task["id"]} for task in run]},
+                                 "execution": {"tasks": run, "machines": [{"nodeName": "other"}, machine or {}]}}}
+        return self.ends(workflow, *settings)
+
+    def ends(self, workflow, *settings):
+        settings = ["platform.star.cores=4", "agents.member.count=1", "agents.member.hierarchy_member={all_cores: true}", *settings]
+        job, self.warnings = self.job(workflow, *(part for setting in settings for part in ("--set", setting)))
+        self.notes = "\n".join(json.loads((self.folder / "run/verdict.json").read_text())["notes"])
+        return [round(task["finished_ns"] / 1e9) for task in job["tasks"]]
+
+    def test_tasks_keep_their_needs(self):
+        member, job = "agents.member.hierarchy_member.", "agents.owner.job_owner.job."
+        self.assertEqual([2, 2, 2, 2], self.four_tasks({"readBytes": 5}))
+        self.assertIn("are not read: `readBytes`", self.notes)
+        self.assertEqual([2, 4, 6, 8], self.four_tasks({"coreCount": 4}))
+        self.assertEqual([2, 2, 2, 2], self.four_tasks({"coreCount": 4}, job + "cores=1"))
+        self.assertEqual([2, 4, 6, 8], self.four_tasks({"coreCount": 4}, member + "all_cores=false"))
+        self.assertIn("`cores` in the file are not used, because the members lack `all_cores: true`", self.notes)
+        self.assertEqual([2, 2, 4, 4], self.four_tasks({"memoryInBytes": 3e9}, member + "memory=8GB"))
+        self.assertEqual([8, 6, 4, 2], self.four_tasks(lambda i: {"coreCount": 4, "priority": i - 2}))
+        machine = {"nodeName": "fast", "cpu": {"speedInMHz": 2500}}
+        self.assertEqual([5] * 4, self.four_tasks({"machines": ["fast"]}, machine=machine))
+        self.assertEqual([2] * 4, self.four_tasks({"machines": ["fast"]}, job + "speed=1Gf", machine=machine))
+        dax = ('<adag><executable name="p"><profile namespace="pegasus" key="runtime">2</profile>'
+               '<profile namespace="pegasus" key="cores">4</profile></executable><job id="a" name="p"/><job id="b" name="p"/></adag>')
+        self.assertEqual([2, 4], self.ends(dax, job + "speed=1Gf"))
+
+    def test_sizes_from_every_place_in_dax(self):
+        job, warnings = self.job("""<adag><file name="listed"><metadata key="size">1</metadata></file>
+            <job id="a" runtime="0.1"><uses name="listed" link="output"/><uses name="sized_later" link="output"/>
+              <uses name="meta" link="output"><metadata key="size">20</metadata></uses><uses name="far" link="output" size="4000"/></job>
+            <job id="b" runtime="0.1"><uses name="listed" link="input"/><uses name="meta" link="input"/>
+              <uses name="sized_later" link="input" size="300"/></job>
+            <job id="c" runtime="0.1"><uses name="far" link="input"/></job>
+            <child ref="b"><parent ref="a"/></child><child ref="c"><parent ref="b"/></child></adag>""")
+        self.assertEqual((4321, []), (job["complexity"]["cut_bytes"], warnings))
+
+    def test_missing_run_times_are_a_warning(self):
+        workflow = {"workflow": {"specification": {"tasks": [{"id": "a"}, {"id": "b"}]}}}
+        self.assertIn("2 of 2 tasks, such as `a`, have no run time", self.job(workflow)[1][0])
+        self.assertEqual([], self.job(workflow, "--set", "agents.owner.job_owner.job.work=1Mf")[1])
 
     def test_a_workflow_of_100000_tasks_is_accepted(self):
         edges = "".join(f"{i // 2} -> {i}\n" for i in range(1, 100_000))

@@ -82,6 +82,26 @@ def jaeger(spans):
     return json.dumps({"data": [{"traceID": "ab" * 16, "spans": spans, "processes": {}}], "total": 0, "errors": None})
 
 
+def openinference(call):
+    _, _, tokens, cached, output = call
+    return {"openinference.span.kind": "LLM", "llm.model_name": "small", "llm.token_count.prompt": tokens,
+            "llm.token_count.completion": output, "llm.token_count.prompt_details.cache_read": cached}
+
+
+def observation(number, call, **changes):
+    first, duration, tokens, cached, output = call
+    start = datetime.datetime(2025, 3, 4) + datetime.timedelta(seconds=number)
+    times = [(start + datetime.timedelta(milliseconds=each)).isoformat(timespec="milliseconds") + "Z" for each in (0, first, duration)]
+    return {"id": f"o{number}", "traceId": "t", "type": "GENERATION", "parentObservationId": None, "model": "small",
+            **dict(zip(("startTime", "completionStartTime", "endTime"), times)), "level": "DEFAULT", "latency": 1,
+            "usageDetails": {"input": tokens - cached, "input_cached_tokens": cached, "output": output - 10,
+                             "output_reasoning_tokens": 10, "total": tokens + output}, **changes}
+
+
+def langfuse(observations):
+    return json.dumps({"trace": {"id": "t", "latency": 9, "observations": observations}, "observations": observations})
+
+
 def call_spans(make, **options):
     return [make(number, call[1], attributes(call, **options)) for number, call in enumerate(CALLS)]
 
@@ -133,6 +153,9 @@ class Formats(RecordingTest):
             "OTLP lines": "".join(otlp([span]) for span in call_spans(otlp_span)),
             "console": "".join(call_spans(console_span)),
             "Jaeger": jaeger(call_spans(jaeger_span)),
+            "Langfuse": langfuse([observation(number, call) for number, call in enumerate(CALLS)]),
+            "table without the cache": "ttft_ms,latency_ms,input_tokens,cache_read_input_tokens,output_tokens\n" + "".join(
+                f"{first},{duration},{tokens - cached},{cached},{output}\n" for first, duration, tokens, cached, output in CALLS),
             "input without the cache": "".join(json.dumps({"ttft_ms": first, "latency_ms": duration, "usage": {
                 "input_tokens": tokens - cached, "cache_read_input_tokens": cached, "cache_creation_input_tokens": 0,
                 "output_tokens": output}}) + "\n" for first, duration, tokens, cached, output in CALLS),
@@ -156,7 +179,7 @@ class Formats(RecordingTest):
         table = "A,B,C,latency\n" + "".join(f"{duration},{tokens},{output},none\n" for _, duration, tokens, _, output in CALLS)
         served = self.served(table, time_unit="1ms", columns={"duration": "A", "input_tokens": "B", "output_tokens": "C"})
         self.assertEqual({(duration, tokens, 0, output) for duration, tokens, _, output in EXPECTED}, served)
-        self.assert_noted("calls: line 1, column 4: unknown columns are ignored: `latency`")
+        self.assert_noted("calls: line 1, column 4: columns that look like measurements are not read: `latency`")
         self.assert_noted("3 of 3 calls lack the time to the first token")
 
     def test_only_the_time_after_the_first_token_grows_with_the_output(self):
@@ -193,6 +216,40 @@ class Spans(RecordingTest):
         for content in (otlp(call_spans(otlp_span, old=True)), "".join(call_spans(console_span, old=True))):
             self.assertEqual(EXPECTED, self.served(content))
             self.assert_noted("3 of 3 calls lack the time to the first token")
+
+    def test_openinference_in_otlp_and_as_phoenix_exports_it(self):
+        chain = otlp_span(3, 9000, {**openinference(CALLS[0]), "openinference.span.kind": "CHAIN"})
+        spans = [otlp_span(number, call[1], openinference(call)) for number, call in enumerate(CALLS)]
+        self.assertEqual(EXPECTED, self.served(otlp([*spans, chain])))
+        self.assert_noted("skipped: 1 (among them 1 `CHAIN`)")
+        frame = [{"span_kind": "LLM", "start_time": EPOCH_NS // MS, "end_time": EPOCH_NS // MS + call[1],
+                  **{f"attributes.{key}": value for key, value in openinference(call).items()}} for call in CALLS]
+        self.assertEqual(EXPECTED, self.served(json.dumps(frame)))
+        rows = [frame[0].keys(), *(row.values() for row in [*frame, {**frame[0], "span_kind": "CHAIN", "end_time": ""}])]
+        self.assertEqual(EXPECTED, self.served("".join(",".join(map(str, row)) + "\n" for row in rows)))
+
+    def test_langfuse_has_other_observations_errors_and_parts_of_the_usage(self):
+        usage = {"input": 1200, "input_cache_read": 800, "output": 80, "total": 1280}
+        content = langfuse([observation(0, CALLS[1], usageDetails=usage), observation(1, CALLS[0], type="SPAN"),
+                            observation(2, CALLS[0], level="ERROR", statusMessage="Rate limit reached"),
+                            observation(3, CALLS[0], endTime=None)])
+        self.assertEqual({(2000 * MS, 1200, 800, 80)}, self.served(content))
+        for note in ("skipped: 1 (among them 1 `SPAN`)", "1 refused and 0 failed of 2 calls", "have not ended are skipped: 1"):
+            self.assert_noted(note)
+
+    def test_the_cache_under_its_common_names(self):
+        def tokens(*usages):
+            spans = [otlp_span(number, 500, {"gen_ai.request.model": "m", "gen_ai.usage.output_tokens": 5, **usage})
+                     for number, usage in enumerate(usages)]
+            return {call[1:3] for call in self.served(otlp(spans))}
+        for name in ("gen_ai.usage.details.cache_read_tokens", "gen_ai.usage.input_tokens.cached", "ai.usage.cachedInputTokens"):
+            self.assertEqual({(900, 800)}, tokens({"gen_ai.usage.input_tokens": 900, name: 800}))
+        self.assertEqual({(4012, 0), (1700, 800)},
+                         tokens({"gen_ai.usage.input_tokens": 12, "gen_ai.usage.cache_creation.input_tokens": 4000},
+                                {"gen_ai.usage.input_tokens": 900, "gen_ai.usage.cache_read.input_tokens": 800}))
+        self.assert_noted("the cache's 4000 tokens exceed the input")
+        tokens({"gen_ai.usage.input_tokens": 900, "vendor.reused_tokens": 800})
+        self.assert_noted("attributes that look like measurements are not read: `vendor.reused_tokens`")
 
     def test_other_spans_and_other_models_are_counted(self):
         other = (1, 9000, 9, 0, 9)
@@ -300,6 +357,35 @@ class Workloads(RecordingTest):
                  for time, tokens, output in expected]
         self.assertEqual(expected, self.admitted("\n".join(lines), time_unit="1ms"))
 
+    def test_each_row_keeps_its_model_its_status_and_its_cache(self):
+        titles = "time_s", "model", "status", "input_tokens", "cache_read_input_tokens", "output_tokens"
+        rows = [(0, "small", 200, 10, 990, 1), (1, "small", 429, 5, 0, 0), (2, "m", 200, 20, 0, 2), (3, "gone", 200, 30, 0, 3)]
+        spans = [otlp_span(time, 5, {"gen_ai.request.model": model, "http.response.status_code": status,
+                                     **attributes((0, 0, tokens + cached, cached, output), model)})
+                 for time, model, status, tokens, cached, output in rows]
+        fingerprints = set()
+
+        def calls(client=None, **replay):
+            text = json.loads(scenario(self.MODEL, client, {"replay": {"file": "calls", **replay}}))
+            text["agents"][0]["model_provider"]["models"].append({"name": "small", **self.MODEL})
+            self.simulate(json.dumps(text))
+            return [(call["model"], call["tokens"]["input"], call["tokens"]["cached"]) for _, call in self.emitted("call_admitted")]
+        for content in ("".join(",".join(map(str, row)) + "\n" for row in [titles, *rows]),
+                        json.dumps([dict(zip(titles, row)) for row in rows]), otlp(spans)):
+            with self.subTest(content):
+                self.write("calls", content)
+                self.assertEqual([("small", 1000, 990), ("m", 20, 0), ("m", 30, 0)], calls())
+                self.assert_noted("calls `m` for 1 replayed rows that name `gone`, because the provider has no such model")
+                fingerprints.add(self.result["fingerprint"])
+        self.assertEqual(1, len(fingerprints))
+        self.assertEqual([("small", 1000, 990)], calls(model="small"))
+        self.assertEqual(["m"] * 3, [call[0] for call in calls({"caller": {"model": "m"}})])
+        self.assert_noted("for 2 replayed rows that name `gone`, `small`, because it has a `model`")
+
+    def test_a_status_that_is_never_a_success_is_something_else(self):
+        self.assertEqual([(0, 5, 1)], self.admitted("time_s,status,input_tokens,output_tokens\n0,archived,5,1\n"))
+        self.assert_noted("so all count as answered")
+
     def test_numbers_whose_digits_could_form_a_date_are_numbers(self):
         for title, times, expected in (("time_ms", (0, 102000, 111224), [0, 102000, 111224]),
                                        ("time_s", (0.5, 1.2341, 1234.101), [0, 734, 1233601])):
@@ -319,7 +405,7 @@ class Workloads(RecordingTest):
 
     def test_mistakes(self):
         text = scenario(self.MODEL, workload={"replay": "calls"})
-        self.assertIn("line 3, column 3: the number of tokens is missing",
+        self.assertIn("line 3, column 3: the call has no `output_tokens`",
                       self.rejection("time_s,input_tokens,output_tokens\n0,1,1\n1,1,\n", text))
         self.assertIn("line 1, column 3: found the column `ouput_tokens`, expected `output_tokens`",
                       self.rejection("time_s,input_tokens,ouput_tokens\n0,1,1\n", text))

@@ -22,6 +22,18 @@ GRAPHML = """<?xml version="1.0"?>
   </graph>
 </graphml>
 """
+# NetworkX writes one key for the integers of an attribute and one for its floats.
+MIXED_GRAPHML = GRAPHML.replace('<graph ', '<key id="d2" for="edge" attr.name="latency_ms" attr.type="double"/><graph ').replace(
+    '"d1">30', '"d2">30.0')
+GML = """Creator "a [tool]"
+graph [  # of four cities
+  node [ id 0 label "Bern" graphics [ x 1 ] ] node [ id 1 label "G&#232;ne" ]
+  node [ id 2 label "Oslo" ] node [ id 3 label "Riga" ]
+  edge [ source 0 target 1 latency "10 ms" ]
+  edge [ source 1 target 2 latency 20 ]
+  edge [ source 2 target 3 latency 3.0e1 ]
+]
+"""
 
 
 class Graphs(CliTest):
@@ -63,6 +75,11 @@ class Overlays(Graphs):
                       "peer[0],peer[1]\npeer[1],peer[2]\npeer[2],peer[3]\n",
                       "%%MatrixMarket matrix coordinate real symmetric\n% a, b\n4 4 3\n2 1 .5\n3 2 1\n4 3 2\n",
                       GRAPHML,
+                      GML,
+                      "# provider|customer|relation\n10|20|-1\n20|30|0\n30|40|-1\n",
+                      "Bern,+CH1 Gent,+BE2 6\nGent,+BE2 Oslo,+NO3 12\nOslo,+NO3 Riga,+LV4 9\n",
+                      "Site 1,Site 2\nSite 2,Site 3\nSite 3,Site 4\n",
+                      "a|x,b|x\nb|x,c|x\nc|x,d|x\n",
                       gzip.compress(GRAPHML.encode()),
                       gzip.compress(b"0 1\n") + gzip.compress(b"1 2\n2 3\n")):
             with self.subTest(graph):
@@ -92,7 +109,8 @@ class Overlays(Graphs):
                              ("%%MatrixMarket matrix coordinate pattern general\n3 3 3\n1 2\n2 3\n", "3 entries are announced"),
                              ("%%MatrixMarket matrix coordinate pattern general\n3 3 1\n0 2\n", "line 3, column 1: found `0`"),
                              (GRAPHML[:300], "invalid XML"), (GRAPHML.replace(' target="n2"', ""), "line 8: the element `edge`"),
-                             ("graph [\n  node [\n    id 0\n  ]\n]\n", "format GML"), ("graph G {\n a -- b\n}\n", "format DOT"),
+                             (GML[:-8], "may be cut off"), (GML.replace("target 3", "target 9"), "line 7: the edge names `9`"),
+                             ("graph G {\n a -- b\n}\n", "format DOT"),
                              ("0,1\n1,2\n2,x\n", "line 3, column 2: found `x`")):
             self.assertIn(cause, self.error(graph, STAR))
 
@@ -118,7 +136,8 @@ class Platforms(Graphs):
                 self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
 
     def test_latencies_in_every_form(self):
-        for graph, keys in ((GRAPHML, ""),
+        for graph, keys in ((GRAPHML, ""), (MIXED_GRAPHML, ""), (GML, ""),
+                            ("from,to,latency_micros\n0,1,10000\n1,2,20000\n2,3,30000\n", ""),
                             ("source,destination,min,avg,max\n0,1,1,20,99\n1,2,1,40,99\n2,3,1,60,99\n", ""),
                             ("from,to,latency\n,,s\n0,1,.01\n1,2,.02\n2,3,.03\n", ""),
                             ("from;to;RTT (s)\n0;1;0,02\n1;2;0,04\n2;3;60ms\n", ""),
@@ -129,10 +148,21 @@ class Platforms(Graphs):
             with self.subTest(graph):
                 self.assertEqual([0, 10, 30, 60], self.milliseconds(graph, f"{{ graph: {{ file: graph{keys} }} }}"))
         self.assertIn("no column has a title such as `latency_ms`", self.error("0,1\n"))
-        self.assertIn("line 2, column `bandwidth`: `5` lacks its unit", self.error("from,to,latency,bandwidth\n0,1,1,5\n"))
+        self.assertIn("line 2, column 4: `5` lacks its unit", self.error("from,to,latency,bandwidth\n0,1,1,5\n"))
+
+    def test_latencies_from_coordinates(self):
+        """A quarter of a great circle of the radius 6,371 km has 10,007.5 km, and a twelfth has 3,335.8 km."""
+        places = ["Latitude 0 Longitude 135", "Latitude 0 Longitude -135", "Latitude -30 Longitude -135", ""]
+        graph = "graph [" + "".join(f" node [ id {node} {place} ]" for node, place in enumerate(places))
+        graph += "".join(f" edge [ source {node} target {node + 1} ]" for node in range(3)) + " ]"
+        self.assertIn("`latency_per_km: 5us`", self.error(graph))
+        self.assertIn("a node without coordinates", self.error(graph, "{ graph: { file: graph, latency_per_km: 1ms } }"))
+        platform = "{ graph: { file: graph, latency_per_km: 100us, latency: 2ms } }"
+        self.assertEqual([0, 1001, 1334, 1336], self.milliseconds(graph, platform))
+        self.assertIn("graph: 1 of 3 edges take the platform's `latency`", self.report["notes"])
+        self.assertIn("needs nodes with the attributes `latitude`", self.error(GML, platform))
 
     def test_a_pair_without_an_edge_takes_the_shortest_path_and_its_bandwidth(self):
-        self.write("graph", "from,to,latency_ms,bandwidth_mbps\na,b,10,80\nb,d,10,8\na,c,5,800\nc,d,50,800\n")
         scenario = self.write("x.yaml", """\
 seed: 1
 platform: { graph: { file: graph } }
@@ -141,7 +171,8 @@ agents:
   - { group: receiver, count: 1, hosts: [d], stack: [traffic] }
 stop_at: 10s
 """)
-        for model in ("message", "flow"):
+        for model, title in (("message", "bandwidth_mbps"), ("flow", "bandwidth_mbps"), ("message", "capacity_mbps")):
+            self.write("graph", f"from,to,latency_ms,{title}\na,b,10,80\nb,d,10,8\na,c,5,800\nc,d,50,800\n")
             latency = self.run_json(scenario, "--set", f"network.model={model}")["metrics"]["latency_ns"]["max"]
             self.assertEqual(1020, latency // 1_000_000, model)
 

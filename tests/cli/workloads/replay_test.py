@@ -29,6 +29,13 @@ SAME_TIMES = {
     "no year": "time\n03/04 10:00:00.0\n03/04 10:00:01.5\n03/04 10:01:02.0\n",
     "short year": "time\n04/Mar/24:10:00:00\n04/Mar/24:10:00:01.5\n04/Mar/24:10:01:02\n",
     "HTTP": 'date\n"Mon, 4 Mar 2024 10:00:00 GMT"\n"Mon, 4 Mar 2024 10:00:01.5 GMT"\n"Mon, 4 Mar 2024 10:01:02 GMT"\n',
+    "ctime": "time\nSun Mar 31 23:59:00 2024\nSun Mar 31 23:59:01.5 2024\nMon Apr  1 00:00:02 2024\n",
+    "date": "time\nSun Mar 31 01:59:00 CET 2024\nSun Mar 31 01:59:01.5 CET 2024\nSun Mar 31 03:00:02 CEST 2024\n",
+    "ISO without separators": "time\n20231231T235900Z\n20231231T235901.5Z\n20240101T010002+0100\n",
+    "access log": "".join(f'10.0.0.1 - ada [04/Mar/2024:10:{time} +0100] "GET /a,b HTTP/1.1" 200 {size} "-" "x; y"\n'
+                          for time, size in (("00:00", 5), ("00:01.5", "-"), ("01:02", 7))),
+    "response times": "date,time_ms\n2024-03-04 10:00:00,120\n2024-03-04 10:00:01.5,20\n2024-03-04 10:01:02,45\n",
+    "finer than the dates": "date,time_ms\n2024-03-04 10:00:00,0\n2024-03-04 10:00:01,1500\n2024-03-04 10:01:02,62000\n",
     "time of day": "time\n9:59:00\n09:59:01.500\n10:00:02\n",
     "timedelta": "time\n0 days 00:00:00\n0 days 00:00:01.500000\n0 days 00:01:02\n",
     "Unix seconds": "ts\n1700000000.123456789\n1700000001.623456789\n1700000062.123456789\n",
@@ -53,9 +60,9 @@ BAD = [
     ("time\n23:59:59\n00:00:01\n", "may be on another day"),
     ("time\n1970-01-01 00:00\n2024-03-04 10:00\n", "line 3, column 1: `2024-03-04 10:00` is too long after"),
     ("time,timestamp\n1s,2s\n", "both `time` and `timestamp` can be meant"),
-    ("when,what\n1s,a\n", "no column has a title such as `time`"),
+    ("when,what\n1s,a\n", "there is no column `time` or `timestamp`"),
     ("time\n", "there are no rows"),
-    ("", "the table is empty"),
+    ("", "the file is empty"),
 ]
 
 
@@ -86,6 +93,14 @@ class Replay(WorkloadTest):
         self.assertEqual([9] * 4, self.sizes({"replay": {"file": "t.csv", "time": "Sent", "time_unit": "1s"}, "payload": "9B"}))
         self.assertIn("did you mean `ContextTokens`?", self.refused({"replay": {**replay, "payload": "ContextToken"}}))
         self.assertIn("`every` has no effect with `replay`", self.refused({"replay": replay, "every": "1s"}))
+
+    def test_sizes_come_from_records_and_access_logs(self):
+        self.write("t.json", '{"time_s": 0, "size_bytes": 5}\n{"time_s": 1, "size_bytes": 9}\n')
+        self.assertEqual([5, 9], self.sizes({"replay": "t.json"}))
+        self.write("t.json", '{"time_s": 0, "payload": {"a": 1}, "size": 3}\n')
+        self.assertEqual([0], self.sizes({"replay": "t.json"}))
+        self.write("t.log", SAME_TIMES["access log"])
+        self.assertEqual([5, 0, 7], self.sizes({"replay": {"file": "t.log", "payload": "response_bytes"}}))
 
     def test_agents_without_a_row_and_the_recorded_scenario(self):
         self.write("t.csv", "time,size\n1s,1kB\n2s,3kB\n")

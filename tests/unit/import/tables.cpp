@@ -42,11 +42,11 @@ std::string with_warnings(const Value& list, const std::vector<std::string>& war
 /// The rows and the warnings, or the errors. The rows must also be valid options.
 std::string records(std::string_view text) {
   Diagnostics found;
-  std::vector<std::string> warnings;
+  FileReport report;
   try {
-    const Value list = read_record_table(text, Parcel::params(), {found, warnings});
+    const Value list = read_record_table(text, Parcel::params(), {found, report});
     ParamType<std::vector<Parcel>>::read(list, found);
-    return found.empty() ? with_warnings(list, warnings) : found.text("parcels.csv", "");
+    return found.empty() ? with_warnings(list, report.warnings) : found.text("parcels.csv", "");
   } catch (const TableError& error) {
     return error.what();
   }
@@ -54,9 +54,9 @@ std::string records(std::string_view text) {
 
 std::string matrix(std::string_view text, std::size_t agents = 0) {
   Diagnostics found;
-  std::vector<std::string> warnings;
-  const Value list = read_cost_table(text, agents, {found, warnings});
-  return found.empty() ? with_warnings(list, warnings) : found.text("costs.csv", "");
+  FileReport report;
+  const Value list = read_cost_table(text, agents, {found, report});
+  return found.empty() ? with_warnings(list, report.warnings) : found.text("costs.csv", "");
 }
 
 bool contains(const std::string& text, std::string_view part) {
@@ -94,7 +94,7 @@ TEST_CASE("tables: a list of maps that cannot be read says which cell is wrong")
   CHECK(contains(records("name,prise\nOslo,2\n"), "parcels.csv:1:2: error: unknown column `prise`"));
   CHECK(contains(records("name,price\nOslo,2\nTotal,\n"),
                  "parcels.csv:3:1: error: `Total` has no value except its name"));
-  CHECK(contains(records("name,price,Price\nOslo,2,3\n"), "there are two columns `price`"));
+  CHECK(contains(records("name,price,Price\nOslo,2,3\n"), "1:3: error: both `price` and `Price` can be meant"));
   // 1.234 is more than a thousand to some and little more than one to others.
   CHECK(contains(records("name;price\nOslo;1.234\n"),
                  "parcels.csv:2:2: error: `1.234` is ambiguous: it can mean 1234 or 1.234"));
@@ -229,7 +229,8 @@ TEST_CASE("tables: units in titles are read in any letter case") {
   CHECK(contains(records("size (Mb)\n3\n"), "`3Mb` has the unknown unit `Mb`"));  // megabits
   CHECK(records("within （min）\n2\n") == "[{within: 2min}]");
   CHECK(records("name,price,within\n,EUR,[min]\na,60,2\n") == R"([{name: "a", price: 60, within: 2min}])");
-  CHECK(contains(records("price,within_min\n1,2\n"), "[{price: 1}] | line 1: the column `within_min` is ignored"));
+  CHECK(records("price,within_min\n1,2\n") == "[{price: 1, within: 2min}]");
+  CHECK(contains(records("price,within_max\n1,2\n"), "[{price: 1}] | line 1: the column `within_max` is ignored"));
 }
 
 TEST_CASE("tables: records as NumPy and pandas save them") {

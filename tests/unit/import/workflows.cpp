@@ -112,7 +112,7 @@ std::string outline(std::string_view text) {
     }
     if (!task.after.empty()) out += ")";
   }
-  for (const std::string& warning : workflow.warnings) out += " | " + warning;
+  for (const std::string& warning : workflow.report.warnings) out += " | " + warning;
   return out;
 }
 

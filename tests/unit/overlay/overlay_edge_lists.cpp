@@ -16,7 +16,7 @@ std::string edge_list_text(std::string_view table) {
     const EdgeList list = overlay_edges(read_graph(table), roster, members);
     std::string text;
     for (const OverlayEdge edge : list.edges) text += fmt::format("{}>{} ", edge.from, edge.to);
-    for (const std::string& warning : list.warnings) text += warning;
+    for (const std::string& warning : list.report.warnings) text += warning;
     return text;
   } catch (const TableError& error) {
     return error.what();

@@ -3,10 +3,13 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <set>
 
+#include "core/join_text.hpp"
 #include "core/offered_tokens.hpp"
 #include "core/roster.hpp"
 #include "core/user_error.hpp"
+#include "words/models/provider_options.hpp"
 
 namespace conclave {
 
@@ -51,6 +54,29 @@ void derive_workload_calls(const CallerOptions& caller, const CallPlan& calls, c
   if (!found.empty())
     throw UserError(fmt::format("`agents.{}`: {}, and the replayed table has no token counts; {}",
                                 deployment.group.name, found.all().front().message, found.all().front().hint));
+}
+
+void note_replayed_models(const CallerOptions& caller, const Deployment& deployment, Derivation& derivation) {
+  constexpr std::size_t kListedMax = 8;
+  const Group* provider = deployment.roster.find(caller.provider);
+  const std::optional<ProviderOptions> offer =
+      provider ? provider_options(deployment.estimate, *provider) : std::nullopt;
+  const ModelOptions* usual = offer ? offer->find(caller.model.value_or("")) : nullptr;
+  if (!offer || !usual) return;
+  std::set<std::string_view> replaced;
+  std::uint64_t rows = 0;
+  for (const AgentId agent : deployment.group.agents) {
+    for (const RecordedTokens& row : offered_tokens(deployment.estimate, deployment.group.agents, agent)) {
+      if (row.model.empty() || row.model == usual->name || (!caller.model && offer->find(row.model))) continue;
+      rows++;
+      if (replaced.size() < kListedMax) replaced.insert(row.model);
+    }
+  }
+  if (rows > 0)
+    derivation.note("caller",
+                    fmt::format("calls `{}` for {} replayed rows that name `{}`, because {}", usual->name, rows,
+                                join_text(std::vector<std::string>(replaced.begin(), replaced.end()), "`, `"),
+                                caller.model ? "it has a `model`" : "the provider has no such model"));
 }
 
 }  // namespace conclave

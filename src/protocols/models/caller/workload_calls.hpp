@@ -18,6 +18,10 @@ class ReplayedTokens {
 
   bool empty() const { return tokens_.empty(); }
   std::optional<TokenUsage> of_request(std::uint64_t number) const;
+  /// The model that the request's row names; empty if it names none.
+  std::string_view model_of(std::uint64_t number) const {
+    return number - 1 < tokens_.size() ? tokens_[number - 1].model : std::string_view();
+  }
 
  private:
   std::span<const RecordedTokens> tokens_;
@@ -31,5 +35,8 @@ void check_workload_calls(const CallerOptions& caller, const CallPlan& calls, co
 /// For its derive(). Throws UserError if neither the plan nor the replayed table has token counts.
 void derive_workload_calls(const CallerOptions& caller, const CallPlan& calls, const Deployment& deployment,
                            Derivation& derivation);
+/// For the derive() of a protocol that calls the model of each row, unless `caller.model` is set or the provider lacks
+/// that model. Notes those cases.
+void note_replayed_models(const CallerOptions& caller, const Deployment& deployment, Derivation& derivation);
 
 }  // namespace conclave

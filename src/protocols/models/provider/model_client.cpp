@@ -34,7 +34,8 @@ class ModelClient final : public Protocol {
         plan_(options.calls),
         outstanding_(options.outstanding),
         rank_(deployment.group.agents.rank(deployment.self)),
-        replayed_(deployment) {}
+        replayed_(deployment),
+        has_model_(options.caller.model.has_value()) {}
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics) {
@@ -43,6 +44,7 @@ class ModelClient final : public Protocol {
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_workload_calls(options.caller, options.calls, deployment, derivation);
+    note_replayed_models(options.caller, deployment, derivation);
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
@@ -62,8 +64,10 @@ class ModelClient final : public Protocol {
 
  private:
   Conversation conversation_for(std::uint64_t request) const {
+    const std::string_view named = has_model_ ? std::string_view() : replayed_.model_of(request);
     return {.plan = with_tokens(plan_, replayed_.of_request(request)),
             .task = task_key(rank_, request),
+            .model = std::string(caller_.model(named) ? named : std::string_view()),
             .request = request};
   }
 
@@ -82,6 +86,7 @@ class ModelClient final : public Protocol {
   const std::optional<std::uint32_t> outstanding_;
   const std::uint32_t rank_;
   const ReplayedTokens replayed_;
+  const bool has_model_;  ///< it replaces those of replayed rows
   std::deque<std::uint64_t> waiting_;  ///< numbers of requests
 };
 
@@ -93,7 +98,7 @@ const bool registered = ProtocolCatalog::add<ModelClient>(
               "backoff, can fall back to other providers and models, and keeps its budgets. It accepts the answer of "
               "the last call. This is the single agent with which teams are compared.",
      .example = "model_client: { calls: { turns: 20, input_tokens: 2000, output_tokens: 300, growth: 500 } }",
-     .traits = {.reads = "workload, workload.tokens"}});
+     .traits = {.reads = "workload, workload.tokens, workload.models"}});
 
 }  // namespace
 }  // namespace conclave

@@ -13,45 +13,38 @@ namespace conclave {
 bool has_token_counts(const MeasuredCall& call);
 bool lacks_token_counts(const MeasuredCall& call);
 
-/// Its functions throw RecordingError or TableError.
+/// Its functions throw TableError.
 class CallSelection {
  public:
-  /// Borrows `request` and `notes`.
-  CallSelection(MeasuredCalls file, const CallRequest& request, std::vector<std::string>& notes);
+  /// Reads the calls. Borrows `table` and `report`.
+  CallSelection(Table& table, const CallRequest& request, FileReport& report)
+      : table_(table), notes_(report.notes), file_(read_measured_calls(table, request, report)) {}
 
   const std::vector<MeasuredCall>& calls() const { return file_.calls; }
-  MeasuredCalls& file() { return file_; }
+  const MeasuredCalls& file() const { return file_; }
+  /// The names that the selected calls have, in the order of the file.
+  std::vector<std::string> model_names() const;
 
   /// Without a name, the file must have one model.
   void keep_model(const std::optional<std::string>& name);
   /// `advice` ends the note about the others.
   void keep_answered(std::string_view advice);
+  /// For a column `status` that means something else.
+  void count_all_as_answered();
   /// Spans of streamed calls often lack their usage. In other formats that is an error.
   void keep_counted();
 
-  /// Requires that the file has the field at all.
-  void require(CallField field) const;
   /// The error for a call that lacks the field.
-  RecordingError missing(const MeasuredCall& call, CallField field) const;
-  /// Of the call's field if the format tells it, or else of the call.
-  Location place(const MeasuredCall& call, CallField field) const;
+  CellError missing(const MeasuredCall& call, std::size_t field) const;
+  /// Of the call's field, or else of the call.
+  Location place(const MeasuredCall& call, std::size_t field) const;
   /// Requires both counts.
   RecordedTokens tokens(const MeasuredCall& call) const;
-  /// Notes the names that stand for no field, with the field that each nearly names.
-  void report_unknown() const;
 
  private:
-  struct NearName {
-    std::string found, expected;
-    Location at;
-  };
-  std::optional<NearName> near_name(CallField field) const;
-  std::string expected_names(CallField field) const;
-  const char* noun() const;
-
-  MeasuredCalls file_;
-  const CallRequest& request_;
+  Table& table_;
   std::vector<std::string>& notes_;
+  MeasuredCalls file_;
 };
 
 }  // namespace conclave

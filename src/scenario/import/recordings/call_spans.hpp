@@ -1,41 +1,27 @@
-// OpenTelemetry spans of calls to language models, by the semantic conventions for generative AI. A span is in OTLP's
-// JSON encoding, in Jaeger's, or in the form that the Python SDK's ConsoleSpanExporter prints.
+// Turns the spans of calls to language models into rows. A span follows OpenTelemetry's conventions for generative AI
+// or those of OpenInference. It is in OTLP's JSON encoding, in Jaeger's, in Phoenix's, or in the form that the Python
+// SDK's ConsoleSpanExporter prints. Langfuse's observations count as spans too.
 #pragma once
 
-#include <map>
-#include <set>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "scenario/import/recordings/measured_calls.hpp"
+#include "scenario/import/table_rows.hpp"
 
 namespace conclave {
 
-/// The names of the attributes that give the field; the current one is the first.
-std::vector<std::string> span_attributes_of(CallField field);
+/// The attributes that give a CallField, in the order of precedence.
+std::vector<std::string> span_titles(std::size_t field);
 
-class CallSpans {
- public:
-  /// Borrows all three.
-  CallSpans(const CallTitles& titles, CallCollector& collector, MeasuredCalls& into)
-      : titles_(titles), collector_(collector), into_(into) {}
+/// `json` says whether the text begins with JSON. A console can have other output before the first span.
+bool holds_spans(std::string_view text, bool json);
 
-  /// Whether a record at the top of a file is a span.
-  static bool is_span(const Value& record);
-  /// Adds the span if it is a call, and counts it otherwise. Throws RecordingError.
-  void add(const Value& span);
-  /// Removes the calls that only wrap another call, and notes all that was skipped. Throws TableError if there is no
-  /// call.
-  void finish();
+/// Throws TableError for JSON that is easily mistaken for a recording.
+void reject_other_exports(std::string_view text);
 
- private:
-  const CallTitles& titles_;
-  CallCollector& collector_;
-  MeasuredCalls& into_;
-  std::vector<std::string> ids_;  ///< of each call
-  std::set<std::string> parents_;
-  std::size_t skipped_ = 0;
-  std::map<std::string, std::size_t> skipped_operations_;
-};
+/// A row for each call that wraps no other. Notes all that is skipped. Throws TableError, also if there is no call.
+TableRows read_span_rows(std::string_view text, std::span<const Column> columns, FileReport& report);
 
 }  // namespace conclave

@@ -3,6 +3,9 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <charconv>
+#include <map>
+#include <set>
 
 #include "core/utf8.hpp"
 
@@ -12,168 +15,207 @@ namespace {
 
 constexpr std::size_t kQuotedCellMax = 60;
 
-bool has_value(const CallCell& cell) {
-  return cell.text && !is_missing(*cell.text) && *cell.text != "None" && folded(*cell.text) != "null";
+std::string quoted_cell(const Table::Cell& cell) {
+  return cut_off(*cell.text, kQuotedCellMax);
 }
 
-/// Gives the cell's position to the errors of `read`.
-template <class Read>
-auto at_cell(const CallCell& cell, const Read& read) {
-  try {
-    return read();
-  } catch (const TableError& error) {
-    throw RecordingError(cell.at, cut_off(error.what(), 400));
-  }
+/// The key of the last part of a path.
+bool is_titled(const Table::Cell& cell, std::string_view key) {
+  const std::string& title = cell.source->title;
+  return title_key(std::string_view(title).substr(title.rfind('.') + 1)) == key;
 }
+
+class CallReader {
+ public:
+  CallReader(Table& table, const CallRequest& request, FileReport& report)
+      : table_(table), request_(request), report_(report) {}
+
+  MeasuredCalls read() {
+    const bool has_kinds = table_.find(CallField::kind) && any_row([&](std::size_t row) { return is_call_kind(row); });
+    if (!has_kinds) table_.forget(CallField::kind);
+    if (request_.durations) read_instants();
+    for (std::size_t row = 0; row < table_.size(); row++)
+      if (!has_kinds || is_call_kind(row)) add(row);
+    if (const std::size_t others = table_.size() - out_.calls.size(); others > 0)
+      report_.notes.push_back(fmt::format("rows that are not model calls are skipped: {}", others));
+    include_cache();
+    return std::move(out_);
+  }
+
+ private:
+  struct CacheUse {
+    std::uint32_t writes = 0;
+    bool apart = false;         ///< the names say that the input leaves out the cache
+    bool may_be_apart = false;  ///< the names do not say
+  };
+
+  template <class Test>
+  bool any_row(const Test& test) {
+    for (std::size_t row = 0; row < table_.size(); row++)
+      if (test(row)) return true;
+    return false;
+  }
+
+  /// The tables of Phoenix and Langfuse have a row for each span.
+  bool is_call_kind(std::size_t row) {
+    const Table::Cell kind = table_.cell(row, CallField::kind);
+    return kind.text && (*kind.text == "LLM" || *kind.text == "GENERATION");
+  }
+
+  /// Points in time matter only where they give a duration.
+  void read_instants() {
+    const bool spans = table_.find(CallField::end) &&
+                       any_row([&](std::size_t row) { return !table_.cell(row, CallField::duration).text; });
+    const bool first_tokens = table_.find(CallField::first_token_at) && !table_.find(CallField::first_token);
+    if (!table_.find(CallField::start) || (!spans && !first_tokens)) return;
+    starts_ = table_.instants(CallField::start).times;
+    if (spans) ends_ = table_.instants(CallField::end).times;
+    if (first_tokens) first_tokens_ = table_.instants(CallField::first_token_at).times;
+  }
+
+  std::optional<Duration> since_start(std::size_t row, std::size_t field,
+                                      const std::vector<std::optional<WideCount>>& times) {
+    if (times.empty()) return std::nullopt;
+    const std::optional<WideCount> start = starts_[row], end = times[row];
+    if (!start || !end) return std::nullopt;
+    if (*end >= *start && *end - *start <= kLongestDuration.count())
+      return Duration(static_cast<std::int64_t>(*end - *start));
+    const Table::Cell cell = table_.cell(row, field);
+    throw CellError(
+        cell.at,
+        fmt::format("the call {} at `{}`, but starts at `{}`", field == CallField::end ? "ends" : "has its first token",
+                    quoted_cell(cell), quoted_cell(table_.cell(row, CallField::start))),
+        fmt::format("expected a time within {} after the start", text(kLongestDuration)));
+  }
+
+  std::optional<Duration> read_duration(const Table::Cell& cell) {
+    if (!cell.has_value()) return std::nullopt;
+    const std::string& written = *cell.text;
+    // `0:00:01.5` as Python prints a timedelta, or `0 days 00:00:01.5`. `1:30` could be hours or minutes.
+    const auto clock = std::ranges::count(written, ':') == 2 ? scan_timestamp(written) : std::nullopt;
+    if (clock && !clock->date && !clock->zone) return clock->time;
+    const std::optional<WrittenNumber> number = scan_number(written);
+    if (!is_spreadsheet_error(written) &&
+        (!number || (!number->suffix.empty() && !standard_unit(QuantityKind::duration, number->suffix))))
+      throw CellError(cell.at, fmt::format("found `{}`, expected a duration", quoted_cell(cell)),
+                      "write a number, with or without a unit such as `s` or `ms`");
+    const WideCount time = table_.scaled(cell);
+    if (time > kLongestDuration.count())
+      throw CellError(cell.at, fmt::format("`{}` is too long for a call", quoted_cell(cell)),
+                      fmt::format("expected at most {}; check the unit", text(kLongestDuration)));
+    return Duration(static_cast<std::int64_t>(time));
+  }
+
+  std::optional<std::uint32_t> read_tokens(const Table::Cell& cell) {
+    if (!cell.has_value()) return std::nullopt;
+    const std::string digits = is_whole_number(*cell.text) ? *cell.text : table_.quantity(cell);
+    if (!is_whole_number(digits))
+      throw CellError(cell.at,
+                      fmt::format("found `{}`, expected a whole number of tokens, 0 or more", quoted_cell(cell)));
+    std::uint32_t count = 0;
+    if (std::from_chars(digits.data(), digits.data() + digits.size(), count).ec != std::errc() ||
+        count > kRecordedTokensMax)
+      throw CellError(
+          cell.at, fmt::format("`{}` is too large; expected at most {} tokens", quoted_cell(cell), kRecordedTokensMax));
+    return count;
+  }
+
+  /// A refusal in either field counts, because `error` may only say that there was one.
+  void read_status(MeasuredCall& call) {
+    using Status = RecordedCall::Status;
+    for (const std::size_t field : {CallField::error, CallField::status}) {
+      const Table::Cell cell = table_.cell(call.row, field);
+      const Status status = cell.text ? status_of_cell(field, *cell.text) : Status::answered;
+      if (status == Status::answered) continue;
+      if (call.status != Status::refused) call.status = status;
+      if (out_.first_failure.empty()) out_.first_failure = quoted_cell(cell);
+    }
+  }
+
+  /// In the responses of Anthropic and Bedrock, `input_tokens` leaves out the cache. OpenAI's `cached_tokens` are
+  /// always part of the input.
+  void read_counts(MeasuredCall& call) {
+    const Table::Cell input = table_.cell(call.row, CallField::input_tokens);
+    const Table::Cell reads = table_.cell(call.row, CallField::cached_tokens);
+    const Table::Cell writes = table_.cell(call.row, CallField::cache_write_tokens);
+    call.input = read_tokens(input);
+    call.cached = read_tokens(reads);
+    call.output = read_tokens(table_.cell(call.row, CallField::output_tokens));
+    CacheUse& use = cache_.emplace_back(CacheUse{read_tokens(writes).value_or(0)});
+    if (use.writes > 0) writes_title_ = writes.source->title;
+    if (!call.input || call.cached.value_or(0) + use.writes == 0) return;
+    if (request_.titles.cached_tokens || (reads.text && is_titled(reads, "cachedtokens"))) return;
+    use.may_be_apart = true;
+    use.apart = table_.format() != TableRows::Format::spans && !request_.titles.input_tokens &&
+                is_titled(input, "inputtokens") &&
+                (reads.text ? is_titled(reads, "cachereadinputtokens") : !is_titled(writes, "cachewritetokens"));
+  }
+
+  void add(std::size_t row) {
+    if (out_.calls.size() == kRecordedCallsMax && !(request_.arrivals && table_.format() == TableRows::Format::sheet))
+      throw CellError(table_.place(row), fmt::format("the file has more than {} calls", kRecordedCallsMax),
+                      "use a part of it");
+    MeasuredCall call{.row = static_cast<std::uint32_t>(row)};
+    if (request_.durations) {
+      const Table::Cell duration = table_.cell(row, CallField::duration);
+      call.first_token = read_duration(table_.cell(row, CallField::first_token));
+      if (!call.first_token) call.first_token = since_start(row, CallField::first_token_at, first_tokens_);
+      call.duration = duration.text ? read_duration(duration) : since_start(row, CallField::end, ends_);
+    }
+    read_status(call);
+    read_counts(call);
+    const Table::Cell model = table_.cell(row, CallField::model);
+    const auto [entry, added] =
+        models_.try_emplace(model.text ? *model.text : "", static_cast<std::uint32_t>(out_.models.size()));
+    if (added) out_.models.push_back(entry->first);
+    call.model = entry->second;
+    out_.calls.push_back(call);
+  }
+
+  /// One call whose cache exceeds its input shows that the instrumentation of its model counts the two apart.
+  void include_cache() {
+    const auto cache_of = [&](std::size_t i) { return out_.calls[i].cached.value_or(0) + cache_[i].writes; };
+    std::set<std::uint32_t> apart;
+    for (std::size_t i = 0; i < cache_.size(); i++) {
+      const MeasuredCall& call = out_.calls[i];
+      if (!cache_[i].may_be_apart || cache_[i].apart || cache_of(i) <= call.input.value_or(0)) continue;
+      if (apart.empty())
+        report_.notes.push_back(
+            fmt::format("line {}: the cache's {} tokens exceed the input, so they are added to the input in all calls "
+                        "of that model",
+                        table_.place(call.row).line, cache_of(i)));
+      apart.insert(call.model);
+    }
+    std::uint64_t writes = 0;
+    for (std::size_t i = 0; i < cache_.size(); i++) {
+      MeasuredCall& call = out_.calls[i];
+      writes += cache_[i].writes;
+      if (!cache_[i].apart && !(cache_[i].may_be_apart && apart.contains(call.model))) continue;
+      call.input = call.input.value_or(0) + cache_of(i);
+      if (call.input > kRecordedTokensMax)
+        throw CellError(table_.place(call.row),
+                        fmt::format("the call has more than {} input tokens", kRecordedTokensMax));
+    }
+    if (writes > 0)
+      report_.notes.push_back(fmt::format("{} tokens of `{}` count as plain input tokens", writes, writes_title_));
+  }
+
+  Table& table_;
+  const CallRequest& request_;
+  FileReport& report_;
+  MeasuredCalls out_;
+  std::vector<std::optional<WideCount>> starts_, ends_, first_tokens_;  ///< by row; empty if they are not needed
+  std::vector<CacheUse> cache_;                                         ///< by call
+  std::string writes_title_;
+  std::map<std::string, std::uint32_t> models_;
+};
 
 }  // namespace
 
-bool is_read(const CallRequest& request, CallField field) {
-  switch (field) {
-    case CallField::duration:
-    case CallField::first_token:
-    case CallField::end: return request.durations;
-    case CallField::start: return request.durations || request.starts;
-    case CallField::key:
-    case CallField::text: return request.replies;
-    default: return true;
-  }
-}
-
-RecordedTokens checked_tokens(RecordedTokens tokens, Location at) {
-  if (tokens.cached <= tokens.input) return tokens;
-  throw RecordingError(
-      at, fmt::format("the call has {} cached tokens, but only {} input tokens", tokens.cached, tokens.input),
-      "the input tokens must include the cached ones");
-}
-
-RecordingError two_titles(CallField field, const std::string& first, const std::string& second, Location at) {
-  const bool has_option = field != CallField::start && field != CallField::end;
-  return {at, fmt::format("both `{}` and `{}` can be the field `{}`", first, second, field_name(field)),
-          has_option ? fmt::format("name one of them, as in `columns: {{ {}: {} }}`",
-                                   field_name(field == CallField::status ? CallField::error : field), first)
-                     : "rename one of them"};
-}
-
-/// The duration is the time from `start` to `end` if there is no other.
-bool CallCollector::takes_span(const CallCells& cells) const {
-  return request_.durations && !cells[CallField::duration].text && cells[CallField::start].text &&
-         cells[CallField::end].text;
-}
-
-TimeColumn& CallCollector::times(CallField field, const CallCell& cell) {
-  std::optional<TimeColumn>& column = field == CallField::start ? starts_ : ends_;
-  std::optional<std::uint64_t> unit = cell.unit;
-  if (!unit && request_.time_unit) unit = static_cast<std::uint64_t>(request_.time_unit->count());
-  return column ? *column : column.emplace(unit, numbers_);
-}
-
-void CallCollector::learn(const CallCells& cells) {
-  for (const CallField field : {CallField::duration, CallField::first_token, CallField::input_tokens,
-                                CallField::cached_tokens, CallField::output_tokens})
-    if (const CallCell& cell = cells[field]; cell.text) numbers_.learn(*cell.text, cell.at.line);
-  if (!takes_span(cells)) return;
-  for (const CallField field : {CallField::start, CallField::end})
-    times(field, cells[field]).learn(*cells[field].text, cells[field].at.line);
-}
-
-std::optional<WideCount> CallCollector::read_time(CallField field, const CallCell& cell) {
-  if (!has_value(cell)) return std::nullopt;
-  if (into_.format != MeasuredCalls::Format::table) {  // records are read in one pass, so no other date shows the order
-    const std::optional<WrittenTimestamp> stamp = scan_timestamp(*cell.text);
-    if (stamp && stamp->date && stamp->date->order_unknown)
-      throw RecordingError(cell.at, fmt::format("`{}` can have the day or the month first", *cell.text),
-                           "write dates as `2024-03-04`");
-  }
-  return at_cell(cell, [&] { return times(field, cell).read(*cell.text, cell.at.line); });
-}
-
-std::optional<Duration> CallCollector::read_duration(CallField field, const CallCell& cell) {
-  if (!has_value(cell)) return std::nullopt;
-  const std::string& written = *cell.text;
-  const std::optional<WrittenTimestamp> clock =
-      written.find(':') == written.npos ? std::nullopt : scan_timestamp(written);
-  // `0:00:01.5` as Python prints a timedelta, or `0 days 00:00:01.5`. `1:30` could be hours or minutes.
-  if (clock && !clock->date && !clock->zone && std::ranges::count(written, ':') == 2) return clock->time;
-  std::optional<std::uint64_t> unit = cell.unit;
-  if (!unit && request_.time_unit) unit = static_cast<std::uint64_t>(request_.time_unit->count());
-  const std::optional<WrittenNumber> number = scan_number(written);
-  if (!is_spreadsheet_error(written) &&
-      (!number || (!number->suffix.empty() && !unit_value(QuantityKind::duration, number->suffix))))
-    throw RecordingError(cell.at, fmt::format("found `{}`, expected a duration", cut_off(written, kQuotedCellMax)),
-                         "write a number, with or without a unit such as `s` or `ms`");
-  const std::optional<WideCount> time =
-      at_cell(cell, [&] { return scaled_cell(written, cell.at.line, QuantityKind::duration, unit, numbers_); });
-  if (!time)
-    throw RecordingError(cell.at, fmt::format("`{}` lacks its unit", cut_off(written, kQuotedCellMax)),
-                         fmt::format("give it in the title, as in `{}_ms`, or set `time_unit`, as in `time_unit: 1s`",
-                                     field_name(field)));
-  if (*time > kLongestDuration.count())
-    throw RecordingError(cell.at, fmt::format("`{}` is too long for a call", cut_off(written, kQuotedCellMax)),
-                         fmt::format("expected at most {}; check the unit", text(kLongestDuration)));
-  return Duration(static_cast<std::int64_t>(*time));
-}
-
-std::optional<std::uint32_t> CallCollector::read_tokens(const CallCell& cell) {
-  if (!has_value(cell)) return std::nullopt;
-  return at_cell(cell, [&] { return token_count(*cell.text, cell.at.line, numbers_); });
-}
-
-void CallCollector::read_times(const CallCells& cells, MeasuredCall& call) {
-  if (request_.starts || takes_span(cells)) call.start = read_time(CallField::start, cells[CallField::start]);
-  if (call.start && starts_->absolute(*call.start)) into_.absolute_starts = true;
-  if (!request_.durations) return;
-  call.first_token = read_duration(CallField::first_token, cells[CallField::first_token]);
-  call.duration = read_duration(CallField::duration, cells[CallField::duration]);
-  const CallCell& last = cells[CallField::end];
-  const std::optional<WideCount> end = takes_span(cells) ? read_time(CallField::end, last) : std::nullopt;
-  if (!end || !call.start) return;
-  if (*end < *call.start || *end - *call.start > kLongestDuration.count())
-    throw RecordingError(last.at,
-                         fmt::format("the call ends at `{}`, but starts at `{}`", cut_off(*last.text, kQuotedCellMax),
-                                     cut_off(*cells[CallField::start].text, kQuotedCellMax)),
-                         fmt::format("expected an end within {} after the start", text(kLongestDuration)));
-  call.duration = Duration(static_cast<std::int64_t>(*end - *call.start));
-}
-
-/// A refusal in either field counts, because `error` may only say that there was one.
-void CallCollector::read_status(const CallCells& cells, MeasuredCall& call) {
-  using Status = RecordedCall::Status;
-  for (const CallField field : {CallField::error, CallField::status}) {
-    const Status status = cells[field].text ? status_of_cell(field, *cells[field].text) : Status::answered;
-    if (status == Status::answered) continue;
-    if (call.status != Status::refused) call.status = status;
-    if (into_.first_failure.empty()) into_.first_failure = cut_off(*cells[field].text, kQuotedCellMax);
-  }
-}
-
-std::uint32_t CallCollector::model_number(const CallCell& cell) {
-  const auto [entry, added] =
-      models_.try_emplace(cell.text ? *cell.text : "", static_cast<std::uint32_t>(into_.models.size()));
-  if (added) into_.models.push_back(entry->first);
-  return entry->second;
-}
-
-void CallCollector::add(const CallCells& cells, Location at) {
-  if (into_.calls.size() == kRecordedCallsMax)
-    throw RecordingError(at, fmt::format("the file has more than {} calls", kRecordedCallsMax), "use a part of it");
-  if (into_.calls.empty() && into_.format != MeasuredCalls::Format::table) into_.header = at;
-  for (const CallField field : kCallFields)
-    if (cells[field].text && !into_.found[field]) into_.found[field] = cells[field].at;
-  MeasuredCall call;
-  call.at = at;
-  read_times(cells, call);
-  read_status(cells, call);
-  call.input = read_tokens(cells[CallField::input_tokens]);
-  call.cached = read_tokens(cells[CallField::cached_tokens]);
-  call.output = read_tokens(cells[CallField::output_tokens]);
-  call.model = model_number(cells[CallField::model]);
-  if (request_.replies) {
-    const auto copy = [](const CallCell& cell) { return cell.text ? std::optional(*cell.text) : std::nullopt; };
-    call.reply = static_cast<std::uint32_t>(into_.replies.size());
-    into_.replies.push_back({copy(cells[CallField::key]), copy(cells[CallField::text])});
-  }
-  into_.calls.push_back(call);
+MeasuredCalls read_measured_calls(Table& table, const CallRequest& request, FileReport& report) {
+  for (std::size_t field = 0; field < CallField::count; field++)
+    if (table.column(field).chosen) table.require(field);
+  return CallReader(table, request, report).read();
 }
 
 }  // namespace conclave

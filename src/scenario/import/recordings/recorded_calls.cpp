@@ -7,26 +7,19 @@
 
 #include "core/utf8.hpp"
 #include "scenario/import/recordings/call_selection.hpp"
-#include "scenario/import/recordings/token_columns.hpp"
 
 namespace conclave {
 
 namespace {
 
-MeasuredCalls read_measured_calls(std::string_view bytes, const CallRequest& request,
-                                  std::vector<std::string>& warnings) {
-  const std::string text = decoded_text(bytes);
-  return is_json_recording(text) ? read_call_json(text, request, warnings) : read_call_table(text, request, warnings);
-}
-
 /// The times of an answered call. `assumed` is the time to the first token if the call lacks it.
 RecordedCall timed_call(const CallSelection& selection, const MeasuredCall& call, Duration assumed) {
   if (!call.duration) throw selection.missing(call, CallField::duration);
   if (call.first_token > call.duration)
-    throw RecordingError(selection.place(call, CallField::first_token),
-                         fmt::format("the first token comes after {}, but the call takes only {}",
-                                     text(*call.first_token), text(*call.duration)),
-                         "the duration must include the time to the first token; check the units too");
+    throw CellError(selection.place(call, CallField::first_token),
+                    fmt::format("the first token comes after {}, but the call takes only {}", text(*call.first_token),
+                                text(*call.duration)),
+                    "the duration must include the time to the first token; check the units too");
   return {.first_token = call.first_token.value_or(std::min(assumed, *call.duration)), .duration = *call.duration};
 }
 
@@ -53,7 +46,6 @@ void note_lacking_times(const std::vector<MeasuredCall>& calls, const CallRecord
 }
 
 RecordedCalls timings_of(CallSelection& selection, const CallRecording& option, std::vector<std::string>& notes) {
-  selection.require(CallField::duration);
   if (option.failures == CallRecording::Failures::skip) selection.keep_answered("; `failures: replay` keeps them");
   // Durations that scale need the counts of all calls or of none.
   const bool some_counted = std::ranges::any_of(selection.calls(), has_token_counts);
@@ -81,90 +73,53 @@ RecordedCalls token_counts_of(CallSelection& selection) {
 }
 
 /// Tokens and durations are taken if any reply has them, and then all must.
-RecordedCalls replies_of(CallSelection& selection) {
-  selection.require(CallField::key);
-  selection.require(CallField::text);
+RecordedCalls replies_of(CallSelection& selection, Table& table) {
+  table.require(CallField::key);
+  table.require(CallField::text);
   selection.keep_answered("");
   const std::vector<MeasuredCall>& calls = selection.calls();
   RecordedCalls rows{
       .has_durations = std::ranges::any_of(calls, [](const MeasuredCall& call) { return call.duration.has_value(); }),
       .has_tokens = std::ranges::any_of(calls, [](const MeasuredCall& call) { return call.input || call.output; })};
   for (const MeasuredCall& call : calls) {
-    MeasuredCalls::Reply& reply = selection.file().replies[call.reply];
-    if (reply.key.value_or("").empty()) throw selection.missing(call, CallField::key);
+    const Table::Cell key = table.cell(call.row, CallField::key), reply = table.cell(call.row, CallField::text);
+    if (!key.text || key.text->empty()) throw selection.missing(call, CallField::key);
     if (!reply.text) throw selection.missing(call, CallField::text);
-    if (const auto [earlier, added] = rows.keys.try_emplace(*reply.key, rows.calls.size()); !added)
-      throw RecordingError(selection.place(call, CallField::key),
-                           fmt::format("the key `{}` is also that of the reply in line {}", cut_off(*reply.key, 60),
-                                       calls[earlier->second].at.line),
-                           "expected one reply for each key");
+    if (const auto [earlier, added] = rows.keys.try_emplace(*key.text, rows.calls.size()); !added)
+      throw CellError(selection.place(call, CallField::key),
+                      fmt::format("the key `{}` is also that of the reply in line {}", cut_off(*key.text, 60),
+                                  table.place(calls[earlier->second].row).line),
+                      "expected one reply for each key");
     if (rows.has_durations && !call.duration)
-      throw RecordingError(selection.place(call, CallField::duration), "the reply has no `duration`, but others have",
-                           "give a duration for all replies or for none");
+      throw CellError(selection.place(call, CallField::duration), "the reply has no `duration`, but others have",
+                      "give a duration for all replies or for none");
     RecordedCall& row = rows.calls.emplace_back(rows.has_durations ? timed_call(selection, call, {}) : RecordedCall{});
     if (rows.has_tokens) row.tokens = selection.tokens(call);
-    rows.texts.push_back(std::move(*reply.text));
+    rows.texts.push_back(*reply.text);
   }
   return rows;
-}
-
-ArrivalTable arrivals_of(CallSelection& selection, bool with_tokens) {
-  selection.require(CallField::start);
-  if (with_tokens) {
-    selection.keep_answered("");
-    selection.keep_counted();
-  }
-  std::vector<MeasuredCall>& calls = selection.file().calls;
-  for (const MeasuredCall& call : calls)
-    if (!call.start) throw selection.missing(call, CallField::start);
-  std::ranges::stable_sort(calls, {}, [](const MeasuredCall& call) { return *call.start; });
-  const WideCount origin = selection.file().absolute_starts ? *calls.front().start : 0;
-  if (*calls.back().start - origin > kLongestDuration.count())
-    throw RecordingError(calls.back().at, fmt::format("the call is too long after that in line {}", calls[0].at.line),
-                         fmt::format("a recording can span at most {}", text(kLongestDuration)));
-  ArrivalTable table;
-  for (const MeasuredCall& call : calls) {
-    table.times.emplace_back(static_cast<std::int64_t>(*call.start - origin));
-    if (with_tokens) table.tokens.push_back(selection.tokens(call));
-  }
-  return table;
 }
 
 }  // namespace
 
 RecordedCalls read_recorded_calls(std::string_view text, const CallRecording& option, RecordingUse use,
-                                  const TableMessages& messages, std::vector<std::string>& notes) {
-  const CallRequest request{.titles = CallTitles(option.columns),
+                                  const TableMessages& messages) {
+  const CallRequest request{.titles = option.columns,
                             .time_unit = option.time_unit,
                             .durations = use != RecordingUse::tokens,
                             .replies = use == RecordingUse::replies};
   return reporting_position(messages, [&] {
-    CallSelection selection(read_measured_calls(text, request, messages.warnings), request, notes);
+    CallTable file(text, request, messages.report);
+    Table& table = file.table();
+    if (use == RecordingUse::timing && !(table.find(CallField::start) && table.find(CallField::end)))
+      table.require(CallField::duration);
+    CallSelection selection(table, request, messages.report);
     selection.keep_model(option.model);
-    RecordedCalls rows = use == RecordingUse::timing   ? timings_of(selection, option, notes)
+    RecordedCalls rows = use == RecordingUse::timing   ? timings_of(selection, option, messages.report.notes)
                          : use == RecordingUse::tokens ? token_counts_of(selection)
-                                                       : replies_of(selection);
-    selection.report_unknown();
+                                                       : replies_of(selection, table);
+    table.report_columns();
     return rows;
-  });
-}
-
-ArrivalTable read_arrivals(std::string_view text, const ArrivalColumns& columns, ArrivalContent content,
-                           const TableMessages& messages, std::vector<std::string>& notes) {
-  const std::string decoded = decoded_text(text);
-  if (!is_json_recording(decoded)) return read_arrival_table(decoded, columns, content, messages);
-  if (columns.payload || columns.payload_unit)
-    throw TableError("sizes can be replayed only from a table, not from JSON");
-  CallRequest request{.titles = token_titles(columns), .time_unit = columns.time_unit, .starts = true};
-  request.titles.set(CallField::start, columns.time);
-  return reporting_position(messages, [&] {
-    CallSelection selection(read_call_json(decoded, request, messages.warnings), request, notes);
-    const MeasuredCalls& file = selection.file();
-    const bool with_tokens =
-        content.tokens && (file.found[CallField::input_tokens] || file.found[CallField::output_tokens]);
-    ArrivalTable table = arrivals_of(selection, with_tokens);
-    selection.report_unknown();
-    return table;
   });
 }
 

@@ -34,7 +34,7 @@ std::size_t skip_json_comments(std::string_view text, std::size_t at);
 /// Whether an object, or a list of objects, begins at the start of the text.
 bool begins_json_document(std::string_view text);
 
-/// Throws RecordingError for bad syntax and beyond a limit.
+/// Throws CellError for bad syntax and beyond a limit.
 void read_json_records(std::string_view text, JsonRecordReceiver& receiver);
 
 }  // namespace conclave

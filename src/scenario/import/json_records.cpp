@@ -1,4 +1,4 @@
-#include "scenario/import/recordings/json_records.hpp"
+#include "scenario/import/json_records.hpp"
 
 #include <fmt/core.h>
 
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/utf8.hpp"
-#include "scenario/import/recordings/measured_calls.hpp"
+#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 
@@ -98,8 +98,8 @@ class JsonRecordParser {
     const std::size_t dash = what.find(" - ");
     what.remove_prefix(dash == what.npos ? what.find("] ") + 2 : dash + 3);
     const std::string problem(what.substr(0, what.find("; last read")));
-    throw RecordingError(cursor_.place(offset() - 1), "this is not valid JSON: " + cut_off(problem, 200),
-                         offset() == text_.size() ? "the file may be cut off" : "");
+    throw CellError(cursor_.place(offset() - 1), "this is not valid JSON: " + cut_off(problem, 200),
+                    offset() == text_.size() ? "the file may be cut off" : "");
   }
 
  private:
@@ -120,7 +120,7 @@ class JsonRecordParser {
   void note_value(Value& value) {
     value.at = token_place();
     if (++values_ > kJsonValuesMax)
-      throw RecordingError(value.at, fmt::format("a record has more than {} values", kJsonValuesMax));
+      throw CellError(value.at, fmt::format("a record has more than {} values", kJsonValuesMax));
   }
 
   bool add(Value value) {
@@ -133,7 +133,7 @@ class JsonRecordParser {
     const std::size_t values_before = values_;
     note_value(value);
     if (open_.size() == kJsonDepthMax)
-      throw RecordingError(value.at, fmt::format("values are nested more than {} deep", kJsonDepthMax));
+      throw CellError(value.at, fmt::format("values are nested more than {} deep", kJsonDepthMax));
     open_.push_back({std::move(value), values_before});
     return true;
   }

@@ -1,0 +1,72 @@
+// What a reader says about one file: which column became what, its warnings and notes, and its errors.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/diagnostics.hpp"
+#include "scenario/import/sheet.hpp"
+
+namespace conclave {
+
+struct Scenario;
+
+struct FileReport {
+  struct Column {
+    std::string title;  ///< or its number from 1
+    std::string read_as;
+    std::string unit;  ///< of its plain numbers
+  };
+  std::vector<Column> columns;
+  std::vector<std::string> warnings;
+  std::vector<std::string> notes;
+};
+
+/// Adds the report to the scenario, with the name of the file in front of each text. Skips what is there already.
+void report_file(const std::string& file, const FileReport& report, Scenario& scenario);
+
+/// The first few names in backticks.
+std::string listed_names(const std::vector<std::string>& names);
+
+/// The note on titles that look like measurements. `noun` is "column" or "attribute".
+std::string unread_note(std::string_view noun, const std::vector<std::string>& titles);
+
+/// The column of a location is the number of the cell.
+inline Location cell_place(const SheetRow& row, std::size_t column) {
+  return {static_cast<std::uint32_t>(row.line), static_cast<std::uint32_t>(column + 1)};
+}
+
+/// A problem at one place of a file. what() has the place, the problem and the hint.
+struct CellError : TableError {
+  CellError(Location place, std::string found, std::string advice = {});
+  Location at;
+  std::string problem, hint;
+};
+
+/// The error for a row with more cells than the `reference`, which is "header" or "first row".
+CellError surplus_cells(const SheetRow& row, std::size_t width, std::string_view reference);
+
+/// Receives the problems of one table.
+struct TableMessages {
+  Diagnostics& diagnostics;
+  FileReport& report;
+  std::uint32_t lines_before = 0;  ///< added to each line, so that OtherFiles can tell the files apart
+
+  Location place(Location in_file) const { return {lines_before + in_file.line, in_file.column}; }
+  Location place(const SheetRow& row, std::size_t column) const { return place(cell_place(row, column)); }
+  void error(const CellError& found) const { diagnostics.error(place(found.at), found.problem, found.hint); }
+};
+
+/// The result of `read`, or an empty one after a CellError, which becomes a diagnostic.
+template <class Read>
+auto reporting_position(const TableMessages& messages, const Read& read) -> decltype(read()) {
+  try {
+    return read();
+  } catch (const CellError& error) {
+    messages.error(error);
+    return {};
+  }
+}
+
+}  // namespace conclave

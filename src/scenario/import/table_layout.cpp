@@ -1,0 +1,159 @@
+// Finds the captions, the header and the row of units in a sheet.
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include "scenario/import/json_records.hpp"
+#include "scenario/import/record_rows.hpp"
+#include "scenario/import/sheet_cell.hpp"
+#include "scenario/import/table_rows.hpp"
+#include "scenario/import/timestamp.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::size_t kRowsAboveHeaderMax = 200;
+
+bool is_any_unit(const std::string& text) {
+  const auto kinds = {QuantityKind::duration, QuantityKind::size, QuantityKind::bandwidth, QuantityKind::speed,
+                      QuantityKind::probability};
+  return std::ranges::any_of(kinds, [&](QuantityKind kind) { return standard_unit(kind, text).has_value(); });
+}
+
+bool is_timestamp_cell(const std::string& cell) {
+  return scan_timestamp(cell).has_value();
+}
+
+struct HeaderCandidate {
+  std::set<std::size_t> columns;
+  std::size_t score = 0;
+};
+
+/// `Date,2024-03-04` above the header is a caption, and names nothing.
+HeaderCandidate header_candidate(const SheetRow& row, std::span<const Column> columns) {
+  constexpr std::size_t kIdentifyingScore = 100;
+  HeaderCandidate candidate;
+  if (std::ranges::any_of(row.cells, is_timestamp_cell)) return candidate;
+  for (const std::string& cell : row.cells) {
+    const auto is_chosen = [&](const Column& column) { return column.chosen == cell; };
+    if (cell.empty() || (is_number(cell) && std::ranges::none_of(columns, is_chosen))) continue;
+    for (const ColumnMatch& match : match_title(columns, cell))
+      if (candidate.columns.insert(match.column).second)
+        candidate.score += columns[match.column].identifies_header ? kIdentifyingScore : 1;
+  }
+  return candidate;
+}
+
+/// `numpy.savetxt` writes its header as a comment. Prose has another number of words than the rows have cells.
+void uncomment_header(Sheet& sheet, std::span<const Column> columns) {
+  std::vector<SheetRow>& rows = sheet.rows;
+  const auto first = std::ranges::find_if_not(rows, &SheetRow::is_comment);
+  const std::size_t score = first == rows.end() ? 0 : header_candidate(*first, columns).score;
+  if (score > 0 && !holds_data(*first)) return;
+  const auto above = static_cast<std::size_t>(first - rows.begin());
+  for (std::size_t i = above; i > 0 && above - i < kRowsAboveHeaderMax; i--) {
+    SheetRow row = sheet.uncommented(rows[i - 1]);
+    const bool fits = first == rows.end() || row.width() == first->width() ||
+                      (i == above && (sheet.separator != ' ' || row.width() < first->width()));
+    if (!fits || header_candidate(row, columns).score <= score) continue;
+    rows[i - 1] = std::move(row);
+    return;
+  }
+}
+
+/// Of equal rows the first wins, unless it is a caption that merely has a title's word.
+std::optional<std::size_t> find_titled_row(std::span<const SheetRow> rows, std::span<const Column> columns) {
+  std::optional<std::size_t> best;
+  HeaderCandidate most;
+  bool data_above = false, data_between = false;
+  for (std::size_t i = 0; i < rows.size(); i++) {
+    const bool data = holds_data(rows[i]);
+    HeaderCandidate candidate = data && (data_above || best) ? HeaderCandidate{} : header_candidate(rows[i], columns);
+    const bool after_caption = best && !data_between && candidate.score == most.score &&
+                               (candidate.columns == most.columns || rows[i].filled() > rows[*best].filled());
+    if (candidate.score > most.score || after_caption) {
+      best = i;
+      most = std::move(candidate);
+      data_between = false;
+    } else {
+      data_between = data_between || data;
+    }
+    data_above = data_above || data;
+  }
+  return best;
+}
+
+std::optional<std::size_t> find_untitled_header(std::span<const SheetRow> rows) {
+  const auto data = std::ranges::find_if(rows, holds_data);
+  if (data == rows.begin()) return std::nullopt;
+  const auto header = data == rows.end() ? std::ranges::max_element(rows, {}, &SheetRow::filled) : data - 1;
+  return static_cast<std::size_t>(header - rows.begin());
+}
+
+bool is_units_row(const SheetRow& row, const SheetRow& header, std::span<const Column> columns) {
+  const std::string& first = row.cell(0);
+  const bool labelled =
+      first.empty() || (!is_missing(first) && is_units_label(first)) || split_title(first).name.empty();
+  bool has_unit = false;
+  for (std::size_t i = 0; i < header.cells.size(); i++) {
+    const std::string& cell = row.cell(i);
+    const std::string unit = unit_in_cell(cell);
+    has_unit = has_unit || (labelled && is_any_unit(unit));
+    for (const ColumnMatch& match : match_title(columns, header.cells[i], i)) {
+      const Column& column = columns[match.column];
+      if (column.kind == QuantityKind::text ? !is_units_label(cell) : scan_number(cell) || is_timestamp_cell(cell))
+        return false;
+      has_unit = has_unit || standard_unit(column.kind, unit) || (column.count && folded(unit) == "tokens") ||
+                 (labelled && column.kind != QuantityKind::text && !unit.empty() && !holds_data(row));
+    }
+  }
+  return has_unit;
+}
+
+}  // namespace
+
+bool holds_data(const SheetRow& row) {
+  return std::ranges::any_of(row.cells, [](const std::string& cell) {
+    const std::optional<WrittenNumber> number = scan_number(cell);
+    return (number && (number->suffix.empty() || is_any_unit(number->suffix))) || is_timestamp_cell(cell);
+  });
+}
+
+bool TableRows::has(const Column& column) const {
+  for (std::size_t i = 0; i < header.cells.size(); i++)
+    if (!match_title({&column, 1}, header.cells[i], is_sheet() ? std::optional(i) : std::nullopt).empty()) return true;
+  return false;
+}
+
+TableRows find_layout(Sheet sheet, std::span<const Column> columns) {
+  uncomment_header(sheet, columns);
+  TableRows table{.separator = sheet.separator, .rows = std::move(sheet.rows)};
+  std::vector<SheetRow>& rows = table.rows;
+  std::ranges::copy_if(rows, std::back_inserter(table.captions), &SheetRow::is_comment);
+  std::erase_if(rows, [](const SheetRow& row) { return row.is_comment(); });
+  if (rows.empty()) throw TableError("the file is empty");
+  const auto top = std::span(rows).first(std::min(rows.size(), kRowsAboveHeaderMax));
+  std::optional<std::size_t> header = find_titled_row(top, columns);
+  if (!header) header = find_untitled_header(top);
+  if (!header) return table;
+  auto below = rows.begin() + static_cast<std::ptrdiff_t>(*header);
+  std::move(rows.begin(), below, std::back_inserter(table.captions));
+  std::ranges::stable_sort(table.captions, {}, &SheetRow::line);
+  table.header = std::move(*below++);
+  if (below != rows.end() && is_units_row(*below, table.header, columns)) table.units = std::move(*below++);
+  rows.erase(rows.begin(), below);
+  // Files that were joined repeat their header. A single title could also be a name.
+  if (table.header.filled() > 1)
+    std::erase_if(rows, [&](const SheetRow& row) { return row.cells == table.header.cells && !holds_data(row); });
+  return table;
+}
+
+TableRows read_rows(std::string_view text, std::span<const Column> columns, FileReport& report) {
+  if (begins_json_document(text.substr(skip_json_comments(text, 0)))) return read_record_rows(text, columns, report);
+  return find_layout(read_sheet(text), columns);
+}
+
+}  // namespace conclave

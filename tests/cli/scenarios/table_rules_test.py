@@ -1,0 +1,263 @@
+"""Every rule for tables against every reader, and random combinations of the rules."""
+
+import dataclasses
+import decimal
+import gzip
+import json
+import random
+import unittest
+
+from support import OK, USAGE, CliTest
+
+MICROSECONDS = {"us": 1, "ms": 1000, "s": 1_000_000}
+STAR = {"star": {"hosts": 4, "latency": "1ms"}}
+PEERS = [{"group": "peer", "count": 3, "stack": ["traffic"], "workload": {"requests": 4}}]
+
+
+@dataclasses.dataclass
+class Reader:
+    """A table of three rows. `measured` is the column whose values vary; they are times unless `timed` is false."""
+    name: str
+    measured: str
+    read_as: str
+    others: dict
+    scenario: dict
+    synonym: str
+    timed: bool = True
+    records: bool = True
+
+
+def models(model, workload):
+    return {"agents": [{"group": "provider", "count": 1, "stack": ["model_provider"],
+                        "model_provider": {"models": [{"name": "m", **model}]}},
+                       {"group": "user", "count": 1, "stack": ["model_client"], "workload": workload}]}
+
+
+ENDS = {"source": ["a", "a", "b"], "destination": ["b", "c", "c"]}
+TOKENS = {"input_tokens": [800, 120, 300], "output_tokens": [50, 80, 30]}
+READERS = [
+    Reader("tasks", "within", "within", {"name": ["dig", "haul", "lift"]}, {"agents": [
+        {"group": "auctioneer", "count": 1, "stack": ["auctioneer"], "auctioneer": {"tasks": "t"}, "workload": {"requests": 3}},
+        {"group": "bidder", "count": 2, "stack": ["bidder"]}]}, "Within"),
+    Reader("round trips", "rtt", "round-trip time", ENDS, {"platform": {"regions": {"file": "t"}}, "agents": PEERS}, "ping",
+           records=False),
+    Reader("edges", "latency", "latency", ENDS, {"platform": {"graph": {"file": "t"}}, "agents": PEERS}, "delay", records=False),
+    Reader("arrivals", "time", "time", {"user": ["ada", "bob", "cy"]},
+           {"agents": [{**PEERS[0], "workload": {"replay": "t"}}]}, "arrival"),
+    Reader("replayed calls", "time", "time", TOKENS, models({"first_token": "1s"}, {"replay": "t"}), "arrival"),
+    Reader("recorded calls", "latency", "duration", TOKENS, models({"recording": "t"}, {"requests": 30}), "duration"),
+    Reader("stake", "stake", "stake", {"name": ["ada", "bob", "cy"]}, {"agents": [
+        {"group": "replica", "count": 3, "stack": ["tendermint"], "stake": {"file": "t"}},
+        {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 6}}], "stop_at": "2s"},
+        "weight", timed=False),
+]
+VALUES = [20_500, 31_000, 42_500]  # microseconds
+
+
+@dataclasses.dataclass
+class Form:
+    separator: str = ","
+    unit: str = "ms"
+    unit_in: str = "{title} ({unit})"  # a title, a caption that begins with `^`, `row` or `cells`
+    decimal_comma: bool = False
+    quoted: bool = False
+    commented_header: bool = False
+    preamble: bool = False
+    comments: bool = False
+    remarks: bool = False
+    reordered: bool = False
+    upper_case: bool = False
+    repeated_header: bool = False
+    markdown: bool = False
+    windows: bool = False
+    compressed: bool = False
+    json: str = ""
+
+
+UNIT_PLACES = ["{title} ({unit})", "{title} [{unit}]", "{title}_{unit}", "{title}{Unit}", "{title}/{unit}", "{title} in {unit}",
+               "^# unit: {unit}", "^Times in {unit}", "^Measured times ({unit})", "row", "cells"]
+SWITCHES = ["quoted", "commented_header", "preamble", "comments", "remarks", "reordered", "upper_case", "repeated_header",
+            "windows", "compressed"]
+FORMS = [*(Form(separator=each) for each in ";\t|"), Form(separator=" ", unit_in="{title}_{unit}"),
+         Form(separator="|", markdown=True), Form(separator=";", decimal_comma=True), Form(quoted=True, decimal_comma=True),
+         *(Form(unit="us", unit_in=place) for place in UNIT_PLACES), Form(unit="s"), *(Form(**{each: True}) for each in SWITCHES),
+         *(Form(json=each) for each in ("lines", "list", "wrapped"))]
+
+
+def columns_of(reader, values, form):
+    title = reader.measured.upper() if form.upper_case and "{Unit}" not in form.unit_in else reader.measured
+    cells = [f"{decimal.Decimal(value) / MICROSECONDS[form.unit if reader.timed else 'ms']:f}" for value in values]
+    cells = [cell.replace(".", ",") if form.decimal_comma else cell for cell in cells]
+    if reader.timed and form.unit_in == "cells":
+        cells = [cell + form.unit for cell in cells]
+    elif reader.timed and "{title}" in form.unit_in:
+        title = form.unit_in.format(title=title, unit=form.unit, Unit=form.unit.title())
+    others = [(name.upper() if form.upper_case else name, column) for name, column in reader.others.items()]
+    columns = [(title, cells), *others] if form.reordered else [*others, (title, cells)]
+    return title, columns + [("remark", ["old", "new", "old"])] * form.remarks
+
+
+def as_json(columns, layout):
+    records = [{title: cells[row] for title, cells in columns} for row in range(3)]
+    if layout == "lines":
+        return "".join(json.dumps(record) + "\n" for record in records)
+    return json.dumps(records if layout == "list" else {"result": {"entries": records}}, indent=1)
+
+
+def as_text(reader, title, columns, form):
+    rows = [[title for title, _ in columns], *([str(cells[row]) for _, cells in columns] for row in range(3))]
+    if reader.timed and form.unit_in == "row":
+        rows.insert(1, [form.unit if each == title else "" for each in rows[0]])
+    lines = [form.separator.join(f'"{cell}"' if form.quoted and (i or not form.commented_header) else cell for cell in row)
+             for i, row in enumerate(rows)]
+    if form.repeated_header and not form.commented_header:
+        lines.insert(-1, lines[0])
+    if form.markdown:
+        lines = [f"| {line.replace('|', ' | ')} |" for line in lines]
+        lines.insert(1, "|---" * len(columns) + "|")
+    if form.comments:
+        lines.insert(-1, "# checked, \"twice")
+    if form.commented_header:
+        lines[0] = "# " + lines[0]
+    if reader.timed and form.unit_in.startswith("^"):
+        lines.insert(0, "# " * (form.commented_header and "#" not in form.unit_in) + form.unit_in[1:].format(unit=form.unit))
+    if form.preamble and not form.commented_header:
+        lines[:0] = ["Export of May", ""]
+    return "\n".join(lines) + "\n"
+
+
+def written(reader, values, form):
+    title, columns = columns_of(reader, values, form)
+    text = as_json(columns, form.json) if form.json else as_text(reader, title, columns, form)
+    content = ("\ufeff" + text.replace("\n", "\r\n") if form.windows else text).encode()
+    return title, gzip.compress(content) if form.compressed else content
+
+
+def random_form(draws, reader):
+    form = Form(separator=draws.choice(",;\t|"), unit=draws.choice(list(MICROSECONDS)), unit_in=draws.choice(UNIT_PLACES),
+                **{each: draws.random() < 0.3 for each in SWITCHES})
+    form.decimal_comma = form.separator == ";" and draws.random() < 0.5
+    if reader.records and not form.decimal_comma and ("{title}" in form.unit_in or form.unit_in == "cells"):
+        form.json = draws.choice(["", "", "lines", "list", "wrapped"])
+    return form
+
+
+class TableRules(CliTest):
+    def scenario(self, reader, content):
+        self.write("t", content)
+        return self.write("s.yaml", json.dumps({"seed": 1, "platform": STAR, "stop_at": "1min", **reader.scenario}))
+
+    def results(self, reader, content):
+        return self.run_json(self.scenario(reader, content), "--no-trace", "--cause-runs=0")
+
+    def meaning(self, reader, values, form):
+        """The fingerprint and the weights. The results must also name the column and its unit."""
+        title, content = written(reader, values, form)
+        results = self.results(reader, content)
+        unit = form.unit if reader.timed and form.unit_in != "cells" else ""
+        self.assertIn({"file": "t", "column": title, "as": reader.read_as, "unit": unit},
+                      results["columns_read"], content)
+        self.assertEqual([], [text for text in results["warnings"] if text.startswith("t: ")], content)
+        return results["fingerprint"], results["outcome"].get("consensus", {}).get("stake")
+
+    def table(self, reader, titles=(), cells=(), unit=" (ms)"):
+        """The plain table with further columns, or with further cells in its first row."""
+        lines = written(reader, VALUES, Form(unit_in="{title}" + unit))[1].decode().splitlines()
+        return "\n".join([",".join([lines[0], *titles]), ",".join([lines[1], *cells]),
+                          *(",".join([line, *cells[:len(titles)]]) for line in lines[2:])]) + "\n"
+
+    def refusal(self, reader, content):
+        return self.expect(USAGE, self.conclave("validate", self.scenario(reader, content))).stderr
+
+    def each_reader(self, check):
+        for reader in READERS:
+            with self.subTest(reader.name):
+                check(reader)
+
+    def test_every_form_means_the_same_to_every_reader(self):
+        for reader in READERS:
+            expected = self.meaning(reader, VALUES, Form())
+            self.assertNotEqual(expected, self.meaning(reader, [VALUES[0] + 500, *VALUES[1:]], Form()), reader.name)
+            for form in FORMS:
+                if (reader.records or not form.json) and (reader.timed or form.unit == "ms"):
+                    with self.subTest(reader=reader.name, form=form):
+                        self.assertEqual(expected, self.meaning(reader, VALUES, form))
+
+    def test_random_data_in_random_forms(self):
+        draws = random.Random(1)
+        for reader in READERS:
+            for _ in range(2):
+                values = [draws.randrange(100, 900) * 100 + 50 for _ in range(3)]  # never three decimals, which are ambiguous
+                expected = self.meaning(reader, values, Form())
+                for form in (random_form(draws, reader) for _ in range(6)):
+                    with self.subTest(reader=reader.name, values=values, form=form):
+                        self.assertEqual(expected, self.meaning(reader, values, form))
+
+    def test_validate_says_what_was_read(self):
+        self.each_reader(lambda reader: self.assertIn(
+            f"`{reader.measured} (ms)` as {reader.read_as} in ms" if reader.timed else "`stake` as stake",
+            self.expect(OK, self.conclave("validate", self.scenario(reader, self.table(reader)))).stderr))
+
+    def test_a_shifted_row_is_an_error(self):
+        self.each_reader(lambda reader: self.assertIn(
+            f"line 2, column {len(reader.others) + 2}: the row has", self.refusal(reader, self.table(reader, cells=["5"]))))
+
+    def test_two_equal_titles_are_an_error(self):
+        self.each_reader(lambda reader: self.assertRegex(
+            self.refusal(reader, self.table(reader, [reader.synonym + " (s)" * reader.timed], ["7"])), "both `.*` and `.*` can be"))
+
+    def test_a_row_of_totals_is_an_error(self):
+        def check(reader):
+            total = ",".join(["Total"] * len(reader.others) + [str(sum(VALUES) / 1000)])
+            self.assertIn("line 5: the row `Total` holds the sums", self.refusal(reader, self.table(reader) + total))
+        self.each_reader(check)
+
+    def test_a_bad_cell_has_its_position(self):
+        self.each_reader(lambda reader: self.assertIn(
+            f"line 3, column {len(reader.others) + 1}: ", self.refusal(reader, self.table(reader).replace("31", "#REF!"))))
+
+    def test_an_exact_title_beats_a_partial_one_and_unread_measurements_are_noted(self):
+        def check(reader):
+            titles = [f"avg_queue_{reader.measured}_ms", "upload_bytes", "seen", "colour"]
+            results = self.results(reader, self.table(reader, titles, ["3", "7", "2024-03-04 10:00:00", "red"]))
+            self.assertEqual(self.results(reader, self.table(reader))["fingerprint"], results["fingerprint"])
+            self.assertIn(f"are not read: `{titles[0]}`, `upload_bytes`, `seen`\n", "\n".join(results["notes"]) + "\n")
+        self.each_reader(check)
+
+    def test_a_number_without_a_unit_is_an_error_or_reported(self):
+        def check(reader):
+            if reader.name in ("round trips", "edges"):
+                self.assertIn({"file": "t", "column": reader.measured, "as": reader.read_as, "unit": "ms"},
+                              self.results(reader, self.table(reader, unit=""))["columns_read"])
+            elif reader.timed:
+                self.assertIn("`20.5` lacks its unit", self.refusal(reader, self.table(reader, unit="")))
+        self.each_reader(check)
+
+    def test_a_matrix_follows_the_rules_for_units_and_separators(self):
+        reader = READERS[1]
+        expected = self.results(reader, self.table(reader))["fingerprint"]
+        for caption, corner in [("# unit: us\n", ""), ("Round trips in µs\n", ""), ("", "rtt/us"), ("", "rttUs"), ("", "rtt (us)")]:
+            for separator in ",|":
+                with self.subTest(caption=caption, corner=corner, separator=separator):
+                    matrix = f"{corner},a,b,c\na,,20500,31000\nb,,,42500\nc,,,\n".replace(",", separator)
+                    results = self.results(reader, caption + matrix)
+                    self.assertEqual(expected, results["fingerprint"])
+                    self.assertEqual(["us"], [read["unit"] for read in results["columns_read"]])
+
+    def test_a_caption_about_another_column_gives_no_unit(self):
+        self.assertIn("`5` lacks its unit", self.refusal(READERS[3], "Latency in ms\ntime,latency\n5,80\n"))
+
+    def test_stake_from_the_replies_of_nodes(self):
+        amounts = [20, 31, 42]
+        for reply in ({"result": {"current": [{"activatedStake": each, "lastVote": 9} for each in amounts[:2]],
+                                  "delinquent": [{"activatedStake": amounts[2], "lastVote": 1}]}, "id": 1},
+                      {"validators": [{"tokens": str(each), "description": {"moniker": "x"}} for each in amounts]},
+                      {"data": [{"index": "7", "validator": {"effective_balance": str(each)}} for each in amounts]}):
+            with self.subTest(reply):
+                outcome = self.results(READERS[-1], json.dumps(reply))["outcome"]
+                self.assertEqual(amounts, outcome["consensus"]["stake"]["replica"]["weights"])
+        self.assertIn("the file also has `bonded`", self.refusal(READERS[-1], '[{"bonded": 5}]'))
+
+
+if __name__ == "__main__":
+    unittest.main()
