@@ -15,6 +15,17 @@ namespace conclave {
 
 namespace {
 
+/// A line for each file.
+void print_columns_read(const std::string& scenario, const std::vector<ColumnReading>& columns) {
+  for (std::size_t i = 0; i < columns.size(); i++) {
+    const ColumnReading& read = columns[i];
+    if (i == 0 || columns[i - 1].file != read.file) fmt::print(stderr, "{}: read: {}: ", scenario, read.file);
+    const bool last = i + 1 == columns.size() || columns[i + 1].file != read.file;
+    fmt::print(stderr, "`{}` as {}{}{}{}", read.column, read.read_as, read.unit.empty() ? "" : " in ", read.unit,
+               last ? "\n" : ", ");
+  }
+}
+
 /// Prints the errors of a scenario or a sweep.
 bool is_valid(const std::string& file, const std::vector<std::string>& set) {
   try {
@@ -29,6 +40,7 @@ bool is_valid(const std::string& file, const std::vector<std::string>& set) {
     for (const Advisory& warning : loaded.scenario->warnings)
       fmt::print(stderr, "{}: warning: {}\n", file, warning.text);
     for (const Advisory& note : loaded.scenario->notes) fmt::print(stderr, "{}: note: {}\n", file, note.text);
+    print_columns_read(file, loaded.scenario->columns_read);
     return true;
   } catch (const UserError& error) {
     fmt::print(stderr, "conclave: error: {}\n", error.what());

@@ -146,6 +146,7 @@ struct WorkloadSection {
   static const ParamTable& params();
 };
 
+struct AccessLinkSection;
 struct DiskSection;
 struct ClockSection;
 struct OverlaySection;
@@ -166,6 +167,7 @@ struct GroupSection {
   std::shared_ptr<const ClockSection> clock;
   std::shared_ptr<const OverlaySection> overlay;
   std::shared_ptr<const StakeSection> stake;
+  std::shared_ptr<const AccessLinkSection> access_link;
   static const ParamTable& params();
 };
 
