@@ -13,11 +13,12 @@ namespace conclave {
 
 namespace {
 
-void add_file_texts(const std::string& file, const std::vector<std::string>& found, std::vector<std::string>& texts) {
+void add_file_texts(const std::string& file, const std::vector<std::string>& found, std::vector<Advisory>& texts) {
   constexpr std::size_t kFileTextsMax = 20;
   const auto add = [&](const std::string& text) {
     std::string named = fmt::format("{}: {}", file, text);
-    if (std::ranges::find(texts, named) == texts.end()) texts.push_back(std::move(named));
+    if (std::ranges::find(texts, named, &Advisory::text) == texts.end())
+      texts.push_back({"input_file", std::move(named), {{"file", file}}});
   };
   for (std::size_t i = 0; i < std::min(found.size(), kFileTextsMax); i++) add(found[i]);
   if (found.size() > kFileTextsMax) add(fmt::format("{} more messages are not shown", found.size() - kFileTextsMax));
