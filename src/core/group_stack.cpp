@@ -1,5 +1,7 @@
 #include "core/group_stack.hpp"
 
+#include <algorithm>
+
 namespace conclave {
 
 std::vector<const ComponentInfo*> stack_layers(const NetworkEstimate& estimate, const Group& group) {
@@ -9,11 +11,10 @@ std::vector<const ComponentInfo*> stack_layers(const NetworkEstimate& estimate, 
   return layers;
 }
 
-const ComponentInfo* layer_with(const NetworkEstimate& estimate, const Group& group, bool StackTraits::*trait) {
-  for (const ComponentInfo& info : all_components())
-    if (info.traits.stack.*trait && info.kind == LayerKind::kName && estimate.options(group.name, info.name))
-      return &info;
-  return nullptr;
+bool has_layer_serving(const NetworkEstimate& estimate, const Group& group, std::string_view kind) {
+  return std::ranges::any_of(all_components(), [&](const ComponentInfo& info) {
+    return info.traits.serves == kind && info.kind == LayerKind::kName && estimate.options(group.name, info.name);
+  });
 }
 
 const ComponentInfo* layer_with(const NetworkEstimate& estimate, const Group& group, StackRole role) {

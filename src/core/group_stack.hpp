@@ -16,9 +16,16 @@ namespace conclave {
 /// The layers in the group's stack, in the order of their names.
 std::vector<const ComponentInfo*> stack_layers(const NetworkEstimate& estimate, const Group& group);
 
-/// The first of them that has this trait, or nullptr.
-const ComponentInfo* layer_with(const NetworkEstimate& estimate, const Group& group, bool StackTraits::*trait);
+/// The first of them with this role, or nullptr.
 const ComponentInfo* layer_with(const NetworkEstimate& estimate, const Group& group, StackRole role);
+
+/// True if one of them serves this kind of work (Traits::serves).
+bool has_layer_serving(const NetworkEstimate& estimate, const Group& group, std::string_view kind);
+
+/// True if a layer has other agents perform the computations of the group's protocol.
+inline bool sells_work(const NetworkEstimate& estimate, const Group& group) {
+  return has_layer_serving(estimate, group, "auctioned_tasks");
+}
 
 /// The options of a component in the group's stack; nothing if it is not there.
 template <Section Options>

@@ -77,8 +77,6 @@ struct StackTraits {
   std::string_view needs_reliability{};  ///< the option of a protocol that requires a reliability layer
   /// A layer whose messages hide the fields of those that they carry, as the fragments of an erasure code do.
   bool opaque = false;
-  bool sells_work = false;        ///< a layer that has other agents perform the computations of the protocol inside
-  bool awaits_consensus = false;  ///< a layer that holds messages back until a replica group has decided them
 };
 
 enum class PropertyKind : std::uint8_t {

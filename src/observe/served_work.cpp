@@ -58,10 +58,4 @@ std::vector<StackedLayer> layers_of(const NetworkEstimate& estimate, const Group
   return layers;
 }
 
-bool has_layer_serving(const NetworkEstimate& estimate, const Group& group, std::string_view kind) {
-  return std::ranges::any_of(all_components(), [&](const ComponentInfo& info) {
-    return info.traits.serves == kind && info.kind == LayerKind::kName && estimate.options(group.name, info.name);
-  });
-}
-
 }  // namespace conclave

@@ -7,6 +7,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/group_stack.hpp"
 #include "core/time_window.hpp"
 
 namespace conclave {
@@ -56,7 +57,4 @@ struct StackedLayer {
 };
 /// In the order of the catalog. Empty if the estimate does not know the stacks.
 std::vector<StackedLayer> layers_of(const NetworkEstimate& estimate, const Group& group);
-/// True if a layer of the group makes work of this kind.
-bool has_layer_serving(const NetworkEstimate& estimate, const Group& group, std::string_view kind);
-
 }  // namespace conclave

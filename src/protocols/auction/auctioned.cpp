@@ -151,7 +151,7 @@ const bool registered = LayerCatalog::add<Auctioned>(
               "when its task is closed. See docs/pipeline.md.",
      .example = "- { group: lead, count: 7, stack: [auctioned, hierarchy_member], auctioned: { auctioneer: { bidders: "
                 "contractor } } }",
-     .traits = {.reads = "crypto, wall_clock", .serves = "auctioned_tasks", .stack = {.sells_work = true}}});
+     .traits = {.reads = "crypto, wall_clock", .serves = "auctioned_tasks"}});
 
 }  // namespace
 }  // namespace conclave

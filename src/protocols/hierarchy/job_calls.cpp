@@ -200,7 +200,7 @@ void report_unused_call_options(const JobSection& job, const Group& members, con
   note_if("`work`", [&](const TaskRules&, const TaskSection* own) {
     return own && !own->calls && !job.file && own->work.flops != TaskSection().work.flops;
   });
-  if (layer_with(estimate, members, &StackTraits::sells_work))
+  if (sells_work(estimate, members))
     derivation.no_effect("job",
                          "has tasks with `calls`, which `auctioned` does not sell: the members make these calls");
 }

@@ -149,7 +149,7 @@ void report_unused_job_options(const JobSection& job, bool has_model, const Grou
   if (const Value* member = estimate.options(members.name, "hierarchy_member"))
     report_beside_members(job, *member, bidders_declare_memory(estimate.options(members.name, "auctioned"), estimate),
                           derivation);
-  if (layer_with(estimate, members, &StackTraits::sells_work)) report_inside_auctioned(job, derivation);
+  if (sells_work(estimate, members)) report_inside_auctioned(job, derivation);
 }
 
 }  // namespace conclave

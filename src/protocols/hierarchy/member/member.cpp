@@ -53,7 +53,7 @@ namespace conclave {
 namespace {
 
 bool sells_its_work(const Deployment& deployment) {
-  return layer_with(deployment.estimate, deployment.group, &StackTraits::sells_work) != nullptr;
+  return sells_work(deployment.estimate, deployment.group);
 }
 
 /// A worker cuts a long task into pieces by its machine's speed. A task that is sold is sold whole, so a member inside
