@@ -103,7 +103,7 @@ struct NetworkSection {
   Duration user_timeout = std::chrono::milliseconds(924'600);
   ByteCount send_buffer{std::uint64_t{4} << 20};
   ByteCount receive_buffer{std::uint64_t{32} << 20};
-  bool hystart = true;
+  bool hystart = false;
   bool tcp() const { return transport == NetworkTransport::tcp; }
   static const ParamTable& params();
 };

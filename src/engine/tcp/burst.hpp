@@ -49,9 +49,9 @@ enum class TcpEvent : std::uint8_t {
   delivery,
   acknowledgement,
   reset,
-  read,
   // These have no burst.
   timer,
+  read,
   uplink_turn,
   downlink_turn,
   core_turn,
@@ -132,6 +132,7 @@ struct Burst {
 class BurstStore {
  public:
   QueueEntry put(QueueEntry entry, Burst&& burst) {
+    if (tcp_event_of(entry) >= TcpEvent::timer) return entry;
     entry.slot = pool_.take();
     pool_[entry.slot] = std::move(burst);
     return entry;

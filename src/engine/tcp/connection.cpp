@@ -48,7 +48,7 @@ Duration TcpConnection::window_wait(Time now) const {
   const std::uint64_t windows = (segments - 1) / window + 1;
   // In slow start, k round trips carry 2^(k+1) - 2 windows.
   const auto doublings = static_cast<std::uint64_t>(std::bit_width(windows + 1)) - 1;
-  const std::uint64_t largest = std::min(options_.send_buffer.bytes, options_.receive_buffer.bytes);
+  const std::uint64_t largest = std::min(usable_send_buffer(options_), options_.receive_buffer.bytes);
   Duration rounds =
       repeated(smoothed_, std::max(window_.in_slow_start() ? doublings : windows, unsent_bytes() / largest));
   // Behind a busy receiver, the next message will wait about as long as the oldest has.
@@ -66,7 +66,6 @@ void TcpConnection::write(Time now, TcpMessage message, std::uint64_t bytes) {
   message.end = written_ += bytes;
   message.stalled_before = stalled(now);
   message.held_before = held(now);
-  buffers_.write(written_);
   if (message.awaited) buffers_.await(message.id.number, written_);
   messages_.push(std::move(message));
 }
@@ -91,7 +90,6 @@ void TcpConnection::adopt(std::uint64_t bytes, Burst& burst) {
   burst.segments = burst.arrived = static_cast<std::uint16_t>(segments_for(bytes));
   burst.thin = burst.advances = true;
   written_ = sent_ = left_ = burst.range.end;
-  buffers_.write(written_);
   in_flight_ += burst.segments;
 }
 
@@ -133,7 +131,7 @@ bool TcpConnection::take_new_bytes(Time now, std::uint64_t room, Burst& burst) {
   }
   held_ = held(now);
   held_since_ = kNever;
-  burst.range = {sent_, std::min(buffers_.limit(), sent_ + room)};
+  burst.range = {sent_, std::min({written_, buffers_.limit(), sent_ + room})};
   sent_ = burst.range.end;
   burst.thin = only_thin_in_flight() && sent_ == written_ && is_thin(options_, in_flight_, burst.range.size());
   if (!burst.thin) thick_end_ = sent_;

@@ -24,25 +24,31 @@ inline std::uint64_t initial_receive_window(const NetworkSection& options) {
   return std::min(options.receive_buffer.bytes, std::max(kDefaultBytes, options.initial_window * kSegmentBytes));
 }
 
+/// The bytes that a connection can keep in flight. Linux wakes a blocked writer when a third of the send buffer is
+/// free, so on average a sixth is unused.
+inline std::uint64_t usable_send_buffer(const NetworkSection& options) {
+  return options.send_buffer.bytes - options.send_buffer.bytes / 6;
+}
+
 class SocketBuffers {
  public:
-  /// Borrows the options.
-  explicit SocketBuffers(const NetworkSection& options) : options_(options), window_(initial_receive_window(options)) {}
+  explicit SocketBuffers(const NetworkSection& options)
+      : send_(usable_send_buffer(options)),
+        window_(initial_receive_window(options)),
+        window_max_(options.receive_buffer.bytes) {}
 
   /// The stream may be sent up to here.
-  std::uint64_t limit() const { return std::min(buffered_, consumed_ + window_); }
+  std::uint64_t limit() const { return std::min(acknowledged_ + send_, consumed() + window_); }
   /// The receiver has read the stream up to here.
-  std::uint64_t consumed() const { return consumed_; }
-  bool awaits_reader() const { return !awaited_.empty(); }
-  /// True if the receiver has all of a message, and is not known to have read it.
-  bool reader_lags() const { return consumed_ < acknowledged_; }
+  std::uint64_t consumed() const { return std::min(acknowledged_, unread_end_); }
+  bool awaits_reader() const { return unread_end_ != kAllRead; }
+  /// True if the receiver has more than a message that it is not known to have read.
+  bool reader_lags() const { return unread_end_ < acknowledged_; }
 
-  /// The agent has written the stream up to here.
-  void write(std::uint64_t written);
   /// The receiver will report when it reads the sender's message of this number, which ends at `end`.
-  void await(std::uint64_t number, std::uint64_t end) { awaited_.push({number, end}); }
+  void await(std::uint64_t number, std::uint64_t end);
   /// The receiver has the stream up to here.
-  void acknowledge(std::uint64_t in_order);
+  void acknowledge(std::uint64_t in_order) { acknowledged_ = std::max(acknowledged_, in_order); }
   /// The receiver has read this message and all earlier ones.
   void read(std::uint64_t number);
   /// Widens the receiver's window according to the bytes that it reads per round trip, as Linux's autotuning does.
@@ -53,18 +59,16 @@ class SocketBuffers {
     std::uint64_t number;
     std::uint64_t end;
   };
+  static constexpr std::uint64_t kAllRead = ~std::uint64_t{0};
 
-  void consume();
-
-  const NetworkSection& options_;
-  Fifo<Awaited> awaited_;
-  std::uint64_t written_ = 0;
-  std::uint64_t buffered_ = 0;  ///< the send buffer has taken the stream up to here
   std::uint64_t acknowledged_ = 0;
-  std::uint64_t consumed_ = 0;
+  std::uint64_t unread_end_ = kAllRead;  ///< of the first awaited message; the queue is rarely in the cache
+  std::uint64_t send_;
   std::uint64_t window_;
+  std::uint64_t window_max_;
   Time round_ends_{};
   std::uint64_t read_in_round_ = 0;
+  Fifo<Awaited> awaited_;
 };
 
 }  // namespace conclave

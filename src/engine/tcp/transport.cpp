@@ -59,7 +59,7 @@ void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
     case TcpEvent::delivery: return on_delivery(agent, burst);
     case TcpEvent::acknowledgement: return on_acknowledgement(agent, burst);
     case TcpEvent::reset: return on_reset(agent, burst);
-    case TcpEvent::read: return on_read(agent, burst.from, burst.number);
+    case TcpEvent::read: return on_read(agent, AgentId{entry.source}, entry.number);
     case TcpEvent::timer: return on_timer(agent, AgentId{entry.source});
     case TcpEvent::uplink_turn: return on_turn(agent, true);
     case TcpEvent::downlink_turn: return on_turn(agent, false);
@@ -70,8 +70,7 @@ void TcpTransport::handle(const QueueEntry& entry, Burst&& burst) {
 
 void TcpTransport::report_read(Time now, const Agent& agent, const CopyId& message) {
   const Duration back = simulation_.routes.latency(agent.host, simulation_.destinations[index(message.from)].host);
-  driver_.post(tcp_entry(TcpEvent::read, now + back, message.from, index(agent.id), message.number),
-               {.from = agent.id, .to = message.from, .number = message.number});
+  driver_.post(tcp_entry(TcpEvent::read, now + back, message.from, index(agent.id), message.number), {});
 }
 
 void TcpTransport::stop(Time now, Agent& agent) {

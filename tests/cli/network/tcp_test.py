@@ -126,12 +126,12 @@ class Linux(TcpTest):
     def test_a_vote_beside_a_download(self):
         platform = {"star": {"hosts": 3, "latency": "2500us", "upload": "1Gbps", "download": "20Mbps"}}
         agents = [source(50_000_000, name="archive"), source(160, requests=200, every="100ms", name="voter"), sink()]
-        votes = max(self.latencies_ms(platform, agents), key=len)
+        votes = max(self.latencies_ms(platform, agents, {"hystart": True}), key=len)
         self.assertAlmostEqual(600, sum(votes) / len(votes), delta=200)
         self.assertAlmostEqual(1400, max(votes), delta=140)
-        deeper = max(self.latencies_ms(platform, agents, {"hystart": False}), key=len)
+        deeper = max(self.latencies_ms(platform, agents), key=len)
         self.assertGreater(sum(deeper) / len(deeper), 1000)
-        self.assertAlmostEqual(wire_ms(4 << 20, 20), max(deeper), delta=50)  # a full send buffer
+        self.assertAlmostEqual(wire_ms((4 << 20) * 5 / 6, 20), max(deeper), delta=50)  # a full send buffer
 
     def test_a_busy_receiver_keeps_the_backlog_at_the_sender(self):
         for payload, requests in (50_000, 100), (1000, 5000):  # the second stream is thin

@@ -198,32 +198,23 @@ TEST_CASE("tcp: a probe comes first, then timeouts that double up to max_rto, un
   CHECK(bench.connection.abandon().size() == 1);
 }
 
-TEST_CASE("tcp: a full send buffer holds bytes back until a third of it is free") {
-  TcpBench bench(with_buffers(60, 1000));
+TEST_CASE("tcp: a full send buffer holds bytes back, with five sixths of it in flight") {
+  TcpBench bench(with_buffers(72, 1000));
   CHECK(bench.transfer(250) == BurstSizes{10, 20, 40, 60, 60, 60});
   CHECK(bench.metrics.buffer_wait_us > 0);
   bench.write(100 * kSegmentBytes);
   CHECK(bench.send() == 60);
   CHECK(bench.connection.unsent_bytes() == 40 * kSegmentBytes);
-
-  TcpBench small(with_buffers(33, 1000));
-  small.write(100 * kSegmentBytes);
-  small.send();
-  small.acknowledge();  // 10 of 33 segments
-  CHECK(small.send() == 20);
-  small.in_flight.resize(1);
-  small.acknowledge();
-  CHECK(small.send() == 20);
 }
 
 TEST_CASE("tcp: a probe frees a send buffer whose acknowledgements were lost") {
-  TcpBench bench(with_buffers(8, 1000));
-  bench.write(20 * kSegmentBytes);
-  CHECK(bench.send() == 8);
+  TcpBench bench(with_buffers(6, 1000));
+  bench.write(12 * kSegmentBytes);
+  CHECK(bench.send() == 5);
   bench.in_flight.front().lost = DropReason::loss;
   bench.acknowledge();
   bench.expire();
-  CHECK(bench.rounds() == BurstSizes{1, 8, 4});
+  CHECK(bench.rounds() == BurstSizes{1, 5, 2});
   CHECK(bench.completed.size() == 1);
 }
 

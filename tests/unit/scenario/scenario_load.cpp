@@ -113,7 +113,7 @@ network:
   queue: fifo
   idle_restart: true
   initial_window: 10
-  hystart: true
+  hystart: false
   send_buffer: 4MiB
   receive_buffer: 32MiB
   max_rto: 2min
