@@ -160,7 +160,7 @@ const ParamTable& NetworkSection::params() {
                "slow start ends when the connection meets a queue on its path, as with Linux's Cubic")
           .only_if("transport is tcp")
           .add("send_buffer", &NetworkSection::send_buffer,
-               "size of a connection's send buffer, as the maximum of Linux's tcp_wmem; five sixths of it can be in flight",
+               "size of a connection's send buffer, as the maximum of Linux's tcp_wmem; 5/6 of it can be in flight",
                {.least = ByteCount{4096}, .most = ByteCount{std::uint64_t{1} << 30}})
           .only_if("transport is tcp")
           .add("receive_buffer", &NetworkSection::receive_buffer,
