@@ -84,9 +84,10 @@ TEST_CASE("thin messages that bypass their TCP connections change no result") {
   for (std::uint64_t seed = 0; seed < 72; seed++) {
     const std::string yaml = tcp_scenario(seed);
     CAPTURE(yaml);
-    const std::string expected = tcp_result(yaml + connections + "executor: exact");
-    REQUIRE(tcp_result(yaml + "executor: exact") == expected);
-    REQUIRE(tcp_result(yaml + "executor: windowed", seed % 2 == 0 ? 1 : 3) == expected);
+    const std::string expected = tcp_result(yaml + connections + "executor: exact\n");
+    REQUIRE(expected.find("for_buffers") != std::string::npos);
+    REQUIRE(tcp_result(yaml + "executor: exact\n") == expected);
+    REQUIRE(tcp_result(yaml + "executor: windowed\n", seed % 2 == 0 ? 1 : 3) == expected);
   }
 }
 

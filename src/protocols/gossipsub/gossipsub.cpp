@@ -116,7 +116,10 @@ class GossipSub final : public Dissemination {
   enum Timer : std::uint32_t { kHeartbeat, kDelay, kIWantTimeout, kLinkIdle };
 
   GossipSub(const Options& options, const Deployment& deployment, const PathEstimate& path)
-      : Dissemination(options, deployment), outbound_(options, path), queue_(path), options_(options) {}
+      : Dissemination(options, deployment),
+        outbound_(options, path, deployment.estimate.of({deployment.self, 1}).bandwidth),
+        queue_(path),
+        options_(options) {}
 
   GossipSubMesh::Context context(const View& view, Outbox& out) { return {view, options_, peers(), random(), out}; }
   bool is_neighbour(AgentId id) const { return peers().position(id) < peers().size(); }
@@ -192,6 +195,7 @@ class GossipSub final : public Dissemination {
 
   /// Returns false if the peer's outbound queue drops the copy.
   bool enqueue(const View& view, const GossipCopy& copy, AgentId peer, Outbox& out) {
+    if (view.has_connections() && queue_.empty()) outbound_.forget_prediction(view);
     const auto limit = outbound_.admit(view, peer, publication_bytes(copy));
     if (limit) drop(id_of(copy), peer, *limit, out);
     return !limit;

@@ -6,8 +6,9 @@
 
 namespace conclave {
 
-GossipSubOutboundQueues::GossipSubOutboundQueues(const GossipSubOptions& options, const PathEstimate& path)
-    : bandwidth_(path.senders.bandwidth),
+GossipSubOutboundQueues::GossipSubOutboundQueues(const GossipSubOptions& options, const PathEstimate& path,
+                                                 Bandwidth own)
+    : bandwidth_(own),
       round_trip_(path.round_trip()),
       capacity_(options.outbound_queue),
       timeout_(options.outbound_timeout) {}

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "core/estimate.hpp"
@@ -25,10 +26,15 @@ class GossipSubOutboundQueues {
   /// Bytes that a stream takes before a write blocks: the initial window of yamux.
   static constexpr std::uint64_t kStreamBufferBytes = std::uint64_t{256} * 1024;
 
-  GossipSubOutboundQueues(const GossipSubOptions& options, const PathEstimate& path);
+  /// `own` is the bandwidth of this peer's access link.
+  GossipSubOutboundQueues(const GossipSubOptions& options, const PathEstimate& path, Bandwidth own);
 
   /// Queues a copy of this size for the peer, or returns the limit that forbids it.
   std::optional<GossipSubLimit> admit(const View& view, AgentId peer, std::uint64_t bytes);
+  /// The layer holds no copy back, so the view shows all that earlier steps have admitted.
+  void forget_prediction(const View& view) {
+    if (std::exchange(predicted_at_, view.now) != view.now) link_free_ = {};
+  }
   /// Admitted copies of this total size will not use the link after all.
   void withdrawn(std::uint64_t bytes) { link_free_ -= transmission(bytes); }
   /// Frees the memory of the queues that are empty.
@@ -64,6 +70,7 @@ class GossipSubOutboundQueues {
 
   std::map<AgentId, Backlog> backlogs_;
   Time link_free_{};  ///< when the link will have sent all admitted copies
+  Time predicted_at_ = kNever;
   Bandwidth bandwidth_;
   Duration round_trip_;
   std::optional<std::uint32_t> capacity_;

@@ -244,6 +244,17 @@ class Queues(GossipSubTest):
         self.assertIn("outbound_queue", outcome["limits_reached"])
         self.assertLess(outcome["latency_ns"]["worst"], 6 * S)  # 32 copies, the buffers and control messages, at 100 ms each
 
+    def test_under_tcp_one_slow_link_does_not_fill_the_queues_for_fast_peers(self):
+        member = {"stack": ["gossipsub", "gossip_peer"], "overlay": {"join": "publisher"}}
+        agents = [member | {"group": "publisher", "count": 1, "overlay": {"random_regular": {"degree": 4}},
+                            "workload": {"requests": 200, "every": "10ms", "start": "2s", "payload": "50kB"}},
+                  member | {"group": "fast", "count": 4},
+                  member | {"group": "slow", "count": 1, "access_link": {"download": "5Mbps"}}]
+        outcome = self.result({"seed": 1, "platform": {"star": {"hosts": 6, "latency": "5ms", "bandwidth": "1Gbps"}},
+                               "network": {"transport": "tcp"}, "crypto": {"signatures": "modelled"}, "agents": agents,
+                               "stop_at": "10s"})["outcome"]["gossip"]
+        self.assertGreaterEqual(outcome["receipts"], 4 * 200)
+
     def test_a_full_validation_queue_drops_copies(self):
         self.assert_receipts(self.burst(20, "100B", validation_delay="100ms", validation_queue=8), 8, "validation_queue")
 
