@@ -108,8 +108,9 @@ bool TcpTransport::broadcast_directly(const Outgoing& message) {
   from.sending.waited = waited + mean_wait_of_copies(begins - departure.id.departed, turn, message.copies);
   if (message.datagram) return true;
   counters().segments += message.copies * segments_for(message.payload);
+  const AgentId first = range[range.first == from.id ? 1 : 0];
   const Time head = begins + *offset + slower(own.up, own.down).of(departure.bytes);
-  network_.endpoint(from.id).direct.add({departure.to, range.first, range[range.count - 1], departure.id.number,
+  network_.endpoint(from.id).direct.add({departure.to, first, range[range.count - 1], departure.id.number,
                                          message.payload, head, turn,
                                          from.uplink_free + network_.longest_round_trip()});
   return true;
