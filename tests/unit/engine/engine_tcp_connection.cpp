@@ -47,7 +47,10 @@ struct TcpBench {
   /// The segments of each round trip, until nothing more can be sent.
   BurstSizes rounds() {
     BurstSizes sizes;
-    for (; const std::uint32_t segments = send(); acknowledge()) sizes.push_back(segments);
+    for (std::uint32_t segments = send(); segments > 0; segments = send()) {
+      sizes.push_back(segments);
+      acknowledge();
+    }
     return sizes;
   }
   BurstSizes transfer(std::uint64_t segments) {
