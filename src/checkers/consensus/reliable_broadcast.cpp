@@ -7,7 +7,7 @@
 //   consistency      no two deliver different values for one broadcast
 //   totality         what one delivers, everyone delivers
 //
-// Validity and totality are promises of something to come: they count within a bound from the broadcast or the first
+// Validity and totality are promises of something to come: they count within a bound from the offer or the first
 // delivery, or from heal_at when the network was still broken then. What is due after the end is not judged. They are
 // made on links that lose nothing: who was off meanwhile is not owed what it has missed, but held to all else. A
 // paused agent misses nothing, so its bound counts from the end of the pause.
@@ -23,7 +23,8 @@
 #include "core/component.hpp"
 #include "core/quorum.hpp"
 #include "core/time_window.hpp"
-#include "observe/fault_timeline.hpp"
+#include "observe/consensus/broadcast_offers.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/consensus/broadcast_events.hpp"
 
 namespace conclave {
@@ -35,19 +36,24 @@ class ReliableBroadcast final : public Checker {
     Duration within = std::chrono::seconds(1);
     static const ParamTable& params() {
       static const auto table =
-          Params<Options>().add("within", &Options::within, "time in which every honest agent must deliver",
+          Params<Options>().add("within", &Options::within, "time from the offer in which all must deliver",
                                 {.least = std::chrono::nanoseconds(1)});
       return table;
     }
   };
 
   ReliableBroadcast(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), heal_at_(facts.heal_at), within_(options.within), timeline_(facts) {}
+      : roster_(facts.roster),
+        heal_at_(facts.heal_at),
+        within_(options.within),
+        offers_(facts),
+        timeline_(offers_->timeline()) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return offers_->interests(); }
 
   void observe(const Event& event) override {
-    if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
+    offers_.observe(event);
+    if (event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
     if (const auto* started = event.record->as<BroadcastStarted>()) {
       Broadcast& broadcast = broadcasts_[{event.agent, started->number}];
       broadcast.started = Said{started->digest, event};
@@ -58,6 +64,7 @@ class ReliableBroadcast final : public Checker {
 
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [name, broadcast] : broadcasts_) judge(name, broadcast, end.at);
+    offers_->each_unstarted(end.at, [&](const WorkUnit& unit) { judge_unstarted(unit, end.at); });
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return {false, "no broadcast could be judged: none was begun early enough before the end", 0};
     std::string detail = fmt::format("{} broadcasts, {} deliveries", judged_, deliveries_);
@@ -135,8 +142,20 @@ class ReliableBroadcast final : public Checker {
            fmt::format("integrity: {} delivered {} as {} at {:.6f} s, which its origin never broadcast",
                        roster_.name(broadcast.first->at.agent), text(name), broadcast.first->digest.text(),
                        seconds(broadcast.first->at.time)));
-    const Said& begun = broadcast.started ? *broadcast.started : *broadcast.first;
-    judge_liveness(name, broadcast, begun.at, end);
+    EventPlace begun = (broadcast.started ? *broadcast.started : *broadcast.first).at;
+    const Time offered = broadcast.started ? offers_->offered(name.origin, name.number, begun.time) : begun.time;
+    if (!timeline_.was_down(name.origin, {offered, begun.time})) begun.time = offered;
+    judge_liveness(name, broadcast, begun, end);
+  }
+
+  void judge_unstarted(const WorkUnit& unit, Time end) {
+    const Time due = work_deadline(unit, within_, heal_at_, timeline_);
+    if (due >= end) return;
+    judged_ += unit.count;
+    if (violation_) return;
+    violation_.note(fmt::format("validity: {}, offered at {:.6f} s, was never begun", text({unit.owner, unit.number}),
+                                seconds(unit.offered)),
+                    {{unit.owner}, {{"broadcast", unit.number}}, {}}, kUnstartedWork, {{"deadline_ns", due}});
   }
 
   void judge_liveness(const Name& name, const Broadcast& broadcast, const EventPlace& begun, Time end) {
@@ -188,7 +207,8 @@ class ReliableBroadcast final : public Checker {
   const Roster& roster_;
   const Time heal_at_;
   const Duration within_;
-  FaultTimeline timeline_;
+  WorkView<BroadcastOffers> offers_;
+  const FaultTimeline& timeline_;
   std::map<Name, Broadcast> broadcasts_;
   std::uint64_t deliveries_ = 0;
   std::uint64_t judged_ = 0;

@@ -14,12 +14,12 @@
 #include "core/outcome.hpp"
 #include "core/quorum.hpp"
 #include "core/units.hpp"
-#include "observe/offer_log.hpp"
+#include "observe/consensus/broadcast_offers.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
+#include "observe/work_recorder.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/broadcast_events.hpp"
-#include "words/consensus/configured.hpp"
 
 namespace conclave {
 namespace {
@@ -28,29 +28,22 @@ class BroadcastOutcome final : public Outcome {
  public:
   BroadcastOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
-        timeline_(facts),
-        offers_(facts, timeline_),
+        offers_(facts),
+        timeline_(offers_->timeline()),
         account_({.name = "broadcasts",
                   .definition = "a broadcast of an honest origin, completed at its last delivery once every honest "
                                 "agent has delivered it or is excused",
                   .declared = declared_period(facts, kBroadcastsWork)},
-                 timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
-    for (const Group& group : roster_.groups())
-      if (!replica_traits(group).executes_requests)
-        origins_[group.agents.first] =
-            configured_option<std::uint32_t>(facts.estimate, group, "origins").value_or(group.agents.count);
-  }
+                 timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {}
 
   EventKinds interests() const override { return OfferLog::kInterests; }
   std::vector<const WorkAccount*> work_accounts() const override { return {&account_}; }
 
   void observe(const Event& event) override {
-    const bool fault = timeline_.observe(event);
-    if (is_origin(event.agent)) offers_.observe(event);
-    if (fault || event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
+    offers_.observe(event);
+    if (event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
     if (const auto* started = event.record->as<BroadcastStarted>()) {
       broadcasts_[{event.agent, started->number}].started = event.time;
-      if (offers_.has(event.agent, started->number)) served_.add(event.agent, started->number);
     } else if (const auto* delivered = event.record->as<BroadcastDelivered>()) {
       Broadcast& broadcast = broadcasts_[{delivered->origin, delivered->number}];
       const AgentRange group = roster_.group_of(event.agent).agents;
@@ -102,7 +95,7 @@ class BroadcastOutcome final : public Outcome {
       causes.push_back(fmt::format(
           "{}{} missed messages while down, and only a delivery layer retransmits them (`stack`)",
           roster_.name(*absent.begin()), absent.size() > 1 ? fmt::format(" and {} others", absent.size() - 1) : ""));
-    for (const auto& [first, origins] : origins_) {
+    for (const auto& [first, origins] : offers_->origins()) {
       const Group& group = roster_.group_of(first);
       const auto faulty = std::count_if(group.agents.begin(), group.agents.end(),
                                         [&](AgentId id) { return !timeline_.live(id, end.at); });
@@ -124,26 +117,18 @@ class BroadcastOutcome final : public Outcome {
     Time begun() const { return started.value_or(first); }
   };
 
-  /// True if the agent broadcasts the requests of its workload.
-  bool is_origin(AgentId id) const {
-    const AgentRange group = roster_.group_of(id).agents;
-    const auto origins = origins_.find(group.first);
-    return origins != origins_.end() && group.rank(id) < origins->second && roster_.truthful(id);
-  }
-
   void list_units(Time end, const WorkAccount::Visit& visit) const {
     for (const auto& [name, broadcast] : broadcasts_) {
       if (!broadcast.started) continue;
       const auto& [origin, number] = name;
       WorkUnit unit{.owner = origin,
                     .number = number,
-                    .offered = offers_.has(origin, number) ? offers_.offered(origin, number) : *broadcast.started,
+                    .offered = offers_->offered(origin, number, *broadcast.started),
                     .started = *broadcast.started};
       if (is_complete(broadcast)) unit.end(broadcast.last, true);
       visit(unit);
     }
-    for (const AgentId id : AgentRange{agent(0), roster_.size()})
-      if (is_origin(id)) offers_.each_unserved(id, served_, 1, end, visit);
+    offers_->each_unstarted(end, visit);
   }
 
   /// True if the agent was down in a way that loses messages.
@@ -177,10 +162,8 @@ class BroadcastOutcome final : public Outcome {
   }
 
   const Roster& roster_;
-  FaultTimeline timeline_;
-  OfferLog offers_;
-  ServedRequests served_;
-  std::map<AgentId, std::uint32_t> origins_;  ///< by the first agent of each group: how many broadcast their workload
+  WorkView<BroadcastOffers> offers_;
+  const FaultTimeline& timeline_;
   std::map<std::pair<AgentId, std::uint64_t>, Broadcast> broadcasts_;
   std::uint64_t deliveries_ = 0;
   std::uint64_t refused_ = 0;

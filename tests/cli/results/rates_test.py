@@ -151,6 +151,7 @@ class Liveness(LedgerTest):
         systems = {
             ("requests", "progress"): [group("client", 1, "consensus_client", **slow), group("replica", 4, "pbft")],
             ("transactions", "progress"): [{**VALIDATORS, **slow}],
+            ("broadcasts", "reliable_broadcast"): [group("member", 4, "bracha", **slow)],
             ("messages", "conservation"): [group("peer", 2, "traffic", **slow)],
             ("gossip_messages", "coverage"): [group("peer", 4, "flood", "gossip_peer", **slow)],
             ("auctioned_tasks", "auction_progress"): [group("buyer", 1, "auctioneer", **slow),

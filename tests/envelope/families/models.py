@@ -76,4 +76,5 @@ def clients(draft: Draft) -> Case:
     attempts = count * requests * turns * (RETRIES if draft.faulty or draft.longest_fault else 6)
     retransmissions = 40 if layers and (draft.faulty or draft.longest_fault) else 2
     return draft.finish(f"{count} model clients over [{' '.join(layers)}]", stop_at,
-                        CHECKS + ["model_budgets"] * has_budget, oracle, attempts * CALL_BYTES * retransmissions)
+                        CHECKS + ["model_budgets"] * has_budget + [{"model_progress": {"within": duration(turns * longest_call)}}],
+                        oracle, attempts * CALL_BYTES * retransmissions)
