@@ -50,12 +50,4 @@ std::optional<TimeWindow> covering(std::optional<TimeWindow> one, std::optional<
   return TimeWindow{std::min(one->from, other->from), std::max(one->until, other->until)};
 }
 
-std::vector<StackedLayer> layers_of(const NetworkEstimate& estimate, const Group& group) {
-  std::vector<StackedLayer> layers;
-  for (const ComponentInfo& info : all_components())
-    if (const Value* options = info.kind == LayerKind::kName ? estimate.options(group.name, info.name) : nullptr)
-      layers.push_back({&info, options});
-  return layers;
-}
-
 }  // namespace conclave

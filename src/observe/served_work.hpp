@@ -51,10 +51,4 @@ std::optional<TimeWindow> declared_period(const RunFacts& facts, std::string_vie
 /// The shortest period that covers both.
 std::optional<TimeWindow> covering(std::optional<TimeWindow> one, std::optional<TimeWindow> other);
 
-struct StackedLayer {
-  const ComponentInfo* info;
-  const Value* options;  ///< resolved
-};
-/// In the order of the catalog. Empty if the estimate does not know the stacks.
-std::vector<StackedLayer> layers_of(const NetworkEstimate& estimate, const Group& group);
 }  // namespace conclave

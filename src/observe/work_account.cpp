@@ -161,16 +161,21 @@ TimeWindow WorkAccount::period(Time end, Time after) const {
   const TimeWindow offers = offer_period(end);
   const Time from = std::max(offers.from, after), until = std::max(offers.until, from);
   Product all = 0, inside = 0;
-  Time last = until;
+  Time last = kStartOfRun;
   source_(end, [&](const WorkUnit& unit) {
-    if (unit.state != WorkState::completed || unit.ended < from) return;
+    if (unit.state != WorkState::completed) return;
     all += unit.count;
-    if (unit.ended <= until) inside += unit.count;
+    if (unit.ended <= offers.until) inside += unit.count;
     last = std::max(last, unit.ended);
   });
   if (all == 0) return {from, std::max(until, active_until(end))};
+  if (until == from && last < from) return {from, std::max(from, active_until(end))};
+  last = std::max(last, until);
+  if (until == from || 2 * inside < all) return {from, last};
+  // The completions that spill over the end make up for the start, when the system is empty. After a warm-up they would
+  // bias the rate, because as many have spilled in.
   const bool lowers_rate = all * (until - from).count() < inside * (last - from).count();
-  return {from, until > from && 2 * inside >= all && lowers_rate ? until : last};
+  return {from, from > offers.from || lowers_rate ? until : last};
 }
 
 std::uint64_t WorkAccount::completed_in(TimeWindow period, Time end) const {

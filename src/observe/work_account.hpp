@@ -95,8 +95,8 @@ class WorkAccount {
   /// last would have been due. It ends with the run at the latest.
   TimeWindow offer_period(Time end) const;
   /// The period that rates refer to: offer_period() from `after` on. It is extended to the last completion, unless the
-  /// later completions are at most half of all and would lower the rate. If nothing completes, it lasts while work is
-  /// open.
+  /// later completions are at most half of all and would lower the rate or follow a warm-up. If nothing completes, it
+  /// lasts while work is open.
   TimeWindow period(Time end, Time after = kStartOfRun) const;
   /// The units that were completed in the period, including both its ends.
   std::uint64_t completed_in(TimeWindow period, Time end) const;

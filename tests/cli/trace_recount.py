@@ -247,15 +247,16 @@ def active_until(units, end):
 def period(units, end, workload, after=0):
     """`workload` is the declared period, or None."""
     offers = sorted({unit.offered for unit in units})
-    start, stop = workload or (offers[0], 2 * offers[-1] - offers[-2:][0])
-    start = max(start, after)
-    stop = max(start, min(stop, end))
-    ends = [unit.ended for unit in units if unit.state == "completed" and unit.ended >= start]
-    if not ends:
+    first, declared_end = workload or (offers[0], 2 * offers[-1] - offers[-2:][0])
+    start = max(first, after)
+    stop = max(start, min(declared_end, end))
+    ends = [unit.ended for unit in units if unit.state == "completed"]
+    if not ends or stop == start > max(ends):
         return start, max(stop, active_until(units, end))
-    inside, last = sum(time <= stop for time in ends), max(stop, *ends)
-    lowers_rate = stop > start and Fraction(len(ends), last - start) < Fraction(inside, stop - start)
-    return start, stop if lowers_rate and 2 * inside >= len(ends) else last
+    inside, last = sum(time <= min(declared_end, end) for time in ends), max(stop, *ends)
+    if stop == start or 2 * inside < len(ends):
+        return start, last
+    return start, stop if start > first or Fraction(len(ends), last - start) < Fraction(inside, stop - start) else last
 
 
 def times(units, since="offered", until="ended"):

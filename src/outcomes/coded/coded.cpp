@@ -150,8 +150,8 @@ class CodedOutcome final : public Outcome {
   }
 
   bool has_layer(const Group& group) const {
-    return std::ranges::any_of(layers_of(estimate_, group),
-                               [](const StackedLayer& layer) { return layer.info->family == "coded"; });
+    return std::ranges::any_of(stack_layers(estimate_, group),
+                               [](const ComponentInfo* layer) { return layer->family == "coded"; });
   }
   /// Of all groups that have the layer; all agents if the estimate does not know the stacks.
   std::vector<AgentId> members() const {

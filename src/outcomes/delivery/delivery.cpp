@@ -66,12 +66,13 @@ struct SenderStack {
 
   SenderStack(const Group& group, const NetworkEstimate& estimate) {
     bool reliable = false, sends_own = false;  // messages, beside the copies
-    for (const StackedLayer& layer : layers_of(estimate, group)) {
+    for (const ComponentInfo* layer : stack_layers(estimate, group)) {
+      const Value* options = estimate.options(group.name, layer->name);
       const auto is = [&](std::string_view key, std::string_view text) {
-        const Value* value = layer.options->find(key);
+        const Value* value = options ? options->find(key) : nullptr;
         return value && value->text == text;
       };
-      const StackRole role = layer.info->traits.stack.role;
+      const StackRole role = layer->traits.stack.role;
       reliable = reliable || role == StackRole::reliability;
       confirms = confirms || (role == StackRole::reliability && is("confirm", "true"));
       sends_own = sends_own || role == StackRole::total_order || is("algorithm", "acknowledged");

@@ -31,10 +31,10 @@ class LedgerTest(WorkloadTest):
     def timing(self, scenario, kind="messages"):
         return self.result(scenario)["work_timing"][kind]
 
-    def over_seeds(self, scenario, seeds, *keys):
-        """For each key of `work_timing.messages`, its values in a sweep."""
+    def over_seeds(self, scenario, seeds, *keys, part="work_timing"):
+        """For each key of the part's `messages`, its values in a sweep."""
         self.write("s.yaml", json.dumps(scenario))
-        metrics = {key: f"work_timing.messages.{key}" for key in keys}
+        metrics = {key: f"{part}.messages.{key}" for key in keys}
         self.write("sweep.yaml", json.dumps({"scenario": "s.yaml", "repetitions": seeds, "metrics": metrics}))
         database = f"{len(self.files())}.sqlite"
         self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--db", database))
@@ -61,6 +61,12 @@ class Rates(LedgerTest):
             with self.subTest(workload):
                 rates, = self.over_seeds(senders(workload, stop_at="1min"), 200, "completed_per_s")
                 self.assertAlmostEqual(1, statistics.mean(rates), delta=3 * statistics.stdev(rates) / 200**0.5)
+
+    def test_after_a_warm_up_long_latencies_cause_no_bias(self):
+        scenario = senders(poisson("1s", "12s"), stop_at="1min", over_time={"every": "1s", "after": "4s"},
+                           faults=[{"link": "slow", "by": "2s"}])
+        rates, = self.over_seeds(scenario, 300, "done_per_s", part="over_time")
+        self.assertAlmostEqual(1, statistics.mean(rates), delta=3 * (1 / 8 / 300)**0.5)
 
     def test_a_batch_is_measured_until_its_last_completion(self):
         scenario = senders({"requests": 50, "every": "1ms"})
