@@ -175,7 +175,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
   /// Only at an origin that was never down, because one that was can skip messages.
   void judge_unpublished(const WorkUnit& message, Time end) {
     const Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
-    if (due >= end || !ledger_.timeline().downtimes(message.owner).empty()) return;
+    if (due >= end || work_->has_plan(message.owner) || !ledger_.timeline().downtimes(message.owner).empty()) return;
     judged_ += message.count;
     failed_ += message.count;
     if (violation_) return;
@@ -188,7 +188,8 @@ class CoverageChecker final : public Checker, public TcpStalls {
   void judge(const Entry& entry, Time offered, const RunEnd& end) {
     const Time published = entry.second.published->time;
     if (published < heal_at_ && !options_.catch_up) return void(before_healing_++);
-    if (ledger_.timeline().was_down(entry.first.origin, {offered, published})) offered = published;
+    const AgentId origin = entry.first.origin;
+    if (work_->has_plan(origin) || ledger_.timeline().was_down(origin, {offered, published})) offered = published;
     const Time start = std::max(published, heal_at_);
     const Time due = std::max(start, std::max(offered, heal_at_) + options_.within);
     const Spreading spreading = spreading_of(entry, start);

@@ -17,7 +17,7 @@ RequestWork::RequestWork(const RunFacts& facts)
                               "when it is sent",
                 .alias = "offered_requests",
                 .declared = declared_period(facts, kRequestsWork),
-                .limits = "the clients' sessions (`outstanding`) or the size of batches"},
+                .limits = "the clients' `outstanding`, the size of batches, or each leader's link in its turn"},
                clients_.timeline(), [this](Time end, const WorkAccount::Visit& visit) {
                  each(end, [&](const WorkUnit& unit) {
                    if (!is_in_running_loop(unit, end)) visit(unit);

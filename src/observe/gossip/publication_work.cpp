@@ -16,6 +16,14 @@ bool was_crashed(const FaultTimeline& faults, AgentId id, Time at) {
 
 }  // namespace
 
+PublicationWork::PublicationWork(const RunFacts& facts)
+    : roster_(facts.roster), estimate_(facts.estimate), receipts_(facts), offers_(facts, receipts_.timeline()) {
+  for (const Group& group : roster_.groups()) {
+    const auto plan = PublishingPlan::of(group, estimate_);
+    has_plan_.insert(has_plan_.end(), group.agents.count, plan && plan->messages > 0);
+  }
+}
+
 std::map<AgentId, std::vector<WorkUnit>> PublicationWork::due_messages(Time end) const {
   std::map<AgentId, std::vector<WorkUnit>> all;
   for (const Group& group : roster_.groups()) {
@@ -52,7 +60,8 @@ void PublicationWork::each(Time end, const std::function<void(const Entry&, Time
       const std::vector<WorkUnit>& units = own->second;
       std::size_t& next = used[own->first];
       while (next < units.size() && units[next].offered <= at && !units[next].taken_up) unpublished(units[next++]);
-      if (next < units.size() && units[next].offered <= at) offered = units[next++].offered;
+      // A fast clock publishes a planned message before it is due.
+      if (next < units.size() && units[next].taken_up) offered = std::min(at, units[next++].offered);
     }
     published(*entry, offered);
   }

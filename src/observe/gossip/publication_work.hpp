@@ -15,8 +15,7 @@ class PublicationWork final : public Observer {
  public:
   using Entry = CoverageLedger::Publications::value_type;
 
-  explicit PublicationWork(const RunFacts& facts)
-      : roster_(facts.roster), estimate_(facts.estimate), receipts_(facts), offers_(facts, receipts_.timeline()) {}
+  explicit PublicationWork(const RunFacts& facts);
 
   EventKinds interests() const override { return OfferLog::kInterests; }
   void observe(const Event& event) override {
@@ -26,6 +25,8 @@ class PublicationWork final : public Observer {
 
   const CoverageLedger& receipts() const { return receipts_; }
   const FaultTimeline& timeline() const { return receipts_.timeline(); }
+  /// True if the origin publishes by a plan. That runs on its own clock, so the ledger's offers are only nominal.
+  bool has_plan(AgentId origin) const { return has_plan_[index(origin)]; }
   /// Visits the publications of honest origins in the order of time, and the messages that were due and never
   /// published.
   void each(Time end, const std::function<void(const Entry&, Time offered)>& published,
@@ -39,6 +40,7 @@ class PublicationWork final : public Observer {
   const NetworkEstimate& estimate_;
   CoverageLedger receipts_;
   OfferLog offers_;
+  std::vector<bool> has_plan_;  ///< by agent
 };
 
 }  // namespace conclave

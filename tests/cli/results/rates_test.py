@@ -169,6 +169,13 @@ class Liveness(LedgerTest):
                 self.assert_bound_is_exact({"seed": 1, "platform": {"star": {"hosts": 5, "latency": "5ms"}}, "agents": agents,
                                             "crypto": {"signatures": "modelled"}, "stop_at": "40s"}, kind, checker)
 
+    def test_a_fast_clock_publishes_its_plan_without_a_wait(self):
+        peers = {"group": "peer", "count": 4, "stack": ["flood", "gossip_peer"], "gossip_peer": {"messages": 20, "start": "1s"},
+                 "clock": {"drift": "500ppm"}}
+        report = self.result({"seed": 1, "platform": {"star": {"hosts": 4, "latency": "5ms"}}, "agents": [peers],
+                              "stop_at": "1min", "checks": [{"coverage": {"within": "100ms"}}]})
+        self.assertEqual({"offered": 20, "completed": 20, "failed": 0, "open": 0}, report["work"]["gossip_messages"])
+
     def test_a_failed_model_request_has_ended_unless_all_must_complete(self):
         provider = {"models": [{"name": "m", "first_token": "1s", "errors": "100%"}]}
         agents = [{"group": "provider", "count": 1, "stack": ["model_provider"], "model_provider": provider},

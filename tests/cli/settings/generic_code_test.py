@@ -12,12 +12,21 @@ GENERIC = ("checkers", "core", "engine", "explorer", "host", "observe", "outcome
 # These files write scenarios, so they choose components by name as a user does.
 WRITERS = {"explorer/deviation.cpp", "explorer/schedule_runner.cpp", "scenario/maelstrom_scenario.cpp"}
 
+# These checkers restate the published rule of a component, independently of its code. They find the rule by the name that
+# the component's own events give: an auction mechanism, or a behaviour that only withholds messages.
+SPECIFICATIONS = {"checkers/auction/auction_awards.cpp", "checkers/auction/auction_optimum.cpp",
+                  "checkers/consensus/safety_scope.hpp"}
+OBSERVERS = ("checkers", "observe", "outcomes")
+
 # Texts that equal the name of a component and mean something else.
 OTHER_MEANINGS = {
     "bandwidth": "the key of platforms and disks, and the name of a type",
+    "checkers/consensus/reliable_broadcast.cpp duplicate": "the kind of a verdict",
     "checkers/delivery/causal_order.cpp causal": "a choice of the option `orders`",
     "checkers/delivery/fifo_order.cpp causal": "a choice of the option `orders`",
     "checkers/delivery/key_order.cpp per_key": "a choice of the option `orders`",
+    "checkers/gossip/coverage.cpp truthful": "a word of a sentence",
+    "checkers/maelstrom/logs.cpp duplicate": "the kind of a verdict",
     "core/disk_events.hpp power_failure": "the text of an event that the disk layer emits",
     "core/event.cpp loss": "a reason for a drop",
     "core/event.cpp partition": "a reason for a drop",
@@ -25,17 +34,23 @@ OTHER_MEANINGS = {
     "engine/run.cpp fifo": "a queueing discipline",
     "explorer/exploration.hpp twins": "a search method",
     "host/disk_section.cpp jitter": "a key of disks",
+    "observe/auction/reporting.cpp auctioneer": "a field of events",
     "outcomes/auction/auction.cpp auctioneer": "a key of the results",
     "outcomes/auction/auction.cpp bidder": "a key of the results",
     "outcomes/consensus/stake_results.cpp witness": "a key of the results",
+    "outcomes/models/conversation_log.cpp conversations": "a key of the results",
+    "outcomes/models/models.cpp conversations": "a key of the results",
     "report/explanation_plain.cpp auctioneer": "a field of events",
     "report/explanation_plain.cpp bidder": "a field of events",
-    "report/work_paths.cpp auctioneer": "a field of events",
     "run/fault_log.cpp slow": "a word of a sentence",
     "run/seed_range.cpp crash": "a crash of the simulator",
     "scenario/choices.hpp fifo": "a queueing discipline",
+    "scenario/import/column.cpp capacity": "the title of a column",
+    "scenario/import/column.cpp delay": "the title of a column",
+    "scenario/import/column.cpp jitter": "the title of a column",
+    "scenario/import/edge_columns.cpp capacity": "the title of a column",
     "scenario/import/edge_columns.cpp delay": "the title of a column",
-    "scenario/import/recordings/call_fields.cpp completion": "the title of a column",
+    "scenario/import/recordings/call_columns.cpp completion": "the title of a column",
     "scenario/import/recordings/call_spans.cpp completion": "an operation of OpenTelemetry",
     "scenario/import/sheet_caption.cpp delay": "a word in a caption",
     "scenario/import/sheet_matrix.cpp bidder": "the title of a column",
@@ -63,17 +78,22 @@ class GenericCodeTest(CliTest):
     def test_generic_folders_name_no_component(self):
         names = {each["name"] for each in self.components if each["kind"] != "outcome"}
         names -= {each["family"] for each in self.components}
+        # In a verdict or a result, these words mean the property or the figure, not the checker that is named after it.
+        checkers = {each["name"] for each in self.components if each["kind"] == "checker"}
         found = set()
         for file in generic_files():
             path = file.relative_to(PROJECT / "src").as_posix()
             literals = set(re.findall(r'"(\w+)"', code_of(file)))
-            found |= {f"{path} {name}" for name in literals & names if path not in WRITERS and name not in OTHER_MEANINGS}
+            if path.startswith(OBSERVERS):
+                literals -= checkers
+            if path not in WRITERS | SPECIFICATIONS:
+                found |= {f"{path} {name}" for name in literals & names if name not in OTHER_MEANINGS}
         self.assertEqual([], sorted(found - set(OTHER_MEANINGS)))
 
     def test_observers_compare_no_name_of_a_protocol(self):
         """A constant hides a name from the test above, as a family's name does."""
         comparison = r'\.protocol *[!=]= *["k]|\.protocol\.starts_with|options\([^,()]*(?:\([^()]*\))?[^,()]*, *["k]'
-        found = [f"{file.name}: {match}" for folder in ("checkers", "observe", "outcomes")
+        found = [f"{file.name}: {match}" for folder in OBSERVERS
                  for file in (PROJECT / "src" / folder).rglob("*.[ch]pp") for match in re.findall(comparison, code_of(file))]
         self.assertEqual([], found)
 

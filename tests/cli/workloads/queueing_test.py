@@ -53,10 +53,10 @@ class Queueing(WorkloadTest):
                                       "over_time": {"every": "1s"}, "stop_at": f"{seconds + 10:g}s"}, "--no-trace")
                 requests, series = report["metrics"]["requests"], report["over_time"][kind]
                 self.assertAlmostEqual(100 * source["count"], requests, delta=4 * math.sqrt(100 * source["count"]))
-                self.assertEqual(requests * per_request, series["done"])
-                # The rate is the engine's count of requests, not that of the work accounting.
-                rate = requests * per_request / (series["until_ns"] - series["from_ns"])
-                self.assertAlmostEqual(1, rate * series["latency_ns"]["mean"] / series["open"], delta=0.001)
+                self.assertEqual(requests * per_request, series["latency_ns"]["count"])
+                # Both sides are multiplied by the length of the run. The count is the engine's, not that of the ledger.
+                open_ns = sum(step["open"] * step["length_s"] for step in series["steps"]) * 1e9
+                self.assertAlmostEqual(1, requests * per_request * series["latency_ns"]["mean"] / open_ns, delta=0.001)
 
 
 if __name__ == "__main__":
