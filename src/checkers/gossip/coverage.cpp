@@ -101,7 +101,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
       verdict.detail = fmt::format("{} of {} messages: {}", failed_, judged_, verdict.detail);
-      verdict.reworded = fmt::format("{} of {} messages: {}", failed_, judged_, reworded_);
+      if (!reworded_.empty()) verdict.reworded = fmt::format("{} of {} messages: {}", failed_, judged_, reworded_);
       verdict.values.emplace_back("count", failed_);
       return verdict;
     }

@@ -10,7 +10,6 @@
 #include "core/roster.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/commit_estimate.hpp"
-#include "words/consensus/configured.hpp"
 
 namespace conclave {
 
@@ -164,11 +163,7 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
 /// A window that the user set may be meant to exclude slow bidders, so this is a note.
 void report_thinking(const AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
                      Derivation& derivation) {
-  Duration longest{};
-  for (const std::string& name : options.bidders.names)
-    if (const Group* group = deployment.roster.find(name))
-      longest =
-          std::max(longest, configured_option<Duration>(deployment.estimate, *group, "thinking").value_or(Duration()));
+  const Duration longest = longest_thinking(options, deployment.estimate);
   const Duration window = options.bidding_most(), needed = rounded_up(longest + path.round_trip());
   if (longest == Duration() || window >= longest + path.round_trip()) return;
   const std::string problem = fmt::format(

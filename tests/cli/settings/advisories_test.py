@@ -39,7 +39,8 @@ class Source(unittest.TestCase):
                           r"|(report|result|scenario)\.(warnings|notes)\.(push|emplace)_back\(\s*(fmt::|\"[^\"]* )"
                           r"|std::vector<std::string> (warnings|notes)\([^)]*\) const override")
         found = [f"{file.relative_to(PROJECT)}: {match[0]}" for file in sorted((PROJECT / "src").rglob("*.[ch]pp"))
-                 for match in bare.finditer(file.read_text(encoding="utf-8"))]
+                 for match in bare.finditer(file.read_text(encoding="utf-8"))
+                 if match[3] != "report" or "scenario" not in file.relative_to(PROJECT).parts]  # report_file() gives those a kind
         self.assertEqual([], found, "give each a kind, and list it in docs/reference/advisories.md")
 
 
@@ -110,7 +111,7 @@ class Settings(Advised):
                                                   client(caller={"fallbacks": [{"model": "spare"}]}, calls={"cached_tokens": 10}))))
 
     def test_variation_beside_actual_work(self):
-        fixed, varied = {"actual_work": "1Mf"}, {"variation": {"sigma": 1}}
+        fixed, varied = {"actual_work": "1Mf"}, {"variation": {"distribution": "exponential"}}
         self.assertEqual(["job"], self.unused(hierarchy({"graph": [{**fixed, **varied}]})))
         self.assertEqual(["job"], self.unused(hierarchy({"graph": [fixed], **varied})))
         self.assertEqual([], self.unused(hierarchy({"graph": [fixed, {}], **varied})))
@@ -130,7 +131,7 @@ class Settings(Advised):
 
     def test_a_bid_window_that_bidders_outlast(self):
         for window, levels in (("100ms", ["note"]), ("400ms", [])):
-            document = {"platform": {"star": {"hosts": 11}}, "stop_at": "5s", "agents": [
+            document = {"seed": 1, "platform": {"star": {"hosts": 11}}, "stop_at": "5s", "agents": [
                 {"group": "buyer", "count": 1, "stack": ["auctioneer"], "auctioneer": {"bid_window": window},
                  "workload": {"requests": 1}},
                 {"group": "bidder", "count": 10, "stack": ["bidder"], "bidder": {"thinking": "300ms"}}]}
@@ -140,7 +141,7 @@ class Settings(Advised):
 class Commands(Sweeps):
     def test_a_sweep_counts_warnings_by_kind_and_opens_a_database_without_kinds(self):
         self.write("sweep.yaml", "scenario: tiny.yaml\nrepetitions: 2\nset: { checks: [] }\n"
-                                 "parameters: [{ grid: { agents.client.consensus_client.timeout: [1us, 2us, 3us] } }]\n")
+                                 "parameters: [{ grid: { agents.replica.pbft.view_timeout: [1us, 2us, 3us] } }]\n")
         self.write("tiny.yaml", SMALL.replace("stop_at: 10s", "stop_at: 100us"))
         self.assertRegex(self.run_sweep().stdout, r"6 +timer_too_short, for example: .* is 1us")
         self.assertEqual([6], [each["runs"] for each in self.status()["warning_kinds"] if each["kind"] == "timer_too_short"])
@@ -150,7 +151,7 @@ class Commands(Sweeps):
         database = sqlite3.connect(self.folder / "results/sweep.sqlite")
         database.execute("DROP TABLE run_advisories")
         database.close()
-        by_text = [each for each in self.status()["warning_kinds"] if "timeout" in each["example"]]
+        by_text = [each for each in self.status()["warning_kinds"] if "view_timeout" in each["example"]]
         self.assertEqual([("other", 2)] * 3, [(each["kind"], each["runs"]) for each in by_text])
         self.run_sweep("--force")
         self.assertIn("timer_too_short", [each["kind"] for each in self.status()["warning_kinds"]])
