@@ -39,8 +39,8 @@ class Equivocate final : public Behaviour {
         fields_(options.fields),
         camps_(deployment.seed, "equivocate camps") {}
 
-  static void check(const Options& options, const Deployment&, const Value&, Diagnostics& diagnostics) {
-    check_field_names(options.fields, "equivocate", diagnostics);
+  static void check(const Options& options, const Deployment& deployment, const Value&, Diagnostics& diagnostics) {
+    check_field_names(options.fields, "equivocate", deployment.roster, diagnostics);
   }
 
  protected:

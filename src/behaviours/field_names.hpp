@@ -10,8 +10,10 @@
 #include <vector>
 
 #include "core/codec.hpp"
+#include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "core/record.hpp"
+#include "core/roster.hpp"
 
 namespace conclave {
 
@@ -51,8 +53,13 @@ inline bool check_field_name(const std::string& name, std::string_view option, s
   return false;
 }
 
-inline void check_field_names(std::span<const std::string> names, std::string_view behaviour,
+/// The messages of Maelstrom nodes and of protocols in Python can hold JSON, whose keys are known only during the run.
+inline void check_field_names(std::span<const std::string> names, std::string_view behaviour, const Roster& roster,
                               Diagnostics& diagnostics) {
+  for (const Group& group : roster.groups()) {
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+    if (!protocol || protocol->family == "maelstrom" || !protocol->source.empty()) return;
+  }
   for (const std::string& name : names)
     check_field_name(name, fmt::format("faults.{}.fields", behaviour),
                      fmt::format("an entry of the `fields` of `{}`", behaviour), diagnostics);

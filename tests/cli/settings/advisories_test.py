@@ -54,7 +54,8 @@ class Verdicts(Advised):
 
     def test_budgets_and_limits_that_do_not_exist_are_vacuous(self):
         report = self.report(scenario(provider(), client(), checks=["model_budgets", "model_limits"]), code=CHECK_FAILED)
-        self.assertEqual([("fail", "vacuous", 0)] * 2, [(each["verdict"], each["kind"], each["judged"]) for each in report["checks"]])
+        self.assertEqual([("fail", "vacuous", 0)] * 2,
+                         [(each["verdict"], each["kind"], each["judged"]) for each in report["checks"]])
 
     def test_an_upper_bound_holds_without_cases(self):
         report = self.report(hierarchy({"tasks": 2}, checks=["supervision", "reorganisations"]), "--strict")
@@ -71,7 +72,8 @@ class Names(Advised):
                 self.assertEqual([("warning", {"option": "agents.owner.job_owner.job", "name": "reveiw", "nearest": "review"})],
                                  self.advice("unknown_name", hierarchy(job, {"roles": ROLES})))
         self.assertEqual([], self.report(hierarchy({"tasks": 2, "review": {"skill": "review"}}, {"roles": ROLES}))["advisories"])
-        self.assertEqual([("note", {"option": "agents.owner.job_owner.job"})], self.advice("no_effect", hierarchy({"graph": [task]})))
+        self.assertEqual([("note", {"option": "agents.owner.job_owner.job"})],
+                         self.advice("no_effect", hierarchy({"graph": [task]})))
 
     def test_a_workflow_may_have_skills_without_roles_but_no_misspelt_role(self):
         self.write("w.dax", '<adag><job id="a" name="build" runtime="0.01"/><job id="b" name="review" runtime="0.01"/></adag>')
@@ -81,13 +83,19 @@ class Names(Advised):
 
     def test_exclusive_roles(self):
         for role, nearest in (("review", []), ("reveiw", ["review"])):
-            document = hierarchy({"tasks": 4, "kinds": 2}, {"roles": ROLES}, checks=[{"capacity": {"exclusive": [["build", role]]}}])
+            document = hierarchy({"tasks": 4, "kinds": 2}, {"roles": ROLES},
+                                 checks=[{"capacity": {"exclusive": [["build", role]]}}])
             self.assertEqual([("warning", name) for name in nearest],
                              [(level, values["nearest"]) for level, values in self.advice("unknown_name", document)])
 
+    def test_keys_in_the_messages_of_programs_are_no_fields(self):
+        result = self.expect(OK, self.conclave("validate", PROJECT / "scenarios/programs/liar.yaml"))
+        self.assertEqual("", result.stderr)
+
     def test_fields_and_phases_of_faults(self):
         for fault, wrong, right in (('behaviour: equivocate, agents: "replica[3]", fields: [view, NAME]', "digset", "digest"),
-                                    ('behaviour: second_self, agents: "replica[3]", misses: [{ when: { phase: NAME } }]', "comit", "commit"),
+                                    ('behaviour: second_self, agents: "replica[3]", misses: [{ when: { phase: NAME } }]',
+                                     "comit", "commit"),
                                     ("link: loss, probability: 1%, when: { phase: NAME }", "prepar", "prepare")):
             with self.subTest(fault):
                 document = SMALL + f"faults: [{{ {fault} }}]\n"
@@ -104,11 +112,12 @@ class Settings(Advised):
     def test_options_of_models(self):
         free = {"input": 1, "output": 2}
         idle = model(prices={**free, "cached_input": 0.5}, false_acceptance="10%", false_rejection={"default": "0%", "": "5%"})
-        self.assertEqual(["retry_after", "models.false_acceptance", "models.false_rejection", "models.prices.cached_input", "models"],
+        self.assertEqual(["retry_after", "models.false_acceptance", "models.false_rejection",
+                          "models.prices.cached_input", "models"],
                          self.unused(scenario(provider(idle, model("spare"), retry_after=True), client())))
         used = model(prices={**free, "cached_input": 0.5}, limits={"requests": 10})
-        self.assertEqual([], self.unused(scenario(provider(used, model("spare"), retry_after=True),
-                                                  client(caller={"fallbacks": [{"model": "spare"}]}, calls={"cached_tokens": 10}))))
+        user = client(caller={"fallbacks": [{"model": "spare"}]}, calls={"cached_tokens": 10})
+        self.assertEqual([], self.unused(scenario(provider(used, model("spare"), retry_after=True), user)))
 
     def test_variation_beside_actual_work(self):
         fixed, varied = {"actual_work": "1Mf"}, {"variation": {"distribution": "exponential"}}
@@ -126,7 +135,8 @@ class Settings(Advised):
 
     def test_bulk_transfers_ignore_tcp(self):
         job = {"graph": [{"bytes": "1MB"}]}
-        self.assertEqual([("note", {"transfers": 1})], self.advice("transfers_without_tcp", hierarchy(job, network={"transport": "tcp"})))
+        self.assertEqual([("note", {"transfers": 1})],
+                         self.advice("transfers_without_tcp", hierarchy(job, network={"transport": "tcp"})))
         self.assertEqual([], self.advice("transfers_without_tcp", hierarchy(job)))
 
     def test_a_bid_window_that_bidders_outlast(self):
@@ -159,7 +169,8 @@ class Commands(Sweeps):
     def test_an_extension_does_not_choose_the_format(self):
         self.write("sweep.yaml", "scenario: tiny.yaml\n")
         self.run_sweep()
-        for command, right, wrong, content in ((["sweep", "export"], "o.csv", "o.xlsx", "CSV"), (["report"], "o.html", "o.pdf", "HTML")):
+        for command, right, wrong, content in ((["sweep", "export"], "o.csv", "o.xlsx", "CSV"),
+                                               (["report"], "o.html", "o.pdf", "HTML")):
             self.assertEqual("", self.expect(OK, self.conclave(*command, "sweep.yaml", "-o", right)).stderr)
             self.assertIn(f"{wrong} holds {content}", self.expect(OK, self.conclave(*command, "sweep.yaml", "-o", wrong)).stderr)
 
@@ -170,7 +181,8 @@ class Commands(Sweeps):
 
     def test_validate_takes_overrides(self):
         self.expect(OK, self.conclave("validate", "tiny.yaml", "--set", "agents.replica.count=7"))
-        self.assertIn("did you mean `count`", self.expect(USAGE, self.conclave("validate", "tiny.yaml", "--set", "agents.replica.cuont=7")).stderr)
+        misspelt = self.expect(USAGE, self.conclave("validate", "tiny.yaml", "--set", "agents.replica.cuont=7"))
+        self.assertIn("did you mean `count`", misspelt.stderr)
         self.expect(USAGE, self.conclave("validate", "sweep.yaml", "--set", "seed=1"))
 
     def test_table_points_to_the_units_of_work(self):
