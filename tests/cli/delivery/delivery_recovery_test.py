@@ -166,9 +166,10 @@ class AtomicBroadcast(DeliveryTest):
         for seed in SEEDS:
             draw = random.Random(seed)
             layers = draw.choice([ATOMIC, ["exactly_once", "atomic_broadcast"], ["atomic_broadcast"]])
-            reliable = {"exactly_once": {"confirm": True, **draw.choice([{}, {"deadline": "1s"}])}} if len(layers) > 1 else {}
+            forgets = len(layers) > 1 and draw.random() < 0.5
+            reliable = {"exactly_once": {"confirm": True, **({"deadline": "1s"} if forgets else {})}} if len(layers) > 1 else {}
             scenario = self.loaded(3, layers, "10ms", 10, 20_000, 0.4, 8, **reliable,
-                                   atomic_broadcast={"history": draw.choice([8, 1000]) if reliable else 1000})
+                                   atomic_broadcast={"history": 8 if forgets else 1000})
             start = draw.randrange(1000, 4000)
             fault = draw.choice([isolate(seed % 3, 3, f"{start}ms", f"{start + 3000}ms"),
                                  wipe(seed % 3, f"{start}ms", f"{start + 500}ms")])
@@ -176,7 +177,15 @@ class AtomicBroadcast(DeliveryTest):
             with self.subTest(seed=seed):
                 self.simulate(scenario, seed=seed, faults=faults, heal_at="8s", stop_at="40s",
                               checks=[*SAFE, "common_order", "fifo_order", "agreement", "total_order",
-                                      {"conservation": {"within": "25s"}}, *["sender_belief"] * bool(reliable)])
+                                      *["sender_belief"] * bool(reliable),
+                                      {"conservation": {"within": "25s", "complete": not forgets}}])
+
+    def test_a_member_behind_lossy_connections_fetches_no_second_copies(self):
+        scenario = self.loaded(5, ATOMIC, "20ms", 20, 6200, 0.1, 60)
+        report = self.simulate(scenario, network={"transport": "tcp"}, faults=[{"link": "loss", "probability": "1%"}],
+                               stop_at="70s", checks=["common_order"])
+        self.assert_all_delivered(report)
+        self.assertLess(report["outcome"]["delivery"]["latency_ns"]["worst"], 5 * SECOND)
 
     def test_random_faults_of_a_minority(self):
         for seed in SEEDS:
