@@ -12,7 +12,7 @@
 
 #include <algorithm>
 
-#include "core/opaque_layer.hpp"
+#include "behaviours/field_names.hpp"
 #include "core/own_statement.hpp"
 
 namespace conclave {
@@ -38,6 +38,10 @@ class Equivocate final : public Behaviour {
         share_(options.share),
         fields_(options.fields),
         camps_(deployment.seed, "equivocate camps") {}
+
+  static void check(const Options& options, const Deployment&, const Value&, Diagnostics& diagnostics) {
+    check_field_names(options.fields, "equivocate", diagnostics);
+  }
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
@@ -108,7 +112,6 @@ class Equivocate final : public Behaviour {
   const Stream camps_;  ///< the same for all liars of a run
 };
 
-const bool alters_fields = declare_altering_behaviour("equivocate");
 const bool registered = BehaviourCatalog::add<Equivocate>(
     {.name = "equivocate",
      .family = "any",
@@ -118,7 +121,8 @@ const bool registered = BehaviourCatalog::add<Equivocate>(
               "and make the same alteration, so they collude. The named `fields` are altered; by default the "
               "digests, or else the strings, or else the numbers. This is the Byzantine fault that quorums are "
               "designed for.",
-     .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }"});
+     .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }",
+     .traits = {.fault = {.alters_fields = true}}});
 
 }  // namespace
 }  // namespace conclave

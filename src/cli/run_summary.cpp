@@ -13,7 +13,6 @@
 #include "cli/style.hpp"
 #include "cli/wrapped_line.hpp"
 #include "core/units.hpp"
-#include "run/console_terms.hpp"
 #include "run/tcp_summary.hpp"
 #include "run/work_summary.hpp"
 
@@ -72,6 +71,8 @@ std::string work_line(const Report& report, const WorkCount& work) {
 }
 
 std::string series_text(const nlohmann::ordered_json& series) {
+  if (series.at("done_per_s").is_null())
+    return fmt::format("nothing to measure from {}", rounded_ns(series.at("from_ns")));
   const auto& mean = series.at("latency_ns").at("mean");
   return fmt::format("{:.4g} completed per second, {:.4g} open on average, {} mean latency, measured from {} to {}",
                      series.at("done_per_s").get<double>(), series.at("open").get<double>(),
@@ -127,20 +128,21 @@ class SummaryLines {
 std::string findings_text(const Report& report, const SummaryLines& lines, const Style& style) {
   std::string out;
   const std::size_t indent = std::string_view("  ! warning: ").size();
-  for (const std::string& warning : report.warnings)
-    out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning, LineBreaks::between_words);
+  for (const Advisory& warning : report.warnings)
+    out +=
+        lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning.text, LineBreaks::between_words);
   const auto of_test = [&](const char* key) {
     return report.cause_test.contains(key) ? report.cause_test.at(key).get<std::vector<std::string>>()
                                            : std::vector<std::string>();
   };
   for (const std::string& line : of_test("summary")) {
     const std::size_t clause = line.find(": ") + 2;
-    out += lines.prose("    " + line.substr(0, clause), in_console_terms(line.substr(clause)));
+    out += lines.prose("    " + line.substr(0, clause), line.substr(clause));
   }
   const std::vector<std::string> superseded = of_test("superseded_causes");
   for (const std::string& cause : report.causes)
     if (std::ranges::find(superseded, cause) == superseded.end()) out += lines.prose("    cause: ", cause);
-  for (const std::string& note : report.notes) out += lines.prose("    note: ", note);
+  for (const Advisory& note : report.notes) out += lines.prose("    note: ", note.text);
   return out;
 }
 
@@ -184,7 +186,7 @@ std::string report_text(const Report& report, bool colour) {
   title.pop_back();
   std::string out = fmt::format("{}\n", style.bold(title));
   out += style.dim(setting_text(report, summary));
-  for (const std::string& warning : report.result.warnings) out += summary.prose("  warning: ", warning);
+  for (const Advisory& warning : report.result.warnings) out += summary.prose("  warning: ", warning.text);
   if (!report.result.warnings.empty()) out += '\n';
   for (const std::string& fault : scenario.drawn) out += summary.prose("  generated fault: ", fault);
   if (!scenario.drawn.empty()) out += '\n';
@@ -193,8 +195,9 @@ std::string report_text(const Report& report, bool colour) {
   for (const CheckResult& check : report.checks) {
     const std::string head =
         fmt::format("  {} {:<{}}  ", check.verdict.holds ? style.green("✔") : style.red("✘"), check.name, width);
-    out += summary.wrapped(head, width + 6, in_console_terms(check.verdict.detail),
-                           check.verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
+    out +=
+        summary.wrapped(head, width + 6, check.verdict.reworded.empty() ? check.verdict.detail : check.verdict.reworded,
+                        check.verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
   }
   if (report.checks.empty()) out += "  no checks: the scenario lists none\n";
   out += findings_text(report, summary, style) + '\n';

@@ -46,12 +46,13 @@ class Mechanics {
 
   /// Schedules what the scenario has in store for an agent: its start, its host's first outage, its workload.
   void prepare(Agent& agent);
-  /// An occurrence at an agent whose time has come. Requires that it is none of power, arrival and activity.
+  /// An occurrence at an agent whose time has come. Requires that it is TCP's, or none of power, arrival and activity.
   void handle(const QueueEntry& entry);
 
   /// The last bit of a message reaches its receiver now. One that is `local`, of the same host, needs no link.
   void receive(Agent& to, const Carried& message, std::uint64_t bytes, bool local, std::optional<DropReason> lost);
   Time pass_downlink(Agent& to, const CopyId& id, std::uint64_t bytes);
+  Time queue_at_downlink(Agent& to, Duration takes);
   void schedule_link(const Agent& agent);
   void share_with_incoming(Agent& from, Time done);
   void note_sent(Agent& agent);
@@ -91,6 +92,7 @@ class Mechanics {
   void leave_behind(Agent& agent, Time died);
   void fetch_destinations() const;
   void send(Agent& from, Time done, const Send& send);
+  void launch_and_record(Agent& from, const Departure& departure, std::uint64_t payload);
   void encode(const Record& body);
   void transfer(Agent& from, Time done, const Transfer& wanted);
   Fate fate_of_transfer(const CopyId& id, AgentId to, const RecordPtr& body) const;
@@ -123,6 +125,28 @@ class Mechanics {
     if (!departure.to.is_one()) offer(list ? list->back() : range[range.count - 1]);
   }
 
+  class LinkQueueOfStep final : public LinkQueueView {
+   public:
+    explicit LinkQueueOfStep(Mechanics& owner) : owner_(owner) {}
+    const LinkQueueView* of(Agent& agent) {
+      agent_ = &agent;
+      return this;
+    }
+    std::uint64_t queued_bytes(AgentId peer) const override {
+      const Time now = owner_.now_, until = agent_->sent_until();
+      if (!agent_->queued) {
+        const SerialisationRate rate = owner_.simulation_.routes.access[agent_->host].up;
+        const std::uint64_t parts = until > now ? rate.parts_in(until - now) : 0;
+        agent_->queued = std::make_unique<PeerQueues>(parts / SerialisationRate::kPartsOfByte, until);
+      }
+      return agent_->queued->bytes(now, peer);
+    }
+
+   private:
+    Mechanics& owner_;
+    Agent* agent_ = nullptr;
+  };
+
   class ExecutorForTcp final : public TcpDriver {
    public:
     explicit ExecutorForTcp(Mechanics& owner) : owner_(owner) {}
@@ -131,6 +155,11 @@ class Mechanics {
     void launch(Agent& from, const Departure& departure) override { owner_.derived().launch(from, departure); }
     void deliver(Agent& to, const Carried& message, std::optional<DropReason> lost) override {
       lost ? owner_.drop(to, message, *lost) : owner_.arrive(to, message);
+    }
+    void deliver_awaited(Agent& to, const Carried& message) override {
+      WaitingInput input = waiting(message);
+      input.awaited = true;
+      owner_.offer(to, std::move(input));
     }
 
    private:
@@ -156,6 +185,7 @@ class Mechanics {
   TrunkCrossings crossings_;
   std::unique_ptr<TcpTransport> tcp_;  ///< null without TCP
   ExecutorForTcp tcp_driver_{*this};
+  LinkQueueOfStep link_queue_{*this};
   BurstStore bursts_;
 };
 
@@ -175,17 +205,19 @@ void Mechanics<Derived>::prepare(Agent& agent) {
 
 template <class Derived>
 void Mechanics<Derived>::handle(const QueueEntry& entry) {
+  if (entry.is_of_tcp()) return on_transport(entry);
   switch (entry.what) {
     case Occurrence::begin: return start(agent(entry.agent));
     case Occurrence::ready: return on_ready(entry);
     case Occurrence::flow: return on_flow(entry);
-    case Occurrence::transport: return on_transport(entry);
     case Occurrence::timer: return on_timer(entry);
     case Occurrence::wake: return on_wake(agent(entry.agent));
     case Occurrence::request: return on_request(entry);
     case Occurrence::worked: return on_worked(entry);
     case Occurrence::outage_begins: return on_outage_begins(agent(entry.agent));
     case Occurrence::outage_ends: return on_outage_ends(agent(entry.agent));
+    case Occurrence::acknowledged:
+    case Occurrence::transport:
     case Occurrence::power:
     case Occurrence::arrival:
     case Occurrence::activity: return;
@@ -210,6 +242,8 @@ template <class Derived>
   const SerialisationRate& own = simulation_.routes.access[to.host].down;
   const bool cut = simulation_.link_faults.cuts(to.id);
   Duration takes = own.of(bytes);
+  if (tcp_) [[unlikely]]
+    return queue_at_downlink(to, takes);
   const Duration reach = presence_max(simulation_, to);
   if (simulation_.one_links) [[unlikely]]
     note_sent(to);
@@ -224,6 +258,16 @@ template <class Derived>
   const Time through = to.downlink.pass(takes, {first_bit, now_}, reach);
   to.receiving.waited += through - now_;
   return through;
+}
+
+/// Under TCP a message arrives with its first segment, and the link serves it as it serves a burst.
+template <class Derived>
+Time Mechanics<Derived>::queue_at_downlink(Agent& to, Duration takes) {
+  const Time start = std::max(now_, to.downlink.free_at());
+  to.receiving.busy += takes;
+  to.receiving.waited += start - now_;
+  to.downlink.occupy(start, takes, now_);
+  return to.downlink.free_at();
 }
 
 /// Where one link carries both directions together, messages have no more of it than there is: what is to go out waits
@@ -323,6 +367,7 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
     if (input.kind == WaitingInput::Kind::message) drop(agent, carried(input), DropReason::host_off);
   });
   agent.inbox.clear();
+  if (agent.queued) agent.queued->clear();
   if (tcp_) tcp_->stop(now_, agent);
   const Time until = simulation_.outages.of_host(agent.host)[agent.outage++].until;
   if (until != kNever) derived().schedule({.time = until, .agent = agent.id, .what = Occurrence::outage_ends});
@@ -369,7 +414,9 @@ void Mechanics<Derived>::wait(Agent& agent, WaitingInput&& input) {
 template <class Derived>
 void Mechanics<Derived>::take_up(Agent& agent, const WaitingInput& input) {
   switch (input.kind) {
-    case WaitingInput::Kind::message: return take_up_message(agent, carried(input));
+    case WaitingInput::Kind::message:
+      if (input.awaited) tcp_->report_read(now_, agent, input.of.id);
+      return take_up_message(agent, carried(input));
     case WaitingInput::Kind::timer: {
       PendingTimer* timer = agent.timers.find(input.of.timer.key);
       if (!timer || timer->deadline != input.of.timer.deadline) return;  // cancelled or set again in time
@@ -456,7 +503,8 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input) {
                   .random = agent.random,
                   .crypto = agent.crypto,
                   .sent_until = agent.sent_until(),
-                  .connections = tcp_ ? tcp_->view(now_, agent) : nullptr};
+                  .connections = tcp_ ? tcp_->view(now_, agent) : nullptr,
+                  .link_queue = link_queue_.of(agent)};
   agent.protocol->step(view, input, out_);
   const Duration work = agent.handling + agent.crypto.take_spent() + out_.spent();
   Processors::Turn turn{now_, now_ + work};
@@ -562,7 +610,26 @@ void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
   metrics_.sent_by_kind.add(*send.body->type, receivers);
   if (tcp_) [[unlikely]]
     return tcp_->send(now_, from, Departure{id, bytes, send.to, send.body}, payload());
+  if (from.queued) [[unlikely]]
+    return launch_and_record(from, Departure{id, bytes, send.to, send.body}, payload());
   derived().launch(from, Departure{id, bytes, send.to, send.body});
+}
+
+/// The copies for other hosts take equal shares of the time that the message adds to the send buffer.
+template <class Derived>
+[[gnu::noinline]] void Mechanics<Derived>::launch_and_record(Agent& from, const Departure& departure,
+                                                             std::uint64_t payload) {
+  const Time begins = std::max(departure.id.departed, from.sent_until());
+  derived().launch(from, departure);
+  const Time ends = std::max(begins, from.sent_until());
+  const auto is_remote = [&](AgentId to) { return simulation_.destinations[index(to)].host != from.host; };
+  std::int64_t behind = 0;
+  departure.to.each(from.id, [&](AgentId to, std::uint32_t) { behind += is_remote(to) ? 1 : 0; });
+  if (behind == 0) return;
+  const Duration each = (ends - begins) / behind;
+  departure.to.each(from.id, [&](AgentId to, std::uint32_t) {
+    if (is_remote(to)) from.queued->add(now_, to, payload, ends - each * --behind);
+  });
 }
 
 template <class Derived>

@@ -101,6 +101,9 @@ struct NetworkSection {
   std::uint32_t initial_window = 10;  ///< segments
   Duration max_rto = std::chrono::seconds(120);
   Duration user_timeout = std::chrono::milliseconds(924'600);
+  ByteCount send_buffer{std::uint64_t{4} << 20};
+  ByteCount receive_buffer{std::uint64_t{32} << 20};
+  bool hystart = true;
   bool tcp() const { return transport == NetworkTransport::tcp; }
   static const ParamTable& params();
 };
@@ -143,6 +146,7 @@ struct WorkloadSection {
   static const ParamTable& params();
 };
 
+struct AccessLinkSection;
 struct DiskSection;
 struct ClockSection;
 struct OverlaySection;
@@ -163,6 +167,7 @@ struct GroupSection {
   std::shared_ptr<const ClockSection> clock;
   std::shared_ptr<const OverlaySection> overlay;
   std::shared_ptr<const StakeSection> stake;
+  std::shared_ptr<const AccessLinkSection> access_link;
   static const ParamTable& params();
 };
 
@@ -217,6 +222,15 @@ struct OverTimeSection {
   static const ParamTable& params();
 };
 
+/// How the loader has read one column of a table, or one attribute of a graph, recording or workflow.
+struct ColumnReading {
+  std::string file;     ///< as the scenario names it
+  std::string column;   ///< its title, or its number from 1
+  std::string read_as;  ///< its meaning, such as `latency`
+  std::string unit;     ///< of its plain numbers; empty if it has none, or if each cell gives its own
+  bool operator==(const ColumnReading&) const = default;
+};
+
 struct Scenario {
   std::filesystem::path file;  ///< as given on the command line
   std::string name;            ///< the file's stem
@@ -241,14 +255,15 @@ struct Scenario {
   std::optional<OverTimeSection> over_time;
   std::vector<CheckerCatalog::Chosen> checks;
   std::vector<std::string> expected_to_pass;  ///< checkers that `expect` names so, even if they find nothing to judge
-  std::vector<std::string> warnings;          ///< found while loading
-  std::vector<std::string> notes;             ///< found while loading; they do not fail `strict`
+  std::vector<Advisory> warnings;             ///< found while loading
+  std::vector<Advisory> notes;                ///< found while loading; they do not fail `strict`
 
   Roster roster;  ///< the groups' agents, faulty ones marked
   /// Not marked: whom a fault may find at a moment of the protocol, such as whoever is elected. They are honest until
   /// then.
   std::set<AgentId> suspects;
   Value resolved;  ///< everything as one could have written it, defaults included
+  std::vector<ColumnReading> columns_read;
 };
 
 }  // namespace conclave

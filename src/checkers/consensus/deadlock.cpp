@@ -15,6 +15,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/group_stack.hpp"
 #include "core/run_end.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/configured.hpp"
@@ -45,9 +46,8 @@ class Deadlock final : public Checker {
         timeline_(facts),
         layered_(facts.roster.size()) {
     for (const Group& group : roster_.groups())
-      for (const ComponentInfo& layer : all_components())
-        if (layer.kind == LayerKind::kName && facts.estimate.options(group.name, layer.name))
-          for (const AgentId id : group.agents) layered_[index(id)] = true;
+      if (!stack_layers(facts.estimate, group).empty())
+        for (const AgentId id : group.agents) layered_[index(id)] = true;
   }
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
@@ -73,14 +73,18 @@ class Deadlock final : public Checker {
 
   Verdict conclude(const RunEnd& end) override {
     if (!open_.empty() && !end.interrupted && !ended_by_agent_ && end.at < stop_at_)
-      return {false, fmt::format("nothing was left to do at {:.6f} s: {}", seconds(end.at), open_text()), asked_,
-              oldest()};
+      return {false,      fmt::format("nothing was left to do at {:.6f} s: {}", seconds(end.at), open_text()),
+              asked_,     oldest(),
+              "deadlock", {{"open", open_.size()}, {"since_ns", end.at}}};
     if (!open_.empty()) note(end.at);
     if (excess_ > Duration::zero())
       return {false,
               fmt::format("no replica said a word for {} from {:.6f} s on: {}", rounded(excess_),
                           seconds(silent_since_), open_.empty() ? "requests were open" : open_text()),
-              asked_, oldest()};
+              asked_,
+              oldest(),
+              "silence",
+              {{"silent_ns", excess_}, {"since_ns", silent_since_}}};
     return {true, fmt::format("silent for {} at most while requests were open", rounded(longest_)), asked_};
   }
 

@@ -22,7 +22,9 @@
 #include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "observe/fault_recorder.hpp"
-#include "observe/gossip/coverage_ledger.hpp"
+#include "observe/gossip/publication_work.hpp"
+#include "observe/served_work.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 namespace {
@@ -58,7 +60,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
-              .add("within", &Options::within, "time in which a message must arrive, from its publication",
+              .add("within", &Options::within, "time in which a message must arrive, from its offer to the origin",
                    {.least = Duration(1)})
               .add("share", &Options::share, "share of the live honest receivers that each message must reach")
               .add("catch_up", &Options::catch_up,
@@ -75,47 +77,60 @@ class CoverageChecker final : public Checker, public TcpStalls {
         roster_(facts.roster),
         estimate_(facts.estimate),
         heal_at_(options.ignore_heal_at ? kStartOfRun : facts.heal_at),
-        ledger_(facts),
+        work_(facts),
+        ledger_(work_->receipts()),
         activity_(facts.roster.size()),
         cuts_(facts) {}
 
-  EventKinds interests() const override { return CoverageLedger::kInterests | GossipActivity::kInterests; }
+  EventKinds interests() const override { return work_->interests() | GossipActivity::kInterests; }
 
   void observe(const Event& event) override {
     cuts_.observe(event);
     if (event.kind == EventKind::emitted && (event.record->as<GossipReceived>() || event.record->as<GossipPublished>()))
       activity_.note_acquired(event);
-    if (!GossipActivity::kInterests.contains(event.kind)) return ledger_.observe(event);
+    if (!GossipActivity::kInterests.contains(event.kind)) return work_.observe(event);
     activity_.observe(event);
     if (event.kind == EventKind::dropped && static_cast<DropReason>(event.amount) == DropReason::loss)
       lost_at_[event.agent].push_back(event.time);
   }
 
   Verdict conclude(const RunEnd& end) override {
-    for (const Entry* entry : ledger_.truthful_publications()) judge(*entry, end);
+    work_->each(
+        end.at, [&](const Entry& entry, Time offered) { judge(entry, offered, end); },
+        [&](const WorkUnit& message) { judge_unpublished(message, end.at); });
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
       verdict.detail = fmt::format("{} of {} messages: {}", failed_, judged_, verdict.detail);
+      verdict.reworded = fmt::format("{} of {} messages: {}", failed_, judged_, reworded_);
+      verdict.values.emplace_back("count", failed_);
       return verdict;
     }
-    std::string detail = judged_ == 0 ? "no message could be judged" : passed();
+    std::string detail;
     if (down_ > 0) detail += fmt::format("; {} receipts excused because the peer was down", down_);
     if (cut_off_ > 0) detail += fmt::format("; {} receipts excused because faults cut the peer off", cut_off_);
     if (before_healing_ > 0) detail += fmt::format("; {} messages were published before `heal_at`", before_healing_);
     if (too_late_ > 0) detail += fmt::format("; {} messages were published too late to judge", too_late_);
     if (lost_with_origin_ > 0) detail += fmt::format("; {} messages were lost with their origin", lost_with_origin_);
-    return {judged_ > 0, std::move(detail), judged_};
+    if (judged_ == 0) return {false, "no message could be judged" + detail, 0};
+    Verdict verdict{true, passed(kReleasedTerm) + detail, judged_};
+    if (down_ + cut_off_ == 0) verdict.reworded = passed(kManualTerm) + detail;
+    return verdict;
   }
 
-  std::vector<std::string> warnings() const override {
+  Advisories advisories() const override {
     if (too_late_ == 0) return {};
     return {
-        fmt::format("{} incomplete messages were not judged, because their bound of {} ends after the run; raise "
-                    "`stop_at` or lower `within`",
-                    too_late_, rounded(options_.within))};
+        .warnings = {
+            {"unjudged_cases",
+             fmt::format("{} incomplete messages were not judged, because their bound of {} ends after the run; raise "
+                         "`stop_at` or lower `within`",
+                         too_late_, rounded(options_.within)),
+             {{"cases", too_late_}}}}};
   }
 
  private:
+  static constexpr std::string_view kReleasedTerm = "truthful", kManualTerm = "honest";
+
   using Entry = CoverageLedger::Publications::value_type;
   using TimesByAgent = std::map<AgentId, std::vector<Time>>;
 
@@ -133,13 +148,13 @@ class CoverageChecker final : public Checker, public TcpStalls {
     bool in_transit;  ///< some copies were neither received nor dropped
   };
 
-  std::string passed() const {
+  std::string passed(std::string_view honest) const {
     const bool whole = options_.share == Probability::of(1);
     const std::string messages =
         fmt::format("{}{} messages", judged_, too_late_ + lost_with_origin_ > 0 ? " judged" : "");
     if (down_ + cut_off_ == 0)
-      return fmt::format("{} reached {} live truthful peers within {}", messages,
-                         whole ? "all" : text(options_.share) + " of the", rounded(options_.within));
+      return fmt::format("{} reached {} live {} peers within {}", messages,
+                         whole ? "all" : text(options_.share) + " of the", honest, rounded(options_.within));
     return fmt::format("{} made {} of {} receipts within {}", messages, reached_, receivers_, rounded(options_.within));
   }
 
@@ -157,10 +172,25 @@ class CoverageChecker final : public Checker, public TcpStalls {
             .in_transit = in_transit};
   }
 
-  void judge(const Entry& entry, const RunEnd& end) {
+  /// Only at an origin that was never down, because one that was can skip messages.
+  void judge_unpublished(const WorkUnit& message, Time end) {
+    const Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
+    if (due >= end || !ledger_.timeline().downtimes(message.owner).empty()) return;
+    judged_ += message.count;
+    failed_ += message.count;
+    if (violation_) return;
+    violation_.note(fmt::format("the message that was offered to {} at {:.6f} s was never published",
+                                roster_.name(message.owner), seconds(message.offered)),
+                    {{message.owner}, {{"request", message.number}}, {}}, kUnstartedWork,
+                    {{"work", kGossipWork}, {"within_ns", options_.within}, {"deadline_ns", due}});
+  }
+
+  void judge(const Entry& entry, Time offered, const RunEnd& end) {
     const Time published = entry.second.published->time;
     if (published < heal_at_ && !options_.catch_up) return void(before_healing_++);
-    const Time start = std::max(published, heal_at_), due = start + options_.within;
+    if (ledger_.timeline().was_down(entry.first.origin, {offered, published})) offered = published;
+    const Time start = std::max(published, heal_at_);
+    const Time due = std::max(start, std::max(offered, heal_at_) + options_.within);
     const Spreading spreading = spreading_of(entry, start);
     const TimeWindow period{start, std::min({due, end.at, spreading.last + spreading.margin}) + Duration(1)};
     if (ledger_.lost_with_origin(entry, {published, period.until})) return void(lost_with_origin_++);
@@ -186,11 +216,13 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (holds) return;
     failed_++;
     if (violation_) return;
-    const std::string note =
+    std::string note =
         due > end.at
             ? fmt::format(". The run ended within the bound, but the message had stopped spreading at {:.6f} s",
                           seconds(spreading.last))
             : "";
+    if (published - offered >= std::chrono::milliseconds(1))
+      note += fmt::format(". The bound counts from its offer at {:.6f} s", seconds(offered));
     report(entry, {start, due + Duration(1)}, coverage.reached.size(), excuses.missed, note);
   }
 
@@ -241,15 +273,21 @@ class CoverageChecker final : public Checker, public TcpStalls {
                                     std::ranges::lower_bound(all, window.from));
   }
 
-  std::string names(const std::vector<AgentId>& agents) const {
+  std::vector<std::string> first_names(const std::vector<AgentId>& agents) const {
     std::vector<std::string> named;
     for (std::size_t i = 0; i < std::min(agents.size(), kMissedNamed); i++) named.push_back(roster_.name(agents[i]));
+    return named;
+  }
+
+  std::string names(const std::vector<AgentId>& agents) const {
+    const std::vector<std::string> named = first_names(agents);
     const std::size_t others = agents.size() - named.size();
     return fmt::format("{}{}", join_text(named, ", "), others > 0 ? fmt::format(" and {} more", others) : "");
   }
 
-  /// Why the first of `missed` did not have the message in time.
-  std::string reason(const Entry& entry, TimeWindow bound, const std::vector<AgentId>& missed) const {
+  /// Why the first of `missed` did not have the message in time. Adds the neighbours that it names to `values`.
+  std::string reason(const Entry& entry, TimeWindow bound, const std::vector<AgentId>& missed,
+                     NamedValues& values) const {
     const AgentId id = missed.front();
     const std::vector<CoverageLedger::Receipt>& receipts = entry.second.receipts;
     if (const auto late = std::ranges::find(receipts, id, &CoverageLedger::Receipt::agent); late != receipts.end())
@@ -259,7 +297,10 @@ class CoverageChecker final : public Checker, public TcpStalls {
     const std::string loss = lost > 0 ? fmt::format("; loss dropped {} messages to it", lost) : "";
     if (!overlay_of(roster_, id)) return "never received it" + loss;
     const Component component = first_component(entry, bound, missed);
-    const auto listed = [&](const std::set<AgentId>& agents) { return names({agents.begin(), agents.end()}); };
+    const auto listed = [&](const std::set<AgentId>& agents) {
+      values.emplace_back("first_neighbours", first_names({agents.begin(), agents.end()}));
+      return names({agents.begin(), agents.end()});
+    };
     if (!component.informed.empty())
       return fmt::format("never received it, although {} had it and {}{}", listed(component.informed),
                          component.members.size() == 1 ? "could have sent it directly" : "a path leads from there",
@@ -272,19 +313,31 @@ class CoverageChecker final : public Checker, public TcpStalls {
               const std::string& note) {
     const std::size_t live = reached + missed.size();
     const EventPlace& published = *entry.second.published;
-    violation_.note(
-        fmt::format("the message that {} published at {:.6f} s reached {} of {} live truthful peers within "
-                    "{}, and needed {}. It missed {}. {} {}{}",
-                    roster_.name(published.agent), seconds(published.time), reached, live, rounded(options_.within),
-                    required(live), names(missed), roster_.name(missed.front()), reason(entry, bound, missed), note),
-        {{missed.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}});
+    NamedValues values{{"work", kGossipWork},
+                       {"within_ns", options_.within},
+                       {"needed", required(live)},
+                       {"missed", missed.size()},
+                       {"first_missed", first_names(missed)}};
+    const std::string why = reason(entry, bound, missed, values);
+    const auto told = [&](std::string_view honest) {
+      return fmt::format(
+          "the message that {} published at {:.6f} s reached {} of {} live {} peers within "
+          "{}, and needed {}. It missed {}. {} {}{}",
+          roster_.name(published.agent), seconds(published.time), reached, live, honest, rounded(options_.within),
+          required(live), names(missed), roster_.name(missed.front()), why, note);
+    };
+    reworded_ = told(kManualTerm);
+    violation_.note(told(kReleasedTerm),
+                    {{missed.front(), published.agent}, {{"reached", reached}, {"live", live}}, {published}},
+                    kUnfinishedWork, std::move(values));
   }
 
   const Options options_;
   const Roster& roster_;
   const NetworkEstimate& estimate_;
   const Time heal_at_;
-  CoverageLedger ledger_;
+  WorkView<PublicationWork> work_;
+  const CoverageLedger& ledger_;
   GossipActivity activity_;
   CutsView cuts_;
   TimesByAgent lost_at_;  ///< drops by loss, at the receiver
@@ -298,6 +351,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
   std::uint64_t down_ = 0;       ///< receipts
   std::uint64_t cut_off_ = 0;    ///< receipts
   Violation violation_;
+  std::string reworded_;  ///< its text in the manual's terms
 };
 
 const bool registered = CheckerCatalog::add<CoverageChecker>(

@@ -14,10 +14,12 @@
 
 #include "core/catalog.hpp"
 #include "core/offered_tokens.hpp"
+#include "protocols/hierarchy/job_advice.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/job_checks.hpp"
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 
 namespace conclave {
@@ -81,6 +83,7 @@ class JobOwner final : public Protocol {
     const Value* job = written.find("job");
     if (const Group* members = deployment.roster.find(options.members); members && job) {
       check_job(options.job, *job, *members, deployment.roster, diagnostics);
+      check_job_skills(options.job, *job, *members, deployment, diagnostics);
       check_job_calls(options.job, *job, *members, deployment, diagnostics);
     }
     if (options.job_model) options.job_model->chosen.check(deployment, diagnostics);
@@ -106,6 +109,7 @@ class JobOwner final : public Protocol {
     derivation.at_least("retry", options.retry, 4 * offer, offer, "offering the job to all electors takes that long");
     report_unused_job_options(options.job, options.job_model.has_value(), *deployment.roster.find(options.members),
                               deployment.estimate, derivation);
+    report_overridden_variation(options.job, derivation);
     report_unused_call_options(options.job, *deployment.roster.find(options.members), deployment.estimate, derivation);
   }
 
@@ -115,6 +119,7 @@ class JobOwner final : public Protocol {
         [&](const TimerFired& timer) { offer(timer.key.id, out); },
         [&](const Message& message) {
           if (const auto* report = message.body->as<HierarchyReport>()) hear(message.from, *report, out);
+          if (const auto* query = message.body->as<HierarchyJobQuery>()) answer(message.from, *query, out);
         },
         [&](const Restarted&) {
           for (const auto& [id, job] : open_) offer(id, out);
@@ -130,6 +135,7 @@ class JobOwner final : public Protocol {
     out.emit(JobSubmitted{.job = job.job, .tasks = job.tasks.size()});
     if (has_calls(job)) out.emit(ResultWanted{.task = task_key(rank_, number)});
     open_[id] = share(std::move(job));
+    latest_ = std::max(latest_, id);
     offer(id, out);
   }
 
@@ -138,6 +144,17 @@ class JobOwner final : public Protocol {
     if (job == open_.end()) return;
     out.multicast(electors_, job->second);
     pace_ ? out.set_timer_after_send({.id = id}, retry_) : out.set_timer({.id = id}, retry_);
+  }
+
+  /// From now on it refuses the reports of earlier terms, so the answer stays true until this root ends a job.
+  void answer(AgentId from, const HierarchyJobQuery& query, Outbox& out) {
+    if (std::ranges::find(electors_, from) == electors_.end() || query.epoch.term < known_.term) return;
+    known_ = std::max(known_, query.epoch);
+    HierarchyOpenJobs jobs;
+    jobs.epoch = query.epoch;
+    jobs.latest = std::max(latest_, query.latest);
+    for (const auto& [id, job] : open_) jobs.open.push_back(id);
+    out.send(from, share(std::move(jobs)));
   }
 
   void hear(AgentId from, const HierarchyReport& report, Outbox& out) {
@@ -181,6 +198,7 @@ class JobOwner final : public Protocol {
   const Stream draws_;
   std::vector<AgentId> electors_;
   std::map<std::uint64_t, HierarchyJobPtr> open_;
+  std::uint64_t latest_ = 0;  ///< the last job that it has submitted
   Epoch known_;
 };
 
@@ -188,7 +206,9 @@ const bool registered =
     ProtocolCatalog::add<JobOwner>({.name = "job_owner",
                                     .family = "hierarchy",
                                     .summary = "submits jobs to a hierarchy and verifies their results",
-                                    .traits = {.reads = "workload, workload.tokens", .submits_jobs = true}});
+                                    .traits = {.reads = "workload, workload.tokens",
+                                               .submits_jobs = true,
+                                               .serves = "jobs"}});
 
 }  // namespace
 }  // namespace conclave

@@ -6,6 +6,7 @@
 #include "core/clock.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/models/caller/model_caller.hpp"
+#include "words/auction/messages.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -43,6 +44,13 @@ std::vector<OrderPtr> Labour::queued() const {
   for (const Item& item : queue_)
     if (item.computation == 0) orders.push_back(item.order);
   return orders;
+}
+
+bool Labour::ready(const Item& item) const {
+  if (item.computation != 0 || !missing_inputs(*item.order).empty()) return false;
+  const TaskName before = item.order->follows();
+  const auto waits = [&](const Item& other) { return other.order->name == before && other.computation == 0; };
+  return before.task == kNoTask || std::ranges::none_of(queue_, waits);
 }
 
 bool Labour::has_room(const TaskDetails& details) const {
@@ -99,6 +107,12 @@ void Labour::compute(Item& item, Outbox& out) {
   item.computation = computations_ + 1;
   item.parts = item.parts_left =
       second == 0 ? 1 : static_cast<std::uint32_t>(std::clamp<std::uint64_t>(piece, 1, details.cores));
+  if (sells_)
+    out.emit(WorkWanted{.input_bytes = bytes_taken(item.order->task),
+                        .result_bytes = item.order->task.bytes,
+                        .cores = details.cores,
+                        .memory_bytes = details.memory,
+                        .priority = details.priority});
   for (std::uint32_t part = 0; part < item.parts; part++)
     out.compute({.id = ++computations_}, piece / item.parts + (part < piece % item.parts));
 }

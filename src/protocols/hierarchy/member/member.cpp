@@ -42,7 +42,9 @@
 
 #include <algorithm>
 
+#include "core/group_stack.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
+#include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 
@@ -50,10 +52,14 @@ namespace conclave {
 
 namespace {
 
+bool sells_its_work(const Deployment& deployment) {
+  return sells_work(deployment.estimate, deployment.group);
+}
+
 /// A worker cuts a long task into pieces by its machine's speed. A task that is sold is sold whole, so a member inside
 /// the `auctioned` layer works with no known speed.
 Profile labour_profile(Profile profile, const Deployment& deployment) {
-  if (deployment.estimate.options(deployment.group.name, "auctioned")) profile.machine.speed = 0;
+  if (sells_its_work(deployment)) profile.machine.speed = 0;
   return profile;
 }
 
@@ -79,7 +85,8 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       caller_(make_caller(options, deployment)),
       labour_(labour_profile(profile_, deployment), needs_of(options),
               options.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, options.data == DataPath::direct,
-              caller_.get(), profile_model(options.profiles, deployment.group.agents.rank(deployment.self))),
+              caller_.get(), profile_model(options.profiles, deployment.group.agents.rank(deployment.self)),
+              sells_its_work(deployment)),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
       discipline_({options.heartbeat, options.calm, options.probation}),
@@ -95,7 +102,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
               {options.latency, options.message_cost, bandwidth_of(options), options.speed,
                options.data == DataPath::direct, options.all_cores,
                prediction_limits(options, deployment, scheduler_->chooses())},
-              options.retries, scheduler_.get()),
+              options.retries, scheduler_.get(), options.job_order),
       root_(succession_.electors().front()),
       staffing_(options.calm) {}
 
@@ -111,8 +118,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
   derive_timers(options, deployment, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
   // A sale cannot be cancelled, and the root's estimates do not include the auction.
-  if (!derivation.given("speculate") && deployment.estimate.options(deployment.group.name, "auctioned"))
-    options.speculate = false;
+  if (!derivation.given("speculate") && sells_its_work(deployment)) options.speculate = false;
   // Calls are usually late because of a rate limit. A copy would wait for the same limit, and be paid for as well.
   if (!derivation.given("speculate") && options.caller) options.speculate = false;
   report_unused_caller(options, deployment, derivation);
@@ -273,6 +279,7 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
     return on_superseded(view, from, *superseded, out);
   if (message.body->as<HierarchyJob>())
     return on_job(view, from, std::static_pointer_cast<const HierarchyJob>(message.body), out);
+  if (const auto* answer = message.body->as<HierarchyOpenJobs>()) return on_open_jobs(view, from, *answer, out);
   if (!elector(from)) return;
   if (const auto* constitution = message.body->as<HierarchyConstitution>()) {
     if (from == succession_.owner(constitution->epoch) && !(constitution->epoch < root_epoch_)) {

@@ -7,7 +7,9 @@
 #include "core/clock.hpp"
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
+#include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
+#include "protocols/hierarchy/root/timetable.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -38,6 +40,19 @@ bool has_whole_script(const HierarchyJob& job) {
 
 }  // namespace
 
+RootOffice::RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler,
+                       std::optional<JobOrder> order)
+    : rules_(std::move(rules)),
+      facts_(facts),
+      retries_(retries),
+      scheduler_(scheduler),
+      timetable_(std::make_unique<Timetable>(order)),
+      owner_check_(std::make_unique<OwnerCheck>()),
+      structure_(rules_.structure) {}
+
+RootOffice::RootOffice(RootOffice&&) noexcept = default;
+RootOffice::~RootOffice() = default;
+
 void RootOffice::note_profile(AgentId agent, Profile profile) {
   declared_[agent] = profile;
   for (std::uint32_t kind = 0; kind + 1 < profile.abilities.size(); kind++)
@@ -53,18 +68,19 @@ void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
 }
 
 bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
+  owner_check_->note_offer(owner);
   if (!has_whole_script(*job)) return false;
-  if (!well_formed(job->tasks) || closed_.contains(job->job) || jobs_.size() >= kJobsMax) return false;
+  if (!well_formed(job->tasks) || closed(job->job) || jobs_.size() >= kJobsMax) return false;
   latest_job_ = job;
-  return jobs_.try_emplace(job->job, Offer{owner, job}).second;
+  return jobs_.try_emplace(job->job, Offer{owner, job, offers_++}).second;
 }
 
 void RootOffice::note_closed(const ReportPtr& report) {
   const std::uint64_t job = report->job;
   jobs_.erase(job);
-  closed_[job] = report;
-  if (closed_.size() > kJobsMax) closed_.erase(closed_.begin());
-  ledgers_.erase(job), schedules_.erase(job);
+  if (closed_.insert_or_assign(job, report).second) closed_order_.push_back(job);
+  if (closed_.size() > kJobsMax) closed_.erase(closed_order_.front()), closed_order_.pop_front();
+  ledgers_.erase(job), timetable_->forget(job);
   analysed_.erase(job);
   const TaskName first{job, 0}, end{job + 1, 0};
   holders_.erase(holders_.lower_bound(first), holders_.lower_bound(end));
@@ -80,6 +96,36 @@ bool RootOffice::tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbo
   again.epoch = epoch;
   out.send(owner, share(std::move(again)));
   return true;
+}
+
+bool RootOffice::closed(std::uint64_t job) const {
+  return closed_.contains(job) || owner_check_->ended(job);
+}
+
+void RootOffice::doubt_jobs(Duration patience) {
+  owner_check_->begin(patience);
+}
+
+void RootOffice::ask_owners(const View& view, Epoch epoch, Outbox& out) {
+  if (ledgers_.size() >= jobs_.size()) return;
+  std::map<AgentId, std::uint64_t> latest;
+  for (const auto& [id, offer] : jobs_) latest[offer.owner] = id;
+  for (const auto& [owner, id] : latest) owner_check_->ask(view, epoch, owner, id, out);
+}
+
+void RootOffice::note_open_jobs(const View& view, Epoch epoch, AgentId owner, const HierarchyOpenJobs& answer,
+                                Team& team, Outbox& out) {
+  if (answer.epoch.term != epoch.term || !owner_check_->note_answer(owner, answer)) return;
+  for (const std::uint64_t job : answer.open) tell_again(owner, job, epoch, out);
+  for (auto job = jobs_.begin(); job != jobs_.end();) {
+    if (ledgers_.contains(job->first) || !owner_check_->ended(job->first)) {
+      ++job;
+      continue;
+    }
+    team.forget(view, job->first);
+    analysed_.erase(job->first);
+    job = jobs_.erase(job);
+  }
 }
 
 bool RootOffice::needs_no_worker(TaskName name) const {
@@ -119,18 +165,18 @@ std::vector<JobTask> RootOffice::all_tasks() const {
 
 /// Of a first job. A root that leads badly takes longer for each message.
 PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                                        const std::vector<AgentId>& plan,
-                                        const std::vector<Duration>& urgencies) const {
+                                        const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
+                                        const PredictionQueue& queue) const {
   PredictionFacts facts = facts_;
   facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
   std::uint32_t needed = 0;
   for (const JobTask& task : job.tasks) needed |= task.kind < rules_.roles.size() ? 1u << task.kind : 0;
   const std::uint32_t own = kinds_left_to_root(nodes, needed);
-  if (own == 0) return predict(epoch, job.job, job.tasks, nodes, facts, plan, urgencies);
+  if (own == 0) return predict(epoch, job.job, job.tasks, nodes, facts, plan, urgencies, queue);
   std::vector<OrgNode> with_working_root = nodes;
   with_working_root[0].skills |= own;
   rate(with_working_root);
-  return predict(epoch, job.job, job.tasks, with_working_root, facts, plan, urgencies);
+  return predict(epoch, job.job, job.tasks, with_working_root, facts, plan, urgencies, queue);
 }
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
@@ -184,7 +230,7 @@ void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& no
   const bool planned = std::exchange(planned_, false);  // then the plan has said it
   put_to_work(nodes);
   rate(nodes);
-  done_.clear(), schedules_.clear();
+  done_.clear(), timetable_->drop_schedules();
   for (OrgNode& node : nodes) {
     incumbency_.skills[node.holder] = node.skills;
     const auto known = held.find(node.position);
@@ -366,33 +412,43 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 }
 
 void RootOffice::forget_progress() {
-  ledgers_.clear(), schedules_.clear();
+  ledgers_.clear(), timetable_->clear();
+  for (auto& [id, offer] : jobs_) offer.early.clear();
   failures_.clear();
   holders_.clear(), repeated_.clear(), parked_.clear(), pushed_.clear();
   finished_.clear();
 }
 
 void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<OrgNode>& nodes, Team& team, Outbox& out) {
-  std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
   cover(epoch, nodes, false, out);
-  for (const auto& [id, offer] : jobs_) {
-    if (ledgers_.contains(id)) continue;
-    if (now.empty()) rate(now = nodes);
-    JobSchedule plan = plan_job(view, *offer.job, now);
-    std::vector<Duration> urgencies;
-    for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
-    TaskLedger& ledger =
-        ledgers_.emplace(id, TaskLedger(offer.owner, offer.job, true_time(view), std::move(urgencies))).first->second;
-    if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
-    out.emit(schedule(epoch, ledger, now, std::move(plan)));
-    out.emit(JobStarted{.epoch = epoch, .job = id});
-    release(view, epoch, ledger, team, out);
+  std::map<std::uint64_t, Offer*> waiting;  // by arrival
+  for (auto& [id, offer] : jobs_)
+    if (!ledgers_.contains(id) && owner_check_->passed(view.roster, offer.owner)) waiting[offer.arrival] = &offer;
+  std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
+  if (!waiting.empty()) rate(now = nodes);
+  for (const auto& [arrival, offer] : waiting) begin_job(view, epoch, *offer, now, team, out);
+  for (const std::uint64_t id : timetable_->holding_back()) release(view, epoch, ledgers_.at(id), team, out);
+}
+
+void RootOffice::begin_job(const View& view, Epoch epoch, Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
+                           Outbox& out) {
+  const std::uint64_t id = offer.job->job;
+  const TaskProgress progress = team.progress(view.now);
+  JobSchedule plan = open_ledger(view, offer, nodes, progress);
+  TaskLedger& ledger = ledgers_.at(id);
+  if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
+  out.emit(schedule(epoch, ledger, nodes, progress, std::move(plan)));
+  out.emit(JobStarted{.epoch = epoch, .job = id});
+  release(view, epoch, ledger, team, out);
+  for (const auto& [task, result] : std::exchange(offer.early, {})) {
+    team.withdraw(result.name);
+    settle(view, epoch, result, team, out);
   }
 }
 
 /// Gives the tasks that are ready to the team; those that nobody can do end here.
 void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team& team, Outbox& out) {
-  for (std::vector<std::uint32_t> ready = ledger.take_ready(); !ready.empty(); ready = ledger.take_ready())
+  for (auto ready = timetable_->take_ready(ledger); !ready.empty(); ready = timetable_->take_ready(ledger))
     for (const std::uint32_t task : ready) {
       if (!uncovered(ledger.job().tasks[task].kind) || rules_.fallback != Fallback::report) {
         enqueue(view, epoch, ledger, task, team, out);
@@ -442,8 +498,9 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
   order.oldest = jobs_.begin()->first;
   const bool for_manager = rules_.fallback == Fallback::manager && !details_of(order.task).constrained();
   if (uncovered(order.task.kind)) order.kind = for_manager ? OrderKind::by_manager : OrderKind::by_anyone;
-  const auto planned = schedules_.find(order.name.job);
-  if (planned != schedules_.end() && task < planned->second.size()) order.only = planned->second[task];
+  order.only = timetable_->worker(order.name);
+  const OrderPosition position{timetable_->turn(order.name), timetable_->follows(order.name)};
+  if (position != OrderPosition()) order.position = position;
   if (auto& details = order.task.details; details && details->origin == TaskOrigin::review) {
     details->author = ledger.worker_of(details->creator);
   } else if (details && details->previous != kNoTask) {
@@ -459,8 +516,9 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
 }
 
 void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
-                             Outbox& out) const {
+                             Outbox& out) {
   for (const TaskLedger::Settled& each : settled) {
+    timetable_->note_settled({ledger.job().job, each.task});
     out.emit(TaskSettled{.epoch = epoch,
                          .job = ledger.job().job,
                          .task = each.task,
@@ -483,7 +541,11 @@ void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::v
 
 void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& result, Team& team, Outbox& out) {
   const auto known = ledgers_.find(result.name.job);
-  if (known == ledgers_.end()) return;
+  if (known == ledgers_.end()) {
+    if (const auto offer = jobs_.find(result.name.job); offer != jobs_.end() && result.completed)
+      offer->second.early.try_emplace(result.name.task, result);
+    return;
+  }
   TaskLedger& ledger = known->second;
   if (facts_.direct_data) note_holder(epoch, ledger, result, team, out);
   if (ledger.settled(result.name.task) || (!result.completed && !ledger.exists(result.name.task))) return;
