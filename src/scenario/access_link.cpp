@@ -67,9 +67,11 @@ void note_replaced_access_links(Draft& draft) {
     const auto replaces = [&](const GroupSection& group) {
       return group.access_link && replaces_platform_key(*group.access_link, platform.key, param.name);
     };
-    if (std::ranges::all_of(draft.scenario.groups, replaces))
-      draft.diagnostics.note(fmt::format("`platform.{}.{}` has no effect: the `access_link` of every group replaces it",
-                                         platform.key, param.name));
+    if (!std::ranges::all_of(draft.scenario.groups, replaces)) continue;
+    const std::string option = fmt::format("platform.{}.{}", platform.key, param.name);
+    draft.diagnostics.note(kNoEffect,
+                           fmt::format("`{}` has no effect: the `access_link` of every group replaces it", option),
+                           {{"option", option}});
   }
 }
 
