@@ -268,7 +268,7 @@ add_fault("auction/selective_deadline", "auction/second_price",
 
 def hierarchy(data: str, **options: object) -> Callable[[int, int], dict]:
     checks = ["tree", {"completion": {"within": "30s"}}, "assignment_certificate", "capacity", "prediction", "reorganisations",
-              "role_holder", "supervision"]
+              "role_holder", "supervision", "job_finality"]
     return lambda size, length: world(
         [group("member", size, "hierarchy_member", hierarchy_member={"span": 5, **options}),
          group("owner", 1, "job_owner", workload=workload(2 * length, 3000),

@@ -14,6 +14,7 @@
 
 #include "core/catalog.hpp"
 #include "core/offered_tokens.hpp"
+#include "protocols/hierarchy/election_messages.hpp"
 #include "protocols/hierarchy/job_advice.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/job_checks.hpp"
@@ -118,8 +119,8 @@ class JobOwner final : public Protocol {
         input, [&](const Request& wanted) { submit(view, wanted.number, out); },
         [&](const TimerFired& timer) { offer(timer.key.id, out); },
         [&](const Message& message) {
-          if (const auto* report = message.body->as<HierarchyReport>()) hear(message.from, *report, out);
-          if (const auto* query = message.body->as<HierarchyJobQuery>()) answer(message.from, *query, out);
+          if (const auto* report = message.body->as<HierarchyReport>()) hear(view, message.from, *report, out);
+          if (const auto* query = message.body->as<HierarchyJobQuery>()) answer(view, message.from, *query, out);
         },
         [&](const Restarted&) {
           for (const auto& [id, job] : open_) offer(id, out);
@@ -147,9 +148,11 @@ class JobOwner final : public Protocol {
   }
 
   /// From now on it refuses the reports of earlier terms, so the answer stays true until this root ends a job.
-  void answer(AgentId from, const HierarchyJobQuery& query, Outbox& out) {
-    if (std::ranges::find(electors_, from) == electors_.end() || query.epoch.term < known_.term) return;
+  void answer(const View& view, AgentId from, const HierarchyJobQuery& query, Outbox& out) {
+    if (std::ranges::find(electors_, from) == electors_.end()) return;
+    if (query.epoch.term < known_.term) return refuse_term(view, from, out);
     known_ = std::max(known_, query.epoch);
+    refusing_since_ = kNever;
     HierarchyOpenJobs jobs;
     jobs.epoch = query.epoch;
     jobs.latest = std::max(latest_, query.latest);
@@ -157,13 +160,26 @@ class JobOwner final : public Protocol {
     out.send(from, share(std::move(jobs)));
   }
 
-  void hear(AgentId from, const HierarchyReport& report, Outbox& out) {
+  /// The root of the later term may be gone without another member having heard of it. If it stays silent, the owner
+  /// tells the earlier root, which then stands for a higher term.
+  void refuse_term(const View& view, AgentId root, Outbox& out) {
+    constexpr std::uint64_t kRetriesTolerated = 2;
+    refusing_since_ = std::min(refusing_since_, view.now);
+    if (view.now - refusing_since_ < repeated(retry_, kRetriesTolerated)) return;
+    HierarchySuperseded superseded;
+    superseded.epoch = known_;
+    out.send(root, share(std::move(superseded)));
+  }
+
+  void hear(const View& view, AgentId from, const HierarchyReport& report, Outbox& out) {
     if (std::find(electors_.begin(), electors_.end(), from) == electors_.end()) return;
     if (report.epoch < known_) {
+      if (report.epoch.term < known_.term) refuse_term(view, from, out);
       return out.emit(StaleRefused{
           .sender = from, .sent = report.epoch, .known = known_, .message = std::string(HierarchyReport::kName)});
     }
     known_ = report.epoch;
+    refusing_since_ = kNever;
     const auto job = open_.find(report.job);
     if (job == open_.end()) return;
     // The owner could compute the results itself; it does so only to tell a report that is made up.
@@ -200,6 +216,7 @@ class JobOwner final : public Protocol {
   std::map<std::uint64_t, HierarchyJobPtr> open_;
   std::uint64_t latest_ = 0;  ///< the last job that it has submitted
   Epoch known_;
+  Time refusing_since_ = kNever;  ///< earlier terms, without a message from the root of the known one
 };
 
 const bool registered =

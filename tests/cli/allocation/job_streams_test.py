@@ -233,6 +233,11 @@ class Recovery(StreamTest):
         late = {"link": "slow", "senders": "owner", "receivers": "member[1..2]", "by": "6s", "until": "1s"}
         self.assertEqual(0, self.outcome(self.stream(self.ROOT_CRASH, late))["waste"]["repeated_executions"])
 
+    def test_a_term_that_only_the_owner_has_heard_of_blocks_no_job(self):
+        faults = [{"link": "partition", "between": ["member[1]", "member[0,2..4]"], "from": "1s"},
+                  {"behaviour": "crash", "agents": "member[1]", "at": "1900ms"}]
+        self.assertEqual(2, self.outcome(self.stream(*faults, election="bully"))["leaders_elected"])
+
     def test_no_task_is_paid_twice(self):
         document = self.stream({**self.ROOT_CRASH, "at": "8s"})
         document["agents"][0].update(stack=["auctioned", "hierarchy_member"], auctioned={"auctioneer": {"bidders": "bidder"}})

@@ -72,6 +72,6 @@ def generate(draft: Draft) -> Case:
     stop_at = last_at + 35
     heartbeats = stop_at * 20 * n * 300
     work = (JOBS + 1) * tasks * 10 * size + n * n * 300
-    checks = ["tree", "role_holder", "capacity", "assignment_certificate"]
+    checks = ["tree", "role_holder", "job_finality", "capacity", "assignment_certificate"]
     return draft.finish(f"{' '.join([*layers, options['structure']])}, {n} members", stop_at, checks, oracle,
                         2 * heartbeats + 4 * work)

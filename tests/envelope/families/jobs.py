@@ -151,7 +151,7 @@ def own_workers(draft: Draft) -> Case:
     stop_at = due(count // 2)[-1] + 1
     completion = {"completion": {"failed_most": 0, "within": duration(stop_at)}}
     case = draft.finish(f"{len(jobs)} jobs, {options['structure']} of {count} members", stop_at,
-                        ["tree", "role_holder", "capacity", "assignment_certificate", completion],
+                        ["tree", "role_holder", "job_finality", "capacity", "assignment_certificate", completion],
                         oracle, 2 * stop_at * 20 * count * 400 + tasks * 20_000)
     file = f"jobs_{draft.seed}.xml"
     case.scenario["platform"] = {"file": file}
@@ -180,7 +180,7 @@ def contractors(draft: Draft) -> Case:
 
     stop_at = START + 5 + 2 * serial + selling
     return draft.finish(f"contractors of a {options['structure']} of {count} members", stop_at,
-                        ["role_holder", "auction_payments"], oracle, 2 * stop_at * 20 * count * 400 + tasks * 100_000)
+                        ["role_holder", "job_finality", "auction_payments"], oracle, 2 * stop_at * 20 * count * 400 + tasks * 100_000)
 
 
 def generate(draft: Draft) -> Case:

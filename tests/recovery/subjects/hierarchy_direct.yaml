@@ -9,4 +9,4 @@ agents:
   - { group: owner, count: 1, stack: [job_owner], job_owner: { job: { tasks: 12, layers: 3, work: 20Mf, bytes: 100kB } },
       workload: { requests: 2, every: 10s } }
 stop_at: 15s
-checks: [tree, role_holder, capacity, { completion: { within: 9s, failed_most: 0 } }]
+checks: [tree, role_holder, job_finality, capacity, { completion: { within: 9s, failed_most: 0 } }]

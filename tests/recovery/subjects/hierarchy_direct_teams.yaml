@@ -12,4 +12,4 @@ agents:
       workload: { requests: 2, every: 10s } }
 outages: [{ host: host-0, at: 4s, until: 6s }]
 stop_at: 15s
-checks: [tree, role_holder, capacity, { completion: { within: 3s, failed_most: 0 } }]
+checks: [tree, role_holder, job_finality, capacity, { completion: { within: 3s, failed_most: 0 } }]

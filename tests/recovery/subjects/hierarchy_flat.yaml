@@ -8,4 +8,4 @@ agents:
   - { group: owner, count: 1, stack: [job_owner], job_owner: { job: { tasks: 4, work: 20Mf } },
       workload: { requests: 2, every: 10s } }
 stop_at: 15s
-checks: [tree, role_holder, capacity, { completion: { within: 9s } }]
+checks: [tree, role_holder, job_finality, capacity, { completion: { within: 9s } }]

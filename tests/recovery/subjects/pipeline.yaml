@@ -16,4 +16,4 @@ agents:
   - { group: owner, count: 1, stack: [exactly_once, job_owner], job_owner: { job: { tasks: 1, work: 20Mf } },
       workload: { requests: 2, every: 10s } }
 stop_at: 12s
-checks: [role_holder, auction_holders, agreement, total_order, commitment, { completion: { within: 9s } }]
+checks: [role_holder, job_finality, auction_holders, agreement, total_order, commitment, { completion: { within: 9s } }]
