@@ -1,5 +1,5 @@
 // Finality: a job that its owner has accepted stays finished. No root of the accepted term or a later one begins it
-// again, so none of its tasks is ordered, executed or paid for anew.
+// again, or orders one of its tasks after it has begun it. So no task is executed or paid for anew.
 //
 // What was ordered earlier cannot always be stopped: a speculative copy whose recall is on its way, or the work of a
 // member or an outdated root that is cut off. Such executions are counted, and `copies_most` limits them. In the
@@ -16,10 +16,21 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/field_editor.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
 namespace {
+
+/// Reads the task that an order names. Checkers know a protocol's messages only by their names.
+struct OrderedTask final : FieldEditor {
+  std::uint64_t job = 0;
+  std::uint64_t task = 0;
+  void number(std::string_view name, std::uint64_t& value) override {
+    if (name == "job") job = value;
+    if (name == "task") task = value;
+  }
+};
 
 class JobFinality final : public Checker {
  public:
@@ -37,14 +48,21 @@ class JobFinality final : public Checker {
   JobFinality(const Options& options, const RunFacts& facts)
       : roster_(facts.roster), copies_most_(options.copies_most) {}
 
+  EventKinds interests() const override { return {EventKind::emitted, EventKind::sent}; }
+
   void observe(const Event& event) override {
     if (!roster_.truthful(event.agent) || violation_) return;
-    dispatch<JobAccepted, JobStarted, TaskStarted, TaskFinished>(
+    if (event.kind == EventKind::sent) return on_sent(event);
+    dispatch<JobAccepted, JobStarted, MemberJoined, TaskStarted, TaskFinished>(
         *event.record, Overload{
                            [&](const JobAccepted& job) {
                              accepted_.try_emplace(job.job, Acceptance{job.epoch.term, event});
                            },
                            [&](const JobStarted& job) { on_started(event, job); },
+                           [&](const MemberJoined& joined) {
+                             if (joined.manager != kNobody)
+                               begun_.erase(event.agent);  // it passes on the orders of others now
+                           },
                            [&](const TaskStarted& task) { on_execution(event, task.job, task.task, "starts"); },
                            [&](const TaskFinished& task) { on_execution(event, task.job, task.task, "finishes"); },
                        });
@@ -66,8 +84,22 @@ class JobFinality final : public Checker {
   };
 
   void on_started(const Event& event, const JobStarted& started) {
+    begun_[event.agent][started.job] = started.epoch.term;
     const auto job = accepted_.find(started.job);
     if (job != accepted_.end() && started.epoch.term >= job->second.term) fail(event, "begins", started.job);
+  }
+
+  /// An envelope may be a retransmission by a delivery layer, so only bare orders count.
+  void on_sent(const Event& event) {
+    const auto root = begun_.find(event.agent);
+    if (root == begun_.end() || accepted_.empty() || !event.record || event.record->type->name != "hierarchy_delegate")
+      return;
+    OrderedTask order;
+    event.record->type->edit(*event.record, order);
+    const auto job = accepted_.find(order.job);
+    const auto term = root->second.find(order.job);
+    if (job != accepted_.end() && term != root->second.end() && term->second >= job->second.term)
+      fail(event, fmt::format("orders task {} of", order.task), order.job);
   }
 
   void on_execution(const Event& event, std::uint64_t job, std::uint32_t task, std::string_view verb) {
@@ -87,6 +119,7 @@ class JobFinality final : public Checker {
   const Roster& roster_;
   const std::optional<std::uint32_t> copies_most_;
   std::map<std::uint64_t, Acceptance> accepted_;
+  std::map<AgentId, std::map<std::uint64_t, std::uint64_t>> begun_;     ///< by root and job: the term
   std::set<std::tuple<std::uint64_t, std::uint32_t, AgentId>> copies_;  ///< job, task and worker
   Violation violation_;
 };

@@ -234,7 +234,7 @@ class Recovery(StreamTest):
         self.assertEqual(0, self.outcome(self.stream(self.ROOT_CRASH, late))["waste"]["repeated_executions"])
 
     def test_a_term_that_only_the_owner_has_heard_of_blocks_no_job(self):
-        faults = [{"link": "partition", "between": ["member[1]", "member[0,2..4]"], "from": "1s"},
+        faults = [{"link": "partition", "between": ["member[1]", ["member[0]", "member[2..4]"]], "from": "1s"},
                   {"behaviour": "crash", "agents": "member[1]", "at": "1900ms"}]
         self.assertEqual(2, self.outcome(self.stream(*faults, election="bully"))["leaders_elected"])
 

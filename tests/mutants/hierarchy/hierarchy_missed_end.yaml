@@ -9,4 +9,4 @@ faults:
   - { link: loss, probability: 100%, kinds: [hierarchy_closed] }
   - { behaviour: crash, agents: "member[0]", at: 1s }
 stop_at: 4s
-checks: [completion, { job_finality: { copies_most: 0 } }]
+checks: [completion, job_finality]

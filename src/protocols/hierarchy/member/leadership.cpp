@@ -3,6 +3,7 @@
 // places again: hand-over costs charters, inventories and the results said again.
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/root/owner_check.hpp"
 
 namespace conclave {
 
@@ -102,7 +103,7 @@ void HierarchyMember::on_superseded(const View& view, AgentId from, const Hierar
   const auto proven = [&] {
     return proof && proof->epoch.term == later.term && view.crypto.verify(*proof, succession_.owner(later));
   };
-  if (!elector(from) && view.roster.group_of(from).protocol != "job_owner" && !proven()) return;
+  if (!elector(from) && !owns_jobs(view.roster, from) && !proven()) return;
   known_ = later;
   step_down(view, "a later term has begun", out);
 }

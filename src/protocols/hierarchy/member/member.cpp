@@ -52,14 +52,10 @@ namespace conclave {
 
 namespace {
 
-bool sells_its_work(const Deployment& deployment) {
-  return sells_work(deployment.estimate, deployment.group);
-}
-
 /// A worker cuts a long task into pieces by its machine's speed. A task that is sold is sold whole, so a member inside
 /// the `auctioned` layer works with no known speed.
 Profile labour_profile(Profile profile, const Deployment& deployment) {
-  if (sells_its_work(deployment)) profile.machine.speed = 0;
+  if (sells_work(deployment.estimate, deployment.group)) profile.machine.speed = 0;
   return profile;
 }
 
@@ -86,7 +82,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       labour_(labour_profile(profile_, deployment), needs_of(options),
               options.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, options.data == DataPath::direct,
               caller_.get(), profile_model(options.profiles, deployment.group.agents.rank(deployment.self)),
-              sells_its_work(deployment)),
+              sells_work(deployment.estimate, deployment.group)),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
       discipline_({options.heartbeat, options.calm, options.probation}),
@@ -118,7 +114,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
   derive_timers(options, deployment, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
   // A sale cannot be cancelled, and the root's estimates do not include the auction.
-  if (!derivation.given("speculate") && sells_its_work(deployment)) options.speculate = false;
+  if (!derivation.given("speculate") && sells_work(deployment.estimate, deployment.group)) options.speculate = false;
   // Calls are usually late because of a rate limit. A copy would wait for the same limit, and be paid for as well.
   if (!derivation.given("speculate") && options.caller) options.speculate = false;
   report_unused_caller(options, deployment, derivation);

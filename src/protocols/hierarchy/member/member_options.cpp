@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/group_stack.hpp"
+
 namespace conclave {
 
 namespace {
@@ -241,8 +243,7 @@ void warn_about_options(const MemberOptions& options, const Deployment& deployme
   if (options.machine) return;  // it replaces the cores of the host
   if (options.all_cores && hosts.host_cores == 1)
     derivation.no_effect("all_cores", "has no effect, because each host has one core");
-  if (!derivation.given("all_cores") && hosts.own_cores > 1 &&
-      !deployment.estimate.options(deployment.group.name, "auctioned"))
+  if (!derivation.given("all_cores") && hosts.own_cores > 1 && !sells_work(deployment.estimate, deployment.group))
     derivation.note(
         "unused_cores", "all_cores",
         fmt::format("is not set, so a worker runs one task at a time, although it has up to {} cores", hosts.own_cores),

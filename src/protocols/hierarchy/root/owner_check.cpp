@@ -2,10 +2,16 @@
 
 #include <algorithm>
 
+#include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/roster.hpp"
 
 namespace conclave {
+
+bool owns_jobs(const Roster& roster, AgentId id) {
+  const Traits& traits = traits_of(ProtocolKind::kName, roster.group_of(id).protocol);
+  return traits.submits_jobs && traits.serves == "jobs";
+}
 
 void OwnerCheck::begin(Duration patience) {
   patience_ = patience;
@@ -13,7 +19,7 @@ void OwnerCheck::begin(Duration patience) {
 }
 
 bool OwnerCheck::passed(const Roster& roster, AgentId owner) const {
-  if (!patience_ || roster.group_of(owner).protocol != "job_owner") return true;
+  if (!patience_ || !owns_jobs(roster, owner)) return true;
   const auto known = owners_.find(owner);
   return known != owners_.end() && known->second.answer;
 }

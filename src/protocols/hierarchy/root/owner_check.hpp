@@ -11,11 +11,14 @@
 
 namespace conclave {
 
+/// True if the agent's protocol submits jobs and serves the work `jobs`. Such an owner must answer a HierarchyJobQuery.
+bool owns_jobs(const Roster& roster, AgentId id);
+
 class OwnerCheck {
  public:
   /// The member has been elected. `patience` is the time before the first repetition of a query.
   void begin(Duration patience);
-  /// True if the owner's jobs may begin. Owners with other protocols than `job_owner` are not asked.
+  /// True if the owner's jobs may begin. Only those for which owns_jobs() holds are asked.
   bool passed(const Roster& roster, AgentId owner) const;
   /// True if the job's owner has said that it has ended.
   bool ended(std::uint64_t job) const;
