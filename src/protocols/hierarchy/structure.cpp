@@ -133,13 +133,13 @@ Shape design(StructureKind kind, std::uint32_t members, std::uint32_t span, cons
 
 Shape design_for_sites(StructureKind kind, const std::vector<std::uint32_t>& members, std::uint32_t span,
                        const ManagerCosts& costs) {
-  struct Place {
+  struct SitePlace {
     bool works;
     std::uint32_t level, site, position;  ///< position within the branch of the site
-    auto operator<=>(const Place&) const = default;
+    auto operator<=>(const SitePlace&) const = default;
   };
   std::vector<Shape> branches;
-  std::vector<Place> places;  // managers first, by level
+  std::vector<SitePlace> places;  // managers first, by level
   for (std::uint32_t site = 0; site < members.size(); site++) {
     const bool led = members[site] >= kSiteLeast;
     branches.push_back(led ? design(kind, members[site], span, costs) : Shape{});
@@ -149,7 +149,7 @@ Shape design_for_sites(StructureKind kind, const std::vector<std::uint32_t>& mem
   std::sort(places.begin(), places.end());
   Shape shape{.kind = kind, .parent = {0}, .level = {0}, .managers = 1, .reason = {}, .site = {0}};
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint32_t> numbers;  // by site and position there
-  for (const Place& place : places) {
+  for (const SitePlace& place : places) {
     const bool below_root = place.level == 1;
     numbers[{place.site, place.position}] = shape.members();
     shape.parent.push_back(below_root ? 0 : numbers.at({place.site, branches[place.site].parent[place.position]}));
