@@ -31,7 +31,9 @@ def graph(tasks):
 
 class StreamTest(CliTest):
     def report(self, document):
-        return self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace", code=OK)
+        report = self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace", code=OK)
+        self.assertEqual(report["work"]["jobs"]["offered"], report["work"]["jobs"]["completed"])
+        return report
 
     def outcome(self, document):
         return self.report(document)["outcome"]["hierarchy"]

@@ -161,7 +161,7 @@ class RootOffice {
                                 const TaskProgress& progress, JobSchedule plan);
   Duration blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
   void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                    const TaskFilter& is_ahead) const;
+                    const TaskProgress& progress, const TaskFilter& is_ahead) const;
 
   // Vacant roles.
   std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes) const;

@@ -154,7 +154,9 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   urgencies.reserve(plan.priorities.size());
   for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
   const auto entry = ledgers_.try_emplace(job.job, offer.owner, offer.job, true_time(view), std::move(urgencies)).first;
-  timetable_->add(entry->second, has_priorities);
+  std::uint64_t first_arrival = offer.arrival;  // an older job may still wait for its owner's answer
+  for (const auto& [id, other] : jobs_) first_arrival = std::min(first_arrival, other.arrival);
+  timetable_->add(entry->second, has_priorities, offer.arrival, first_arrival);
   return plan;
 }
 
@@ -175,7 +177,7 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
     if (online.makespan <= predicted.makespan) predicted = online, plan.workers.clear();
   }
   if (!plan.workers.empty()) timetable_->fix(job.job, std::move(plan), std::move(queue.follows));
-  add_queueing(predicted, ledger, nodes, ahead);
+  add_queueing(predicted, ledger, nodes, progress, ahead);
   if (ledgers_.size() > 1) predicted.upper = {};  // the bound is for a job that has the workers to itself
   return predicted;
 }
@@ -216,13 +218,16 @@ Duration RootOffice::blocking_time(const TaskLedger& ledger, const std::vector<O
 
 /// The forecast knows the backlog of the workers. The tasks that are ahead also need the root's link and processor.
 void RootOffice::add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger,
-                              const std::vector<OrgNode>& nodes, const TaskFilter& is_ahead) const {
+                              const std::vector<OrgNode>& nodes, const TaskProgress& progress,
+                              const TaskFilter& is_ahead) const {
   TaskTotals ahead, own;
   for (const auto& [id, other] : ledgers_)
     for (std::uint32_t task = 0; task < other.job().tasks.size(); task++) {
       if (!other.exists(task) || other.settled(task) || (&other != &ledger && !is_ahead(other, task))) continue;
-      (&other == &ledger ? own : ahead)
-          .add(other.job().tasks[task].kind, other.job().tasks[task].flops, result_bytes(other, task));
+      const JobTask& open = other.job().tasks[task];
+      const auto given = progress.find({id, task});
+      const double flops = static_cast<double>(open.flops) * (given == progress.end() ? 1 : given->second.share_left);
+      (&other == &ledger ? own : ahead).add(open.kind, static_cast<std::uint64_t>(flops), result_bytes(other, task));
     }
   const Duration alone = predicted.makespan;
   const Duration queued =

@@ -43,17 +43,19 @@ void raise_to_order(JobSchedule& schedule, const std::vector<JobTask>& tasks) {
       priorities[before] = std::max(priorities[before], priorities[*task] + 1);
 }
 
-void Timetable::add(const TaskLedger& ledger, bool has_priorities) {
+void Timetable::add(const TaskLedger& ledger, bool has_priorities, std::uint64_t arrival, std::uint64_t first_arrival) {
   if (jobs_.empty()) {
-    arrivals_ = served_ = 0;
+    first_arrival_ = first_arrival;
+    served_ = 0;
     owner_turns_.clear();
   }
   for (auto& [id, other] : jobs_)
     if (other.optional) drop_schedule(other);
   const JobOrder order = order_.value_or(has_priorities ? JobOrder::rank : JobOrder::arrival);
   Job& job = jobs_[ledger.job().job];
-  job.turns = order == JobOrder::fair_share ? fair_turns(ledger)
-                                            : std::vector<std::uint64_t>{order == JobOrder::arrival ? arrivals_++ : 0};
+  job.turns = order == JobOrder::fair_share
+                  ? fair_turns(ledger)
+                  : std::vector<std::uint64_t>{order == JobOrder::arrival ? arrival - first_arrival_ : 0};
 }
 
 /// A turn counts thousands of operations. A created task has its creator's, because its work is not known in advance.

@@ -32,7 +32,8 @@ class Timetable {
   explicit Timetable(std::optional<JobOrder> order) : order_(order) {}
 
   /// Gives the tasks of a job their turns, and drops the optional schedules of the other jobs.
-  void add(const TaskLedger& ledger, bool has_priorities);
+  /// `arrival` numbers the offers, and `first_arrival` is the lowest number of a job that has not ended.
+  void add(const TaskLedger& ledger, bool has_priorities, std::uint64_t arrival, std::uint64_t first_arrival);
   /// Adopts a static schedule. `follows` is its worker_order().
   void fix(std::uint64_t job, JobSchedule schedule, std::vector<std::uint32_t> follows);
   /// The tasks of all jobs are assigned online from now on. take_ready() returns those that were held back.
@@ -69,7 +70,7 @@ class Timetable {
 
   const std::optional<JobOrder> order_;
   std::map<std::uint64_t, Job> jobs_;
-  std::uint64_t arrivals_ = 0;
+  std::uint64_t first_arrival_ = 0;               ///< that has the turn 0
   std::uint64_t served_ = 0;                      ///< the highest turn of a settled task
   std::map<AgentId, std::uint64_t> owner_turns_;  ///< the turn after the last task of each owner
 };

@@ -160,7 +160,10 @@ std::vector<TaskName> Team::held() const {
 std::map<TaskName, Team::Progress> Team::progress(Time now) const {
   std::map<TaskName, Progress> all;
   for (const auto& [agent, report] : reports_)
-    for (const auto& [name, given] : report.given) all[name] = {given.worker, given.left(now) * given.slots};
+    for (const auto& [name, given] : report.given) {
+      const Duration left = given.left(now);
+      all[name] = {given.worker, left * given.slots, left < given.takes ? seconds(left) / seconds(given.takes) : 1};
+    }
   return all;
 }
 

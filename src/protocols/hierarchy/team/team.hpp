@@ -127,7 +127,8 @@ class Team {
   std::vector<TaskName> held() const;
   struct Progress {
     AgentId worker = kNobody;
-    Duration left{};  ///< of one core, for each core that the task reserves
+    Duration left{};        ///< summed over the cores that the task reserves
+    double share_left = 1;  ///< of its work
   };
   /// The estimated progress of the tasks that are given out.
   std::map<TaskName, Progress> progress(Time now) const;
