@@ -155,7 +155,8 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   for (const std::uint64_t priority : plan.priorities) urgencies.emplace_back(static_cast<std::int64_t>(priority));
   const auto entry = ledgers_.try_emplace(job.job, offer.owner, offer.job, true_time(view), std::move(urgencies)).first;
   std::uint64_t first_arrival = offer.arrival;  // an older job may still wait for its owner's answer
-  for (const auto& [id, other] : jobs_) first_arrival = std::min(first_arrival, other.arrival);
+  for (const auto& [id, other] : jobs_)
+    if (!ledgers_.contains(id)) first_arrival = std::min(first_arrival, other.arrival);
   timetable_->add(entry->second, has_priorities, offer.arrival, first_arrival);
   return plan;
 }

@@ -45,17 +45,36 @@ void raise_to_order(JobSchedule& schedule, const std::vector<JobTask>& tasks) {
 
 void Timetable::add(const TaskLedger& ledger, bool has_priorities, std::uint64_t arrival, std::uint64_t first_arrival) {
   if (jobs_.empty()) {
-    first_arrival_ = first_arrival;
     served_ = 0;
     owner_turns_.clear();
   }
   for (auto& [id, other] : jobs_)
     if (other.optional) drop_schedule(other);
-  const JobOrder order = order_.value_or(has_priorities ? JobOrder::rank : JobOrder::arrival);
   Job& job = jobs_[ledger.job().job];
-  job.turns = order == JobOrder::fair_share
-                  ? fair_turns(ledger)
-                  : std::vector<std::uint64_t>{order == JobOrder::arrival ? arrival - first_arrival_ : 0};
+  switch (order_.value_or(has_priorities ? JobOrder::rank : JobOrder::arrival)) {
+    case JobOrder::arrival: job.turns = arrival_turns(ledger, arrival, first_arrival); break;
+    case JobOrder::fair_share: job.turns = fair_turns(ledger); break;
+    case JobOrder::rank: job.turns = {0}; break;
+  }
+}
+
+std::vector<std::uint64_t> Timetable::arrival_turns(const TaskLedger& ledger, std::uint64_t arrival,
+                                                    std::uint64_t first_arrival) {
+  std::vector<std::uint64_t> turns;
+  for (const JobTask& task : ledger.job().tasks) {
+    PriorityClass& same = classes_.try_emplace(details_of(task).priority, PriorityClass{first_arrival}).first->second;
+    same.jobs.insert(ledger.job().job);
+    turns.push_back(arrival - same.first_arrival);
+  }
+  return turns;
+}
+
+void Timetable::forget(std::uint64_t job) {
+  jobs_.erase(job);
+  for (auto each = classes_.begin(); each != classes_.end();) {
+    each->second.jobs.erase(job);
+    each = each->second.jobs.empty() ? classes_.erase(each) : std::next(each);
+  }
 }
 
 /// A turn counts thousands of operations. A created task has its creator's, because its work is not known in advance.

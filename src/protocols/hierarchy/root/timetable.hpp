@@ -1,9 +1,8 @@
 // The root's schedule of all open jobs: the order across jobs, and the static schedules within them.
 //
 // Across jobs, each task has a *turn*, and lower turns go first among the tasks of one priority. In order of arrival,
-// all tasks of a job share one turn. With fair shares, a turn is the task's start tag in fair queueing, with the work
-// of the owner's earlier tasks as its distance from the tag that was served last. Turns restart at 0 when no job is
-// open.
+// a job's tasks of one priority share a turn, which is 0 if no other job has that priority. With fair shares, a turn is
+// the task's start tag in fair queueing: the tag that was served last, plus the work of the owner's earlier tasks.
 //
 // Within a job, a static schedule gives a task its worker. If it has start times, the task also *follows* the one that
 // starts before it on that worker, and is held back until that one has gone to the team.
@@ -32,14 +31,14 @@ class Timetable {
   explicit Timetable(std::optional<JobOrder> order) : order_(order) {}
 
   /// Gives the tasks of a job their turns, and drops the optional schedules of the other jobs.
-  /// `arrival` numbers the offers, and `first_arrival` is the lowest number of a job that has not ended.
+  /// `arrival` numbers the offers, and `first_arrival` is the lowest number of a job that had not begun.
   void add(const TaskLedger& ledger, bool has_priorities, std::uint64_t arrival, std::uint64_t first_arrival);
   /// Adopts a static schedule. `follows` is its worker_order().
   void fix(std::uint64_t job, JobSchedule schedule, std::vector<std::uint32_t> follows);
   /// The tasks of all jobs are assigned online from now on. take_ready() returns those that were held back.
   void drop_schedules();
-  void forget(std::uint64_t job) { jobs_.erase(job); }
-  void clear() { jobs_.clear(); }
+  void forget(std::uint64_t job);
+  void clear() { jobs_.clear(), classes_.clear(); }
 
   // These require that the job has been added.
   std::uint64_t turn(TaskName name) const;
@@ -64,13 +63,21 @@ class Timetable {
     std::vector<std::uint32_t> freed{};      ///< held until now
   };
 
+  /// The open jobs that have tasks of one priority.
+  struct PriorityClass {
+    std::uint64_t first_arrival = 0;  ///< that has the turn 0
+    std::set<std::uint64_t> jobs{};
+  };
+
+  std::vector<std::uint64_t> arrival_turns(const TaskLedger& ledger, std::uint64_t arrival,
+                                           std::uint64_t first_arrival);
   std::vector<std::uint64_t> fair_turns(const TaskLedger& ledger);
   static void pass(Job& job, std::uint32_t task);
   static void drop_schedule(Job& job);
 
   const std::optional<JobOrder> order_;
   std::map<std::uint64_t, Job> jobs_;
-  std::uint64_t first_arrival_ = 0;               ///< that has the turn 0
+  std::map<std::uint32_t, PriorityClass> classes_;
   std::uint64_t served_ = 0;                      ///< the highest turn of a settled task
   std::map<AgentId, std::uint64_t> owner_turns_;  ///< the turn after the last task of each owner
 };
