@@ -16,6 +16,7 @@
 #include "observe/auction/task_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "words/auction/missed.hpp"
+#include "words/auction/task_queued.hpp"
 
 namespace conclave {
 namespace {
@@ -48,6 +49,8 @@ class AuctionProgress final : public Checker {
         due.at = opened->deadline + opened->ends_within;
         due.called = event;
       }
+    } else if (const auto* queued = event.record->as<TaskQueued>()) {
+      due_[{event.agent, queued->task}] = {.at = queued->called_by, .called = event, .put_off = event};
     } else if (const auto* later = event.record->as<TaskPutOff>()) {
       if (const auto due = due_.find({event.agent, later->task}); due != due_.end()) {
         due->second.at = std::max(due->second.at, later->again);

@@ -31,6 +31,7 @@ const bool registered = add_phrases({
     {"task_closed", "closes task {task}"},
     {"task_held", "holds task {task}"},
     {"task_left", "no longer holds task {task}: {reason}"},
+    {"task_queued", "queues task {task} behind others that wait for bidders"},
     {"task_put_off", "postpones task {task}: {reason}"},
 });
 

@@ -12,10 +12,12 @@
 #include <utility>
 
 #include "core/backoff.hpp"
+#include "core/clock.hpp"
 #include "core/distribution.hpp"
 #include "core/estimate.hpp"
 #include "protocols/auction/auctioneer.hpp"
 #include "protocols/auction/waiting_tasks.hpp"
+#include "words/auction/task_queued.hpp"
 
 namespace conclave {
 
@@ -126,6 +128,7 @@ bool Auctioneer::queue_behind_others(const View& view, const std::vector<Auction
     Errand& errand = errands_.at(task.number);
     errand.call_at = enqueue(view.now, errand, {});
     out.set_timer({.name = kCall, .id = task.number}, errand.call_at - view.now);
+    out.emit(TaskQueued{.task = task.number, .called_by = true_time_at(view, errand.call_at)});
   }
   if (!waiting_->turn_is_over(reserving_)) return true;
   if (const WaitingTasks::Next next = waiting_->next(); next.task == tasks.front().number)
@@ -174,8 +177,9 @@ void Auctioneer::note_call_result(const View& view, const Session& ended, Outbox
   result.only_own = !result.awarded && waits_for_workers(ended.states.front()) && lacks_bidder(ended, 0) &&
                     !bidders_were_reserved(view, ended);
   waiting_->note(result);
-  if (ended.ends_before != contracts_ended_) waiting_->note_free_capacity();
-  if (!had_bids && !result.outdated && !result.only_own && waiting_->size() > 0)
+  if (ended.ends_before != contracts_ended_)
+    waiting_->note_free_capacity();
+  else if (!had_bids && !result.outdated && !result.only_own && waiting_->size() > 0)
     blocked_calls_ = std::min(blocked_calls_ + 1, kBlockedDoublingsMax);
   schedule_turn(view, view.peers.count > 1, out);
 }
@@ -183,6 +187,7 @@ void Auctioneer::note_call_result(const View& view, const Session& ended, Outbox
 /// A bidder may have room now.
 void Auctioneer::note_free_capacity(const View& view, Outbox& out) {
   contracts_ended_++;
+  blocked_calls_ = 0;
   waiting_->note_free_capacity();
   schedule_turn(view, false, out);
 }

@@ -6,11 +6,11 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/roster.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/commit_estimate.hpp"
-#include "words/consensus/configured.hpp"
 
 namespace conclave {
 
@@ -164,11 +164,7 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
 /// A window that the user set may be meant to exclude slow bidders, so this is a note.
 void report_thinking(const AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
                      Derivation& derivation) {
-  Duration longest{};
-  for (const std::string& name : options.bidders.names)
-    if (const Group* group = deployment.roster.find(name))
-      longest =
-          std::max(longest, configured_option<Duration>(deployment.estimate, *group, "thinking").value_or(Duration()));
+  const Duration longest = longest_thinking(options, deployment.estimate);
   const Duration window = options.bidding_most(), needed = rounded_up(longest + path.round_trip());
   if (longest == Duration() || window >= longest + path.round_trip()) return;
   const std::string problem = fmt::format(
@@ -203,12 +199,8 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
 
 Duration longest_thinking(const AuctioneerOptions& options, const NetworkEstimate& estimate) {
   Duration longest{};
-  for (const std::string& group : options.bidders.names) {
-    const Value* bidder = estimate.options(group, "bidder");
-    const Value* thinking = bidder && bidder->is_map() ? bidder->find("thinking") : nullptr;
-    Diagnostics already_checked;
-    if (thinking) longest = std::max(longest, ParamType<Duration>::read(*thinking, already_checked).value_or(longest));
-  }
+  for (const std::string& group : options.bidders.names)
+    longest = std::max(longest, option_in<Duration>(estimate.options(group, "bidder"), "thinking").value_or(longest));
   return longest;
 }
 

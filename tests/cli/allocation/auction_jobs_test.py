@@ -6,6 +6,7 @@ import random
 import unittest
 
 from auction_faults_test import AuctionTest, auction
+from support import CHECK_FAILED
 
 
 class Waste(AuctionTest):
@@ -75,7 +76,7 @@ class Waiting(AuctionTest):
         rng, arrivals = random.Random(1), [0.0]
         while len(arrivals) < 20:
             arrivals.append(round(arrivals[-1] + 0.5 + rng.expovariate(1 / 5), 3))
-        self.write("arrivals.csv", "time\n" + "".join(f"{at}\n" for at in arrivals))
+        self.write("arrivals.csv", "time (s)\n" + "".join(f"{at}\n" for at in arrivals))
         free, expected = [0.0] * 3, []
         for at in arrivals:
             expected.append(max(at, heapq.heappop(free)) + 20)
@@ -83,8 +84,9 @@ class Waiting(AuctionTest):
         for mechanism in self.MECHANISMS:
             for option, due in self.PATIENCE:
                 with self.subTest(mechanism, due=due):
-                    ends = self.ends(auction(f"mechanism: {mechanism}, {option}", workload="replay: { file: arrivals.csv }", bidders=3,
-                                             task="operations: 20Gf" + due, checks="auction_holders, auction_progress"))
+                    ends = self.ends(auction(f"mechanism: {mechanism}, {option}", workload="replay: { file: arrivals.csv }",
+                                             bidders=3, task="operations: 20Gf" + due,
+                                             checks="auction_holders, auction_progress"))
                     self.assertEqual(sorted(ends), ends)
                     for ideal, end in zip(expected, ends, strict=True):  # a bidder serves 7 tasks, and each may cost two calls
                         self.assertTrue(ideal < end < ideal + 7 * 0.21, (ideal, end))
@@ -105,7 +107,8 @@ class Waiting(AuctionTest):
     def test_an_idle_bidder_gets_a_task_that_waits_behind_others(self):
         costs = json.dumps([["long", "short"], [10, None], [None, 10]])
         tasks = " }, { ".join(["name: long, operations: 50Gf"] * 3 + ["name: short, operations: 1Gf"])
-        ends = self.ends(auction("busy_wait: 1h", workload="requests: 4, every: 1s", bidders=2, task=tasks, bidder=f"costs: {costs}"))
+        ends = self.ends(auction("busy_wait: 1h", workload="requests: 4, every: 1s", bidders=2, task=tasks,
+                                 bidder=f"costs: {costs}"))
         self.assertLess(ends[3], 4.5)
         self.assertEqual([50, 100, 150], [int(end) for end in ends[:3]])
 
@@ -114,6 +117,11 @@ class Waiting(AuctionTest):
         result = self.simulate(text)["outcome"]["auction"]
         self.assertEqual(50, result["done"])
         self.assertLess(result["auctions_total"], 5 * 50)
+
+    def test_tasks_that_wait_for_their_first_call_are_not_done(self):
+        text = auction("busy_wait: 1h", workload="requests: 100, every: 1s", bidders=1, task="operations: 9Gf",
+                       checks="{ auction_progress: { done: 50% } }")
+        self.assertIn("only 21 of 100 tasks were done", json.dumps(self.simulate(text, CHECK_FAILED)))
 
     def test_a_backlog_is_called_in_parallel_if_bidders_have_room(self):
         text = auction("mechanism: confirmed_contract_net, busy_wait: 1h", workload="requests: 200, every: 1ms", bidders=20,

@@ -106,10 +106,11 @@ class Scores(AuctionTest):
 
     def arrival(self, at, distance):
         """The robot at the place of two tasks of 100 s has begun the first when the second arrives."""
-        self.write("arrival.csv", f"time\n{at}\n")
+        self.write("arrival.csv", f"time (s)\n{at}\n")
         options = (f"tasks: [{{ x: 0, y: 0, operations: 100Gf }}], members: [{{ x: 0, y: 0 }}, {{ x: {distance}, y: 0 }}], "
                    "costs: [[0], [0]], travel: tour, crossing: 1s, half_life: 60s")
-        return self.simulate(robots(2, options, "workload: { replay: { file: arrival.csv } }", stop_at="5min"))["outcome"]["bundles"]
+        text = robots(2, options, "workload: { replay: { file: arrival.csv } }", stop_at="5min")
+        return self.simulate(text)["outcome"]["bundles"]
 
     def test_the_backlog_of_a_busy_robot_counts(self):
         for at, distance, tasks, delay in ((10, 30, [1, 1], 30), (80, 30, [2, 0], 20)):

@@ -9,7 +9,8 @@ CHECKS = ["auction_holders", "auction_progress", "auction_payments"]
 
 
 def owner(job, name="owner", start="0s"):
-    return {"group": name, "count": 1, "stack": ["job_owner"], "job_owner": {"job": job}, "workload": {"requests": 1, "start": start}}
+    return {"group": name, "count": 1, "stack": ["job_owner"], "job_owner": {"job": job},
+            "workload": {"requests": 1, "start": start}}
 
 
 class PipelineTest(AuctionTest):
@@ -90,7 +91,8 @@ class Priorities(PipelineTest):
         for capacity in 1, 5:  # it queues at the leader, or at the contractor
             for priority, seconds in (0, 40), (1, 10):
                 with self.subTest(capacity=capacity, priority=priority):
-                    owners = [owner({"tasks": 4, "work": "10Gf"}), owner({"tasks": 1, "work": "1Gf", "priority": priority}, "urgent", "1s")]
+                    owners = [owner({"tasks": 4, "work": "10Gf"}),
+                              owner({"tasks": 1, "work": "1Gf", "priority": priority}, "urgent", "1s")]
                     report = self.pipeline(owners, bidder={"capacity": capacity}, leader_cores=5, tasks=[{"within": "5min"}])
                     self.assertAlmostEqual(seconds + 0.5, report["outcome"]["hierarchy"]["jobs"][1]["latency_ns"] / 1e9, delta=0.5)
 
