@@ -105,7 +105,7 @@ class Waiting(AuctionTest):
                 self.assert_work(self.simulate(text), 6, 6)
 
     def test_an_idle_bidder_gets_a_task_that_waits_behind_others(self):
-        costs = json.dumps([["long", "short"], [10, None], [None, 10]])
+        costs = json.dumps([["long", "short"], [10, "-"], ["-", 10]])
         tasks = " }, { ".join(["name: long, operations: 50Gf"] * 3 + ["name: short, operations: 1Gf"])
         ends = self.ends(auction("busy_wait: 1h", workload="requests: 4, every: 1s", bidders=2, task=tasks,
                                  bidder=f"costs: {costs}"))
@@ -178,7 +178,8 @@ class Thinking(AuctionTest):
     def test_the_default_window_waits_for_the_slowest_bidder(self):
         for mechanism, gap in ("first_price", 0), ("bertsekas", 0.002):
             with self.subTest(mechanism):
-                text = auction(f"mechanism: {mechanism}", workload="requests: 5, every: 5s", bidder="thinking: 300ms")
+                text = auction(f"mechanism: {mechanism}", workload="requests: 5, every: 5s", bidder="thinking: 300ms",
+                               checks="auction_bids")
                 result = self.simulate(text)["outcome"]["auction"]
                 self.assertEqual((5, 5, 0), (result["done"], result["auctions_total"], result["bids_late"]))
                 self.assertLessEqual(result["gap"], gap)

@@ -14,7 +14,8 @@ def owner(job, name="owner", start="0s"):
 
 
 class PipelineTest(AuctionTest):
-    def pipeline(self, owners, contractor_cores=(1,), megabits=1000, bidder=None, leader_cores=1, **auctioneer):
+    def pipeline(self, owners, contractor_cores=(1,), megabits=1000, bidder=None, leader_cores=1, checks=CHECKS,
+                 **auctioneer):
         """One leader below a root. The contractors' hosts have these cores, and links of `megabits`."""
         hosts = [(1, 10000)] * (2 + len(owners)) + [(cores, megabits) for cores in contractor_cores]
         self.write("hosts.xml", '<?xml version="1.0"?><!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">'
@@ -25,7 +26,7 @@ class PipelineTest(AuctionTest):
                    + "</zone></platform>")
         member = {"heartbeat": "1s", "all_cores": True, "machine": {"cores": leader_cores, "speed": "1Gf"}}
         return self.simulate(json.dumps({
-            "seed": 1, "platform": {"file": "hosts.xml"}, "stop_at": "10min", "checks": CHECKS,
+            "seed": 1, "platform": {"file": "hosts.xml"}, "stop_at": "10min", "checks": checks,
             "agents": [{"group": "member", "count": 2, "stack": ["auctioned", "hierarchy_member"], "hierarchy_member": member,
                         "auctioned": {"auctioneer": {"bidders": "contractor", **auctioneer}}}, *owners,
                        {"group": "contractor", "count": len(contractor_cores), "stack": ["bidder"], "bidder": bidder or {}}]}))
@@ -48,7 +49,9 @@ class Data(PipelineTest):
     def test_transfers_that_share_a_link_do_not_time_out(self):
         job = {"tasks": 4, "work": "1Gf", "bytes": "100MB"}
         report = self.pipeline([owner(job)], (4,), 8, {"capacity": 4}, leader_cores=4)
-        self.assertAlmostEqual(401.4, self.makespan(report), delta=0.4)
+        result = report["outcome"]["auction"]
+        self.assertEqual((4, 4), (result["done"], result["contract_ends"]["fulfilled"]))
+        self.assertAlmostEqual(0.1 + 1 + 400, result["waste"]["makespan_ns"] / 1e9, delta=0.1)
 
     def test_sizes_of_the_auctioneer_replace_those_of_the_job(self):
         report = self.pipeline([owner(self.CHAIN)], megabits=8, tasks=[{"input": "1MB", "result": "2MB"}])
@@ -73,7 +76,7 @@ class Resources(PipelineTest):
                 self.assertEqual(0, report["outcome"]["auction"]["gap"])
 
     def test_a_task_fails_if_no_contractor_has_its_cores(self):
-        report = self.pipeline([owner({"tasks": 1, "cores": 4})], (2,), leader_cores=4)
+        report = self.pipeline([owner({"tasks": 1, "cores": 4})], (2,), leader_cores=4, checks=["auction_progress"])
         self.assert_work(report, 1, 0, 1, kind="job_tasks")
         self.assert_cause(report, "no bidder that is able to do the work")
 
