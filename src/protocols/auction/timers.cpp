@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/roster.hpp"
 #include "words/auction/messages.hpp"
@@ -198,12 +199,8 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
 
 Duration longest_thinking(const AuctioneerOptions& options, const NetworkEstimate& estimate) {
   Duration longest{};
-  for (const std::string& group : options.bidders.names) {
-    const Value* bidder = estimate.options(group, "bidder");
-    const Value* thinking = bidder && bidder->is_map() ? bidder->find("thinking") : nullptr;
-    Diagnostics already_checked;
-    if (thinking) longest = std::max(longest, ParamType<Duration>::read(*thinking, already_checked).value_or(longest));
-  }
+  for (const std::string& group : options.bidders.names)
+    longest = std::max(longest, option_in<Duration>(estimate.options(group, "bidder"), "thinking").value_or(longest));
   return longest;
 }
 
