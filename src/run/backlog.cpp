@@ -95,9 +95,9 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
 }  // namespace
 
 BacklogTrend backlog_trend(const WorkAccount& account, Time end) {
-  const TimeWindow offers = account.offer_period(end);
+  TimeWindow offers = account.offer_period(end);
   Duration worst{};
-  Time last = offers.until, oldest_open = kNever;
+  Time last = offers.from, oldest_open = kNever;
   std::int64_t units = 0;
   account.each(end, [&](const WorkUnit& unit) {
     units++;
@@ -106,11 +106,13 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end) {
     worst = std::max(worst, unit.ended - unit.offered);
     last = std::max(last, unit.ended);
   });
+  // After the last completion the system has stalled, which says nothing about its capacity.
+  offers.until = std::min(offers.until, last);
   // An open unit that is much older than any latency is lost or stuck, and waits in no queue.
   const Duration usual = 2 * worst;
   BacklogTrend trend{.loaded = last - offers.from};
   const bool has_period = offers.until > offers.from && units >= kOfferingStepsLeast;
-  const auto steps = has_period ? backlog_steps(account, end, offers, end - usual) : std::vector<BacklogStep>();
+  const auto steps = has_period ? backlog_steps(account, end, offers, last - usual) : std::vector<BacklogStep>();
   if (has_enough_offers(steps)) {
     const double whole = steady_rise(steps), second_half = steady_rise(std::span(steps).last(kBacklogSteps / 2));
     trend.saturated = (whole > 0 || second_half > 0) && later_units_took_longer(steps);
@@ -118,9 +120,11 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end) {
     if (*trend.saturated)
       trend.growth_per_s = (whole > 0 ? whole : 2 * second_half) / (0.75 * seconds(offers.until - offers.from));
   }
-  if (oldest_open != kNever)
-    trend.only_in_flight = trend.saturated != true && worst > Duration::zero() &&
-                           end - oldest_open <= std::min(usual, (end - offers.from) / 4);
+  if (oldest_open == kNever) return trend;
+  // A few events without a workload, such as failures to detect, have no usual number in flight.
+  const bool is_flow = trend.saturated ? !*trend.saturated : account.kind().declared.has_value();
+  trend.only_in_flight =
+      is_flow && worst > Duration::zero() && end - oldest_open <= std::min(usual, (end - offers.from) / 4);
   return trend;
 }
 

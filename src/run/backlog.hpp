@@ -13,7 +13,7 @@ struct BacklogTrend {
   /// Nothing if work was offered at too few instants to tell.
   std::optional<bool> saturated{};
   double growth_per_s = 0;  ///< in units, over the part of the period in which it grew; 0 unless saturated
-  /// From the start of the offers until their end or the last completion.
+  /// From the start of the offers until the last completion.
   Duration loaded{};
   /// The open units are those that a sound run has in flight at any time.
   bool only_in_flight = true;

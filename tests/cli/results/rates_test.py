@@ -135,6 +135,11 @@ class Saturation(LedgerTest):
         scenario["agents"][0]["workload"]["profile"] = [{"for": "10s", "factor": 1}, {"for": "10s", "factor": 3}]
         self.assertTrue(self.timing(scenario)["saturated"])
 
+    def test_an_overload_that_ends_in_a_crash_is_saturation(self):
+        crash = {"behaviour": "crash", "agents": "sink", "at": "7s"}
+        for load, saturated in ((0.5, False), (1.3, True)):
+            self.assertIs(saturated, self.timing(queue(load, round(1000 * load), stop_at="1min", faults=[crash]))["saturated"])
+
     def test_few_offers_give_no_answer(self):
         self.assertIsNone(self.timing(queue(3, 5, stop_at="1h"))["saturated"])
 
