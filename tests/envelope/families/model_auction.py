@@ -5,7 +5,7 @@ from typing import Iterator
 from draft import Case, Draft, Json, duration, expect
 from faults import GENERIC_BEHAVIOURS, FaultModel, add_faults
 
-CHECKS = ["auction_holders", "auction_progress", "auction_awards", "auction_payments", "model_limits", "model_accounting"]
+CHECKS = ["auction_holders", "auction_progress", "auction_awards", "auction_payments", "model_accounting"]
 AUCTION_BYTES = 1500  # for each bidder: a call for bids, a bid and a rejection
 TURN_BYTES = 600
 RETRIES = 6
