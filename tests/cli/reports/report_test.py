@@ -186,6 +186,7 @@ metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
         for text in ("far: the points are not paired", "ruled: 0 of 1 points reached ±5%"):
             self.assertIn(text, self.text("body"))
         self.assertIn("mac", self.rows("notes")[0]["note"])
+        self.assertEqual("no_effect", self.rows("notes")[0]["kind"])
 
     def test_names_the_failed_checks_and_warnings_of_each_run(self):
         self.write("rtt.csv", ";a;b\na;1;1,280\n")

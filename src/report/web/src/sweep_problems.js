@@ -10,12 +10,12 @@ export function failuresOf(result) {
   return result.failed_checks.length ? result.failed_checks : [["a check (its name was not recorded)", ""]];
 }
 
-/** A row for each cause. `causes(result)` lists [cause, detail, name] for one run; the name is the cause by default. */
+/** A row for each cause. `causes(result)` lists [cause, detail, label, kind] for one run; the label is the cause by default. */
 function summary(sweep, title, causes, name) {
   const groups = new Map();
   for (const run of sweep.runs) {
-    for (const [cause, detail, label = cause] of new Map(causes(run.result).map((entry) => [entry[0], entry])).values()) {
-      if (!groups.has(cause)) groups.set(cause, { label, detail, runs: [] });
+    for (const [cause, detail, label = cause, kind] of new Map(causes(run.result).map((entry) => [entry[0], entry])).values()) {
+      if (!groups.has(cause)) groups.set(cause, { label, kind, detail, runs: [] });
       groups.get(cause).runs.push(run);
     }
   }
@@ -23,6 +23,7 @@ function summary(sweep, title, causes, name) {
   const command = h("div", {});
   return rows.length > 0 && [command, table([
     { name: title, value: (group) => group.label },
+    ...(rows.some((group) => group.kind) ? [{ name: "kind", value: (group) => group.kind }] : []),
     { name: "runs", value: (group) => group.runs.length },
     { name: "points", value: (group) => new Set(group.runs.map((run) => run.point)).size },
     ...(rows.some((group) => group.detail) ? [{ name: "detail of the first run", value: (group) => group.detail }] : []),
@@ -55,11 +56,12 @@ function byRun(sweep) {
 
 /** The sections; each is false if it would be empty. */
 export function problemSections(sweep) {
+  const byTopic = (topics) => topics.map(([key, text, kind]) => [key, "", text, kind]);
   const titled = (title, content) => content && section(title, content);
   return {
     failures: titled('Failures', summary(sweep, 'failed check or status', failuresOf, 'failures')),
-    warnings: titled('Warnings', summary(sweep, 'warning', (result) => result.warning_topics, 'warnings')),
-    notes: titled('Notes', summary(sweep, 'note', (result) => result.note_topics, 'notes')),
+    warnings: titled('Warnings', summary(sweep, 'warning', (result) => byTopic(result.warning_topics), 'warnings')),
+    notes: titled('Notes', summary(sweep, 'note', (result) => byTopic(result.note_topics), 'notes')),
     runs: titled('Runs with failures or warnings', byRun(sweep)),
   };
 }
