@@ -194,6 +194,7 @@ bool looks_like_measurement(const std::string& title, const std::string& cell) {
                         "runtime",  "walltime",  "elapsed", "ttft",       "rate",   "speed", "bw",     "bandwidth",
                         "capacity", "bitrate",   "size",    "throughput", "memory", "bytes", "tokens", "maxwalltime"}))
     return true;
+  if (title_key(title) == "success" || title_key(title) == "usage" || title_key(title) == "usagedetails") return true;
   if (title_has(title, {"token"}) && title_has(title, {"count"})) return true;
   const std::optional<WrittenNumber> number = scan_number(cell);
   for (const QuantityKind kind : {QuantityKind::duration, QuantityKind::size, QuantityKind::bandwidth}) {

@@ -9,7 +9,7 @@ namespace conclave {
 namespace {
 
 /// The Internet Topology Zoo gives each bandwidth three times.
-constexpr std::string_view kRedundantEdgeTitles[] = {"LinkSpeed", "LinkSpeedUnits", "LinkLabel"};
+constexpr std::string_view kRedundantEdgeTitles[] = {"LinkSpeed", "LinkSpeedUnits", "LinkLabel", "LinkNote"};
 
 }  // namespace
 

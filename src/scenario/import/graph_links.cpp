@@ -62,6 +62,9 @@ class GraphLinksBuilder {
       notes.emplace_back("`latency_per_km` has no effect: each edge has a latency, or a node without coordinates");
     if (by_default_ > 0 && (times || defaults_.latency_per_km))
       notes.push_back(fmt::format("{} of {} edges take the platform's `latency`", by_default_, graph_.edges.size()));
+    if (without_bandwidth_ > 0 && values_.table().find(EdgeField::bandwidth))
+      notes.push_back(
+          fmt::format("{} of {} edges take the platform's `edge_bandwidth`", without_bandwidth_, graph_.edges.size()));
   }
 
   std::optional<Duration> latency_of_distance(const SheetRow& row) {
@@ -83,7 +86,9 @@ class GraphLinksBuilder {
     if (!latency)
       throw TableError(fmt::format("line {}: the edge has no latency{}; give the platform a `latency` for such edges",
                                    row.line, defaults_.latency_per_km ? ", and a node without coordinates" : ""));
-    const Bandwidth bandwidth = values_.bandwidth(index).value_or(defaults_.bandwidth);
+    const std::optional<Bandwidth> given = values_.bandwidth(index);
+    without_bandwidth_ += !given;
+    const Bandwidth bandwidth = given.value_or(defaults_.bandwidth);
     if (bandwidth.bits_per_second < 8)
       throw TableError(
           fmt::format("line {}: the edge has a bandwidth of {}; expected at least 8bps", row.line, text(bandwidth)));
@@ -100,7 +105,9 @@ class GraphLinksBuilder {
       out_.report.notes.push_back(
           fmt::format("line {}: of several edges from `{}` to `{}`, the one with the lowest latency is used", row.line,
                       graph_.nodes[edge.from].label, graph_.nodes[edge.to].label));
-    if (!known || direction.latency < known->latency) known = direction;
+    if (!known || direction.latency < known->latency ||
+        (direction.latency == known->latency && direction.bandwidth.bits_per_second > known->bandwidth.bits_per_second))
+      known = direction;
   }
 
   const GraphFile& graph_;
@@ -112,6 +119,7 @@ class GraphLinksBuilder {
   std::map<std::string, NodePosition> positions_;
   std::size_t by_distance_ = 0, by_default_ = 0;  ///< edges whose latency comes from there
   std::map<std::array<std::uint32_t, 2>, std::array<std::optional<GraphLink::Direction>, 2>> directions_;
+  std::size_t without_bandwidth_ = 0;
   bool noted_parallel_ = false;
 };
 

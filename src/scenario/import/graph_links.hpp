@@ -39,7 +39,7 @@ struct GraphLinkDefaults {
 };
 
 /// An edge that is listed in one direction has the same values in the other. Of several rows for one direction, the one
-/// with the lowest latency counts. Loops are left out. Throws TableError.
+/// with the lowest latency counts, and then the one with the highest bandwidth. Loops are left out. Throws TableError.
 GraphLinks graph_links(const GraphFile& graph, const GraphColumns& columns, const GraphLinkDefaults& defaults);
 
 }  // namespace conclave

@@ -233,7 +233,7 @@ bool SheetRow::is_comment() const {
 
 SheetRow Sheet::uncommented(SheetRow row) const {
   row.cells[0] = trimmed(std::string_view(row.cells[0]).substr(1));
-  if (separator == ' ' && row.cells[0].empty()) row.cells.erase(row.cells.begin());
+  if (separator == ' ' && (row.cells[0].empty() || row.cells[0] == "Fields:")) row.cells.erase(row.cells.begin());
   return row;
 }
 

@@ -31,7 +31,7 @@ struct Sheet {
   char separator = ',';        ///< a space stands for any run of spaces
   std::vector<SheetRow> rows;  ///< empty rows are omitted
 
-  /// A comment row without its `#`. `numpy.savetxt` writes its header as a comment.
+  /// A comment row without its `#`. `numpy.savetxt` and the W3C log format (`#Fields:`) write their header as one.
   SheetRow uncommented(SheetRow row) const;
 };
 

@@ -106,7 +106,7 @@ bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& gr
   } catch (const TableError& error) {
     draft.diagnostics.error(at, fmt::format("{}: {}", replay.file, error.what()));
   }
-  if (replay.table.models.size() > 1 && !reads_of_workload(group, "workload.models"))
+  if (!replay.table.models.empty() && !reads_of_workload(group, "workload.models"))
     report.notes.push_back(
         fmt::format("`{}` does not use the models of the rows ({}); `model` in `replay` selects the rows of one",
                     group.stack.back(), listed_names(replay.table.models)));

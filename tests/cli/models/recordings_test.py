@@ -171,7 +171,7 @@ class Formats(RecordingTest):
     def test_tokens_that_are_written_to_the_cache_are_input(self):
         usage = {"input_tokens": 10, "cache_read_input_tokens": 5000, "cache_creation_input_tokens": 20, "output_tokens": 50}
         self.assertEqual({(500 * MS, 5030, 5000, 50)}, self.served(json.dumps({"latency_ms": 500, "usage": usage})))
-        self.assert_noted("20 tokens of `cache_creation_input_tokens` count as plain input tokens")
+        self.assert_noted("20 tokens of `usage.cache_creation_input_tokens` count as plain input tokens")
         self.assertIn("line 1, column 78: found `many`",
                       self.rejection(json.dumps({"latency_ms": 500, "usage": {**usage, "cache_read_input_tokens": "many"}})))
 

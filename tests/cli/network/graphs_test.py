@@ -172,9 +172,10 @@ agents:
 stop_at: 10s
 """)
         for model, title in (("message", "bandwidth_mbps"), ("flow", "bandwidth_mbps"), ("message", "capacity_mbps")):
-            self.write("graph", f"from,to,latency_ms,{title}\na,b,10,80\nb,d,10,8\na,c,5,800\nc,d,50,800\n")
-            latency = self.run_json(scenario, "--set", f"network.model={model}")["metrics"]["latency_ns"]["max"]
-            self.assertEqual(1020, latency // 1_000_000, model)
+            self.write("graph", f"from,to,latency_ms,{title}\na,b,10,80\nb,d,10,1\nb,d,10,8\na,c,5,800\nc,d,50,\n")
+            report = self.run_json(scenario, "--set", f"network.model={model}")
+            self.assertEqual(1020, report["metrics"]["latency_ns"]["max"] // 1_000_000, model)
+            self.assertIn("graph: 1 of 5 edges take the platform's `edge_bandwidth`", report["notes"])
 
 
 class RoundTripRows(CliTest):

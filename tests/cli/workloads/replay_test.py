@@ -34,6 +34,8 @@ SAME_TIMES = {
     "ISO without separators": "time\n20231231T235900Z\n20231231T235901.5Z\n20240101T010002+0100\n",
     "access log": "".join(f'10.0.0.1 - ada [04/Mar/2024:10:{time} +0100] "GET /a,b HTTP/1.1" 200 {size} "-" "x; y"\n'
                           for time, size in (("00:00", 5), ("00:01.5", "-"), ("01:02", 7))),
+    "W3C log": "#Version: 1.0\n#Fields: date time cs-method sc-status\n" + "".join(
+        f"2024-03-04 10:{time} GET 200\n" for time in ("00:00", "00:01.5", "01:02")),
     "response times": "date,time_ms\n2024-03-04 10:00:00,120\n2024-03-04 10:00:01.5,20\n2024-03-04 10:01:02,45\n",
     "finer than the dates": "date,time_ms\n2024-03-04 10:00:00,0\n2024-03-04 10:00:01,1500\n2024-03-04 10:01:02,62000\n",
     "time of day": "time\n9:59:00\n09:59:01.500\n10:00:02\n",

@@ -14,7 +14,8 @@ namespace {
 
 /// Sums, limits and figures that follow from the fields. LLMPerf's `inter_token_latency_s` is not a time per token: the
 /// sum that it divides by the output tokens begins with the time to the first token.
-constexpr std::string_view kRedundantCallTitles[] = {"total_tokens", "token_count.total", "max_tokens",
+constexpr std::string_view kRedundantCallTitles[] = {"span.start_time",       "total_tokens",
+                                                     "token_count.total",     "max_tokens",
                                                      "inter_token_latency_s", "request_output_throughput_token_per_s"};
 
 bool is_any_word(std::string_view word, std::initializer_list<std::string_view> words) {

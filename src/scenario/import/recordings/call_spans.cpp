@@ -168,6 +168,8 @@ class SpanReceiver final : public JsonRecordReceiver {
     std::vector<std::string> operations;
     for (const auto& [name, count] : skipped_operations_) operations.push_back(fmt::format("{} `{}`", count, name));
     const std::string among = operations.empty() ? "" : fmt::format(" (among them {})", join_text(operations, ", "));
+    if (rows_.size() == 0 && unfinished_ > 0)
+      throw TableError(fmt::format("none of the {} calls has an `endTime`", unfinished_));
     if (rows_.size() == 0)
       throw TableError(
           fmt::format("none of the {} spans{} is a model call; expected `gen_ai.operation.name` with `chat`, "
