@@ -38,9 +38,14 @@ std::optional<std::size_t> find_chosen_column(const SheetRow& header, const std:
   return std::nullopt;
 }
 
+/// `Source:` begins a footnote.
+std::string edge_title_key(const std::string& cell) {
+  return cell.ends_with(':') ? "" : title_key(cell);
+}
+
 std::optional<std::size_t> edge_column(const SheetRow& header, std::span<const std::string_view> titles) {
   for (std::size_t column = 0; column < header.cells.size(); column++)
-    if (std::find(titles.begin(), titles.end(), title_key(header.cells[column])) != titles.end()) return column;
+    if (std::find(titles.begin(), titles.end(), edge_title_key(header.cells[column])) != titles.end()) return column;
   return std::nullopt;
 }
 
@@ -61,7 +66,7 @@ std::optional<EdgeEnds> paired_ends(const SheetRow& header) {
   std::vector<std::string> titles;
   for (const std::string& cell : header.cells) {
     if (titles.size() == kEdgeTitlesMax) break;
-    titles.push_back(scan_number(cell) || is_agent_name(cell) ? "" : title_key(cell));
+    titles.push_back(scan_number(cell) || is_agent_name(cell) ? "" : edge_title_key(cell));
   }
   for (const auto& [source, target] : kEdgeTitlePairs) {
     for (std::size_t column = 0; column < titles.size(); column++) {

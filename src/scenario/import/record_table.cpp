@@ -53,16 +53,21 @@ std::optional<Value> read_record(Table& table, std::size_t row, std::size_t keys
 
 /// Every key changes the result, so a misspelt one is an error. `within_limit` was probably meant as a key too.
 void check_other_titles(const Table& table, std::span<const Column> columns, const TableMessages& messages) {
+  constexpr std::size_t kSuggestedLengthMin = 4;  // a shorter title is near to any short key
+  std::vector<std::string> names;
+  names.reserve(columns.size());
+  for (const Column& column : columns) names.push_back(column.name);
   for (const TableRows::Other& other : table.unread()) {
     if (!match_title(columns, other.title).empty()) continue;
+    std::string title = folded(split_title(other.title).name);
+    std::ranges::replace_if(
+        title, [](char c) { return c == ' ' || c == '-'; }, '_');
+    const std::string near = title.size() < kSuggestedLengthMin ? "" : nearest(title, names);
+    if (!near.empty())
+      messages.error(
+          {other.at, fmt::format("unknown column `{}`", other.title), fmt::format("did you mean `{}`?", near)});
     for (std::size_t key = 0; key < columns.size(); key++) {
-      const std::string& name = columns[key].name;
-      if (!near_title(columns[key], other.title).empty()) {
-        messages.error(
-            {other.at, fmt::format("unknown column `{}`", other.title), fmt::format("did you mean `{}`?", name)});
-        break;
-      }
-      const std::string title = folded(other.title);
+      const std::string& name = names[key];
       if (!table.find(key) && title.size() > name.size() && title.starts_with(name) && !is_letter(title[name.size()]))
         messages.report.warnings.push_back(fmt::format(
             "line {}: the column `{}` is ignored; to use it as `{}`, give it that title, with any unit in brackets",

@@ -97,7 +97,7 @@ bool is_units_row(const SheetRow& row, const SheetRow& header, std::span<const C
   const std::string& first = row.cell(0);
   const bool labelled =
       first.empty() || (!is_missing(first) && is_units_label(first)) || split_title(first).name.empty();
-  bool has_unit = false;
+  bool has_unit = labelled && std::ranges::all_of(row.cells, is_units_label);  // `-` stands for no unit
   for (std::size_t i = 0; i < header.cells.size(); i++) {
     const std::string& cell = row.cell(i);
     const std::string unit = unit_in_cell(cell);

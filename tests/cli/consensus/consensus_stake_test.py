@@ -153,7 +153,7 @@ class Forms(StakeTest):
         tables = ["rank,name,Voting Power\n1,a,1000.5\n2,b,20\n3,c,0\n",
                   "\ufeffValidators\r\n\r\nName;Stake (ATOM);Fee\r\na;1.000,50;5\r\nb;20;5\r\n# c is jailed\r\nc;0;7\r\n",
                   'name,stake\na,"1,000.5 SOL"\nb,20 SOL\nc,0\n', "1000.5\n20\n0\n", "# id stake\n1 1.0005e3\n2 2e1\n3 0\n",
-                  "name,stake\nunit,SOL\na,1000.5\nb,20\nc,0\n"]
+                  "name,stake\nunit,SOL\na,1000.5\nb,20\nc,0\n", "name,stake\n,-\na,1000.5\nb,20\nc,0\n"]
         for table in tables:
             with self.subTest(table):
                 self.write("v.csv", table.encode())
