@@ -138,13 +138,15 @@ class Workflow(CliTest):
         self.assertEqual([5] * 4, self.four_tasks({"machines": ["fast"]}, machine=machine))
         self.assertEqual([2] * 4, self.four_tasks({"machines": ["fast"]}, job + "speed=1Gf", machine=machine))
         dax = ('<adag><executable name="p"><profile namespace="pegasus" key="runtime">2</profile>'
-               '<profile namespace="pegasus" key="cores">4</profile></executable><job id="a" name="p"/><job id="b" name="p"/></adag>')
+               '<profile namespace="pegasus" key="cores">4</profile></executable>'
+               '<job id="a" name="p"/><job id="b" name="p"/></adag>')
         self.assertEqual([2, 4], self.ends(dax, job + "speed=1Gf"))
 
     def test_sizes_from_every_place_in_dax(self):
         job, warnings = self.job("""<adag><file name="listed"><metadata key="size">1</metadata></file>
             <job id="a" runtime="0.1"><uses name="listed" link="output"/><uses name="sized_later" link="output"/>
-              <uses name="meta" link="output"><metadata key="size">20</metadata></uses><uses name="far" link="output" size="4000"/></job>
+              <uses name="meta" link="output"><metadata key="size">20</metadata></uses>
+              <uses name="far" link="output" size="4000"/></job>
             <job id="b" runtime="0.1"><uses name="listed" link="input"/><uses name="meta" link="input"/>
               <uses name="sized_later" link="input" size="300"/></job>
             <job id="c" runtime="0.1"><uses name="far" link="input"/></job>

@@ -91,7 +91,8 @@ def openinference(call):
 def observation(number, call, **changes):
     first, duration, tokens, cached, output = call
     start = datetime.datetime(2025, 3, 4) + datetime.timedelta(seconds=number)
-    times = [(start + datetime.timedelta(milliseconds=each)).isoformat(timespec="milliseconds") + "Z" for each in (0, first, duration)]
+    times = [(start + datetime.timedelta(milliseconds=each)).isoformat(timespec="milliseconds") + "Z"
+             for each in (0, first, duration)]
     return {"id": f"o{number}", "traceId": "t", "type": "GENERATION", "parentObservationId": None, "model": "small",
             **dict(zip(("startTime", "completionStartTime", "endTime"), times)), "level": "DEFAULT", "latency": 1,
             "usageDetails": {"input": tokens - cached, "input_cached_tokens": cached, "output": output - 10,

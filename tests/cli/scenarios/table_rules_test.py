@@ -236,7 +236,8 @@ class TableRules(CliTest):
     def test_a_matrix_follows_the_rules_for_units_and_separators(self):
         reader = READERS[1]
         expected = self.results(reader, self.table(reader))["fingerprint"]
-        for caption, corner in [("# unit: us\n", ""), ("Round trips in µs\n", ""), ("", "rtt/us"), ("", "rttUs"), ("", "rtt (us)")]:
+        corners = [("", corner) for corner in ("rtt/us", "rttUs", "rtt (us)")]
+        for caption, corner in [("# unit: us\n", ""), ("Round trips in µs\n", ""), *corners]:
             for separator in ",|":
                 with self.subTest(caption=caption, corner=corner, separator=separator):
                     matrix = f"{corner},a,b,c\na,,20500,31000\nb,,,42500\nc,,,\n".replace(",", separator)
