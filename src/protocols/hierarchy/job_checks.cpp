@@ -102,6 +102,29 @@ void report_beside_members(const JobSection& job, const Value& member, bool bidd
     derivation.no_effect("job", "has tasks with `memory`, which has no effect because no member has a `memory`");
 }
 
+/// Warns about written tasks that need more cores or memory than any member has.
+void report_oversized_tasks(const JobSection& job, const Value& member, std::uint32_t host_cores,
+                            Derivation& derivation) {
+  std::uint32_t cores = job.graph.empty() ? job.cores.value_or(1) : 1;
+  std::uint64_t memory = job.graph.empty() ? job.memory.value_or(ByteCount()).bytes : 0;
+  for (const TaskSection& task : job.graph) {
+    cores = std::max(cores, task.cores.value_or(job.cores.value_or(1)));
+    memory = std::max(memory, task.memory.value_or(job.memory.value_or(ByteCount())).bytes);
+  }
+  if (member.find("all_cores")->text == "true" && !member.find("machine") && host_cores > 0 && cores > host_cores)
+    derivation.warn("job", fmt::format("has a task with {} `cores`, which no member can run: they have at most {}",
+                                       cores, host_cores));
+  const std::optional<ByteCount> common = option_in<ByteCount>(&member, "memory");
+  if (!common) return;  // a member without a profile has no limit
+  std::uint64_t most = common->bytes;
+  if (const Value* profiles = member.find("profiles"))
+    for (const Value& profile : profiles->items)
+      most = std::max(most, option_in<ByteCount>(&profile, "memory").value_or(ByteCount()).bytes);
+  if (memory > most)
+    derivation.warn("job", fmt::format("has a task with {} of `memory`, which no member can run: they have at most {}",
+                                       text(ByteCount{memory}), text(ByteCount{most})));
+}
+
 void report_inside_auctioned(const JobSection& job, Derivation& derivation) {
   if (any_rules(job, [](const TaskRules& rules) { return rules.time_slice.has_value(); }))
     derivation.no_effect("job", "has a `time_slice`, which has no effect inside `auctioned`: a task is sold whole");
@@ -149,7 +172,9 @@ void report_unused_job_options(const JobSection& job, bool has_model, const Grou
   if (const Value* member = estimate.options(members.name, "hierarchy_member"))
     report_beside_members(job, *member, bidders_declare_memory(estimate.options(members.name, "auctioned"), estimate),
                           derivation);
-  if (sells_work(estimate, members)) report_inside_auctioned(job, derivation);
+  if (sells_work(estimate, members)) return report_inside_auctioned(job, derivation);
+  if (const Value* member = estimate.options(members.name, "hierarchy_member"))
+    report_oversized_tasks(job, *member, estimate.of(members.agents).host_cores, derivation);
 }
 
 }  // namespace conclave

@@ -216,6 +216,15 @@ class Order(StreamTest):
         self.assertIn("starts task 1 before its predecessor 0", self.expect(USAGE, result).stderr)
 
 
+class Needs(StreamTest):
+    def test_a_task_that_fits_no_member_gives_a_warning(self):
+        options = {"all_cores": True, "memory": "1GB", "profiles": [{"first": 1, "memory": "2GB"}]}
+        for task, warns in (({"cores": 5}, True), ({"memory": "3GB"}, True), ({"cores": 4, "memory": "2GB"}, False)):
+            document = scenario(3, options, owner({"graph": [task]}), star={"cores": 4}, stop_at="1s", checks=["tree"])
+            report = self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace")
+            self.assertEqual(warns, "which no member can run" in " ".join(report["warnings"]), task)
+
+
 class Recovery(StreamTest):
     MISSED_ENDS = {"link": "loss", "probability": "100%", "kinds": ["hierarchy_closed"]}
     ROOT_CRASH = {"behaviour": "crash", "agents": "member[0]", "at": "4100ms"}
