@@ -181,7 +181,8 @@ DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, Time end,
     use.lost_writes.push_back(name);
     const Group& group = facts.roster.group_of(id);
     const Value* options = facts.estimate.options(group.name, group.protocol);
-    const Value* fsync = options ? options->find(traits_of(ProtocolKind::kName, group.protocol).replica.sync_option) : nullptr;
+    const std::string_view sync_option = traits_of(ProtocolKind::kName, group.protocol).replica.sync_option;
+    const Value* fsync = options ? options->find(sync_option) : nullptr;
     if (fsync && (fsync->text == "periodic" || fsync->text == "never")) use.unsafe_fsync = fsync->text;
   }
   use.bottleneck = use.utilisation >= kDiskBusy && (hosts.empty() || use.utilisation >= hosts.front().most());

@@ -8,6 +8,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/join_text.hpp"
+#include "core/json.hpp"
 #include "engine/platform/platform.hpp"
 #include "run/advisory_json.hpp"
 #include "run/judged_run.hpp"

@@ -348,8 +348,9 @@ const bool registered =
                   "of one per member, at the price of a second hop. Small broadcasts, unicasts and messages to other "
                   "groups go directly.",
          .example = "- { group: replica, count: 31, stack: [coded, tendermint], coded: { relays: by_stake } }",
-         .traits = {
-             .reads = "crypto", .replica = {.counts_stake = true}, .stack = {.role = StackRole::dissemination, .opaque = true}}});
+         .traits = {.reads = "crypto",
+                    .replica = {.counts_stake = true},
+                    .stack = {.role = StackRole::dissemination, .opaque = true}}});
 
 }  // namespace
 }  // namespace conclave

@@ -158,7 +158,7 @@ struct Award : RecordOf<Award> {
   Millionths payment = 0;
   Time answer_by;
   bool acknowledged = false;
-  Time until;  ///< the contract ends then, done or not; where the award is the start
+  Time until;                     ///< the contract ends then, done or not; where the award is the start
   std::optional<Filler> input{};  ///< as in ContractStart; where the award is the start
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);

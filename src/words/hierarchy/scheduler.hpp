@@ -61,7 +61,7 @@ struct SchedulingProblem {
   Duration latency{};                     ///< one-way, between two members
   Duration message_cost{};
   Bandwidth bandwidth{1'000'000'000};
-  bool direct_data = false;  ///< large results go from worker to worker instead of through the root
+  bool direct_data = false;     ///< large results go from worker to worker instead of through the root
   std::uint64_t open_jobs = 0;  ///< other jobs that have begun and not ended
 
   /// True if the worker has the role, the cores, the memory and the entry in the table of times that the task needs.

@@ -86,7 +86,7 @@ class ModelClient final : public Protocol {
   const std::optional<std::uint32_t> outstanding_;
   const std::uint32_t rank_;
   const ReplayedTokens replayed_;
-  const bool has_model_;  ///< it replaces those of replayed rows
+  const bool has_model_;               ///< it replaces those of replayed rows
   std::deque<std::uint64_t> waiting_;  ///< numbers of requests
 };
 
