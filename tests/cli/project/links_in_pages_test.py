@@ -20,9 +20,10 @@ def prose(page):
 
 
 def anchors(page):
-    """The anchors that GitHub generates for the headings."""
+    """The anchors that GitHub generates for the headings. A repeated heading gets a number."""
     headings = re.findall(r"^#+ (.+)$", prose(page), re.MULTILINE)
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    names = [re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings]
+    return {f"{name}-{names[:i].count(name)}" if name in names[:i] else name for i, name in enumerate(names)}
 
 
 def links(page):
