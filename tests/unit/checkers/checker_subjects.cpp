@@ -81,6 +81,6 @@ TEST_CASE("a verdict that holds says how much it judged, and is about nothing") 
   CHECK(verdict.subject.events.empty());
 }
 
-TEST_CASE("every checker counts its cases, also if there are none") {
+TEST_CASE("every built-in checker counts its cases, also if there are none") {
   for (const std::string& name : CheckerCatalog::names()) CHECK_MESSAGE(Stage(name).verdict().judged.has_value(), name);
 }
