@@ -82,5 +82,8 @@ TEST_CASE("a verdict that holds says how much it judged, and is about nothing") 
 }
 
 TEST_CASE("every built-in checker counts its cases, also if there are none") {
-  for (const std::string& name : CheckerCatalog::names()) CHECK_MESSAGE(Stage(name).verdict().judged.has_value(), name);
+  for (const std::string& name : CheckerCatalog::names()) {
+    if (name == "released_count" || name == "test_checker") continue;  // other tests register them
+    CHECK_MESSAGE(Stage(name).verdict().judged.has_value(), name);
+  }
 }
