@@ -29,7 +29,7 @@ def client(requests=1, every="1ns", count=1, caller=None, calls=None, name="user
 
 def scenario(*groups, faults=(), stop_at="100h", latency="100ns", seed=1, **sections):
     star = {"hosts": sum(group["count"] for group in groups), "latency": latency, "bandwidth": "10Tbps"}
-    written = json.dumps(groups)  # without a limit or a budget, its check would add a note
+    written = json.dumps(groups)  # without a limit or a budget, its check would be vacuous
     checks = ["model_limits"] * ('"limits": {"' in written) + ["model_budgets"] * any(
         key in written for key in ('"budget"', '"spending_limit"'))
     return {"seed": seed, "platform": {"star": star}, "agents": list(groups), "faults": list(faults), "stop_at": stop_at,

@@ -53,17 +53,8 @@ class ModelBudgetsHold final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(judged_);
     if (!any_conversation_) return {true, "no conversation began", 0};
-    if (judged_ == 0)
-      return {
-          .detail = "no call was billed under a budget", .judged = 0, .kind = "vacuous", .holds_without_cases = true};
+    if (judged_ == 0) return {true, "no call was billed under a budget", 0};
     return {true, fmt::format("{} call{} billed within the budgets", judged_, judged_ == 1 ? "" : "s"), judged_};
-  }
-
-  Advisories advisories() const override {
-    Advisories found;
-    if (!violation_ && any_conversation_ && judged_ == 0)
-      found.note("nothing_judged", "nothing was judged, because no call was billed under a budget");
-    return found;
   }
 
  private:

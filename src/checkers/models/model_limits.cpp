@@ -62,19 +62,10 @@ class ModelLimitsHold final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(judged_);
     if (!any_conversation_) return {true, "no conversation began", 0};
-    if (judged_ == 0)
-      return {
-          .detail = "no call was admitted under a limit", .judged = 0, .kind = "vacuous", .holds_without_cases = true};
+    if (judged_ == 0) return {true, "no call was admitted under a limit", 0};
     return {true,
             fmt::format("{} admitted within the limits", judged_ == 1 ? "1 call" : fmt::format("{} calls", judged_)),
             judged_};
-  }
-
-  Advisories advisories() const override {
-    Advisories found;
-    if (!violation_ && any_conversation_ && judged_ == 0)
-      found.note("nothing_judged", "nothing was judged, because no call was admitted under a limit");
-    return found;
   }
 
  private:

@@ -82,7 +82,7 @@ class Limits(unittest.TestCase):
     def test_a_call_that_can_never_fit_fails_at_once(self):
         for group in (provider(limits={"input_tokens": 999}), provider(model(limits={"output_tokens": 199})),
                       provider(model(context_window=1199))):
-            result = outcome(scenario(group, client()))
+            result = outcome(scenario(group, client(), checks=["model_accounting"]))
             self.assertEqual((1, 1), (result["calls"]["sent"], result["failures"]["too_large"]))
         exact = provider(model(context_window=1200), limits={"input_tokens": 1000, "output_tokens": 200})
         self.assertEqual(1, outcome(scenario(exact, client()))["conversations"]["completed"])

@@ -20,9 +20,10 @@ class Models(Pages):
         backup = "agents.backup.model_provider.models=[{name: local, first_token: 1s}]"
         user = ("agents.user.model_client={caller: {timeout: 5s, fallbacks: [{provider: backup}]}, "
                 "calls: {input_tokens: 9, output_tokens: 9}}")
-        self.open(self.report(FALLBACK, "--set", backup, "--set", user))
+        settings = ("--set", backup, "--set", user, "--set", "checks=[model_accounting]")  # this client has no budget
+        self.open(self.report(FALLBACK, *settings))
         self.assertIn("It leaves out models without prices: local.", self.text("main"))
-        notes = self.run_json(FALLBACK, "--no-trace", "--set", backup, "--set", user)["notes"]
+        notes = self.run_json(FALLBACK, "--no-trace", *settings)["notes"]
         self.assertIn("the cost leaves out models without prices: local", notes)
 
     def test_reviews_are_counted(self):

@@ -53,9 +53,8 @@ class Verdicts(Advised):
         self.assertEqual("incomplete_work", checks[2]["values"]["first"])
 
     def test_budgets_and_limits_that_do_not_exist_are_vacuous(self):
-        report = self.report(scenario(provider(), client(), checks=["model_budgets", "model_limits"]))
-        self.assertEqual(["nothing_judged"] * 2, [each["kind"] for each in report["advisories"] if "check" in each["values"]])
-        self.assertEqual([("pass", "vacuous", 0)] * 2,
+        report = self.report(scenario(provider(), client(), checks=["model_budgets", "model_limits"]), code=CHECK_FAILED)
+        self.assertEqual([("fail", "vacuous", 0)] * 2,
                          [(each["verdict"], each["kind"], each["judged"]) for each in report["checks"]])
 
     def test_an_upper_bound_holds_without_cases(self):
