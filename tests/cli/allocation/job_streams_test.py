@@ -31,7 +31,9 @@ def graph(tasks):
 
 class StreamTest(CliTest):
     def report(self, document):
-        return self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace", code=OK)
+        report = self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace", code=OK)
+        self.assertEqual(report["work"]["jobs"]["offered"], report["work"]["jobs"]["completed"])
+        return report
 
     def outcome(self, document):
         return self.report(document)["outcome"]["hierarchy"]
@@ -214,6 +216,15 @@ class Order(StreamTest):
         self.assertIn("starts task 1 before its predecessor 0", self.expect(USAGE, result).stderr)
 
 
+class Needs(StreamTest):
+    def test_a_task_that_fits_no_member_gives_a_warning(self):
+        options = {"all_cores": True, "memory": "1GB", "profiles": [{"first": 1, "memory": "2GB"}]}
+        for task, warns in (({"cores": 5}, True), ({"memory": "3GB"}, True), ({"cores": 4, "memory": "2GB"}, False)):
+            document = scenario(3, options, owner({"graph": [task]}), star={"cores": 4}, stop_at="1s", checks=["tree"])
+            report = self.run_json(self.write("scenario.yaml", json.dumps(document)), "--no-trace")
+            self.assertEqual(warns, "which no member can run" in " ".join(report["warnings"]), task)
+
+
 class Recovery(StreamTest):
     MISSED_ENDS = {"link": "loss", "probability": "100%", "kinds": ["hierarchy_closed"]}
     ROOT_CRASH = {"behaviour": "crash", "agents": "member[0]", "at": "4100ms"}
@@ -232,6 +243,11 @@ class Recovery(StreamTest):
     def test_a_late_offer_does_not_revive_a_job(self):
         late = {"link": "slow", "senders": "owner", "receivers": "member[1..2]", "by": "6s", "until": "1s"}
         self.assertEqual(0, self.outcome(self.stream(self.ROOT_CRASH, late))["waste"]["repeated_executions"])
+
+    def test_a_term_that_only_the_owner_has_heard_of_blocks_no_job(self):
+        faults = [{"link": "partition", "between": ["member[1]", ["member[0]", "member[2..4]"]], "from": "1s"},
+                  {"behaviour": "crash", "agents": "member[1]", "at": "1900ms"}]
+        self.assertEqual(2, self.outcome(self.stream(*faults, election="bully"))["leaders_elected"])
 
     def test_no_task_is_paid_twice(self):
         document = self.stream({**self.ROOT_CRASH, "at": "8s"})

@@ -31,10 +31,10 @@ class LedgerTest(WorkloadTest):
     def timing(self, scenario, kind="messages"):
         return self.result(scenario)["work_timing"][kind]
 
-    def over_seeds(self, scenario, seeds, *keys):
-        """For each key of `work_timing.messages`, its values in a sweep."""
+    def over_seeds(self, scenario, seeds, *keys, part="work_timing"):
+        """For each key of the part's `messages`, its values in a sweep."""
         self.write("s.yaml", json.dumps(scenario))
-        metrics = {key: f"work_timing.messages.{key}" for key in keys}
+        metrics = {key: f"{part}.messages.{key}" for key in keys}
         self.write("sweep.yaml", json.dumps({"scenario": "s.yaml", "repetitions": seeds, "metrics": metrics}))
         database = f"{len(self.files())}.sqlite"
         self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--db", database))
@@ -61,6 +61,12 @@ class Rates(LedgerTest):
             with self.subTest(workload):
                 rates, = self.over_seeds(senders(workload, stop_at="1min"), 200, "completed_per_s")
                 self.assertAlmostEqual(1, statistics.mean(rates), delta=3 * statistics.stdev(rates) / 200**0.5)
+
+    def test_after_a_warm_up_long_latencies_cause_no_bias(self):
+        scenario = senders(poisson("1s", "12s"), stop_at="1min", over_time={"every": "1s", "after": "4s"},
+                           faults=[{"link": "slow", "by": "2s"}])
+        rates, = self.over_seeds(scenario, 300, "done_per_s", part="over_time")
+        self.assertAlmostEqual(1, statistics.mean(rates), delta=3 * (1 / 8 / 300)**0.5)
 
     def test_a_batch_is_measured_until_its_last_completion(self):
         scenario = senders({"requests": 50, "every": "1ms"})
@@ -129,6 +135,11 @@ class Saturation(LedgerTest):
         scenario["agents"][0]["workload"]["profile"] = [{"for": "10s", "factor": 1}, {"for": "10s", "factor": 3}]
         self.assertTrue(self.timing(scenario)["saturated"])
 
+    def test_an_overload_that_ends_in_a_crash_is_saturation(self):
+        crash = {"behaviour": "crash", "agents": "sink", "at": "7s"}
+        for load, saturated in ((0.5, False), (1.3, True)):
+            self.assertIs(saturated, self.timing(queue(load, round(1000 * load), stop_at="1min", faults=[crash]))["saturated"])
+
     def test_few_offers_give_no_answer(self):
         self.assertIsNone(self.timing(queue(3, 5, stop_at="1h"))["saturated"])
 
@@ -151,6 +162,7 @@ class Liveness(LedgerTest):
         systems = {
             ("requests", "progress"): [group("client", 1, "consensus_client", **slow), group("replica", 4, "pbft")],
             ("transactions", "progress"): [{**VALIDATORS, **slow}],
+            ("broadcasts", "reliable_broadcast"): [group("member", 4, "bracha", **slow)],
             ("messages", "conservation"): [group("peer", 2, "traffic", **slow)],
             ("gossip_messages", "coverage"): [group("peer", 4, "flood", "gossip_peer", **slow)],
             ("auctioned_tasks", "auction_progress"): [group("buyer", 1, "auctioneer", **slow),
@@ -161,6 +173,13 @@ class Liveness(LedgerTest):
             with self.subTest(kind):
                 self.assert_bound_is_exact({"seed": 1, "platform": {"star": {"hosts": 5, "latency": "5ms"}}, "agents": agents,
                                             "crypto": {"signatures": "modelled"}, "stop_at": "40s"}, kind, checker)
+
+    def test_a_fast_clock_publishes_its_plan_without_a_wait(self):
+        peers = {"group": "peer", "count": 4, "stack": ["flood", "gossip_peer"], "gossip_peer": {"messages": 20, "start": "1s"},
+                 "clock": {"drift": "500ppm"}}
+        report = self.result({"seed": 1, "platform": {"star": {"hosts": 4, "latency": "5ms"}}, "agents": [peers],
+                              "stop_at": "1min", "checks": [{"coverage": {"within": "100ms"}}]})
+        self.assertEqual({"offered": 20, "completed": 20, "failed": 0, "open": 0}, report["work"]["gossip_messages"])
 
     def test_a_failed_model_request_has_ended_unless_all_must_complete(self):
         provider = {"models": [{"name": "m", "first_token": "1s", "errors": "100%"}]}
