@@ -27,7 +27,7 @@ from sustained_systems import FAMILIES, LOSS, Conditions, duration_of
 
 # The laws that a family is known to break in some scenarios. Delete an entry together with its defect.
 NOT_ENFORCED: dict[str, set[str]] = {
-    "consensus": {"recovers", "inert"},
+    "consensus": {"recovers"},
 }
 # The one-way delay between two hosts in seconds, and the access bandwidth in bits per second.
 NETWORKS = {"lan": (0.0005, 1e8), "wan": (0.04, 2e7)}
