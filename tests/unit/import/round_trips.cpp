@@ -69,7 +69,8 @@ TEST_CASE("a table that cannot be read says where and why") {
   CHECK(problem("") == "there is no row of round-trip times, such as `Tokyo, 1.2, 230.5`");
   CHECK(problem("a,b,c\n1,2,3\n2,1,4\n").starts_with("line 2: the table has 2 rows of times and 3 columns"));
   CHECK(problem("a,b,c\n1,2,3\n1,4\n1\n").starts_with("line 3: the row is shorter than the one above it"));
-  CHECK(problem(",a,b\na,1,20,5\nb,20,5,1\n").starts_with("line 2, column 4: the row has 4 cells, but the header has 3"));
+  CHECK(
+      problem(",a,b\na,1,20,5\nb,20,5,1\n").starts_with("line 2, column 4: the row has 4 cells, but the header has 3"));
   CHECK(problem(",a,b\na,1,-2\nb,2,1\n").starts_with("line 2: round-trip time from `a` to `b`: found `-2`"));
   CHECK(problem(",a,b\na,1,inf\nb,inf,1\n") == "there is no round-trip time between `a` and `b`");
   CHECK(problem(",a,b\na,1,\"2\nb,2,1\n") == "line 2: a cell begins with `\"` but has no closing quote");
