@@ -362,6 +362,7 @@ OF_COMPONENT = {
     "maelstrom_kv": [store()],
     "model_provider": [*models.SCENARIOS["model_provider"], *(models.with_accuracy(CALLING[0], each) for each in ("0%", "100%"))],
     "model_client": models.SCENARIOS["model_client"],
+    "model_progress": models.SCENARIOS["model_client"],
     "maelstrom": [programs("echo")],
     "operations": [store(LOSS, timeout="20ms")],
     "completion": [hierarchy(), hierarchy(member={**UNFILLED, "fallback": "report"}, job=TWO_KINDS)],

@@ -75,6 +75,9 @@ def clients(draft: Draft) -> Case:
     stop_at = draft.healed + 10 * busy_for + turns * longest_call
     attempts = count * requests * turns * (RETRIES if draft.faulty or draft.longest_fault else 6)
     retransmissions = 40 if layers and (draft.faulty or draft.longest_fault) else 2
-    return draft.finish(f"{count} model clients over [{' '.join(layers)}]", stop_at,
+    case = draft.finish(f"{count} model clients over [{' '.join(layers)}]", stop_at,
                         CHECKS + ["model_budgets"] * has_budget + [{"model_progress": {"within": duration(turns * longest_call)}}],
                         oracle, attempts * CALL_BYTES * retransmissions)
+    if has_backup and draft.faults:  # the only provider with limits may be faulty throughout, which leaves no call to judge
+        case.scenario["expect"] = {"checks": dict.fromkeys(["model_limits"] + ["model_budgets"] * has_budget, "pass")}
+    return case
