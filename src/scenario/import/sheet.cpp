@@ -183,6 +183,17 @@ void remove_frame(std::vector<SheetRow>& rows) {
     if (is_framed(row)) row.cells = {row.cells.begin() + 1, row.cells.end() - 1};
 }
 
+/// Markdown's `**Dallas**` and `**RTT** (ms)`.
+void remove_bold(std::vector<SheetRow>& rows) {
+  for (SheetRow& row : rows) {
+    for (std::string& cell : row.cells) {
+      const std::size_t end = cell.starts_with("**") ? cell.find('*', 2) : std::string::npos;
+      if (end != std::string::npos && end > 2 && cell[2] != ' ' && cell.compare(end, 2, "**") == 0)
+        cell = trimmed(cell.substr(2, end - 2) + cell.substr(end + 2));
+    }
+  }
+}
+
 }  // namespace
 
 std::string decoded_text(std::string_view text) {
@@ -251,7 +262,10 @@ Sheet read_sheet(std::string_view text) {
     separator = find_separator(rest);
   }
   Sheet sheet{separator, RowSplitter(rest, separator).split()};
-  if (separator == '|') remove_frame(sheet.rows);
+  if (separator == '|') {
+    remove_frame(sheet.rows);
+    remove_bold(sheet.rows);
+  }
   return sheet;
 }
 

@@ -69,6 +69,7 @@ class Form:
     upper_case: bool = False
     repeated_header: bool = False
     markdown: bool = False
+    bold: bool = False
     windows: bool = False
     compressed: bool = False
     json: str = ""
@@ -80,6 +81,7 @@ SWITCHES = ["quoted", "commented_header", "preamble", "comments", "remarks", "re
             "windows", "compressed"]
 FORMS = [*(Form(separator=each) for each in ";\t|"), Form(separator=" ", unit_in="{title}_{unit}"),
          Form(separator="|", markdown=True), Form(separator=";", decimal_comma=True), Form(quoted=True, decimal_comma=True),
+         Form(separator="|", markdown=True, bold=True),
          *(Form(unit="us", unit_in=place) for place in UNIT_PLACES), Form(unit="s"), *(Form(**{each: True}) for each in SWITCHES),
          *(Form(json=each) for each in ("lines", "list", "wrapped"))]
 
@@ -108,6 +110,8 @@ def as_text(reader, title, columns, form):
     rows = [[title for title, _ in columns], *([str(cells[row]) for _, cells in columns] for row in range(3))]
     if reader.timed and form.unit_in == "row":
         rows.insert(1, [form.unit if each == title else "" for each in rows[0]])
+    if form.bold:
+        rows = [[f"**{cell}**" if 0 in (i, j) else cell for j, cell in enumerate(row)] for i, row in enumerate(rows)]
     lines = [form.separator.join(f'"{cell}"' if form.quoted and (i or not form.commented_header) else cell for cell in row)
              for i, row in enumerate(rows)]
     if form.repeated_header and not form.commented_header:
@@ -244,6 +248,12 @@ class TableRules(CliTest):
                     results = self.results(reader, caption + matrix)
                     self.assertEqual(expected, results["fingerprint"])
                     self.assertEqual(["us"], [read["unit"] for read in results["columns_read"]])
+
+    def test_a_matrix_in_markdown_with_bold_labels(self):
+        reader = READERS[1]
+        matrix = ("| **rtt** (us) | a | b | c |\n|--|--|--|--|\n"
+                  "| **a** | | 20500 | 31000 |\n| **b** | | | 42500 |\n| **c** | | | |\n")
+        self.assertEqual(self.results(reader, self.table(reader))["fingerprint"], self.results(reader, matrix)["fingerprint"])
 
     def test_a_caption_about_another_column_gives_no_unit(self):
         self.assertIn("`5` lacks its unit", self.refusal(READERS[3], "Latency in ms\ntime,latency\n5,80\n"))
