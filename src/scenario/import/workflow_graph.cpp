@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <queue>
+#include <set>
 #include <tuple>
 
 #include "core/utf8.hpp"
@@ -145,9 +146,14 @@ void WorkflowGraph::ignores(const std::string& attribute) {
 }
 
 void WorkflowGraph::note_ignored_attributes() {
+  // What a task requests in the profiles of Globus, Pegasus and HTCondor.
+  const std::set<std::string> requests{"count",     "hostcount",   "xcount",      "maxmemory",  "minmemory", "maxtime",
+                                       "cores",     "nodes",       "totalmemory", "maxcputime", "ppn",       "gpus",
+                                       "diskspace", "requestcpus", "requestgpus", "requestdisk"};
   std::vector<std::string> names;
   for (const std::string& name : ignored_)
-    if (!read_.contains(name) && looks_like_measurement(name)) names.push_back(name);
+    if (!read_.contains(name) && (looks_like_measurement(name) || requests.contains(title_key(name))))
+      names.push_back(name);
   if (!names.empty()) report_.notes.push_back(unread_note("attribute", names));
 }
 

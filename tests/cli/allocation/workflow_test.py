@@ -153,6 +153,12 @@ class Workflow(CliTest):
             <child ref="b"><parent ref="a"/></child><child ref="c"><parent ref="b"/></child></adag>""")
         self.assertEqual((4321, []), (job["complexity"]["cut_bytes"], warnings))
 
+    def test_unread_requests_for_resources_are_noted(self):
+        self.press("""<adag><job id="a" runtime="1"><profile namespace="globus" key="count">4</profile>
+            <profile namespace="globus" key="queue">short</profile>
+            <profile namespace="condor" key="request_cpus">2 * Cpus</profile></job></adag>""")
+        self.assertIn("are not read: `count`, `request_cpus`\n", self.expect(OK, self.conclave("validate", self.scenario)).stderr)
+
     def test_missing_run_times_are_a_warning(self):
         workflow = {"workflow": {"specification": {"tasks": [{"id": "a"}, {"id": "b"}]}}}
         self.assertIn("2 of 2 tasks, such as `a`, have no run time", self.job(workflow)[1][0])
