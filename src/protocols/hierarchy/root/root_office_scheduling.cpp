@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/clock.hpp"
 #include "core/user_error.hpp"
 #include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
