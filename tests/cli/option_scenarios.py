@@ -320,7 +320,7 @@ OF_COMPONENT = {
         {"conversations": {"orders": ["causal"]}, "exactly_once": {"attempts": 2, "timeout": "20ms"}})),
     "auctioneer": [*AUCTIONS, auction(auctioneer={"tasks": [{"operations": "5Gf"}]}),
                    with_twin(auction(), "bidder"), model_auction()],
-    "bidder": [*AUCTIONS, model_auction(), outsourced(job={"memory": "1TB"})],
+    "bidder": [*AUCTIONS, model_auction(), outsourced(job={"memory": "1GB"})],
     "cbba": [bundles(), bundles([cut("bidder[0]", "0s", "1s")]), bundles(travel="tour", operations="100Mf"),
              bundles(tasks=[{"name": "a"}], costs=[["a", "other"], *["1 200"] * 4]),
              bundles(members=[{}] * 4), bundles(members=[{}] * 4, travel="tour"),

@@ -180,7 +180,8 @@ def contractors(draft: Draft) -> Case:
 
     stop_at = START + 5 + 2 * serial + selling
     return draft.finish(f"contractors of a {options['structure']} of {count} members", stop_at,
-                        ["role_holder", "job_finality", "auction_payments"], oracle, 2 * stop_at * 20 * count * 400 + tasks * 100_000)
+                        ["role_holder", "job_finality", "auction_payments"], oracle,
+                        2 * stop_at * 20 * count * 400 + tasks * 100_000)
 
 
 def generate(draft: Draft) -> Case:
