@@ -257,6 +257,7 @@ struct Scenario {
   std::vector<std::string> expected_to_pass;  ///< checkers that `expect` names so, even if they find nothing to judge
   std::vector<Advisory> warnings;             ///< found while loading
   std::vector<Advisory> notes;                ///< found while loading; they do not fail `strict`
+  int edition = 1;                            ///< selects the defaults of settings that the file leaves out
 
   Roster roster;  ///< the groups' agents, faulty ones marked
   /// Not marked: whom a fault may find at a moment of the protocol, such as whoever is elected. They are honest until
