@@ -53,6 +53,8 @@ if(CONCLAVE_SANITIZE)
   target_compile_options(conclave_options INTERFACE -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     target_compile_options(conclave_options INTERFACE -Wno-maybe-uninitialized)  # false alarms under sanitizers in GCC 12
+  else()
+    target_compile_definitions(conclave_options INTERFACE __SANITIZE_ADDRESS__)  # as GCC does
   endif()
   target_link_options(conclave_options INTERFACE -fsanitize=address,undefined)
 endif()

@@ -161,9 +161,7 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
     receipts_.reported(from, progress->position);
     note_committed(from, progress->position.delivered);
   } else if (const auto* wanted = body.as<BundleRequest>()) {
-    if (has_backlog_to(view, from)) return;
-    for (const BundleName& name : wanted->names)
-      if (const BundlePtr bundle = log_.find(name)) out.send(from, bundle);
+    on_bundle_request(view, from, *wanted, out);
   } else if (const auto* request = body.as<HistoryRequest>()) {
     on_history_request(view, from, *request, out);
   } else if (body.as<BundleHistory>()) {

@@ -61,7 +61,8 @@ class AtomicBroadcast final : public Layer {
   struct CatchUp {
     bool armed = false;
     std::uint64_t from = 0;   ///< the delivered index when the timer was set
-    std::uint32_t tried = 0;  ///< members asked since the last progress
+    std::uint32_t tried = 0;  ///< members asked for the history since the last progress
+    std::uint32_t named = 0;  ///< requests for single bundles since the last progress
     AgentId source = kNobody;
     std::shared_ptr<const BundleHistory> beyond_gap;  ///< of the answers that begin too late, the earliest
   };
@@ -122,6 +123,8 @@ class AtomicBroadcast final : public Layer {
   void watch_for_gap(Outbox& out);
   void on_catch_up_timer(const View& view, Outbox& out);
   void try_next_source(const View& view, Outbox& out);
+  bool request_isolated_gaps(const View& view, Outbox& out);
+  void on_bundle_request(const View& view, AgentId from, const BundleRequest& request, Outbox& out);
   void request_history(Outbox& out);
   void on_history_request(const View& view, AgentId from, const HistoryRequest& request, Outbox& out);
   void on_history(const View& view, AgentId from, const std::shared_ptr<const BundleHistory>& history, Outbox& out);

@@ -9,8 +9,11 @@ void BundleLog::store(const BundlePtr& bundle) {
 }
 
 BundlePtr BundleLog::find(const BundleName& name) const {
-  const auto found = stored_.find(name);
-  return found == stored_.end() ? nullptr : found->second;
+  if (const auto stored = stored_.find(name); stored != stored_.end()) return stored->second;
+  const auto author = history_by_author_.find(name.author);
+  if (author == history_by_author_.end()) return nullptr;
+  const auto found = std::ranges::lower_bound(author->second, name.number, {}, &Bundle::number);
+  return found != author->second.end() && (*found)->number == name.number ? *found : nullptr;
 }
 
 bool BundleLog::has(const BundleName& name) const {
@@ -31,13 +34,23 @@ std::optional<OrderedBundle> BundleLog::next() {
     const Slot& slot = decided_.front();
     if (slot.index <= delivered_) continue;
     if (slot.name) {
-      const BundlePtr bundle = find(*slot.name);
-      if (!bundle) break;
-      return OrderedBundle{slot.index, slot.result, bundle};
+      const auto stored = stored_.find(*slot.name);
+      if (stored == stored_.end()) break;
+      return OrderedBundle{slot.index, slot.result, stored->second};
     }
     delivered_ = slot.index;
   }
   return std::nullopt;
+}
+
+std::vector<BundleName> BundleLog::isolated_gaps() const {
+  if (decided_.empty() || decided_.front().index != delivered_ + 1) return {};
+  std::vector<BundleName> missing;
+  for (const Slot& slot : decided_) {
+    if (slot.name && !stored_.contains(*slot.name)) missing.push_back(*slot.name);
+    if (missing.size() > stored_.size()) return {};
+  }
+  return missing;
 }
 
 void BundleLog::deliver(const OrderedBundle& ordered) {
@@ -47,8 +60,10 @@ void BundleLog::deliver(const OrderedBundle& ordered) {
   latest_[name.author] = name.number;
   delivered_ = ordered.index;
   history_.push_back(ordered);
+  history_by_author_[name.author].push_back(ordered.bundle);
   if (history_.size() <= history_max_) return;
   floor_ = history_.front().index;
+  history_by_author_[history_.front().bundle->author].pop_front();
   history_.pop_front();
 }
 
@@ -60,6 +75,7 @@ void BundleLog::skip_to(std::uint64_t index) {
   if (index <= delivered_) return;
   delivered_ = floor_ = index;
   history_.clear();
+  history_by_author_.clear();
 }
 
 }  // namespace conclave::atomic

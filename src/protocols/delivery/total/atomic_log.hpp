@@ -5,6 +5,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <vector>
 
 #include "protocols/delivery/total/atomic_messages.hpp"
 
@@ -22,7 +23,7 @@ class BundleLog {
   const std::deque<OrderedBundle>& history() const { return history_; }
 
   void store(const BundlePtr& bundle);
-  /// An undelivered bundle, or nullptr.
+  /// A bundle that is undelivered or in the history, or nullptr.
   BundlePtr find(const BundleName& name) const;
   /// True if the bundle is stored, or if it or a later one of its author has been delivered.
   bool has(const BundleName& name) const;
@@ -33,6 +34,9 @@ class BundleLog {
   void assign(std::uint64_t index, const BundleName& name, const Digest& result);
   /// Passes over decided indices without a bundle. Returns the next bundle if it is both decided and stored.
   std::optional<OrderedBundle> next();
+  /// The decided bundles that are not stored, in their order. Empty if they outnumber the stored ones, or if the next
+  /// index is not decided.
+  std::vector<BundleName> isolated_gaps() const;
 
   /// Moves a bundle to the history. Requires that no undelivered bundle has a lower index.
   void deliver(const OrderedBundle& ordered);
@@ -51,10 +55,11 @@ class BundleLog {
   std::uint32_t history_max_;
   std::uint64_t delivered_ = 0;
   std::uint64_t floor_ = 0;
-  std::map<BundleName, BundlePtr> stored_;
+  std::map<BundleName, BundlePtr> stored_;   ///< the undelivered bundles
   std::map<AgentId, std::uint64_t> latest_;  ///< the number of each author's last delivered bundle
   std::deque<Slot> decided_;
   std::deque<OrderedBundle> history_;
+  std::map<AgentId, std::deque<BundlePtr>> history_by_author_;  ///< in ascending numbers
 };
 
 }  // namespace conclave::atomic

@@ -73,7 +73,7 @@ struct OrderRequests : RecordOf<OrderRequests> {
   Meaning meaning() const { return {MessageRole::request}; }
 };
 
-/// Requests bundles that are not committed yet.
+/// Requests single bundles.
 struct BundleRequest : RecordOf<BundleRequest> {
   static constexpr std::string_view kName = "bundle_request";
   std::vector<BundleName> names;

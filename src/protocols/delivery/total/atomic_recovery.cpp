@@ -1,8 +1,9 @@
 // How a member of `atomic_broadcast` recovers.
 //
-// Catching up. A member that knows of a committed index but stops delivering requests the history from the other
-// members in turn. This also covers the entries that its replica receives as a snapshot. If no member has the next
-// bundles any more, it skips them.
+// Catching up. A member that knows of a committed index but stops delivering requests what it lacks. If that is a few
+// bundles, it asks their authors, so that repairs load all links equally. Otherwise it requests the history from the
+// other members in turn. This also covers the entries that its replica receives as a snapshot. If no member has the
+// next bundles any more, it skips them.
 //
 // Rejoining. Raft assumes that votes and log entries survive a crash. A member without state could vote twice in a
 // term, or elect a leader that lacks a committed entry. So it takes four steps:
@@ -14,6 +15,7 @@
 //   4. When it has delivered that bundle and its log holds it, it votes again.
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "core/quorum.hpp"
@@ -45,8 +47,33 @@ void AtomicBroadcast::watch_for_gap(Outbox& out) {
 }
 
 void AtomicBroadcast::on_catch_up_timer(const View& view, Outbox& out) {
-  if (catch_up_.armed && log_.delivered() == catch_up_.from) return try_next_source(view, out);
-  catch_up_.armed = false;
+  if (!catch_up_.armed || log_.delivered() != catch_up_.from) {
+    catch_up_.armed = false;
+  } else if (!request_isolated_gaps(view, out)) {
+    try_next_source(view, out);
+  }
+}
+
+/// Asks the authors, and then the members after them, in case an author is down. False if the history is needed.
+bool AtomicBroadcast::request_isolated_gaps(const View& view, Outbox& out) {
+  constexpr std::uint32_t kRequestsMax = 2;
+  if (catch_up_.named == kRequestsMax || catch_up_.tried > 0) return false;
+  std::map<AgentId, BundleRequest> requests;
+  for (const BundleName& name : log_.isolated_gaps()) {
+    const bool asks_author = catch_up_.named == 0 && name.author != view.self;
+    requests[asks_author ? name.author : next_member(view, name.author)].names.push_back(name);
+  }
+  if (requests.empty()) return false;
+  catch_up_.named++;
+  for (auto& [source, request] : requests) out.send(source, share(std::move(request)));
+  out.set_timer_after_send(timer(kCatchUp), fetch_after_);
+  return true;
+}
+
+void AtomicBroadcast::on_bundle_request(const View& view, AgentId from, const BundleRequest& request, Outbox& out) {
+  if (has_backlog_to(view, from)) return;
+  for (const BundleName& name : request.names)
+    if (const BundlePtr bundle = log_.find(name)) out.send(from, bundle);
 }
 
 void AtomicBroadcast::try_next_source(const View& view, Outbox& out) {
