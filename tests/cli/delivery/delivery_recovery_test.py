@@ -161,6 +161,15 @@ class AtomicBroadcast(DeliveryTest):
                 self.assert_all_delivered(report)
                 self.assertLess(report["outcome"]["delivery"]["latency_ns"]["median"], limit * SECOND)
 
+    def test_latency_is_stable_with_loss_and_no_reliable_layer(self):
+        for count, latency, seconds in ((5, "20ms", 60), (12, "500us", 30)):
+            with self.subTest(count=count):
+                scenario = self.loaded(count, ["atomic_broadcast"], latency, 10, 10_000, 0.7, seconds)
+                report = self.simulate(scenario, faults=[{"link": "loss", "probability": "3%"}], stop_at="70s",
+                                       checks=["common_order"])
+                self.assert_all_delivered(report)
+                self.assertLess(report["outcome"]["delivery"]["latency_ns"]["worst"], 8 * SECOND)
+
     def test_several_bundles_under_way_keep_their_order_through_faults(self):
         """Without outer layers, the requests for their places are lost and reordered."""
         for seed in SEEDS:

@@ -16,6 +16,16 @@ BundlePtr BundleLog::find(const BundleName& name) const {
   return found != author->second.end() && (*found)->number == name.number ? *found : nullptr;
 }
 
+std::vector<BundleRange> BundleLog::held() const {
+  std::vector<BundleRange> ranges;
+  for (const auto& [name, bundle] : stored_) {
+    if (ranges.empty() || BundleName{ranges.back().first.author, ranges.back().last + 1} != name)
+      ranges.push_back({.first = name});
+    ranges.back().last = name.number;
+  }
+  return ranges;
+}
+
 bool BundleLog::has(const BundleName& name) const {
   const auto latest = latest_.find(name.author);
   return (latest != latest_.end() && name.number <= latest->second) || stored_.contains(name);

@@ -25,6 +25,8 @@ class BundleLog {
   void store(const BundlePtr& bundle);
   /// A bundle that is undelivered or in the history, or nullptr.
   BundlePtr find(const BundleName& name) const;
+  /// The undelivered bundles, in ascending order.
+  std::vector<BundleRange> held() const;
   /// True if the bundle is stored, or if it or a later one of its author has been delivered.
   bool has(const BundleName& name) const;
 

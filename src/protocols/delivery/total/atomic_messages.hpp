@@ -80,11 +80,25 @@ struct BundleRequest : RecordOf<BundleRequest> {
   static void fields(auto& self, auto& field) { field("names", self.names); }
 };
 
+/// The bundles of one author with consecutive numbers, up to `last`.
+struct BundleRange {
+  BundleName first;
+  std::uint64_t last = 0;
+  static void fields(auto& self, auto& field) {
+    field("first", self.first);
+    field("last", self.last);
+  }
+};
+
 /// Requests the bundles that follow an index.
 struct HistoryRequest : RecordOf<HistoryRequest> {
   static constexpr std::string_view kName = "bundle_history_request";
   std::uint64_t after = 0;
-  static void fields(auto& self, auto& field) { field("after", self.after); }
+  std::vector<BundleRange> held;  ///< by the sender, in ascending order; it needs only their indices
+  static void fields(auto& self, auto& field) {
+    field("after", self.after);
+    field("held", self.held);
+  }
 };
 
 /// All bundles with an index in (after, through]. `after` exceeds the requested one if the sender has no older bundles.
@@ -94,11 +108,13 @@ struct BundleHistory : RecordOf<BundleHistory> {
   std::uint64_t through = 0;
   bool more = false;  ///< the sender has delivered further bundles
   std::vector<OrderedBundle> bundles;
+  std::vector<std::uint64_t> emptied;  ///< ascending indices of bundles that the receiver holds; they have no messages
   static void fields(auto& self, auto& field) {
     field("after", self.after);
     field("through", self.through);
     field("more", self.more);
     field("bundles", self.bundles);
+    field("emptied", self.emptied);
   }
 };
 

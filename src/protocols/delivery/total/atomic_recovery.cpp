@@ -2,8 +2,8 @@
 //
 // Catching up. A member that knows of a committed index but stops delivering requests what it lacks. If that is a few
 // bundles, it asks their authors, so that repairs load all links equally. Otherwise it requests the history from the
-// other members in turn. This also covers the entries that its replica receives as a snapshot. If no member has the
-// next bundles any more, it skips them.
+// other members in turn, without the bundles that it holds. This also covers the entries that its replica receives as
+// a snapshot. If no member has the next bundles any more, it skips them.
 //
 // Rejoining. Raft assumes that votes and log entries survive a crash. A member without state could vote twice in a
 // term, or elect a leader that lacks a committed entry. So it takes four steps:
@@ -22,6 +22,14 @@
 #include "protocols/delivery/total/atomic_broadcast.hpp"
 
 namespace conclave::atomic {
+namespace {
+
+bool includes(const std::vector<BundleRange>& ranges, const BundleName& name) {
+  const auto after = std::ranges::upper_bound(ranges, name, {}, &BundleRange::first);
+  return after != ranges.begin() && (after - 1)->first.author == name.author && name.number <= (after - 1)->last;
+}
+
+}  // namespace
 
 AgentId AtomicBroadcast::next_member(const View& view, AgentId after) {
   const std::uint32_t rank = view.peers.rank(view.peers.contains(after) ? after : view.self);
@@ -85,7 +93,7 @@ void AtomicBroadcast::try_next_source(const View& view, Outbox& out) {
 
 void AtomicBroadcast::request_history(Outbox& out) {
   catch_up_.tried++;
-  out.send(catch_up_.source, share(HistoryRequest{.after = log_.delivered()}));
+  out.send(catch_up_.source, share(HistoryRequest{.after = log_.delivered(), .held = log_.held()}));
   out.set_timer_after_send(timer(kCatchUp), options_.election_timeout);
 }
 
@@ -102,13 +110,18 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
   auto next = std::partition_point(history.begin(), history.end(),
                                    [&](const OrderedBundle& ordered) { return ordered.index <= request.after; });
   for (std::uint64_t bytes = 0; next != history.end(); ++next) {
-    bytes += sizes_.size_of(*next->bundle);
+    OrderedBundle ordered = *next;
+    const BundleName name = ordered.bundle->name();
+    const bool held = includes(request.held, name);
+    if (held) ordered.bundle = share(Bundle{.author = name.author, .number = name.number});
+    bytes += sizes_.size_of(*ordered.bundle);
     if (bytes > batch_bytes_ && !answer.bundles.empty()) {
       answer.through = next->index - 1;
       answer.more = true;
       break;
     }
-    answer.bundles.push_back(*next);
+    if (held) answer.emptied.push_back(ordered.index);
+    answer.bundles.push_back(std::move(ordered));
   }
   out.send(from, share(std::move(answer)));
 }
@@ -147,11 +160,15 @@ void AtomicBroadcast::skip_gap(const View& view, Outbox& out) {
 }
 
 void AtomicBroadcast::apply(const View& view, const BundleHistory& history, Outbox& out) {
-  for (const OrderedBundle& ordered : history.bundles)
-    if (ordered.bundle && ordered.index > log_.delivered()) hand_over(view, ordered, out);
-  log_.advance_to(history.through);
   committed_ = std::max(committed_, history.through);
   catch_up_ = {};
+  for (OrderedBundle ordered : history.bundles) {
+    if (!ordered.bundle || ordered.index <= log_.delivered()) continue;
+    if (std::ranges::binary_search(history.emptied, ordered.index)) ordered.bundle = log_.find(ordered.bundle->name());
+    if (!ordered.bundle) return;  // the member has lost its state since it asked
+    hand_over(view, ordered, out);
+  }
+  log_.advance_to(history.through);
 }
 
 void AtomicBroadcast::ask_to_rejoin(const View& view, Outbox& out) {
