@@ -1,8 +1,13 @@
 #include "protocols/consensus/client_load.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
+#include <cmath>
+#include <cstdlib>  // TEMPORARY
 #include <limits>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/group_stack.hpp"
@@ -14,6 +19,10 @@ namespace conclave {
 
 namespace {
 
+double tuned(const char* name, double value) {  // TEMPORARY
+  const char* text = std::getenv(name);        // TEMPORARY
+  return text ? std::atof(text) : value;       // TEMPORARY
+}  // TEMPORARY
 /// A group of agents that sends requests to the replicas.
 struct Clients {
   const Group* group;
@@ -21,10 +30,11 @@ struct Clients {
   const OfferedLoad* offered;  ///< null if the estimate does not know the workload
   MessageEstimate mean;        ///< a request of the mean size
   Duration cost;               ///< of such a request, on the leader's link, processor or disk
+  Duration arrival_cost;       ///< the same without sending it on
   Duration idle_latency;       ///< from a request to its result, if it meets no queue
   std::optional<std::uint32_t> outstanding;
   bool open_loop;
-  Duration latency{};          ///< that few requests exceed at the offered load, unless they queue at the leader
+  Duration latency{};          ///< for which its sessions suffice: few requests exceed it, unless they queue
   std::uint64_t sessions = 0;  ///< of the whole group
 
   /// The requests that can be open if each stays so for this long.
@@ -87,13 +97,9 @@ std::uint64_t transmissions_per_request(const Deployment& deployment, const Grou
   return std::max(replicas.agents.count, 2U) - 1;
 }
 
-/// Nothing if the group has no requests for these replicas.
+/// Nothing if the group has no requests.
 std::optional<Clients> clients_of(const Deployment& deployment, const Group& group, const Group& replicas) {
   const Value* options = deployment.estimate.options(group.name, "consensus_client");
-  const Value* used = options ? options->find("replicas") : nullptr;
-  if (group.name != replicas.name && (!used || used->text != replicas.name)) return std::nullopt;
-  // Proposing replicas spread their own workload among themselves, and nobody verifies or answers it.
-  if (group.name == replicas.name && replica_traits(replicas).every_replica_proposes) return std::nullopt;
   const PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
   if (path.senders.requests == 0) return std::nullopt;
   const OfferedLoad* offered = offered_load(deployment.estimate, group.agents);
@@ -102,30 +108,54 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
       std::min(offered ? offered->mean_payload_bytes() : largest, largest) + kRequestOverheadBytes;
   const AgentsEstimate& leader = path.receivers;
   const std::uint64_t copies = transmissions_per_request(deployment, replicas);
+  const Duration processing = leader.handling + leader.verify, writing = disk_time(deployment, replicas, bytes);
+  const bool acknowledged = replica_traits(replicas).votes == VotePattern::to_leader;
+  const Duration replies = acknowledged ? concurrent_votes(deployment, replicas, 1) : Duration::zero();
   return Clients{
       .group = &group,
       .path = path,
       .offered = offered,
       .mean = {.bytes = bytes, .signatures = 1},
-      .cost = std::max({leader.handling + leader.verify, leader.transmission(copies * bytes),
-                        disk_time(deployment, replicas, bytes)}),
+      .cost = std::max({processing, leader.transmission(copies * bytes), writing}),
+      .arrival_cost = std::max({processing + replies, leader.transmission(bytes), writing}),
       .idle_latency = idle_latency(deployment, replicas, path),
       .outstanding = option_in<std::uint32_t>(options, "outstanding"),
       .open_loop = offered && offered->open_loop() && !option_in<bool>(options, "closed_loop").value_or(false)};
 }
 
-/// The share of the leader's time that open loops take while their rate is highest, in percent. It is limited, because
-/// no timer suits an overload.
-std::int64_t open_loop_utilisation(const std::vector<Clients>& all) {
-  constexpr std::int64_t kPercentMax = 85;
-  constexpr std::uint64_t kLatencies = 20;  // shorter peaks only queue
+/// True if the group's requests reach the replicas as messages. Replicas that all propose spread their own workload
+/// among themselves, and nobody verifies or answers it.
+bool sends_requests(const Deployment& deployment, const Group& group, const Group& replicas) {
+  if (group.name == replicas.name) return !replica_traits(replicas).every_replica_proposes;
+  const Value* options = deployment.estimate.options(group.name, "consensus_client");
+  const Value* used = options ? options->find("replicas") : nullptr;
+  return used && used->text == replicas.name;
+}
+
+constexpr std::int64_t kUtilisationPercentMax = 85;
+
+/// A rate is measured over this time. Shorter peaks only queue.
+Duration peak_window(const Clients& clients) {
+  return repeated(clients.idle_latency, 20);
+}
+
+/// Batches grow until they carry the load. That slows down each sync, and each round if the leader rotates, because it
+/// proposes nothing while the others vote.
+Duration loaded_latency(const Deployment& deployment, const Group& replicas, Duration idle, std::int64_t percent) {
+  const Duration batched =
+      replica_traits(replicas).rotates_leader ? idle : std::min(sync_latency(deployment, replicas), idle);
+  return idle - batched + batched * 100 / (100 - percent);
+}
+
+/// The share of the leader's time that open loops take in their busiest window, in percent.
+std::int64_t peak_utilisation(const std::vector<Clients>& all) {
   std::int64_t percent = 0;
   for (const Clients& clients : all) {
     if (!clients.open_loop) continue;
-    const Duration window = repeated(clients.idle_latency, kLatencies);
+    const Duration window = peak_window(clients);
     percent += std::min(repeated(clients.cost, clients.offered->most_within(window)), window) * 100 / window;
   }
-  return std::min(percent, kPercentMax);
+  return std::min(percent, kUtilisationPercentMax);
 }
 
 std::uint32_t sessions_for(const Clients& clients) {
@@ -143,15 +173,11 @@ std::vector<Clients> all_clients(const Deployment& deployment, const Group& repl
   constexpr Duration kAllowance = std::chrono::milliseconds(100);  // for short queues and interruptions
   std::vector<Clients> all;
   for (const Group& group : deployment.roster.groups())
-    if (const std::optional<Clients> clients = clients_of(deployment, group, replicas)) all.push_back(*clients);
-  const std::int64_t busy = open_loop_utilisation(all);
+    if (sends_requests(deployment, group, replicas))
+      if (const std::optional<Clients> clients = clients_of(deployment, group, replicas)) all.push_back(*clients);
+  const std::int64_t busy = peak_utilisation(all);
   for (Clients& clients : all) {
-    // Batches grow until they carry the load. That slows down each sync, and each round if the leader rotates, because
-    // it proposes nothing while the others vote.
-    const Duration batched = replica_traits(replicas).rotates_leader
-                                 ? clients.idle_latency
-                                 : std::min(sync_latency(deployment, replicas), clients.idle_latency);
-    const Duration loaded = clients.idle_latency - batched + batched * 100 / (100 - busy);
+    const Duration loaded = loaded_latency(deployment, replicas, clients.idle_latency, busy);
     clients.latency = std::min(2 * loaded + kAllowance, kLongestDuration);
     const std::uint64_t each = clients.outstanding ? *clients.outstanding : sessions_for(clients);
     clients.sessions = std::min(each * clients.group->agents.count, clients.path.senders.requests);
@@ -159,22 +185,51 @@ std::vector<Clients> all_clients(const Deployment& deployment, const Group& repl
   return all;
 }
 
-/// The longest queue at the leader without faults: the most by which the work offered in any window exceeds the window.
+/// The longest queue for a resource without faults: the most by which the work offered in a window exceeds the window.
 /// Groups that fill all their sessions anyway slow down with the leader, so they add no more than their sessions.
-Duration longest_queue(const std::vector<Clients>& all) {
+Duration longest_queue(const std::vector<Clients>& all, Duration Clients::*cost) {
   Duration longest{};
   for (Duration window{}; window <= kLongestDuration; window = std::max(2 * window, Duration(1'000'000))) {
     Duration work{}, most{};
     for (const Clients& clients : all) {
       const bool bounded = clients.open_within(clients.latency) == clients.sessions;
       const std::uint64_t offered = bounded ? clients.open_within(window) : clients.offered->most_within(window);
-      work = std::min(work + repeated(clients.cost, offered), kLongestDuration);
-      most = std::min(most + repeated(clients.cost, clients.sessions), kLongestDuration);
+      work = std::min(work + repeated(clients.*cost, offered), kLongestDuration);
+      most = std::min(most + repeated(clients.*cost, clients.sessions), kLongestDuration);
     }
     longest = std::clamp(work - window, longest, most);
     if (longest == most) break;
   }
   return longest;
+}
+
+double in_seconds(Duration duration) {
+  return static_cast<double>(duration.count()) / 1e9;
+}
+
+/// Sets the members of `load` that describe the mean rate of open loops.
+void add_open_loops(ClientLoad& load, std::vector<Clients> all, const Deployment& deployment, const Group& replicas) {
+  if (replica_traits(replicas).every_replica_proposes)
+    if (const std::optional<Clients> own = clients_of(deployment, replicas, replicas)) all.push_back(*own);
+  double rate = 0, work = 0, bytes = 0;
+  Duration idle{};
+  for (const Clients& clients : all) {
+    if (!clients.open_loop) continue;
+    const Duration window = peak_window(clients);
+    const double own =
+        std::min(clients.path.senders.count / in_seconds(std::max(clients.path.senders.every, Duration(1))),
+                 static_cast<double>(clients.offered->most_within(window)) / in_seconds(window));
+    rate += own;
+    work += own * in_seconds(clients.cost);
+    bytes += own * static_cast<double>(clients.mean.bytes);
+    idle = std::max(idle, clients.idle_latency);
+  }
+  if (rate == 0) return;
+  load.open_loop = true;
+  load.utilisation = std::min(work, kUtilisationPercentMax / 100.0);
+  load.arrivals_per_s = work > load.utilisation ? rate * load.utilisation / work : rate;
+  load.arrival_bytes = static_cast<std::uint64_t>(std::ceil(bytes / rate));
+  load.latency_under_open_loops = loaded_latency(deployment, replicas, idle, std::lround(load.utilisation * 100));
 }
 
 /// Rounds down to two significant digits, so that a derived size is readable.
@@ -189,7 +244,7 @@ std::uint64_t two_digits_down(std::uint64_t number) {
 MessageEstimate ClientLoad::batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const {
   const std::uint64_t fitting = bytes_max ? std::max<std::uint64_t>(bytes_max->bytes / request_bytes, 1) : 1;
   const std::uint64_t requests = std::min(requests_max, sessions);
-  const std::uint64_t for_load = bytes_max ? 0 : std::min(requests, per_round) * mean_request_bytes;
+  const std::uint64_t for_load = bytes_max ? 0 : std::min(requests_max, per_round) * arrival_bytes;
   const std::uint64_t for_relays = bytes_max ? 0 : std::min(requests * request_bytes, direct_bytes);
   return {.bytes = std::max({std::min(requests, fitting) * request_bytes, for_load, for_relays}),
           .signatures = 1 + requests};
@@ -202,7 +257,9 @@ Duration ClientLoad::proposing(const PathEstimate& peers, MessageEstimate propos
 ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
   ClientLoad load{.request_bytes = kRequestOverheadBytes, .sessions = 0, .mean_request_bytes = kRequestOverheadBytes};
   const std::vector<Clients> all = all_clients(deployment, replicas);
-  const Duration queue = longest_queue(all);
+  const Duration queue = longest_queue(all, &Clients::cost);
+  const Duration arrival_queue = longest_queue(all, &Clients::arrival_cost);
+  add_open_loops(load, all, deployment, replicas);
   for (const Clients& clients : all) {
     const MessageEstimate largest{.bytes = clients.path.senders.payload_bytes + kRequestOverheadBytes, .signatures = 1};
     const PathEstimate local = without_latency(clients.path);
@@ -214,21 +271,24 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
     load.mean_request_bytes = std::max(load.mean_request_bytes, clients.mean.bytes);
     load.sessions += sessions;
     load.sessions_max += clients.sessions;
-    if (clients.open_loop && replica_traits(replicas).rotates_leader)
-      load.per_round += clients.open_within(clients.latency);
     const bool to_one = replica_traits(replicas).every_replica_proposes;
     load.request_broadcast =
         std::max(load.request_broadcast, to_one ? clients.path.message(largest) : clients.path.broadcast(largest));
-    load.burst = std::min(load.burst + receiving(sessions), kLongestDuration);
-    if (clients.open_loop) {
-      const Duration writing = disk_time(deployment, replicas, sessions * clients.mean.bytes);
-      load.writing = std::min(load.writing + writing, kLongestDuration);
-      // A leader that only collects votes keeps sending heartbeats while its disk is busy.
-      const bool waits = replica_traits(replicas).votes != VotePattern::to_leader;
-      const Duration more = concurrent_votes(deployment, replicas, sessions) + (waits ? writing : Duration::zero());
-      load.burst = std::min(load.burst + more, kLongestDuration);
+    const std::uint64_t together = clients.open_loop ? clients.open_within(arrival_queue) : sessions;
+    load.burst = std::min(load.burst + receiving(together), kLongestDuration);
+    load.queue =
+        std::min(load.queue + receiving(clients.open_loop ? together : clients.open_within(queue)), kLongestDuration);
+    if (!clients.open_loop) {
+      load.closed_sessions += sessions;
+      continue;
     }
-    load.queue = std::min(load.queue + receiving(clients.open_within(queue)), kLongestDuration);
+    const Duration writing = disk_time(deployment, replicas, together * clients.mean.bytes);
+    load.writing = std::min(load.writing + writing, kLongestDuration);
+    // A leader that only collects votes keeps sending heartbeats while its disk is busy.
+    const Duration more = replica_traits(replicas).votes == VotePattern::to_leader
+                              ? concurrent_votes(deployment, replicas, together)
+                              : concurrent_votes(deployment, replicas, sessions) + writing;
+    load.burst = std::min(load.burst + more, kLongestDuration);
   }
   load.sessions = std::max<std::uint64_t>(load.sessions, 1);
   if (const ReplicaTraits& traits = replica_traits(replicas);
@@ -242,7 +302,7 @@ ClientLoad load_for_timers(const Deployment& deployment, const Derivation& deriv
   ClientLoad load = client_load(deployment, deployment.group);
   if (!derivation.given(replica_traits(deployment.group).leader_timeout)) return load;
   load.burst = load.queue;
-  load.per_round = load.direct_bytes = 0;
+  load.direct_bytes = 0;
   return load;
 }
 
@@ -279,6 +339,59 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
   if (bulk && bulk->least_bytes <= bytes_within(bulk->direct.bandwidth, repeated(time, 2)) / copies)
     bytes = std::max(bytes, bytes_within(bulk->direct.bandwidth, time) / bulk->transmissions / concurrent);
   batch_bytes = ByteCount{two_digits_down(std::clamp<std::uint64_t>(bytes, 1, kLargest))};
+}
+
+ViewBatches::ViewBatches(const ClientLoad& load, std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max,
+                         ViewTime view_time, std::uint64_t concurrent)
+    : load_(load),
+      requests_max_(requests_max),
+      bytes_max_(bytes_max),
+      view_time_(std::move(view_time)),
+      concurrent_(concurrent),
+      usual_(load.batch(requests_max, bytes_max)),
+      full_(usual_) {
+  if (!load.open_loop) return;
+  const double kViewsPerFullBatch = tuned("T_FULL", 3);
+  const double per_empty_second = load.arrivals_per_s / (1 - load.utilisation) / static_cast<double>(concurrent);
+  double empty = in_seconds(view_time_({}));
+  // Slow start and relays add time that does not grow in proportion to the batch.
+  const MessageEstimate first = batch_of(per_empty_second * empty);
+  const double sending = in_seconds(view_time_({.bytes = 2 * first.bytes}) - view_time_({.bytes = first.bytes}));
+  empty = std::max(empty, in_seconds(view_time_({.bytes = first.bytes})) - sending);
+  usual_ = batch_of(per_empty_second * empty);
+  if (!bytes_max) full_ = batch_of(kViewsPerFullBatch * per_empty_second * empty);
+}
+
+MessageEstimate ViewBatches::batch_of(double arrivals) const {
+  ClientLoad load = load_;
+  load.per_round = static_cast<std::uint64_t>(std::ceil(std::min(arrivals, static_cast<double>(requests_max_))));
+  const MessageEstimate largest = load.batch(requests_max_, bytes_max_);
+  return {.bytes = std::min(load.batch(requests_max_, std::nullopt).bytes, largest.bytes),
+          .signatures = 1 + std::min(requests_max_, load.per_round + load.closed_sessions)};
+}
+
+void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
+                                     Duration plain_time, Duration longest_view, Derivation& derivation) const {
+  if (batch_bytes) return;
+  conclave::derive_batch_bytes(batch_bytes, peers, time, load_.bulk, concurrent_);
+  if (!batch_bytes || !load_.open_loop) return;
+  std::optional<ByteCount> plain;
+  conclave::derive_batch_bytes(plain, peers, plain_time, load_.bulk, concurrent_);
+  const std::uint64_t least = batch_bytes->bytes, wanted = std::max({least, plain->bytes, full_.bytes});
+  std::uint64_t bytes = wanted;
+  while (bytes > least && view_time_({.bytes = bytes, .signatures = full_.signatures}) > longest_view)
+    bytes = std::max(least, two_digits_down(bytes - 1));
+  batch_bytes = ByteCount{bytes};
+  if (bytes < full_.bytes && full_.bytes > load_.request_bytes)
+    derivation.note("batch_limited_by_timeout", "batch_bytes",
+                    fmt::format("is {} instead of {}, because a larger batch would not be ordered within the timeout "
+                                "that is set, so a backlog drains slowly or not at all",
+                                rounded_bytes(bytes), rounded_bytes(wanted)),
+                    {{"value_bytes", bytes}, {"wanted_bytes", wanted}});
+}
+
+Duration retransmission_period(Duration usual_view) {
+  return usual_view + usual_view / 2 * std::lround(tuned("T_RESEND", 1));
 }
 
 Duration with_derived_batch(Duration time, const ClientLoad& load, const std::optional<ByteCount>& batch_bytes) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 
 #include "core/component.hpp"
@@ -16,20 +17,66 @@ struct ClientLoad {
   /// Requests that the offered load keeps outstanding at once, as far as the clients have sessions; at least 1.
   std::uint64_t sessions = 1;
   Duration request_broadcast{};  ///< until the slowest client's request has reached every replica
-  Duration burst{};              ///< for one replica to receive and verify a request of every session, latency excluded
-  Duration queue{};              ///< the same for the requests that queue at it without a fault
-  Duration writing{};            ///< for the disks to write the open requests of open loops
+  /// For one replica to receive and verify the requests that arrive together, latency excluded. Without an open loop
+  /// these are one of every session.
+  Duration burst{};
+  Duration queue{};    ///< the same for the requests that queue at it without a fault
+  Duration writing{};  ///< for the disks to write the requests of open loops that arrive together
   std::uint64_t mean_request_bytes = 0;  ///< of the group with the largest requests
   std::uint64_t sessions_max = 0;        ///< that the clients can open, for example during a long fault
-  std::uint64_t per_round = 0;           ///< requests that one proposal must carry to keep up with open loops
+  std::uint64_t per_round = 0;           ///< requests of open loops that batch() makes room for; see ViewBatches
   std::optional<BulkEstimate> bulk{};    ///< if a layer relays the leader's large proposals
   std::uint64_t direct_bytes = 0;        ///< up to which the timers must then let a proposal grow to be relayed
+  bool open_loop = false;                ///< some requests arrive whether or not earlier ones have completed
+  std::uint64_t closed_sessions = 0;     ///< the part of `sessions` that belongs to no open loop
+  /// The share of the busiest link, processor or disk that open loops take while their mean rate is highest. It is
+  /// limited, because no timer suits an overload.
+  double utilisation = 0;
+  double arrivals_per_s = 0;            ///< of open loops, reduced in proportion if `utilisation` is limited
+  std::uint64_t arrival_bytes = 0;      ///< their mean size
+  Duration latency_under_open_loops{};  ///< of a request without faults
 
   /// The largest batch that a leader proposes, given its limits. Without a byte limit this is a single request or
   /// `per_round` of them, because the limit is then derived from the timers and not the other way round.
   MessageEstimate batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const;
   /// The time in which a proposal of at most this size reaches all replicas.
   Duration proposing(const PathEstimate& peers, MessageEstimate proposal) const;
+};
+
+/// The time of a fault-free view, from the start of its timer, if its proposal has this batch.
+using ViewTime = std::function<Duration(MessageEstimate batch)>;
+
+/// The batches of a fault-free view at the offered load. Retransmission timers cover the usual one, and the leader's
+/// timeout covers the full one. Without an open loop both are ClientLoad::batch.
+///
+/// A usual batch holds the requests that arrive during one view, so a view that takes L when it is empty takes
+/// L / (1 - utilisation). A full batch holds three times as many, so that a backlog drains.
+class ViewBatches {
+ public:
+  /// `concurrent` proposals share the load.
+  ViewBatches(const ClientLoad& load, std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max,
+              ViewTime view_time, std::uint64_t concurrent = 1);
+
+  MessageEstimate usual() const { return usual_; }
+  MessageEstimate full() const { return full_; }
+  Duration usual_view() const { return view_time_(usual_); }
+  Duration full_view() const { return view_time_(full_); }
+
+  /// Sets an absent `batch_bytes` to the size that a leader can send to all replicas in `time`. Under an open loop it
+  /// is at least a full batch, and the size for the protocol's plain default of `time`. Only if such a view would be
+  /// longer than `longest_view`, which follows from a timeout that the user has set, is it cut, with a note.
+  void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
+                          Duration plain_time, Duration longest_view, Derivation& derivation) const;
+
+ private:
+  MessageEstimate batch_of(double arrivals) const;
+
+  ClientLoad load_;
+  std::uint64_t requests_max_;
+  std::optional<ByteCount> bytes_max_;
+  ViewTime view_time_;
+  std::uint64_t concurrent_;
+  MessageEstimate usual_, full_;
 };
 
 /// Counts the groups of `consensus_client` that use these replicas, and the replicas' own workload.
@@ -55,6 +102,9 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
 /// in that time.
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                         const std::optional<BulkEstimate>& bulk, std::uint64_t concurrent = 1);
+
+/// The time without progress after which a replica retransmits: 1.5 times a view with a usual batch.
+Duration retransmission_period(Duration usual_view);
 
 /// The timeout that covers `time`, which was estimated with ClientLoad::batch. A derived `batch_bytes` lets several
 /// sessions fill a batch that takes up to a quarter of the timeout, so that quarter is added.

@@ -7,6 +7,45 @@
 
 namespace conclave {
 
+Duration grown_timeout(Duration timeout, Factor factor, std::uint64_t failures) {
+  __extension__ using Wide = unsigned __int128;
+  constexpr auto kLongest = static_cast<Wide>(kLongestDuration.count());
+  Wide grown = static_cast<Wide>(timeout.count());
+  for (; failures > 0 && factor.millionths > Factor::kOne && grown < kLongest; failures--)
+    grown = (grown * factor.millionths + Factor::kOne - 1) / Factor::kOne;
+  return Duration(static_cast<std::int64_t>(std::min(grown, kLongest)));
+}
+
+namespace {
+
+bool is_recipient(const Recipients& to, AgentId peer) {
+  return to.as_list() ? std::ranges::binary_search(*to.as_list(), peer) : to.as_range().contains(peer);
+}
+
+}  // namespace
+
+void SendHistory::record(const View& view, const Outbox& out) {
+  if (out.empty()) return;
+  const bool tcp = view.has_connections();
+  if (!tcp && view.sent_until <= view.now) sends_.clear();
+  for (const Effect& effect : out.effects()) {
+    const auto* send = std::get_if<Send>(&effect);
+    if (!send) continue;
+    if (sends_.size() == 2 * kSendsKept) sends_.erase(sends_.begin(), sends_.begin() + kSendsKept);
+    sends_.push_back({view.now, view.sent_until, send->to, tcp ? send->body : nullptr});
+    if (!tcp) return;  // one entry stands for the step
+  }
+}
+
+bool SendHistory::queued(const View& view, AgentId peer, Time sent_at) const {
+  const auto later = std::ranges::upper_bound(sends_, sent_at, {}, &Sent::at);
+  if (!view.has_connections()) return (later == sends_.end() ? view.sent_until : later->link_free) > view.now;
+  std::uint64_t held = view.queued_bytes(peer);
+  for (auto sent = sends_.end(); held > 0 && sent != later;)
+    if (is_recipient((--sent)->to, peer)) held -= std::min(held, sent->body->encode().wire_bytes());
+  return held > 0;
+}
+
 RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const Deployment& deployment,
                                    const Group& replicas)
     : paced_(mode == RetransmitMode::paced),
@@ -33,6 +72,19 @@ bool RetransmitPacing::congested(const View& view, std::uint64_t more_bytes) con
   return paced_ && view.backlog() + transmission(more_bytes) > period_ / 2;
 }
 
+void RetransmitPacing::broadcast_again(const View& view, AgentRange peers, const RecordPtr& message, Time sent_at,
+                                       Outbox& out) const {
+  if (!view.has_connections()) {  // the answer is the same for all peers
+    if (!queued(view, peers.first, sent_at)) out.broadcast(peers, message);
+    return;
+  }
+  std::vector<AgentId> receivers;
+  for (const AgentId peer : peers)
+    if (peer != view.self && !queued(view, peer, sent_at)) receivers.push_back(peer);
+  if (receivers.size() == Recipients::range(peers).count(view.self)) return out.broadcast(peers, message);
+  if (!receivers.empty()) out.multicast(std::move(receivers), message);
+}
+
 Duration RetransmitPacing::backoff(std::uint64_t attempts, std::uint64_t bytes) const {
   constexpr std::uint64_t kDoublingsMost = 30;
   const Duration doubled = backed_off(period_, attempts, kDoublingsMost);
@@ -47,12 +99,20 @@ bool RetransmitPacing::relays(const View& view, std::uint64_t request_bytes) con
 void RecentAnswers::note(const View& view, AgentId peer, std::uint64_t position, std::uint64_t bytes,
                          const RetransmitPacing& pacing) {
   if (!pacing.fits_packet(bytes))
-    answers_[peer] = {position, view.now + pacing.transmission(bytes) + pacing.period() / 2};
+    answers_[peer] = {position, view.now + pacing.transmission(bytes) + pacing.period() / 2, view.now};
 }
 
 bool RecentAnswers::covers(const View& view, AgentId peer, std::uint64_t position) const {
   const auto answer = answers_.find(peer);
   return answer != answers_.end() && answer->second.position == position && view.now < answer->second.until;
+}
+
+bool RecentAnswers::withholds(const View& view, AgentId peer, std::uint64_t position,
+                              const RetransmitPacing& pacing) const {
+  if (pacing.congested_to(view, peer) || covers(view, peer, position)) return true;
+  const auto answer = answers_.find(peer);
+  return answer != answers_.end() && answer->second.position == position &&
+         pacing.queued(view, peer, answer->second.sent_at);
 }
 
 PeerRotation::PeerRotation(std::uint32_t count) : count_(std::max<std::uint32_t>(count, 1)) {

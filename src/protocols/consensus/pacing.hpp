@@ -1,7 +1,8 @@
-// Rules that keep retransmission from overloading a link, shared by the consensus protocols and their client.
+// The retransmission policy of the consensus protocols and their client.
 //
+//   - A message is not repeated while the transport still holds it for that peer.
 //   - A retry timer starts when the messages sent before it have left the link.
-//   - A replica whose link is congested does not answer requests for retransmission; the requester asks again.
+//   - A replica whose link or connection is congested does not answer requests for retransmission; the requester asks again.
 //   - An answer is limited in bytes, and is not repeated for requests that arrive together.
 //   - Small messages are repeated freely. Large ones come from few senders and back off.
 //
@@ -16,6 +17,7 @@
 #include <optional>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "core/component.hpp"
 #include "core/protocol.hpp"
@@ -53,6 +55,32 @@ class ByteBudget {
   bool first_ = true;
 };
 
+/// `timeout` times `factor` for each failure, and at most kLongestDuration. Requires a factor of at least 1.
+Duration grown_timeout(Duration timeout, Factor factor, std::uint64_t failures);
+
+/// An agent's latest sends. Links and connections are FIFO, so a message is still queued if the transport holds more
+/// than was sent after it.
+class SendHistory {
+ public:
+  /// Call it at the end of every step.
+  void record(const View& view, const Outbox& out);
+  /// True if the transport still holds a message for `peer` from a step at or before `sent_at`. Without TCP, a
+  /// message counts until all messages of its step have left the link.
+  bool queued(const View& view, AgentId peer, Time sent_at) const;
+
+ private:
+  /// Older sends are forgotten, which only makes a message count as queued for longer.
+  static constexpr std::size_t kSendsKept = 64;
+
+  struct Sent {
+    Time at;
+    Time link_free;  ///< when the messages of earlier steps leave the link
+    Recipients to;
+    RecordPtr body;  ///< null without TCP
+  };
+  std::vector<Sent> sends_;
+};
+
 class RetransmitPacing {
  public:
   /// `period` is the time between two retries of the protocol. `replicas` is the group that orders requests.
@@ -68,6 +96,18 @@ class RetransmitPacing {
   bool small(std::uint64_t bytes) const { return bytes <= small_bytes_; }
   /// True if the link needs more than half a period for its backlog and `more_bytes`.
   bool congested(const View& view, std::uint64_t more_bytes = 0) const;
+  /// The same for the messages to one peer, which under TCP also wait for their connection.
+  bool congested_to(const View& view, AgentId peer) const { return paced_ && view.backlog_to(peer) > period_ / 2; }
+  /// Notes the messages of a step for queued(). Call it at the end of every step.
+  void record(const View& view, const Outbox& out) {
+    if (paced_) history_.record(view, out);
+  }
+  /// True if what was sent to `peer` at or before `sent_at` must not be repeated yet, because it is still queued.
+  bool queued(const View& view, AgentId peer, Time sent_at) const {
+    return paced_ && history_.queued(view, peer, sent_at);
+  }
+  /// Sends a message of the step at `sent_at` again, to those of `peers` for whom it is no longer queued.
+  void broadcast_again(const View& view, AgentRange peers, const RecordPtr& message, Time sent_at, Outbox& out) const;
   /// The bytes of an answer to a request for retransmission: half a period of the link.
   std::uint64_t answer_bytes() const { return answer_bytes_; }
   /// The wait after `attempts` unsuccessful retries that each cause `bytes` of traffic. It doubles with each attempt
@@ -99,6 +139,7 @@ class RetransmitPacing {
   std::uint64_t sessions_max_ = 1;
   std::uint64_t small_bytes_;
   std::uint64_t answer_bytes_;
+  SendHistory history_;
 };
 
 /// The last answer above one packet that each peer was given. A reliable layer can hold back a peer's retries during a
@@ -110,11 +151,15 @@ class RecentAnswers {
             const RetransmitPacing& pacing);
   /// True if the peer was given an answer for this position that left less than half a period ago.
   bool covers(const View& view, AgentId peer, std::uint64_t position) const;
+  /// True if a request must go unanswered: the way to the peer is congested, or an answer for this position is
+  /// recent or still queued. `pacing` must be the one that records the sends.
+  bool withholds(const View& view, AgentId peer, std::uint64_t position, const RetransmitPacing& pacing) const;
 
  private:
   struct Answer {
     std::uint64_t position = 0;
     Time until{};
+    Time sent_at{};
   };
   std::map<AgentId, Answer> answers_;
 };
