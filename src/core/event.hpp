@@ -64,7 +64,7 @@ struct Event {
   std::uint64_t amount = 0;
   Duration held_back{};    ///< of `delivered` and `dropped`: by link rules, part of the latency
   /// Of `delivered` and `dropped`: 0 the message itself, more what a link rule added. Of `sent`: the number of
-  /// receivers beyond the first.
+  /// receivers beyond the first. Of `timer`: the key's layer.
   std::uint32_t copy = 0;
   const RecordType* type = nullptr;  ///< kind of the message or of the emitted record
   RecordPtr record;

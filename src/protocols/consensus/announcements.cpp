@@ -26,7 +26,7 @@ void RequestRelay::hear(const View& view, const Message& message, const Service&
       out.send(message.from, share(RequestFetch{.client = notice->client, .number = notice->number}));
   } else if (const auto* fetch = message.body->as<RequestFetch>()) {
     const ClientRequestPtr request = service.find(RequestName{fetch->client, fetch->number});
-    if (!request || pacing.congested(view) || answers_.covers(view, message.from, 0)) return;
+    if (!request || answers_.withholds(view, message.from, 0, pacing)) return;
     out.send(message.from, request);
     answers_.note(view, message.from, 0, request->bytes(), pacing);
   }

@@ -371,7 +371,7 @@ MessageEstimate ViewBatches::batch_of(double arrivals) const {
 }
 
 void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
-                                     Duration plain_time, Duration longest_view, Derivation& derivation) const {
+                                     Duration plain_time, Duration view_max, Derivation& derivation) const {
   if (batch_bytes) return;
   conclave::derive_batch_bytes(batch_bytes, peers, time, load_.bulk, concurrent_);
   if (!batch_bytes || !load_.open_loop) return;
@@ -379,7 +379,7 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   conclave::derive_batch_bytes(plain, peers, plain_time, load_.bulk, concurrent_);
   const std::uint64_t least = batch_bytes->bytes, wanted = std::max({least, plain->bytes, full_.bytes});
   std::uint64_t bytes = wanted;
-  while (bytes > least && view_time_({.bytes = bytes, .signatures = full_.signatures}) > longest_view)
+  while (bytes > least && view_time_({.bytes = bytes, .signatures = full_.signatures}) > view_max)
     bytes = std::max(least, two_digits_down(bytes - 1));
   batch_bytes = ByteCount{bytes};
   if (bytes < full_.bytes && full_.bytes > load_.request_bytes)
@@ -392,6 +392,15 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
 
 Duration retransmission_period(Duration usual_view) {
   return usual_view + usual_view / 2 * std::lround(tuned("T_RESEND", 1));
+}
+
+void derive_resend(std::optional<Duration>& resend, Duration timeout, Duration usual_view, const ClientLoad& load,
+                   const PathEstimate& peers) {
+  constexpr Duration kPlainResend = std::chrono::milliseconds(500);
+  if (resend) return;
+  const Duration period =
+      load.open_loop ? std::max(rounded_up(retransmission_period(usual_view)), kPlainResend) : kLongestDuration;
+  resend = std::max({std::min(timeout / 2, period), peers.round_trip(), Duration(1)});
 }
 
 Duration with_derived_batch(Duration time, const ClientLoad& load, const std::optional<ByteCount>& batch_bytes) {

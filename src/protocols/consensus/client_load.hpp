@@ -64,9 +64,9 @@ class ViewBatches {
 
   /// Sets an absent `batch_bytes` to the size that a leader can send to all replicas in `time`. Under an open loop it
   /// is at least a full batch, and the size for the protocol's plain default of `time`. Only if such a view would be
-  /// longer than `longest_view`, which follows from a timeout that the user has set, is it cut, with a note.
+  /// longer than `view_max`, which follows from a timeout that the user has set, is it cut, with a note.
   void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
-                          Duration plain_time, Duration longest_view, Derivation& derivation) const;
+                          Duration plain_time, Duration view_max, Derivation& derivation) const;
 
  private:
   MessageEstimate batch_of(double arrivals) const;
@@ -105,6 +105,16 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
 
 /// The time without progress after which a replica retransmits: 1.5 times a view with a usual batch.
 Duration retransmission_period(Duration usual_view);
+
+/// Sets an absent `resend` to half of `timeout` and at least a round trip. Under an open loop, where `timeout` covers a
+/// full batch, it is at most the retransmission period or its plain default.
+void derive_resend(std::optional<Duration>& resend, Duration timeout, Duration usual_view, const ClientLoad& load,
+                   const PathEstimate& peers);
+
+/// The longest view that a leader's timeout allows, with a reserve of a quarter, if the view begins `start` late.
+inline Duration longest_view(Duration timeout, Duration start) {
+  return timeout - timeout / 4 - start;
+}
 
 /// The timeout that covers `time`, which was estimated with ClientLoad::batch. A derived `batch_bytes` lets several
 /// sessions fill a batch that takes up to a quarter of the timeout, so that quarter is added.

@@ -31,12 +31,14 @@
 #include "core/relay_estimate.hpp"
 #include "core/stake.hpp"
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/replica_choice.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -121,8 +123,8 @@ Duration disk_latency(const Deployment& deployment, const Group& replicas) {
   return repeated(deployment.estimate.of(replicas.agents).sync, 2 * syncs) + client_load(deployment, replicas).writing;
 }
 
-/// The fault-free time from a request to its result, if every session has a request ahead of it. A protocol without
-/// traits is assumed to vote twice among all replicas, as PBFT does.
+/// The fault-free time from a request to its result, if every session of a closed loop has a request ahead of it. A
+/// protocol without traits is assumed to vote twice among all replicas, as PBFT does.
 Duration request_latency(const Deployment& deployment, const Group& replicas, std::uint32_t outstanding) {
   constexpr std::uint64_t kVoteBytes = 140;
   const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
@@ -132,10 +134,11 @@ Duration request_latency(const Deployment& deployment, const Group& replicas, st
   const MessageEstimate request{.bytes = load.request_bytes, .signatures = 1};
   const MessageEstimate mean{.bytes = load.mean_request_bytes, .signatures = 1};
   const ReplicaTraits& traits = replica_traits(replicas);
-  const std::uint64_t copies = load.sessions * (traits.every_replica_proposes ? 1 : replicas.agents.count);
+  const std::uint64_t sessions = std::max<std::uint64_t>(load.closed_sessions, 1);
+  const std::uint64_t copies = sessions * (traits.every_replica_proposes ? 1 : replicas.agents.count);
   const Duration proposals = std::max(peers.broadcast(mean, copies), peers.broadcast(request)) + load.burst;
   if (only_leader_replies(replicas)) return 2 * back.message(request) + proposals + peers.fan_in({.bytes = kVoteBytes});
-  const std::uint64_t replies = std::min<std::uint64_t>(outstanding, load.sessions) * replicas.agents.count;
+  const std::uint64_t replies = std::min<std::uint64_t>(outstanding, sessions) * replicas.agents.count;
   const Duration voting = repeated(
       traits.votes == VotePattern::through_leader ? peers.fan_in(vote) + peers.broadcast(vote) : peers.all_to_all(vote),
       traits.phases);
@@ -155,8 +158,9 @@ class ConsensusClient final : public Protocol {
     bool quorum_replies = false;
     RetransmitMode retransmit = RetransmitMode::paced;
     std::optional<bool> closed_loop;  ///< read by observe/consensus/request_ledger.hpp
+    std::optional<bool> extend_retry;
     static const ParamTable& params() {
-      static const auto table =
+      static const auto table = with_common_params(
           Params<Options>()
               .add("replicas", &Options::replicas, "name of the group that executes the requests")
               .add("f", &Options::f,
@@ -170,14 +174,11 @@ class ConsensusClient final : public Protocol {
               .add("retry", &Options::retry,
                    "time without a result after which the request is sent again, to all replicas unless `ask` is "
                    "`nearest` or `spread`. If not set, at least 1.5 "
-                   "times the estimated latency of a request while all clients are waiting",
+                   "times the estimated latency of a request at the offered load",
                    {.least = std::chrono::nanoseconds(1)})
-              .add("retransmit", &Options::retransmit,
-                   "`paced`: `retry` starts when the request has left the link, and doubles until retries take at most "
-                   "10% of a link; for a request above 1,500 bytes it also grows slowly to 8 times. `eager`: retries "
-                   "at a fixed rate, which can cause a retry storm")
-              .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
-                                                                        "false is the same as `retransmit: eager`")
+              .add("extend_retry", &Options::extend_retry,
+                   "postpone a retry while earlier requests of this client complete and no later one has, which "
+                   "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                    "If not set, 1; but as many as the offered load needs if the workload has `arrivals`, `phase`, "
@@ -197,7 +198,7 @@ class ConsensusClient final : public Protocol {
               .only_if("read_only is not 0%")
               .add("quorum_replies", &Options::quorum_replies,
                    "accept a result after a quorum of equal replies instead of f + 1; if any client reads, all clients "
-                   "need this");
+                   "need this"));
       return table;
     }
   };
@@ -213,6 +214,7 @@ class ConsensusClient final : public Protocol {
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
         first_leader_(first_leader_rank(deployment.estimate, *deployment.roster.find(options.replicas))),
         retry_(options.retry),
+        extends_retry_(options.extend_retry.value_or(false)),
         pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
         sessions_(options.outstanding.value_or(1)) {
@@ -262,7 +264,10 @@ class ConsensusClient final : public Protocol {
     if (!options.outstanding) options.outstanding = default_sessions(deployment, replicas);
     const Duration latency = request_latency(deployment, replicas, *options.outstanding) +
                              disk_latency(deployment, replicas) + commit_pause(deployment.estimate, replicas);
-    derivation.at_least("retry", options.retry, latency + latency / 2);
+    const ClientLoad load = client_load(deployment, replicas);
+    derivation.at_least("retry", options.retry,
+                        retransmission_period(std::max(latency, load.latency_under_open_loops)));
+    if (!options.extend_retry) options.extend_retry = load.open_loop && !derivation.given("retry");
     warn_about_peers(options, deployment, derivation);
   }
 
@@ -305,8 +310,11 @@ class ConsensusClient final : public Protocol {
         [&](const TimerFired& timer) {
           const auto rank = static_cast<std::uint32_t>(timer.key.id);
           if (sessions_[rank].query && quorum_reads_) return order(view, rank, out);
-          if (sessions_[rank].awaited() != 0) retransmit(view, rank, out);
+          if (sessions_[rank].awaited() == 0) return;
+          if (!waits_in_backlog(view, sessions_[rank])) return retransmit(view, rank, out);
+          out.set_timer(retry_of(rank), *completed_at_ + retry_ - view.now);
         });
+    pacing_.record(view, out);
   }
 
  private:
@@ -319,6 +327,9 @@ class ConsensusClient final : public Protocol {
     std::map<Digest, WeightedVotes> replies;  ///< who reported which result
     std::uint64_t retries = 0;
     std::optional<std::uint32_t> chosen;  ///< the replica that has received the latest copy, if only one has
+    Time issued_at{};
+    Time sent_at{};          ///< of the latest copy
+    std::uint64_t view = 0;  ///< whose leader has received the first copy
 
     /// The number that an answer must name; 0 if none is awaited.
     std::uint64_t awaited() const { return query ? query->number : request ? request->number : 0; }
@@ -359,7 +370,7 @@ class ConsensusClient final : public Protocol {
     const Request wanted = sessions_[rank].wanted;
     const auto query = view.crypto.sign(ClientQuery{
         .client = view.self, .number = number(view, rank) | kQuestion, .operation = {wanted.payload_bytes}});
-    sessions_[rank] = {.wanted = wanted, .query = query};
+    sessions_[rank] = {.wanted = wanted, .query = query, .issued_at = view.now, .sent_at = view.now, .view = view_};
     out.emit(RequestIssued{.request = wanted.number, .digest = Digest::of(query->encode().bytes), .read_only = true});
     quorum_reads_ ? out.broadcast(replicas_, query) : send_first(sessions_[rank], query, out);
     pacing_.set_timer(retry_of(rank), retry_, out);
@@ -372,7 +383,8 @@ class ConsensusClient final : public Protocol {
                                                                     .number = number(view, rank),
                                                                     .operation = {wanted.payload_bytes},
                                                                     .subject = wanted.subject});
-    sessions_[rank] = {.wanted = wanted, .request = request};
+    sessions_[rank] = {
+        .wanted = wanted, .request = request, .issued_at = view.now, .sent_at = view.now, .view = view_};
     out.emit(RequestIssued{.request = wanted.number, .digest = request->digest(), .read_only = read_only});
     send_first(sessions_[rank], request, out);
     pacing_.set_timer(retry_of(rank), retry_, out);
@@ -394,12 +406,21 @@ class ConsensusClient final : public Protocol {
     const RecordPtr request = session.query ? RecordPtr(session.query) : session.request;
     if (session.chosen) choice_->avoid(*std::exchange(session.chosen, std::nullopt), view.now);
     const std::uint64_t count = std::uint64_t{1} << 2 * std::min<std::uint64_t>(session.retries, 16);
-    if (!choice_ || count >= replicas_.count) return out.broadcast(replicas_, request), replicas_.count;
+    const Time sent_at = std::exchange(session.sent_at, view.now);
+    if (!choice_ || count >= replicas_.count)
+      return pacing_.broadcast_again(view, replicas_, request, sent_at, out), replicas_.count;
     if (count == 1) return send_first(session, request, out), 1;
     std::vector<AgentId> receivers;
     for (const std::uint32_t replica : choice_->several(count)) receivers.push_back(replicas_[replica]);
     out.multicast(std::move(receivers), request);
     return count;
+  }
+
+  /// Replicas serve requests in order. So one that nothing has overtaken is queued, as long as earlier ones complete.
+  bool waits_in_backlog(const View& view, const Session& session) const {
+    if (!extends_retry_ || !completed_at_ || view.now - *completed_at_ >= retry_) return false;
+    const bool at_former_leader = ask_ == Asked::leader && session.retries == 0 && session.view != view_;
+    return !at_former_leader && latest_completed_issue_ <= session.sent_at;
   }
 
   /// If all sessions retry, each client sends a copy per replica and session, and each replica receives one per
@@ -434,6 +455,8 @@ class ConsensusClient final : public Protocol {
 
   void believe(const View& view, std::uint32_t rank, const ClientReply& reply, Outbox& out) {
     view_ = reply.view;
+    completed_at_ = view.now;
+    latest_completed_issue_ = std::max(latest_completed_issue_, sessions_[rank].issued_at);
     out.cancel_timer(retry_of(rank));
     out.emit(RequestCompleted{.request = sessions_[rank].wanted.number, .result = reply.result});
     sessions_[rank] = {};
@@ -451,9 +474,12 @@ class ConsensusClient final : public Protocol {
   const Asked ask_;
   const std::uint32_t first_leader_;
   const Duration retry_;
-  const RetransmitPacing pacing_;
+  const bool extends_retry_;
+  RetransmitPacing pacing_;
   std::optional<ReplicaChoice> choice_;
   std::uint64_t view_ = 0;
+  std::optional<Time> completed_at_;  ///< of the last result
+  Time latest_completed_issue_{};     ///< when the youngest of the completed requests was issued
   std::deque<Request> waiting_;
   std::vector<Session> sessions_;    ///< by rank
   std::vector<std::uint32_t> idle_;  ///< ranks of those without a request, the next one last
@@ -466,6 +492,7 @@ const bool registered =
                                            .traits = {.reads = "workload, workload.payload, crypto",
                                                       .client = true,
                                                       .serves = "requests"}});
+const bool client_retries = declare_retry_timer("consensus_client", {"retry", 0});
 
 }  // namespace
 }  // namespace conclave

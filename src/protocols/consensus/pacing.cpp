@@ -25,25 +25,30 @@ bool is_recipient(const Recipients& to, AgentId peer) {
 }  // namespace
 
 void SendHistory::record(const View& view, const Outbox& out) {
-  if (out.empty()) return;
-  const bool tcp = view.has_connections();
-  if (!tcp && view.sent_until <= view.now) sends_.clear();
+  bool link_is_idle = !view.has_connections() && view.sent_until <= view.now;
   for (const Effect& effect : out.effects()) {
     const auto* send = std::get_if<Send>(&effect);
     if (!send) continue;
+    if (std::exchange(link_is_idle, false)) sends_.clear();
     if (sends_.size() == 2 * kSendsKept) sends_.erase(sends_.begin(), sends_.begin() + kSendsKept);
-    sends_.push_back({view.now, view.sent_until, send->to, tcp ? send->body : nullptr});
-    if (!tcp) return;  // one entry stands for the step
+    sends_.push_back({view.now, std::max(view.sent_until, view.now), *send});
   }
 }
 
-bool SendHistory::queued(const View& view, AgentId peer, Time sent_at) const {
-  const auto later = std::ranges::upper_bound(sends_, sent_at, {}, &Sent::at);
-  if (!view.has_connections()) return (later == sends_.end() ? view.sent_until : later->link_free) > view.now;
-  std::uint64_t held = view.queued_bytes(peer);
-  for (auto sent = sends_.end(); held > 0 && sent != later;)
-    if (is_recipient((--sent)->to, peer)) held -= std::min(held, sent->body->encode().wire_bytes());
-  return held > 0;
+bool SendHistory::queued(const View& view, AgentId peer, Time sent_at, Bandwidth link) const {
+  if (view.has_connections()) {
+    std::uint64_t held = view.queued_bytes(peer);
+    for (auto sent = sends_.rbegin(); held > 0 && sent != sends_.rend() && sent->at > sent_at; ++sent)
+      if (is_recipient(sent->send.to, peer)) held -= std::min(held, sent->send.body->encode().wire_bytes());
+    return held > 0;
+  }
+  if (view.sent_until <= view.now) return false;
+  const auto last = std::find_if(sends_.rbegin(), sends_.rend(), [&](const Sent& sent) { return sent.at <= sent_at; });
+  if (last == sends_.rend()) return false;
+  std::uint64_t bytes = 0;
+  for (auto sent = last; sent != sends_.rend() && sent->link_free == last->link_free; ++sent)
+    bytes += sent->send.body->encode().wire_bytes() * sent->send.to.count(view.self);
+  return view.now < last->link_free + AgentsEstimate{.bandwidth = link}.transmission(bytes);
 }
 
 RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const Deployment& deployment,
@@ -113,6 +118,13 @@ bool RecentAnswers::withholds(const View& view, AgentId peer, std::uint64_t posi
   const auto answer = answers_.find(peer);
   return answer != answers_.end() && answer->second.position == position &&
          pacing.queued(view, peer, answer->second.sent_at);
+}
+
+Duration retry_period(Duration timeout, std::optional<Duration> resend, const Deployment& deployment) {
+  constexpr Duration kPlainPeriod = std::chrono::seconds(1);
+  if (!resend || *resend >= timeout / 2) return timeout;
+  const Duration round_trip = deployment.estimate.between(deployment.group.agents, deployment.group.agents).round_trip();
+  return std::min(timeout, std::max({2 * *resend, kPlainPeriod, repeated(round_trip, 2)}));
 }
 
 PeerRotation::PeerRotation(std::uint32_t count) : count_(std::max<std::uint32_t>(count, 1)) {

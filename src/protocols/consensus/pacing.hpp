@@ -58,25 +58,23 @@ class ByteBudget {
 /// `timeout` times `factor` for each failure, and at most kLongestDuration. Requires a factor of at least 1.
 Duration grown_timeout(Duration timeout, Factor factor, std::uint64_t failures);
 
-/// An agent's latest sends. Links and connections are FIFO, so a message is still queued if the transport holds more
-/// than was sent after it.
+/// An agent's latest sends. Links and connections are FIFO, so the sizes tell which of them are still queued.
 class SendHistory {
  public:
-  /// Call it at the end of every step.
+  /// Call it at the end of every step. A step without a send leaves no trace, so votes can still be batched.
   void record(const View& view, const Outbox& out);
   /// True if the transport still holds a message for `peer` from a step at or before `sent_at`. Without TCP, a
-  /// message counts until all messages of its step have left the link.
-  bool queued(const View& view, AgentId peer, Time sent_at) const;
+  /// message counts until all messages of its step have left the `link`.
+  bool queued(const View& view, AgentId peer, Time sent_at, Bandwidth link) const;
 
  private:
-  /// Older sends are forgotten, which only makes a message count as queued for longer.
+  /// At least so many are kept. Under TCP, forgetting one only makes earlier ones count as queued for longer.
   static constexpr std::size_t kSendsKept = 64;
 
   struct Sent {
     Time at;
-    Time link_free;  ///< when the messages of earlier steps leave the link
-    Recipients to;
-    RecordPtr body;  ///< null without TCP
+    Time link_free;  ///< when the messages of earlier steps have left the link
+    Send send;
   };
   std::vector<Sent> sends_;
 };
@@ -104,7 +102,7 @@ class RetransmitPacing {
   }
   /// True if what was sent to `peer` at or before `sent_at` must not be repeated yet, because it is still queued.
   bool queued(const View& view, AgentId peer, Time sent_at) const {
-    return paced_ && history_.queued(view, peer, sent_at);
+    return paced_ && history_.queued(view, peer, sent_at, bandwidth_);
   }
   /// Sends a message of the step at `sent_at` again, to those of `peers` for whom it is no longer queued.
   void broadcast_again(const View& view, AgentRange peers, const RecordPtr& message, Time sent_at, Outbox& out) const;
@@ -163,6 +161,9 @@ class RecentAnswers {
   };
   std::map<AgentId, Answer> answers_;
 };
+
+/// The period of a protocol whose `resend` is the first of several attempts within its leader's `timeout`.
+Duration retry_period(Duration timeout, std::optional<Duration> resend, const Deployment& deployment);
 
 /// An order of `count` peers in which successive ones are far apart. Neighbours in rank often share a region, a side of
 /// a partition or a fault, so a few successive peers of this order are a better sample than a few neighbours.

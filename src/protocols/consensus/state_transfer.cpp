@@ -84,7 +84,7 @@ void StateTransfer::on_query(AgentId from, const StateQuery& query, Outbox& out)
 void StateTransfer::on_fetch(const View& view, AgentId from, std::uint64_t height, std::uint64_t offset, Outbox& out) {
   const auto offered = offered_.find(from);
   if (offered == offered_.end() || offset > settings_.state.bytes) return;
-  if (pacing_.congested(view) || answers_.covers(view, from, offset)) return;
+  if (pacing_.congested_to(view, from) || answers_.covers(view, from, offset)) return;
   for (const StateSnapshotPtr& snapshot : offered->second) {
     if (snapshot->height != height) continue;
     const std::uint64_t left = settings_.state.bytes - offset;

@@ -50,6 +50,7 @@
 #include "protocols/consensus/hotstuff/replica.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
+#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -67,19 +68,19 @@ HotStuff::HotStuff(const Options& options, const Deployment& deployment)
       f_(options.f.value_or(most_faulty(n_))),
       stake_(deployment.group),
       quorum_(stake_.weighted() ? stake_.quorum() : n_ - f_),
-      timeout_(options.timeout),
       batch_max_(options.batch),
       form_(options.certificates),
       proposals_short_(options.proposals == ProposalForm::digests),
       context_(options.context.make(deployment)),
       batch_budget_(proposals_short_ ? ByteBudget() : ByteBudget(options.batch_bytes)),
-      pacing_(options.retransmit, options.timeout, deployment, deployment.group),
+      pacing_(options.retransmit, retry_period(options.timeout, options.resend, deployment), deployment, deployment.group),
       round_trip_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).round_trip()),
       resend_(options.resend.value_or(std::max({options.timeout / 2, round_trip_, Duration(1)}))),
       tree_(options.history),
       pacemaker_({options.reign, options.leaders, options.first_leader.value_or(0)}, stake_, options.timeout,
-                 options.timeout_max),
+                 options.timeout_max, options.backoff),
       votes_(stake_),
+      absent_(options.skip_absent_leaders, deployment.group.agents, deployment.self),
       service_(options.reply),
       transfer_({f_, options.history, options.state, {kTransferTimer}}, pacing_, deployment) {}
 
@@ -112,9 +113,12 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         transfer_.restart();
         rejoin(view, out);
       });
-  while (leads_with_work(view)) propose(view, out);
+  do {
+    while (leads_with_work(view)) propose(view, out);
+  } while (skip_absent_leader(view, out));
   send_answers(view, out);  // clients can wait, the next view cannot
   keep_time(out);
+  pacing_.record(view, out);
 }
 
 void HotStuff::send_answers(const View& view, Outbox& out) {
@@ -128,6 +132,7 @@ void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
   }
   const AgentId from = message.from;
   if (!view.peers.contains(from)) return;
+  absent_.on_message(from);
   const bool handled = dispatch<HotStuffVote, HotStuffProposal, HotStuffShortProposal, HotStuffNewView, HotStuffFetch,
                                 HotStuffBlocks, HotStuffStatus, HotStuffRejoin>(
       *message.body, Overload{
@@ -226,6 +231,7 @@ void HotStuff::add_block(const View& view, const BlockName& name, const HotStuff
 /// Sends its latest vote to the leader of the next view.
 void HotStuff::send_vote(const View& view, Outbox& out) {
   const auto vote = sent_vote_;
+  stated_at_ = view.now;
   const AgentId collector = leader(view, vote->view + 1);
   if (collector != view.self) return out.send(collector, vote);
   view.disk ? unsynced_.add(view, vote, out) : on_vote(view, view.self, vote, out);
@@ -384,6 +390,7 @@ const bool registered = ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
                                                                                .phases = 3,
                                                                                .syncs = 8,
                                                                                .counts_stake = true}}});
+const bool hotstuff_retries = declare_retry_timer("hotstuff", {"resend", HotStuff::kResendTimer});
 const bool leads = declare_weighted_leader_order(
     "hotstuff", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       const auto options = resolved_options<HotStuffOptions>(written);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
 #include "protocols/consensus/leaders.hpp"
 
@@ -13,18 +14,18 @@ namespace conclave {
 const ParamTable& HotStuffOptions::params() {
   using Options = HotStuffOptions;
   constexpr Duration kLeast = std::chrono::nanoseconds(1);
-  static const auto table =
+  static const auto table = with_common_params(
       Params<Options>()
           .add("f", &Options::f, std::string(kResilienceMeaning))
           .add("timeout", &Options::timeout,
-               "time in which a view must produce a certificate; doubles with each failed view. If not set, at least "
-               "twice the estimated time for a request to reach all replicas and be proposed and certified",
+               "time in which a view must produce a certificate; grows by `backoff` with each failed view. If not set, "
+               "at least twice the estimated time of a view with a full batch",
                {.least = kLeast})
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
           .add("resend", &Options::resend,
                "time in a view after which a replica repeats its vote and asks for the next proposal. If not set, half "
-               "of `timeout` and at least a round trip; a value above `timeout_max` turns this retransmission off",
+               "of `timeout`, or 1.5 views under an open loop; a value above `timeout_max` turns retransmission off",
                {.least = kLeast})
           .add("reign", &Options::reign,
                "number of consecutive views per leader; at least 4 are needed to commit if a replica is silent",
@@ -38,28 +39,18 @@ const ParamTable& HotStuffOptions::params() {
           .add("batch", &Options::batch, "maximum number of requests in a block", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests in a block with `proposals: full`; a larger request is proposed alone. If "
-               "not set, the size that the leader can send to all replicas in a quarter of `timeout`",
+               "not set, the size that the leader can send to all replicas in a quarter of `timeout`, or the full "
+               "batch of an open loop",
                {.least = ByteCount{1}})
           .only_if("proposals is full and batch exceeds 1")
           .add("certificates", &Options::certificates,
                "form of a certificate: one combined signature, or a list with one signature per voter")
-          .add("retransmit", &Options::retransmit,
-               "`paced`: few replicas attach a large request to their timeouts, answers to fetches have a byte limit, "
-               "and a congested replica sends no blocks. `eager`: no such limits, which can cause a retry storm")
-          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
-                                                                    "false is the same as `retransmit: eager`")
           .add("history", &Options::history,
                "number of committed blocks kept for replicas that have fallen behind; one that lacks more gets a "
                "snapshot of the state")
-          .add("state", &Options::state, std::string(kStateSizeMeaning),
-               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}})
-          .add("context", &Options::context,
-               "external validity predicate that every request must satisfy: a component of kind context")
           .add("proposals", &Options::proposals,
                "whether a proposal carries its requests or only their digests; `digests` needs clients that ask all "
-               "replicas")
-          .add("reply", &Options::reply, "size of the payload of each reply to a client",
-               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}});
+               "replicas"));
   return table;
 }
 
@@ -78,24 +69,31 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   const std::uint32_t voters = deployment.group.stake ? n : n - options.f.value_or(most_faulty(n));  // at most
   const std::uint64_t signatures = options.certificates == ProofForm::list ? voters : 1;
   const std::uint64_t certificate_bytes = 150 + n / 8 + signatures * sizeof(Signature);
-  MessageEstimate block = load.batch(options.batch, options.batch_bytes);
-  if (options.proposals == ProposalForm::digests) block.bytes = block.signatures * sizeof(Digest);
-  block.bytes += 2 * certificate_bytes;  // after a timeout a proposal carries two certificates
-  block.signatures += 2 * signatures;
+  const auto proposal = [&](MessageEstimate block) {
+    if (options.proposals == ProposalForm::digests) block.bytes = block.signatures * sizeof(Digest);
+    block.bytes += 2 * certificate_bytes;  // after a timeout a proposal carries two certificates
+    block.signatures += 2 * signatures;
+    return load.proposing(peers, block);
+  };
   const Duration syncs = repeated(peers.senders.sync, 2);  // of the first proposal, and of the votes
-  const Duration proposal = load.proposing(peers, block);
-  const Duration view = proposal + peers.fan_in({.bytes = 120, .signatures = 1}) + syncs;
+  const Duration voting = peers.fan_in({.bytes = 120, .signatures = 1}) + syncs;
+  const ViewBatches batches(load, options.batch, options.batch_bytes,
+                            [&](MessageEstimate batch) { return proposal(batch) + voting; });
   // A view starts when the request arrives, or while the timeouts of the view before are still being processed.
   const Duration timeouts = without_latency(peers).all_to_all({.bytes = 2 * certificate_bytes, .signatures = 2});
   const Duration start = std::max(load.request_broadcast + load.burst, timeouts);
-  const Duration needed = with_derived_batch(std::max(view, start + proposal), load, options.batch_bytes);
+  const Duration least = proposal(load.batch(options.batch, options.batch_bytes)) + std::max(voting, start);
+  const Duration needed = with_derived_batch(least, load, options.batch_bytes);
 
-  derivation.at_least("timeout", options.timeout, repeated(start + view, 2), needed,
+  derivation.at_least("timeout", options.timeout, repeated(start + batches.full_view(), 2), needed,
                       "in less time a leader cannot send its proposal and collect the votes");
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, {}, needed,
                       "in less time a leader cannot send its proposal and collect the votes");
-  derive_batch_bytes(options.batch_bytes, peers, std::min(options.timeout, options.timeout_max) / 4, load.bulk);
+  derive_resend(options.resend, options.timeout, batches.usual_view(), load, peers);
+  const Duration timeout = std::min(options.timeout, options.timeout_max);
+  batches.derive_batch_bytes(options.batch_bytes, peers, timeout / 4, Options().timeout / 4,
+                             longest_view(timeout, start), derivation);
 }
 
 }  // namespace conclave

@@ -43,6 +43,8 @@ struct HotStuffOptions {
   std::optional<Duration> resend;
   ByteCount state;
   std::optional<std::uint32_t> first_leader;
+  Factor backoff = Factor::of(2);
+  bool skip_absent_leaders = false;
   static const ParamTable& params();
 };
 

@@ -9,8 +9,8 @@
 //   view    1  2  3  4 | 5  6        | 9  10 11 12 |
 //   leader  0  0  0  0 | 1  1        | 2  2  2  2  |        reign = 4; view 6 is given up
 //
-// A view lasts `timeout`, doubled for each view given up since the last commit, to `timeout_max` at most: so the waits
-// outgrow any message delay, which is all that liveness needs, and stay bounded.
+// A view lasts `timeout`, times `backoff` for each view given up since the last commit, to `timeout_max` at most: so the
+// waits outgrow any message delay, which is all that liveness needs, and stay bounded.
 #pragma once
 
 #include <algorithm>
@@ -24,6 +24,7 @@
 #include "core/stake.hpp"
 #include "core/time.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
+#include "protocols/consensus/pacing.hpp"
 
 namespace conclave {
 
@@ -49,8 +50,9 @@ class HotStuffPacemaker {
  public:
   HotStuffPacemaker(const HotStuffReigns& reigns, std::uint32_t n, Duration timeout, Duration timeout_max)
       : HotStuffPacemaker(reigns, Stake(n), timeout, timeout_max) {}
-  HotStuffPacemaker(const HotStuffReigns& reigns, Stake stake, Duration timeout, Duration timeout_max)
-      : reigns_(reigns), stake_(std::move(stake)), timeout_(timeout), timeout_max_(timeout_max) {}
+  HotStuffPacemaker(const HotStuffReigns& reigns, Stake stake, Duration timeout, Duration timeout_max,
+                    Factor backoff = Factor::of(2))
+      : reigns_(reigns), stake_(std::move(stake)), timeout_(timeout), timeout_max_(timeout_max), backoff_(backoff) {}
 
   std::uint64_t view() const { return view_; }
   /// The timeout certificate by which the view was entered; nullptr if it was by a block's certificate.
@@ -63,7 +65,8 @@ class HotStuffPacemaker {
   /// Enters a view that a certificate justifies. False if it is not above the current one.
   bool enter(std::uint64_t view, HotStuffTimeoutCertificatePtr after) {
     if (view <= view_) return false;
-    if (after) given_up_++;
+    if (after && !skipped_) given_up_++;
+    skipped_ = false;
     view_ = view;
     after_ = std::move(after);
     timeouts_.clear();
@@ -72,7 +75,9 @@ class HotStuffPacemaker {
   }
 
   /// How long to wait for the current view.
-  Duration patience() const { return std::min(backed_off(timeout_, given_up_), timeout_max_); }
+  Duration patience() const { return std::min(grown_timeout(timeout_, backoff_, given_up_), timeout_max_); }
+  /// The replica has not waited for this view, so its failure says nothing about the timeout.
+  void skip() { skipped_ = true; }
   /// A block has been committed.
   void progressed() { given_up_ = 0; }
 
@@ -92,7 +97,9 @@ class HotStuffPacemaker {
   const Stake stake_;
   const Duration timeout_;
   const Duration timeout_max_;
+  const Factor backoff_;
   std::uint64_t view_ = 1;
+  bool skipped_ = false;
   std::uint64_t given_up_ = 0;  ///< views given up since the last commit
   HotStuffTimeoutCertificatePtr after_;
   WeightedVotes voters_;

@@ -52,7 +52,7 @@ void HotStuff::fetch(const BlockName& wanted, AgentId from, Outbox& out) {
 void HotStuff::ask(Outbox& out) {
   const std::uint64_t above = std::max(tree_.root().height, fetch_->received);
   out.send(fetch_->asked, share(HotStuffFetch{.block = fetch_->wanted, .above = above}));
-  pacing_.set_timer({kFetchTimer}, timeout_, out);
+  pacing_.set_timer({kFetchTimer}, pacing_.period(), out);
 }
 
 void HotStuff::ask_next(const View& view, Outbox& out) {
@@ -73,7 +73,7 @@ void HotStuff::on_fetch(const View& view, AgentId from, const HotStuffFetch& fet
   if (tree_.has_discarded(fetch.above)) transfer_.refer(from, out);
   HotStuffBlocks answer;
   // An empty answer makes the requester ask the next peer at once.
-  if (!pacing_.congested(view)) answer.blocks = tree_.serve(fetch.block, fetch.above, kBlocksPerAnswer);
+  if (!pacing_.congested_to(view, from)) answer.blocks = tree_.serve(fetch.block, fetch.above, kBlocksPerAnswer);
   std::size_t fitting = 0;
   for (std::uint64_t bytes = 0; fitting < answer.blocks.size() && !fills_answer(bytes, pacing_); fitting++)
     bytes += answer.blocks[fitting]->batch->bytes();

@@ -19,6 +19,7 @@
 #include "protocols/consensus/hotstuff/short_proposal.hpp"
 #include "protocols/consensus/hotstuff/tree.hpp"
 #include "protocols/consensus/hotstuff/votes.hpp"
+#include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
@@ -39,9 +40,9 @@ class HotStuff final : public Protocol {
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
   void step(const View& view, const Input& input, Outbox& out) override;
 
- private:
   enum Timer : std::uint32_t { kViewTimer, kFetchTimer, kAwaitTimer, kResendTimer, kTransferTimer };
 
+ private:
   /// A block that is being asked for.
   struct Fetch {
     BlockName wanted;
@@ -55,6 +56,7 @@ class HotStuff final : public Protocol {
     RecordPtr message;
     std::uint64_t bytes = 0;
     Time in_flight_until{};  ///< a status that arrives earlier may have been sent before the proposal arrived
+    Time sent_at{};
   };
 
   // hotstuff.cpp
@@ -88,6 +90,8 @@ class HotStuff final : public Protocol {
   void announce_view(const View& view, Outbox& out) const;
   void enter_after(const View& view, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
   ClientRequestPtr request_to_attach(const View& view, Outbox& out);
+  AgentId awaited_leader(const View& view) const;
+  bool skip_absent_leader(const View& view, Outbox& out);
   void give_up(const View& view, Outbox& out);
   void on_new_view(const View& view, AgentId from, const HotStuffNewView& news, Outbox& out);
   void count_timeout(const View& view, AgentId from, const std::shared_ptr<const HotStuffTimeout>& timeout,
@@ -129,13 +133,12 @@ class HotStuff final : public Protocol {
   const std::uint32_t f_;
   const Stake stake_;
   const std::uint64_t quorum_;  ///< a weight
-  const Duration timeout_;
   const std::size_t batch_max_;
   const ProofForm form_;
   const bool proposals_short_;
   const std::shared_ptr<const DataContext> context_;
   const ByteBudget batch_budget_;
-  const RetransmitPacing pacing_;
+  RetransmitPacing pacing_;
   const Duration round_trip_;  ///< between the two most distant replicas
   const Duration resend_;      ///< time in a view until the first retransmission
 
@@ -155,12 +158,14 @@ class HotStuff final : public Protocol {
   std::shared_ptr<const HotStuffTimeout> timeout_said_;  ///< for the current view
   std::uint64_t timeouts_sent_ = 0;                      ///< how often
   bool timer_running_ = false;
+  AbsentLeaders absent_;
   Service service_;
   Outbox answers_;  ///< what the execution of this step wants
 
   // Retransmission within a view.
   SentProposal sent_proposal_;
   std::shared_ptr<const HotStuffVote> sent_vote_;  ///< the latest
+  Time stated_at_{};                               ///< when it last sent a vote, a status or a timeout
   RecentAnswers recent_answers_;
 
   // Those who are behind, and those who lie.

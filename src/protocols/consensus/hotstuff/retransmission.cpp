@@ -16,7 +16,8 @@ void HotStuff::broadcast_proposal(const View& view, const HotStuffBlockPtr& bloc
   sent_proposal_ = {.message = proposals_short_ ? RecordPtr(shortened(*block, pacemaker_.after()))
                                                 : share(HotStuffProposal{.block = block, .after = pacemaker_.after()}),
                     .bytes = bytes,
-                    .in_flight_until = view.now + sending + round_trip_};
+                    .in_flight_until = view.now + sending + round_trip_,
+                    .sent_at = view.now};
   out.broadcast(view.peers, sent_proposal_.message);
 }
 
@@ -33,7 +34,9 @@ void HotStuff::resend(const View& view, Outbox& out) {
   const bool voted = sent_vote_ && sent_vote_->view == number;
   const std::uint64_t wanted = voted ? number + 1 : number;
   const AgentId proposer = leader(view, wanted);
-  if (proposer != view.self && !has_proposal(wanted) && !pacing_.congested(view)) {
+  if (proposer != view.self && !has_proposal(wanted) && !pacing_.congested_to(view, proposer) &&
+      !pacing_.queued(view, proposer, stated_at_)) {
+    stated_at_ = view.now;
     if (voted) out.send(proposer, sent_vote_);
     out.send(proposer, share(HotStuffStatus{.view = wanted, .after = voted ? nullptr : pacemaker_.after()}));
   }
@@ -45,7 +48,8 @@ void HotStuff::on_status(const View& view, AgentId from, const HotStuffStatus& s
   enter_after(view, status.after, out);
   if (!sent_proposal_.message || proposed_ < status.view) return;
   if (pacing_.paced() && view.now < sent_proposal_.in_flight_until) return;
-  if (pacing_.congested(view) || recent_answers_.covers(view, from, proposed_)) return;
+  if (pacing_.queued(view, from, sent_proposal_.sent_at)) return;
+  if (recent_answers_.withholds(view, from, proposed_, pacing_)) return;
   out.send(from, sent_proposal_.message);
   recent_answers_.note(view, from, proposed_, sent_proposal_.bytes, pacing_);
 }

@@ -55,20 +55,41 @@ ClientRequestPtr HotStuff::request_to_attach(const View& view, Outbox& out) {
   return nullptr;
 }
 
+/// The leader of the current view or, after a vote in it, the next leader, who collects the votes.
+AgentId HotStuff::awaited_leader(const View& view) const {
+  const std::uint64_t number = pacemaker_.view();
+  return leader(view, sent_vote_ && sent_vote_->view == number ? number + 1 : number);
+}
+
+bool HotStuff::skip_absent_leader(const View& view, Outbox& out) {
+  if (!service_.waiting() || timeout_said_ || !absent_.contains(awaited_leader(view))) return false;
+  timer_running_ = false;  // as after an expiry
+  give_up(view, out);
+  return true;
+}
+
 /// Tells all, again each time the timer fires: messages may have been lost.
 void HotStuff::give_up(const View& view, Outbox& out) {
   const std::uint64_t number = pacemaker_.view();
-  if (!timeout_said_) {
-    out.emit(PhaseTimedOut{.phase = "view", .view = number, .sequence = tree_.root().height + 1});
+  const bool again = timeout_said_ != nullptr;
+  if (!again) {
+    const AgentId awaited = awaited_leader(view);
+    if (absent_.contains(awaited)) {
+      out.emit(LeaderSkipped{.view = number, .sequence = tree_.root().height + 1, .leader = awaited});
+      pacemaker_.skip();
+    } else {
+      out.emit(PhaseTimedOut{.phase = "view", .view = number, .sequence = tree_.root().height + 1});
+    }
+    absent_.on_timeout(awaited);
     timeout_said_ = view.crypto.sign(HotStuffTimeout{.view = number});
     timeouts_sent_ = 0;
     voted_ = std::max(voted_, number);  // the certificate that it tells of is the highest it will have voted on
   }
   const ClientRequestPtr request = request_to_attach(view, out);
-  out.broadcast(
-      view.peers,
-      share(HotStuffNewView{
-          .view = number, .high = high_, .after = pacemaker_.after(), .timeout = timeout_said_, .request = request}));
+  const RecordPtr news = share(HotStuffNewView{
+      .view = number, .high = high_, .after = pacemaker_.after(), .timeout = timeout_said_, .request = request});
+  again ? pacing_.broadcast_again(view, view.peers, news, stated_at_, out) : out.broadcast(view.peers, news);
+  stated_at_ = view.now;
   count_timeout(view, view.self, timeout_said_, out);
 }
 

@@ -88,7 +88,7 @@ void Pbft::on_stable(const View& view, AgentId from, const PbftStablePtr& stable
 }
 
 void Pbft::on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out) const {
-  if (low() <= fetch.executed || pacing_.congested(view)) return;
+  if (low() <= fetch.executed || pacing_.congested_to(view, from)) return;
   out.send(from, share(PbftState{.stable = checkpoints_.stable(),
                                  .state = checkpoints_.stable_state(),
                                  .content = {static_cast<std::uint32_t>(state_bytes_.bytes)}}));

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/quorum.hpp"
+#include "core/time.hpp"
 #include "protocols/consensus/pbft/messages.hpp"
 #include "protocols/consensus/vote_book.hpp"
 
@@ -148,6 +149,7 @@ struct PbftSlot {
   Ballots<PbftPrepare> prepares;
   Ballots<PbftCommit> commits;
   std::shared_ptr<const PbftCommit> own_commit;
+  Time stated_at{};  ///< when the replica last sent its proposal or a vote
   bool prepared = false;
   bool committed = false;
 

@@ -137,6 +137,7 @@ void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const Batch
   if (view.disk && !leads(view)) store_accepted(view, proposal, batch, out);
   PbftSlot& slot = *slot_at(proposal->sequence);
   slot.proposal = proposal;
+  slot.stated_at = view.now;
   slot.prepares.use(proposal->prepares.get());
   slot.commits.use(proposal->commits.get());
   if (batch) slot.keep(batch);
@@ -193,6 +194,7 @@ void Pbft::try_prepare(const View& view, PbftSlot& slot, Outbox& out) {
   out.broadcast(view.peers, on_the_wire(commit, n_ - 1, out));
   view.disk ? unsynced_.add(view, commit, out) : void(slot.commits.add(view.peers.rank(view.self), n_, commit));
   slot.own_commit = commit;
+  slot.stated_at = view.now;
   try_commit(view, slot, out);
 }
 
@@ -322,6 +324,8 @@ void Pbft::execute_in_order(const View& view, Outbox& out) {
     Outbox replies;
     service_.execute(view, view_, executed_, *slot->decided, batch->requests, durable ? replies : out);
     if (durable) put_unheld(view, replies, out);
+    if (view_timer_.awaited() && view_timer_.awaited() == service_.oldest_arrival())
+      view_timer_.on_overtaken(view.now, *batch);
     if (checkpoints_.is_due(executed_)) take_checkpoint(view, out);
   }
 }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -13,19 +14,16 @@ namespace conclave {
 
 const ParamTable& Pbft::Options::params() {
   constexpr Duration kLeast = std::chrono::nanoseconds(1);
-  constexpr ByteCount kLargest{std::numeric_limits<std::uint32_t>::max()};
-  static const auto table =
+  static const auto table = with_common_params(
       Params<Options>()
           .add("f", &Options::f, std::string(kResilienceMeaning))
           .add("first_leader", &Options::first_leader,
                "rank of the primary of view 0; the others follow in turn. By default 0")
-          .add("context", &Options::context,
-               "external validity predicate that every request must satisfy: a component of kind context")
           .add("batch", &Options::batch, "maximum number of requests in a slot", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests in a slot; a larger request is proposed alone. If not set, the size that "
                "the primary can send to all replicas in half of `resend` or an eighth of `view_timeout`, whichever is "
-               "less",
+               "less, or the full batch of an open loop",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
           .add("batch_delay", &Options::batch_delay, "time that the primary waits for a batch to fill")
@@ -37,34 +35,27 @@ const ParamTable& Pbft::Options::params() {
           .add("window", &Options::window, "number of slots above the last stable checkpoint that may be in use",
                {.least = 1})
           .add("view_timeout", &Options::view_timeout,
-               "time in which a waiting request must be executed before a replica starts a view change; doubles with "
-               "each view without an execution, up to a factor of 64. If not set, at least 6 times the estimated time "
-               "to order a batch",
+               "time in which a waiting request must be executed before a replica starts a view change; grows by "
+               "`backoff` with each of up to 6 views without an execution. If not set, at least 6 times the estimated "
+               "time to order a batch",
                {.least = kLeast})
           .add("extend_view_timeout", &Options::extend_view_timeout,
                "during a view change, wait at least twice the time that its messages need, as estimated from their "
-               "size. By default true unless `view_timeout` is set")
+               "size. Also keep waiting while the primary works off a backlog and serves no session twice. By default "
+               "true unless `view_timeout` is set")
           .add("resend", &Options::resend,
                "time without progress after which a replica asks for the messages that it lacks. If not set, at least "
                "1.5 times the estimated time to order a batch",
                {.least = kLeast})
-          .add("retransmit", &Options::retransmit,
-               "`paced`: `resend` starts when the link is idle, only the primary and one other replica repeat a large "
-               "message, and a congested replica neither answers nor proposes. `eager`: f + 1 replicas repeat every "
-               "message, which can cause a retry storm")
-          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
-                                                                    "false is the same as `retransmit: eager`")
           .add("certificates", &Options::certificates,
                "form of a prepared certificate or checkpoint proof: a list with one signature per voter, or one "
                "combined signature")
           .add("new_view", &Options::new_view,
                "whether a NEW-VIEW carries its view changes in `full` or names them by `digests`; backups then fetch "
                "those that they lack")
-          .add("state", &Options::state, "size of the service's state in a state transfer", {.most = kLargest})
-          .add("reply", &Options::reply, "size of the payload of each reply to a client", {.most = kLargest})
           .add("commits", &Options::commits, "how commits are authenticated: by a signature, or by a MAC per receiver")
           .add("mac", &Options::mac, "time to create or verify one MAC")
-          .only_if("commits is macs");
+          .only_if("commits is macs"));
   return table;
 }
 
@@ -119,18 +110,24 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration commits = options.commits == CommitProof::macs
                                ? peers.all_to_all({.bytes = 60 + std::uint64_t{8} * n}) + repeated(options.mac, 2 * n)
                                : prepares;
-  const Duration proposal = load.proposing(peers, load.batch(options.batch, options.batch_bytes));
-  const Duration slot = load.burst + proposal + prepares + commits + repeated(peers.senders.sync, 3);
+  const auto slot_with = [&](MessageEstimate batch) {
+    return load.proposing(peers, batch) + prepares + commits + repeated(peers.senders.sync, 3);
+  };
+  const ViewBatches batches(load, options.batch, options.batch_bytes, slot_with, options.pipeline);
+  // A derived full batch is three usual ones, so the view timeout covers it twice.
+  const Duration slot = load.burst + (options.batch_bytes ? batches.full_view() : batches.usual_view());
 
-  derivation.at_least("resend", options.resend, slot + slot / 2);
+  derivation.at_least("resend", options.resend, retransmission_period(slot));
   derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6));
   if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
-  const Duration ordering = with_derived_batch(options.batch_delay + slot, load, options.batch_bytes);
+  const Duration least = load.burst + slot_with(load.batch(options.batch, options.batch_bytes));
+  const Duration ordering = with_derived_batch(options.batch_delay + least, load, options.batch_bytes);
   if (*options.extend_view_timeout || !warn_of_slow_view_change(options, deployment, ordering, derivation))
     derivation.at_least("view_timeout", options.view_timeout, {}, ordering,
                         "backups would start a view change before a batch can be ordered");
-  derive_batch_bytes(options.batch_bytes, peers, std::min(options.resend / 2, options.view_timeout / 8), load.bulk,
-                     options.pipeline);
+  batches.derive_batch_bytes(options.batch_bytes, peers, std::min(options.resend / 2, options.view_timeout / 8),
+                             Options().resend / 2, longest_view(options.view_timeout, options.batch_delay + load.burst),
+                             derivation);
 }
 
 }  // namespace conclave

@@ -43,6 +43,7 @@
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
 #include "protocols/consensus/resilience.hpp"
+#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -72,7 +73,7 @@ Pbft::Pbft(const Options& options, const Deployment& deployment)
       checkpoints_(options.checkpoint, options.window),
       proposer_({options.batch, options.pipeline, options.batch_delay, ByteBudget(options.batch_bytes)}),
       held_(options.window),
-      view_timer_(options.view_timeout, options.extend_view_timeout.value_or(false)),
+      view_timer_(options.view_timeout, options.extend_view_timeout.value_or(false), options.backoff),
       resend_timer_(options.resend),
       recovering_(deployment.instance > 0) {}
 
@@ -81,7 +82,7 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
       input, [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) {
         switch (timer.key.name) {
-          case kPbftViewTimer: return give_up(view, out);
+          case kPbftViewTimer: return view_timer_.postpone(view.now, out) ? void() : give_up(view, out);
           case kPbftResendTimer: return resend(view, out);
           case kPbftAssemblyTimer: return fetch_view_changes(view, out);
           case kPbftLinkTimer: return proposer_.on_link_timer();
@@ -100,6 +101,7 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
   propose_waiting(view, out);
   if (view.disk) bound_log(view, out);
   keep_time(view, out);
+  pacing_.record(view, out);
 }
 
 void Pbft::hear(const View& view, const Message& message, Outbox& out) {
@@ -189,6 +191,7 @@ const bool registered = ProtocolCatalog::add<Pbft>(
                 .replica = {.quorum = QuorumRule::byzantine,
                             .leader_timeout = "view_timeout",
                             .why_no_stake = "its certificates and its view change count replicas, as in the paper"}}});
+const bool pbft_retries = declare_retry_timer("pbft", {"resend", kPbftResendTimer, RetryTimer::Runs::periodically});
 const bool leads =
     declare_leader_order("pbft", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const std::uint32_t first = resolved_options<Pbft::Options>(written).first_leader.value_or(0);

@@ -67,7 +67,8 @@ void Pbft::resend(const View& view, Outbox& out) {
     give_up(view, out);
     progressed(view);
   } else if (!quiet) {
-    if (!active_) out.broadcast(view.peers, view_change_again(view, resend_timer_.attempt()));
+    if (!active_)
+      pacing_.broadcast_again(view, view.peers, view_change_again(view, resend_timer_.attempt()), stated_at_, out);
     tell_status(view, out);
     resend_timer_.on_attempt();
   }
@@ -114,7 +115,7 @@ void Pbft::tell_status(const View& view, Outbox& out) {
     const Digest& digest = slot.decided ? *slot.decided : slot.proposal->digest;
     if (!slot.find_batch(digest)) status.missing.push_back({sequence, digest});
   }
-  out.broadcast(view.peers, share(std::move(status)));
+  pacing_.broadcast_again(view, view.peers, share(std::move(status)), std::exchange(stated_at_, view.now), out);
 }
 
 /// What everyone has need not come from everyone. The replicas take turns, so an honest one is soon among them.
@@ -132,7 +133,7 @@ Pbft::Turn Pbft::turn_of(const View& view, AgentId requester, std::uint64_t atte
 
 void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out) {
   note_heard(view.peers.rank(from), status.highest);
-  if (pacing_.congested(view) || answers_.covers(view, from, status.executed)) return;
+  if (answers_.withholds(view, from, status.executed, pacing_)) return;
   const Turn turn = turn_of(view, from, status.attempt);
   ByteBudget budget(pacing_.answer_bytes());
 
@@ -157,6 +158,7 @@ void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, O
 /// To a replica that waits for this view, or has not heard of it.
 void Pbft::send_view_again(const View& view, AgentId to, std::uint64_t attempt, Turn turn, ByteBudget& budget,
                            Outbox& out) const {
+  if (pacing_.queued(view, to, view_stated_at_)) return;
   if (!active_) {
     out.send(to, view_change_again(view, attempt));
   } else if (new_view_.full && (passes_on(turn, new_view_.bytes()) || primary() == view.self)) {
@@ -171,6 +173,7 @@ void Pbft::send_slots_again(const View& view, AgentId to, const PbftStatus& stat
   for (auto entry = slots_.lower_bound(first); entry != slots_.end() && entry->first < first + kSlotsAgainMax;
        ++entry) {
     PbftSlot& slot = entry->second;
+    if (pacing_.queued(view, to, slot.stated_at)) continue;
     const BatchPtr batch = slot.proposal ? slot.find_batch(slot.proposal->digest) : nullptr;
     if (batch && (passes_on(turn, batch->bytes()) || leads(view)) && budget.take(batch->bytes())) {
       if (!slot.told_again) slot.told_again = share(PbftPrePrepare{.proposal = slot.proposal, .batch = batch});

@@ -69,6 +69,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
     std::optional<bool> extend_view_timeout;
     RetransmitMode retransmit = RetransmitMode::paced;
     std::optional<std::uint32_t> first_leader;
+    Factor backoff = Factor::of(2);
     static const ParamTable& params();
   };
 
@@ -234,7 +235,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   const ProofForm form_;
   const bool short_new_views_;
   const PathEstimate path_;  ///< between the replicas
-  const RetransmitPacing pacing_;
+  RetransmitPacing pacing_;
   const PeerRotation rotation_;
 
   // The service, and how far it has come.
@@ -263,6 +264,8 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   std::uint64_t heard_most_ = 0;     ///< the highest of them since this replica was last idle
   bool recovering_ = false;          ///< it has lost its state, and its peers still tell it of further slots
   std::uint64_t recovery_rounds_ = 0;
+  Time stated_at_{};       ///< when it last sent a STATUS or its VIEW-CHANGE
+  Time view_stated_at_{};  ///< when it first sent its VIEW-CHANGE, or entered the view
   RecentAnswers answers_;
 
   // With a disk.

@@ -117,7 +117,7 @@ void Pbft::on_view_change_fetch(const View& view, AgentId from, const PbftViewCh
     if (!active_) out.send(from, changes_.of(view.peers.rank(view.self)));
     return;
   }
-  if (pacing_.congested(view) || fetch.names.size() > n_) return;
+  if (pacing_.congested_to(view, from) || fetch.names.size() > n_) return;
   const auto signer_of = [](const PbftViewChangePtr& change) { return change->signature.signer; };
   PbftViewChanges answer;
   for (const PbftViewChangeName& name : fetch.names) {

@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/backoff.hpp"
 #include "core/outbox.hpp"
+#include "protocols/consensus/batch.hpp"
 #include "protocols/consensus/pacing.hpp"
 
 namespace conclave {
@@ -22,10 +24,14 @@ enum PbftTimer : std::uint32_t {
 };
 
 /// Runs while the oldest waiting request does, or while a quorum waits for a NEW-VIEW.
+///
+/// A primary with a backlog executes other requests first, because they have reached it earlier. A session has one
+/// request at a time, so a primary that serves a session twice before the awaited request is not working in order.
 class PbftViewTimer {
  public:
-  /// If `extends`, the timer allows for the estimated duration of a view change.
-  PbftViewTimer(Duration timeout, bool extends) : timeout_(timeout), extends_(extends) {}
+  /// If `extends`, the timer allows for the estimated duration of a view change, and for a backlog.
+  PbftViewTimer(Duration timeout, bool extends, Factor backoff = Factor::of(2))
+      : timeout_(timeout), backoff_(backoff), extends_(extends) {}
 
   /// The arrival number of the request for which the timer runs.
   std::optional<std::uint64_t> awaited() const { return awaited_; }
@@ -36,6 +42,7 @@ class PbftViewTimer {
   /// Restarts the timer for the request with this arrival number, or stops it.
   void await_request(Time now, std::optional<std::uint64_t> arrival, Outbox& out) {
     awaited_ = arrival;
+    overtaking_ = {};
     arrival ? set(now, out) : out.cancel_timer({kPbftViewTimer});
   }
   /// The rest of the view change is estimated to take `transfer`.
@@ -44,7 +51,7 @@ class PbftViewTimer {
     extended_until_ = now + extended(transfer);
     set(now, out);
   }
-  /// Each abandoned view doubles the timeout until the next execution.
+  /// Each abandoned view lengthens the timeout until the next execution.
   void leave_views(std::uint64_t views, Outbox& out) {
     given_up_ += static_cast<std::uint32_t>(std::min<std::uint64_t>(views, kDoublingsMax));
     extended_until_ = {};
@@ -56,6 +63,20 @@ class PbftViewTimer {
     stop(out);
   }
   void on_execution() { given_up_ = 0; }
+  /// This batch has been executed, and the awaited request still waits.
+  void on_overtaken(Time now, const Batch& batch) {
+    if (!extends_ || overtaking_.unfair) return;
+    for (const ClientRequestPtr& request : batch.requests) {
+      overtaking_.last = now;
+      if (!overtaking_.sessions.insert(request->session()).second) overtaking_.unfair = true;
+    }
+  }
+  /// At an expiry. If the primary is still working off a backlog, sets the timer again and returns true.
+  bool postpone(Time now, Outbox& out) const {
+    if (!awaited_ || !overtaking_.last || overtaking_.unfair || now - *overtaking_.last >= patience() / 2) return false;
+    out.set_timer({kPbftViewTimer}, *overtaking_.last + patience() - now);
+    return true;
+  }
   void on_restart(Time now, Outbox& out) {
     awaited_.reset();
     if (new_view_due_) set(now, out);
@@ -64,7 +85,14 @@ class PbftViewTimer {
  private:
   static constexpr std::uint32_t kDoublingsMax = 6;
 
-  Duration patience() const { return backed_off(timeout_, given_up_, kDoublingsMax); }
+  /// The requests that were executed since the timer started for the awaited one.
+  struct Overtaking {
+    std::set<ClientSession> sessions;
+    std::optional<Time> last;
+    bool unfair = false;  ///< a session was served twice
+  };
+
+  Duration patience() const { return grown_timeout(timeout_, backoff_, std::min(given_up_, kDoublingsMax)); }
   Duration extended(Duration transfer) const {
     return extends_ ? backed_off(transfer, std::max(given_up_, 1u), kDoublingsMax) : Duration::zero();
   }
@@ -78,7 +106,9 @@ class PbftViewTimer {
   }
 
   std::optional<std::uint64_t> awaited_;
+  Overtaking overtaking_;
   Duration timeout_;
+  Factor backoff_;
   Time extended_until_{};       ///< no timeout before: the view change is still under way
   std::uint32_t given_up_ = 0;  ///< views in a row without an execution
   bool new_view_due_ = false;

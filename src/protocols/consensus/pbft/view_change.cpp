@@ -58,6 +58,7 @@ void Pbft::change_view(const View& view, std::uint64_t next, Outbox& out) {
   out.emit(ViewEntered{.view = next, .leader = kNobody});
   if (view.disk) store_view_change(view, signed_change, out);
   out.broadcast(view.peers, signed_change);
+  stated_at_ = view_stated_at_ = view.now;
   count_view_changes(view, out);
 }
 
@@ -166,6 +167,7 @@ void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, const PbftSh
   view_ = news->view;
   primary_ = group_.primary(view_);
   active_ = true;
+  view_stated_at_ = view.now;
   new_view_ = {news, shortened};
   assemblies_.erase(assemblies_.begin(), assemblies_.upper_bound(view_));
   // The first replica to enter waits for the last one, and then all vote again on the slots of O.

@@ -3,9 +3,9 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <limits>
 
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 
@@ -30,6 +30,10 @@ Params<Raft::Options> raft_limit_params() {
            "maximum random time added to each election timeout. If not set, at least (n - 1) / 2 times the time in "
            "which a request for votes reaches all replicas, so that few candidates compete, and at least a derived "
            "`election_timeout`")
+      .add("first_election_timeout", &Options::first_election_timeout,
+           "replaces `election_timeout`, and limits `election_spread`, at the start of the run. If not set and an open "
+           "loop has raised these, their values without load",
+           {.least = kLeast})
       .add("heartbeat", &Options::heartbeat,
            "time between two heartbeats of the leader. If not set, long enough that heartbeats take at most 10% of "
            "the leader's link and processor, and shorter than `election_timeout`",
@@ -44,23 +48,15 @@ Params<Raft::Options> raft_limit_params() {
            "maximum number of unacknowledged log entries per follower", {.least = 1})
       .add("history", &Options::history,
            "number of executed log entries kept for followers that have fallen behind; one that lacks more gets a "
-           "snapshot of the state")
-      .add("state", &Options::state, "size of the application state that a snapshot carries",
-           {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}});
+           "snapshot of the state");
 }
 
 }  // namespace
 
 const ParamTable& Raft::Options::params() {
   constexpr Duration kLeast = std::chrono::nanoseconds(1);
-  static const auto table =
+  static const auto table = with_common_params(
       raft_limit_params()
-          .add("retransmit", &Options::retransmit,
-               "`paced`: a silent follower gets empty probes unless the entries are small, and entries wait while the "
-               "leader's link is congested. `eager`: every heartbeat repeats unacknowledged entries, which can cause a "
-               "retry storm")
-          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
-                                                                    "false is the same as `retransmit: eager`")
           .add("first_leader", &Options::first_leader,
                "rank of the replica that starts an election at once when the run begins. By default the first random "
                "timeout decides")
@@ -99,7 +95,7 @@ const ParamTable& Raft::Options::params() {
           .only_if("disk is given and fsync is always")
           .add("fsync_interval", &Options::fsync_interval, "time between two syncs with `fsync: periodic`",
                {.least = kLeast})
-          .only_if("fsync is periodic");
+          .only_if("fsync is periodic"));
   return table;
 }
 
@@ -167,10 +163,11 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration append = local.broadcast(load.batch(options.entries_per_append, options.batch_bytes)) + load.burst +
                           (options.leader_sync == RaftLeaderSync::before_send ? sync : Duration::zero());
   const bool slow_heartbeat = !derivation.given("heartbeat") || options.heartbeat >= options.election_timeout;
-  const Duration wanted =
-      std::max({repeated(election, 2), options.heartbeat + repeated(append, 3),
-                slow_heartbeat ? repeated(options.heartbeat, 3) : Duration::zero(), repeated(tick, 9)}) +
+  const Duration idle =
+      std::max({repeated(election, 2), slow_heartbeat ? repeated(options.heartbeat, 3) : Duration::zero(),
+                repeated(tick, 9)}) +
       tick;
+  const Duration wanted = std::max(idle, options.heartbeat + repeated(append, 3) + tick);
 
   // A voter hears from the new leader one round trip after its vote. The random spread does not help: it can be zero.
   const Duration silence = derivation.given("heartbeat") ? options.heartbeat + append : append + append / 2;
@@ -186,6 +183,9 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
                       repeated(peers.broadcast(kControl) + sync, rivals) / 2,
                       repeated(typical_request, rivals > 0 ? std::max(rivals, 4U) : 0) / 2,
                       "with less, many replicas become candidates at once and split the vote");
+  const Duration first = std::max({plain_timeout, rounded_up(idle), options.election_spread});
+  if (load.open_loop && !options.first_election_timeout && first < options.election_timeout)
+    options.first_election_timeout = first;
   // A split vote costs a whole timeout, so a timeout that is raised keeps Raft's range of [T, 2T].
   if (options.election_timeout > plain_timeout || options.tick)
     derivation.at_least("election_spread", options.election_spread, options.election_timeout);

@@ -64,6 +64,7 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
       [&](const Start&) {
         recover(view, out);
         start(view, out);
+        if (options_.first_election_timeout && first_incarnation_) await_first_election(view, out);
         if (options_.first_leader && first_incarnation_) elect_first_leader(view, out);
       },
       [&](const Restarted&) { on_restart(view, out); },
@@ -121,6 +122,13 @@ void Raft::start(const View& view, Outbox& out) {
 
 void Raft::await_leader(const View& view, Outbox& out) {
   out.set_timer(kElection, timing_.after(view, options_.election_timeout, options_.election_spread));
+}
+
+/// No leader exists yet whose heartbeats could queue behind entries, and no lease.
+void Raft::await_first_election(const View& view, Outbox& out) {
+  const Duration timeout = *options_.first_election_timeout;
+  heard_leader_.reset();
+  out.set_timer(kElection, timing_.after(view, timeout, std::min(timeout, options_.election_spread)));
 }
 
 /// Somebody is in a later term, or leads this one.

@@ -68,6 +68,7 @@ class Raft final : public Protocol {
     Duration fsync_interval = std::chrono::seconds(1);
     std::optional<std::uint32_t> first_leader;
     RaftLeaderSync leader_sync = RaftLeaderSync::parallel;
+    std::optional<Duration> first_election_timeout;
     static const ParamTable& params();
 
     /// Whether a replica that hears a leader ignores requests for votes.
@@ -125,6 +126,7 @@ class Raft final : public Protocol {
   void on_timer(const View& view, TimerKey key, Outbox& out);
   void on_restart(const View& view, Outbox& out);
   void start(const View& view, Outbox& out);
+  void await_first_election(const View& view, Outbox& out);
   void await_leader(const View& view, Outbox& out);
   void follow(const View& view, std::uint64_t term, Outbox& out);
 

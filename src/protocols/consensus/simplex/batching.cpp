@@ -69,7 +69,7 @@ std::uint32_t Simplex::verifications(std::uint32_t tally) const {
 
 std::size_t Simplex::absorb(std::span<const Ballot> run) {
   std::size_t taken = 0;
-  while (taken < run.size() && absorb_one(run[taken])) taken++;
+  while (taken < run.size() && absorb_one(run[taken])) absent_.on_message(run[taken++].from);
   return taken;
 }
 

@@ -18,7 +18,7 @@ constexpr std::uint32_t kRefusalsMax = 8;
 
 }  // namespace
 
-/// Votes can overtake a large block, which the leader sends within a quarter of `timeout`. So it waits that long first.
+/// Votes can overtake a large block, but by less than a quarter of `timeout`. So it waits that long first.
 void Simplex::keep_fetching(const View& view, bool at_once, Outbox& out) {
   const bool wanted = chain_.missing() && replicas_.count > 1;
   if (std::exchange(fetching_, wanted) == wanted) return;
@@ -37,14 +37,14 @@ void Simplex::fetch(const View& view, AgentId from, Outbox& out) {
   if (!missing || from == view.self) return;
   fetched_from_ = from;
   out.send(from, share(SimplexFetch{.block = *missing, .above = chain_.height_below_missing()}));
-  pacing_.set_timer({kFetchTimer}, std::max(options_.timeout / 2, round_trip_) + round_trip_, out);
+  pacing_.set_timer({kFetchTimer}, std::max(pacing_.period() / 2, round_trip_) + round_trip_, out);
 }
 
 void Simplex::on_fetch(const View& view, AgentId from, const SimplexFetch& fetch, Outbox& out) const {
   SimplexBlocks answer;
   if (chain_.has_discarded(fetch.above)) {
     transfer_.refer(from, out);
-  } else if (!pacing_.congested(view)) {
+  } else if (!pacing_.congested_to(view, from)) {
     ByteBudget budget(pacing_.answer_bytes() / 2);
     for (SimplexBlockPtr block = chain_.find(fetch.block); block; block = chain_.find(block->parent())) {
       if (block->height <= fetch.above || answer.blocks.size() == kBlocksPerFetch) break;

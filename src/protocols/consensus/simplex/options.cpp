@@ -3,34 +3,34 @@
 #include "protocols/consensus/simplex/options.hpp"
 
 #include <algorithm>
-#include <limits>
 #include <memory>
 #include <string>
 #include <utility>
 
 #include "core/catalog.hpp"
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
+#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
 const ParamTable& SimplexOptions::params() {
   using Options = SimplexOptions;
   constexpr Duration kLeast = std::chrono::nanoseconds(1);
-  constexpr ByteCount kBytesMost{std::numeric_limits<std::uint32_t>::max()};
-  static const auto table =
+  static const auto table = with_common_params(
       Params<Options>()
           .add("timeout", &Options::timeout,
-               "time after which a replica nullifies its view, 3 delta in the paper; doubles if the view then turns "
-               "out to have been slow. If not set, at least twice the estimated time for a request to reach all "
-               "replicas and be proposed and notarized",
+               "time after which a replica nullifies its view, 3 delta in the paper; grows by `backoff` if the view "
+               "then turns out to have been slow. If not set, at least twice the estimated time of a view with a full "
+               "batch",
                {.least = kLeast})
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
           .add("resend", &Options::resend,
                "time in a view after which a replica repeats its votes and asks peers for what it lacks. If not set, "
-               "half of `timeout` and at least a round trip",
+               "half of `timeout`, or 1.5 views under an open loop",
                {.least = kLeast})
           .add("leaders", &Options::leaders,
                "ranks of the leaders of views 1, 2 and so on, repeated cyclically. By default all replicas lead in "
@@ -41,24 +41,15 @@ const ParamTable& SimplexOptions::params() {
           .add("batch", &Options::batch, "maximum number of requests in a block", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests in a block; a larger request is proposed alone. If not set, the size that "
-               "the leader can send to all replicas in a quarter of `timeout`",
+               "the leader can send to all replicas in a quarter of `timeout`, or the full batch of an open loop",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
           .add("certificates", &Options::certificates,
                "form of a certificate: one combined signature, or a list with one signature per voter. Every replica "
                "forwards each certificate, so lists make the bytes of a view cubic in the number of replicas")
-          .add("retransmit", &Options::retransmit,
-               "`paced`: retransmission backs off until it takes at most 10% of a link, answers have a byte limit, and "
-               "a congested replica gives none. `eager`: no such limits, which can cause a retry storm")
-          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
-                                                                    "false is the same as `retransmit: eager`")
           .add("history", &Options::history,
                "number of finalized blocks kept for replicas that have fallen behind; one that lacks more gets a "
-               "snapshot of the state")
-          .add("state", &Options::state, std::string(kStateSizeMeaning), {.most = kBytesMost})
-          .add("context", &Options::context,
-               "external validity predicate that every request must satisfy: a component of kind context")
-          .add("reply", &Options::reply, "size of the payload of each reply to a client", {.most = kBytesMost});
+               "snapshot of the state"));
   return table;
 }
 
@@ -82,22 +73,27 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
   const ClientLoad load = load_for_timers(deployment, derivation);
   const MessageEstimate certificate = certificate_estimate(options, Stake(deployment.group));
   const MessageEstimate vote{.bytes = kVoteBytes, .signatures = 1};
-  MessageEstimate block = load.batch(options.batch, options.batch_bytes);
-  block.bytes += 2 * certificate.bytes;
-  block.signatures += certificate.signatures;
   // A view shares links and processors with the finalize votes and both certificates of the view before it.
   const PathEstimate local = without_latency(peers);
   const Duration overlap = local.all_to_all(vote) + repeated(local.all_to_all({.bytes = certificate.bytes}), 2);
-  const Duration view =
-      overlap + load.proposing(peers, block) + peers.all_to_all(vote) + repeated(peers.senders.sync, 2);
+  const auto view = [&](MessageEstimate block) {
+    block.bytes += 2 * certificate.bytes;
+    block.signatures += certificate.signatures;
+    return overlap + load.proposing(peers, block) + peers.all_to_all(vote) + repeated(peers.senders.sync, 2);
+  };
+  const ViewBatches batches(load, options.batch, options.batch_bytes, view);
   // The leader can be the last to receive the request, or the certificate that begins the view.
   const Duration start = std::max(load.request_broadcast + load.burst, peers.message(certificate));
-  const Duration needed = with_derived_batch(view, load, options.batch_bytes);
+  const Duration needed =
+      with_derived_batch(view(load.batch(options.batch, options.batch_bytes)), load, options.batch_bytes);
 
-  derivation.at_least("timeout", options.timeout, repeated(start + view, 2), needed, kReason);
+  derivation.at_least("timeout", options.timeout, repeated(start + batches.full_view(), 2), needed, kReason);
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, {}, needed, kReason);
-  derive_batch_bytes(options.batch_bytes, peers, std::min(options.timeout, options.timeout_max) / 4, load.bulk);
+  derive_resend(options.resend, options.timeout, batches.usual_view(), load, peers);
+  const Duration timeout = std::min(options.timeout, options.timeout_max);
+  batches.derive_batch_bytes(options.batch_bytes, peers, timeout / 4, Options().timeout / 4,
+                             longest_view(timeout, start), derivation);
 }
 
 namespace {
@@ -126,6 +122,7 @@ const bool registered = ProtocolCatalog::add<Simplex>({.name = "simplex",
                                                                               .rotates_leader = true,
                                                                               .orders_reads = true,
                                                                               .counts_stake = true}}});
+const bool simplex_retries = declare_retry_timer("simplex", {"resend", Simplex::kResendTimer});
 const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<SimplexOrder>(resolved_options<SimplexOptions>(written), group);

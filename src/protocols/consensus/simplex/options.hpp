@@ -28,6 +28,8 @@ struct SimplexOptions {
   ByteCount state;
   DataContextChoice context;
   ByteCount reply;
+  Factor backoff = Factor::of(2);
+  bool skip_absent_leaders = false;
 
   /// The rank of the leader of a view. Views count from 1.
   std::uint32_t leader(std::uint64_t view, const Stake& stake) const {

@@ -16,6 +16,7 @@
 #include "core/verifying_absorber.hpp"
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/announcements.hpp"
+#include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/simplex/chain.hpp"
@@ -39,9 +40,9 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   std::size_t absorb(std::span<const Ballot> run) override;
   std::uint32_t verifications(std::uint32_t tally) const override;
 
- private:
   enum Timer : std::uint32_t { kViewTimer, kResendTimer, kFetchTimer, kTransferTimer };
 
+ private:
   static constexpr std::uint64_t kVoteBytes = 120;
   /// Proposals and votes for views further ahead are dropped, which bounds what a Byzantine replica can make it keep.
   static constexpr std::uint64_t kViewsAheadMax = 16;
@@ -70,6 +71,8 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   void enter(std::uint64_t number, Outbox& out);
   void keep_time(Outbox& out);
   void on_timeout(const View& view, Outbox& out);
+  void skip_absent_leader(const View& view, Outbox& out);
+  Duration patience() const;
   void note_late_message(SimplexRound& round);
   bool may_skip(std::uint64_t number) const;
   Parent parent_to_extend() const;
@@ -122,7 +125,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   std::vector<RecordPtr> latest_certificates(std::uint64_t above_finalized, std::uint64_t above_view) const;
   SimplexStatus status() const;
   ClientRequestPtr request_to_attach(const View& view, Outbox& out) const;
-  void ask_peers(const View& view, SimplexStatus status, Outbox& out);
+  void ask_peers(const View& view, SimplexStatus status, bool again, Outbox& out);
   void ask_for_certificates(const View& view, std::uint64_t missing, Outbox& out);
   void on_status(const View& view, AgentId from, const SimplexStatus& status, Outbox& out);
   void resend_proposal(const View& view, AgentId to, Outbox& out);
@@ -147,7 +150,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   const Stake stake_;
   const std::uint64_t quorum_;
   const std::shared_ptr<const DataContext> context_;
-  const RetransmitPacing pacing_;
+  RetransmitPacing pacing_;
   const PeerRotation rotation_;  ///< of the other replicas, counted from the next rank
   const Duration round_trip_;    ///< between the two most distant replicas
   const Duration resend_;
@@ -164,13 +167,16 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
 
   // Timers.
   std::uint64_t timed_view_ = 0;  ///< for which the timers run; 0 while no request waits
-  std::uint64_t doublings_ = 0;   ///< of the timeout
+  std::uint64_t backoffs_ = 0;    ///< of the timeout
   std::uint64_t resends_ = 0;     ///< in this view
+  AbsentLeaders absent_;
 
   // Retransmission and catching up.
   std::uint64_t peers_asked_ = 0;
   std::uint64_t asked_for_view_ = 0;  ///< the missing certificate that it has last asked for in this view
   Time proposal_in_flight_until_{};   ///< an earlier status may have been sent before its proposal arrived
+  Time proposed_at_{};
+  Time stated_at_{};  ///< when it last sent or repeated its votes
   RecentAnswers recent_answers_;
   RequestRelay relay_;
   bool fetching_ = false;  ///< the fetch timer runs

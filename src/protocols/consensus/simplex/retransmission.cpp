@@ -22,10 +22,11 @@ void Simplex::resend(const View& view, Outbox& out) {
   resends_++;
   const std::vector<RecordPtr> votes = open_votes();
   if (!pacing_.congested(view)) {
-    for (const RecordPtr& vote : votes) out.broadcast(replicas_, vote);
+    for (const RecordPtr& vote : votes) pacing_.broadcast_again(view, replicas_, vote, stated_at_, out);
     SimplexStatus sent = status();
     sent.request = request_to_attach(view, out);
-    ask_peers(view, std::move(sent), out);
+    ask_peers(view, std::move(sent), true, out);
+    stated_at_ = view.now;
   }
   // A view that is not nullified within a few attempts lacks a quorum, and that can last.
   constexpr std::uint64_t kQuickAttempts = 8;
@@ -80,22 +81,23 @@ AgentId Simplex::next_peer(const View& view) {
   return replicas_[(replicas_.rank(view.self) + 1 + rotation_.at(peers_asked_++)) % replicas_.count];
 }
 
-void Simplex::ask_peers(const View& view, SimplexStatus status, Outbox& out) {
+void Simplex::ask_peers(const View& view, SimplexStatus status, bool again, Outbox& out) {
   std::set<AgentId> peers{leader(view_)};
   for (std::uint32_t i = 0; i < kStatusPeers; i++) peers.insert(next_peer(view));
-  peers.erase(view.self);
+  std::erase_if(peers,
+                [&](AgentId peer) { return peer == view.self || (again && pacing_.queued(view, peer, stated_at_)); });
   if (!peers.empty()) out.multicast({peers.begin(), peers.end()}, share(std::move(status)));
 }
 
 /// Asks at once, but only once for each view. `resend` repeats the question.
 void Simplex::ask_for_certificates(const View& view, std::uint64_t missing, Outbox& out) {
-  if (std::exchange(asked_for_view_, missing) != missing) ask_peers(view, status(), out);
+  if (std::exchange(asked_for_view_, missing) != missing) ask_peers(view, status(), false, out);
 }
 
 void Simplex::on_status(const View& view, AgentId from, const SimplexStatus& status, Outbox& out) {
   hear_certificates(view, status.certificates, out);
   if (status.request && !service_.executed(*status.request)) on_request(view, status.request, out);
-  if (pacing_.congested(view)) return;
+  if (pacing_.congested_to(view, from)) return;
   SimplexCertificates answer{.view = view_, .certificates = latest_certificates(status.finalized_view, status.view)};
   ByteBudget budget(pacing_.answer_bytes() / 2);
   const std::uint64_t bytes = 2 * certificate_estimate(options_, stake_).bytes;
@@ -113,7 +115,8 @@ void Simplex::on_status(const View& view, AgentId from, const SimplexStatus& sta
 void Simplex::resend_proposal(const View& view, AgentId to, Outbox& out) {
   const SimplexRound* round = round_of(view_);
   if (leader(view_) != view.self || !round || !round->proposal) return;
-  if ((pacing_.paced() && view.now < proposal_in_flight_until_) || recent_answers_.covers(view, to, view_)) return;
+  if ((pacing_.paced() && view.now < proposal_in_flight_until_) || pacing_.queued(view, to, proposed_at_)) return;
+  if (recent_answers_.withholds(view, to, view_, pacing_)) return;
   out.send(to, round->proposal);
   recent_answers_.note(view, to, view_, round->proposal->block->batch->bytes(), pacing_);
 }

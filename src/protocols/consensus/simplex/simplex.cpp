@@ -36,7 +36,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/backoff.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
 
 namespace conclave {
@@ -47,11 +46,12 @@ Simplex::Simplex(const Options& options, const Deployment& deployment)
       stake_(deployment.group),
       quorum_(stake_.quorum()),
       context_(options.context.make(deployment)),
-      pacing_(options.retransmit, options.timeout, deployment, deployment.group),
+      pacing_(options.retransmit, retry_period(options.timeout, options.resend, deployment), deployment, deployment.group),
       rotation_(replicas_.count - 1),
       round_trip_(deployment.estimate.between(replicas_, replicas_).round_trip()),
       resend_(options.resend.value_or(std::max({options.timeout / 2, round_trip_, Duration(1)}))),
       service_(options.reply),
+      absent_(options.skip_absent_leaders, replicas_, deployment.self),
       transfer_({most_faulty(replicas_.count), options.history, options.state, {kTransferTimer}}, pacing_, deployment) {
 }
 
@@ -76,18 +76,22 @@ void Simplex::step(const View& view, const Input& input, Outbox& out) {
   do {
     propose(view, out);
     notarize(view, out);
+    skip_absent_leader(view, out);
   } while (send_statements(view, out));
   put_unheld(view, answers_, out);  // after the next view's messages, which are more urgent
   answers_.clear();
   keep_fetching(view, false, out);
   keep_time(out);
+  pacing_.record(view, out);
 }
 
 void Simplex::hear(const View& view, const Message& message, Outbox& out) {
   const RecordPtr& body = message.body;
   const AgentId from = message.from;
   if (const auto* request = body->as<ClientRequest>()) return on_request(view, shared_as(body, *request), out);
-  if (!replicas_.contains(from) || hear_vote(view, from, body, out) || hear_certificate(view, body, out)) return;
+  if (!replicas_.contains(from)) return;
+  absent_.on_message(from);
+  if (hear_vote(view, from, body, out) || hear_certificate(view, body, out)) return;
   const bool handled = dispatch<SimplexProposal, SimplexStatus, SimplexCertificates, SimplexFetch, SimplexBlocks>(
       *body, Overload{
                  [&](const SimplexProposal& proposal) { on_proposal(view, from, shared_as(body, proposal), out); },
@@ -128,7 +132,11 @@ void Simplex::keep_time(Outbox& out) {
     return out.cancel_timer({kViewTimer});
   }
   pacing_.set_timer({kResendTimer}, resend_, out);
-  out.set_timer({kViewTimer}, std::min(backed_off(options_.timeout, doublings_), options_.timeout_max));
+  out.set_timer({kViewTimer}, patience());
+}
+
+Duration Simplex::patience() const {
+  return std::min(grown_timeout(options_.timeout, options_.backoff, backoffs_), options_.timeout_max);
 }
 
 void Simplex::on_timeout(const View& view, Outbox& out) {
@@ -136,15 +144,22 @@ void Simplex::on_timeout(const View& view, Outbox& out) {
   if (round.nullify.own) return;
   round.timed_out = true;
   out.emit(PhaseTimedOut{.phase = "view", .view = view_, .sequence = finalized_.height + 1});
+  absent_.on_timeout(leader(view_));
   nullify(view, out);
   pacing_.set_timer({kResendTimer}, std::max(resend_ / 2, Duration(1)), out);
+}
+
+void Simplex::skip_absent_leader(const View& view, Outbox& out) {
+  if (!options_.skip_absent_leaders || !service_.waiting() || !absent_.contains(leader(view_))) return;
+  if (rounds_[view_].nullify.own) return;
+  out.emit(LeaderSkipped{.view = view_, .sequence = finalized_.height + 1, .leader = leader(view_)});
+  nullify(view, out);
 }
 
 /// The paper knows Δ. Here a proposal or notarization after the timer shows that the timeout is too short. A silent
 /// leader shows nothing, so several in a row cost one timeout each.
 void Simplex::note_late_message(SimplexRound& round) {
-  if (std::exchange(round.timed_out, false) && backed_off(options_.timeout, doublings_) < options_.timeout_max)
-    doublings_++;
+  if (std::exchange(round.timed_out, false) && patience() < options_.timeout_max) backoffs_++;
 }
 
 /// A nullification proves that the view has decided nothing.
@@ -302,11 +317,13 @@ void Simplex::cast(const View& view, SimplexVoting<Phase>& voting, const Simplex
 bool Simplex::send_statements(const View& view, Outbox& out) {
   if (statements_.empty()) return false;
   Disk(view, out).barrier();
+  stated_at_ = view.now;
   for (const RecordPtr& statement : std::exchange(statements_, {})) {
     if (const auto* proposal = statement->as<SimplexProposal>()) {
       const SimplexBlock& block = *proposal->block;
       emit_when_durable(view, Proposed{.view = block.view, .sequence = block.height, .digest = block.name().digest},
                         out);
+      proposed_at_ = view.now;
       proposal_in_flight_until_ = view.now + view.backlog() + round_trip_ +
                                   repeated(pacing_.transmission(block.batch->bytes()), replicas_.count - 1);
       out.broadcast(replicas_, statement);
@@ -373,7 +390,7 @@ void Simplex::on_certificate(const View& view, const SimplexCertificatePtr<Phase
     note_late_message(round);
     finalize(view, round, out);
   } else if constexpr (Phase == SimplexPhase::finalize) {
-    if (doublings_ > 0) doublings_--;
+    if (backoffs_ > 0) backoffs_--;
     finalization_ = certificate;
     close_views(certificate->block);
     execute(view, out);

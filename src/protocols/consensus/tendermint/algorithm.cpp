@@ -47,12 +47,13 @@ void Tendermint::propose(const View& view, Outbox& out) {
   if (view.disk) store_step(view, {.own_proposal = proposal}, out);
   emit_when_durable(view, Proposed{.view = round_, .sequence = height_, .digest = digest}, out);
   out.broadcast(view.peers, proposal);
+  stated_at_ = view.now;
   on_proposal(view, proposal, out);
 }
 
 Duration Tendermint::patience(std::optional<Duration> of_phase) const {
-  const Duration first = of_phase.value_or(options_.timeout);
-  return std::min(first + options_.timeout_step * static_cast<std::int64_t>(round_), options_.timeout_max);
+  const Duration grown = grown_timeout(of_phase.value_or(options_.timeout), options_.backoff, round_);
+  return std::min(grown + options_.timeout_step * static_cast<std::int64_t>(round_), options_.timeout_max);
 }
 
 /// Without a value it is a vote for nil, announced with a digest of zeros.
@@ -65,6 +66,7 @@ void Tendermint::vote(const View& view, TendermintPhase phase, std::optional<Dig
   if (view.disk) store_step(view, {.own_vote = vote}, out);
   emit_when_durable(view, vote->event(), out);
   out.broadcast(view.peers, vote);
+  stated_at_ = view.now;
   view.disk ? unsynced_.add(view, vote, out) : on_vote(view, vote, out);
 }
 
@@ -72,7 +74,8 @@ void Tendermint::vote(const View& view, TendermintPhase phase, std::optional<Dig
 
 bool Tendermint::apply_a_rule(const View& view, Outbox& out) {
   return decide_precommitted(view, out) || skip_ahead(view, out) || begin_round(view, out) ||
-         prevote_proposal(view, out) || handle_polka(view, out) || precommit_nil(view, out) || wait_for_votes(out);
+         prevote_proposal(view, out) || handle_polka(view, out) || precommit_nil(view, out) ||
+         skip_absent_proposer(view, out) || wait_for_votes(out);
 }
 
 /// Lines 22 and 28: prevote for a proposal that the lock allows.
@@ -114,6 +117,22 @@ bool Tendermint::handle_polka(const View& view, Outbox& out) {
 bool Tendermint::precommit_nil(const View& view, Outbox& out) {
   if (step_ != Step::prevote || current().prevotes.weight(std::nullopt) < quorum_) return false;
   vote(view, TendermintPhase::precommit, std::nullopt, out);
+  return true;
+}
+
+/// Lines 57 and 65 without their timeouts. A round in which a quorum has precommitted nil decides nothing.
+bool Tendermint::skip_absent_proposer(const View& view, Outbox& out) {
+  if (!options_.skip_absent_leaders || !begun_) return false;
+  const AgentId leader = proposer(view, height_, round_);
+  if (!absent_.contains(leader)) return false;
+  if (step_ == Step::propose) {
+    out.emit(LeaderSkipped{.view = round_, .sequence = height_, .leader = leader});
+    out.cancel_timer({kPropose});
+    vote(view, TendermintPhase::prevote, std::nullopt, out);
+    return true;
+  }
+  if (current().precommits.weight(std::nullopt) < quorum_) return false;
+  start_round(view, round_ + 1, out);
   return true;
 }
 
@@ -233,6 +252,7 @@ void Tendermint::on_timer(const View& view, Timer timer, Outbox& out) {
   if (!late) return;
   constexpr std::string_view kPhases[] = {"propose", "prevote", "precommit"};
   out.emit(PhaseTimedOut{.phase = std::string(kPhases[timer]), .view = round_, .sequence = height_});
+  if (timer == kPropose) absent_.on_timeout(proposer(view, height_, round_));
   if (timer == kPropose) vote(view, TendermintPhase::prevote, std::nullopt, out);
   if (timer == kPrevote) vote(view, TendermintPhase::precommit, std::nullopt, out);
   if (timer == kPrecommit) start_round(view, round_ + 1, out);

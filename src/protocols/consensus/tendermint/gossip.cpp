@@ -65,6 +65,9 @@ void Tendermint::ask(const View& view, Outbox& out) {
   while (asked.size() < std::min(kPeersAsked, n_ - 1))
     asked.push_back(view.peers[(next_rank + rotation_.at(next_asked_++)) % n_]);
   std::sort(asked.begin(), asked.end());
+  const Time asked_before = std::exchange(asked_at_, view.now);
+  std::erase_if(asked, [&](AgentId peer) { return pacing_.queued(view, peer, asked_before); });
+  if (asked.empty() && n_ > 1) return;
   const ClientRequestPtr request = service_.oldest();
   if (request && is_announced(request->bytes(), pacing_)) out.multicast(asked, RequestRelay::notice(*request));
   out.multicast(std::move(asked), status());
@@ -91,8 +94,9 @@ void Tendermint::on_status(const View& view, AgentId from, const TendermintStatu
 void Tendermint::answer(const View& view, AgentId to, std::uint64_t height, const std::vector<TendermintHeld>& held,
                         bool fetched, Outbox& out) {
   if (height > height_) return void(behind_ = true);
-  if (pacing_.congested(view) || answers_.covers(view, to, height)) return;
+  if (answers_.withholds(view, to, height, pacing_)) return;
   if (height < height_) return send_decisions(view, to, height, fetched, out);
+  if (pacing_.queued(view, to, stated_at_)) return;
   TendermintGossip missing = missing_of(rounds_, held, view.peers);
   std::uint64_t bytes = 0;
   for (const TendermintProposalPtr& proposal : missing.proposals) bytes += proposal->value->batch->bytes();

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/tendermint/replica.hpp"
 
@@ -13,12 +14,12 @@ namespace conclave {
 const ParamTable& TendermintOptions::params() {
   using Options = TendermintOptions;
   constexpr Duration kLeast = std::chrono::nanoseconds(1);
-  static const auto table =
+  static const auto table = with_common_params(
       Params<Options>()
           .add("f", &Options::f, std::string(kResilienceMeaning))
           .add("timeout", &Options::timeout,
                "timeout of each phase in round 0. If not set, at least twice the estimated time in which a request and "
-               "its proposal reach all replicas, or all votes of a phase do",
+               "a full batch reach all replicas, or all votes of a phase do",
                {.least = kLeast})
           .add("timeout_propose", &Options::timeout_propose,
                "wait for the proposal in round 0; CometBFT uses 3s. By default `timeout`", {.least = kLeast})
@@ -27,7 +28,7 @@ const ParamTable& TendermintOptions::params() {
                {.least = kLeast})
           .add("timeout_precommit", &Options::timeout_precommit,
                "wait after a quorum of precommits without a decision, in round 0; CometBFT uses 1s. By default "
-               "`timeout`",
+               "`timeout`, without the time for a full batch if `timeout` is derived for an open loop",
                {.least = kLeast})
           .add("timeout_commit", &Options::timeout_commit,
                "pause after a decision before a replica proposes or starts the timeout of the next height; CometBFT "
@@ -41,12 +42,6 @@ const ParamTable& TendermintOptions::params() {
                "time without a decision after which a replica asks 4 peers for the messages that it lacks. If not set, "
                "at least 1.5 times the estimated time of a height",
                {.least = kLeast})
-          .add("retransmit", &Options::retransmit,
-               "`paced`: `gossip` starts when the link is idle and doubles until gossip takes at most 10% of it; "
-               "answers have a byte limit, and a congested replica gives none. `eager`: gossip at a fixed rate, which "
-               "can cause a retry storm")
-          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
-                                                                    "false is the same as `retransmit: eager`")
           .add("leaders", &Options::leaders,
                "ranks of the proposers of rounds 0, 1 and so on of each height, repeated cyclically. By default the "
                "proposer is height + round modulo n, or follows CometBFT's priorities if the group has `stake`")
@@ -56,18 +51,13 @@ const ParamTable& TendermintOptions::params() {
           .add("batch", &Options::batch, "maximum number of requests in a value", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests in a value; a larger request is proposed alone. If not set, the size that "
-               "the proposer can send to all replicas in a quarter of `timeout` or half of `gossip`, whichever is less",
+               "the proposer can send to all replicas in a quarter of `timeout` or half of `gossip`, whichever is "
+               "less, or the full batch of an open loop",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
           .add("history", &Options::history,
                "number of decisions kept for replicas that have fallen behind; one that lacks more gets a snapshot of "
-               "the state")
-          .add("state", &Options::state, std::string(kStateSizeMeaning),
-               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}})
-          .add("context", &Options::context,
-               "external validity predicate that every request must satisfy: a component of kind context")
-          .add("reply", &Options::reply, "size of the payload of each reply to a client",
-               {.most = ByteCount{std::numeric_limits<std::uint32_t>::max()}});
+               "the state"));
   return table;
 }
 
@@ -95,14 +85,19 @@ void fit_timeout_max_to_phases(TendermintOptions& options, Derivation& derivatio
 void Tendermint::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
-  const Duration proposal = peers.senders.sync + load.proposing(peers, load.batch(options.batch, options.batch_bytes));
+  const auto proposal = [&](MessageEstimate batch) { return peers.senders.sync + load.proposing(peers, batch); };
   const Duration votes = peers.senders.sync + peers.all_to_all({.bytes = 120, .signatures = 1});
+  const Duration rest_of_height = repeated(votes, 2) + options.timeout_commit;
+  const ViewBatches batches(load, options.batch, options.batch_bytes,
+                            [&](MessageEstimate batch) { return proposal(batch) + rest_of_height; });
   // A replica's timers start with the request, which the proposer may be the last to receive.
-  const Duration proposing = load.request_broadcast + load.burst + proposal;
-  const Duration phase = std::max(proposing, votes);
-  const Duration height = proposing + repeated(votes, 2);
+  const Duration start = load.request_broadcast + load.burst;
+  const Duration phase = std::max(start + proposal(batches.full()), votes);
 
+  const Duration voting_timeout = std::max(options.timeout, rounded_up(repeated(votes, 2)));
   derivation.at_least("timeout", options.timeout, repeated(phase, 2));
+  if (load.open_loop && !options.timeout_precommit && voting_timeout < options.timeout)
+    options.timeout_precommit = voting_timeout;
   derivation.at_least("timeout_step", options.timeout_step, phase);
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, options.timeout + options.timeout_step);
@@ -112,14 +107,17 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   const std::string_view first_name = options.timeout_propose ? "timeout_propose" : "timeout";
   const bool grows = options.timeout_step > Duration::zero() && first < options.timeout_max;
   const bool capped = grows || options.timeout_max < first;
+  const Duration least = proposal(load.batch(options.batch, options.batch_bytes));
   // Replicas start a round at different times, as they finish processing the votes of the previous one.
   const Duration skew = without_latency(peers).all_to_all({.bytes = 120, .signatures = 1});
   derivation.at_least(capped ? "timeout_max" : first_name, capped ? options.timeout_max : first, {},
-                      with_derived_batch(proposal + skew, load, options.batch_bytes),
+                      with_derived_batch(least + skew, load, options.batch_bytes),
                       "a proposal takes that long to reach the replicas");
-  derivation.at_least("gossip", options.gossip, height + height / 2);
-  derive_batch_bytes(options.batch_bytes, peers, std::min({first / 4, options.timeout_max / 4, options.gossip / 2}),
-                     load.bulk);
+  derivation.at_least("gossip", options.gossip,
+                      retransmission_period(start + proposal(batches.usual()) + repeated(votes, 2)));
+  const Duration timeout = std::min(first, options.timeout_max);
+  batches.derive_batch_bytes(options.batch_bytes, peers, std::min(timeout / 4, options.gossip / 2),
+                             Options().timeout / 4, longest_view(timeout, start) + rest_of_height, derivation);
 }
 
 }  // namespace conclave

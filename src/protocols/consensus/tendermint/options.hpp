@@ -36,6 +36,8 @@ struct TendermintOptions {
   std::optional<Duration> timeout_prevote;
   std::optional<Duration> timeout_precommit;
   Duration timeout_commit{};
+  Factor backoff = Factor::of(1);
+  bool skip_absent_leaders = false;
   /// The rank of who proposes in a round.
   std::uint32_t proposer(std::uint64_t height, std::uint64_t round, std::uint32_t n) const {
     if (!leaders.empty()) return leaders[round % leaders.size()];

@@ -15,6 +15,7 @@
 #include "core/verifying_absorber.hpp"
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/announcements.hpp"
+#include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
@@ -40,8 +41,9 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::size_t absorb(std::span<const Ballot> run) override;
   std::uint32_t verifications(std::uint32_t tally) const override { return tally == too_late_ ? 0 : 1; }
 
- private:
   enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer, kCommitPause };
+
+ private:
   enum class Step { propose, prevote, precommit };
 
   /// Messages for heights and rounds further ahead than this are not kept: whoever lies may send no more.
@@ -86,6 +88,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   bool prevote_proposal(const View& view, Outbox& out);
   bool handle_polka(const View& view, Outbox& out);
   bool precommit_nil(const View& view, Outbox& out);
+  bool skip_absent_proposer(const View& view, Outbox& out);
   bool wait_for_votes(Outbox& out);
   bool decide_precommitted(const View& view, Outbox& out);
   void decide(const View& view, TendermintPast past, const Digest& digest, Outbox& out);
@@ -129,7 +132,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   const std::uint64_t witness_;  ///< the weight that includes an honest replica
   const Options options_;
   const std::shared_ptr<const DataContext> context_;
-  const RetransmitPacing pacing_;
+  RetransmitPacing pacing_;
   const PeerRotation rotation_;  ///< of the other replicas, counted from the next rank
 
   // The paper's variables, line 1. Locks and valid values are of the current height.
@@ -149,6 +152,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::uint32_t furthest_of_all_ = 0;
   std::uint32_t too_late_ = 0;  ///< what the last decision's precommits are counted under
   Service service_;
+  AbsentLeaders absent_;
 
   bool asking_ = false;  ///< the timer kAsk is pending
   bool behind_ = false;  ///< somebody is at a later height
@@ -156,6 +160,8 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::uint64_t gossip_attempts_ = 0;   ///< times that it has asked at this height
   std::shared_ptr<const TendermintStatus> status_;  ///< the latest one
   std::size_t status_statements_ = 0;               ///< that it lists
+  Time asked_at_{};
+  Time stated_at_{};  ///< when it last sent a proposal or a vote of its own
   RecentAnswers answers_;
   std::deque<TendermintPast> history_;  ///< the last heights
   Accusations accusations_;

@@ -45,6 +45,7 @@
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "protocols/consensus/tendermint/replica.hpp"
+#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -61,6 +62,7 @@ Tendermint::Tendermint(const Options& options, const Deployment& deployment)
       rotation_(n_ - 1),
       furthest_(n_, 0),
       service_(options.reply),
+      absent_(options.skip_absent_leaders, replicas_, deployment.self),
       transfer_({f_, options.history, options.state, {kTransfer}}, pacing_, deployment) {}
 
 void Tendermint::step(const View& view, const Input& input, Outbox& out) {
@@ -79,6 +81,7 @@ void Tendermint::step(const View& view, const Input& input, Outbox& out) {
       [&](const Restarted&) { on_restart(); });
   while (apply_a_rule(view, out)) continue;
   keep_asking(out);
+  pacing_.record(view, out);
 }
 
 void Tendermint::hear(const View& view, const Message& message, Outbox& out) {
@@ -86,6 +89,7 @@ void Tendermint::hear(const View& view, const Message& message, Outbox& out) {
     return on_request(view, std::static_pointer_cast<const ClientRequest>(message.body), out);
   }
   if (!view.peers.contains(message.from)) return;
+  absent_.on_message(message.from);
   const bool handled = dispatch<TendermintVote, TendermintProposal, TendermintStatus, TendermintGossip,
                                 TendermintDecisions, TendermintNotice, TendermintFetch>(
       *message.body,
@@ -228,6 +232,8 @@ std::size_t Tendermint::absorb(std::span<const Ballot> run) {
     count.round->hear(rank, n_, weight);
     count.votes->count(rank, n_, weight);
   }
+  if (options_.skip_absent_leaders)
+    for (const Ballot& ballot : run.first(taken)) absent_.on_message(ballot.from);
   return taken;
 }
 
@@ -271,6 +277,7 @@ const bool registered = ProtocolCatalog::add<Tendermint>({.name = "tendermint",
                                                                                  .rounds_per_slot = true,
                                                                                  .orders_reads = true,
                                                                                  .counts_stake = true}}});
+const bool tendermint_retries = declare_retry_timer("tendermint", {"gossip", Tendermint::kAsk});
 const bool leads = declare_weighted_leader_order(
     "tendermint", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<Order>(resolved_options<TendermintOptions>(written), replicas);

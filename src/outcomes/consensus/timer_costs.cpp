@@ -1,0 +1,123 @@
+#include "outcomes/consensus/timer_costs.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <iterator>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "core/units.hpp"
+#include "words/consensus/configured.hpp"
+#include "words/consensus/events.hpp"
+#include "words/consensus/timer_names.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A timer gets a note from this many stalls on, if they make up this share of the time with open requests.
+constexpr std::uint64_t kStallsForNote = 3;
+constexpr double kStalledPercentForNote = 20;
+
+std::string timer_path(const Group& group, std::string_view option) {
+  return fmt::format("agents.{}.{}.{}", group.name, group.protocol, option);
+}
+
+/// A protocol can have a timeout of its own for each phase, which is named after it.
+std::string option_of_phase(const NetworkEstimate& estimate, const Group& group, const std::string& phase) {
+  const std::string own = "timeout_" + phase;
+  return configured_option<Duration>(estimate, group, own) ? own : std::string(leader_timeout_option(group.protocol));
+}
+
+}  // namespace
+
+TimerCosts::TimerCosts(const RunFacts& facts)
+    : roster_(facts.roster), estimate_(facts.estimate), executed_at_(facts.roster.size()) {
+  for (const Group& group : roster_.groups())
+    if (group.agents.count > 0)
+      groups_[group.agents.first] = {.group = &group, .retry = retry_timer_of(group.protocol)};
+}
+
+bool TimerCosts::needs_timer_events() const {
+  return std::ranges::any_of(groups_, [](const auto& entry) { return entry.second.retry != nullptr; });
+}
+
+void TimerCosts::observe(const Event& event) {
+  if (!roster_.truthful(event.agent)) return;
+  GroupCosts& costs = std::prev(groups_.upper_bound(event.agent))->second;
+  if (event.kind == EventKind::emitted) return on_emitted(event, costs);
+  if (event.kind != EventKind::timer || !costs.retry || event.copy != 0 || event.amount != costs.retry->name) return;
+  Cost& cost = cost_of(costs, costs.retry->option);
+  const bool progressed = event.time - executed_at_[index(event.agent)] < cost.length;
+  if (costs.retry->runs == RetryTimer::Runs::until_progress || !progressed) charge(cost, costs, event.time);
+}
+
+void TimerCosts::set_open(bool open, Time now) {
+  if (std::exchange(open_, open) == open) return;
+  open ? void(open_since_ = now) : void(busy_ += now - open_since_);
+}
+
+void TimerCosts::on_emitted(const Event& event, GroupCosts& costs) {
+  const Record& record = *event.record;
+  if (const auto* executed = record.as<Executed>()) {
+    executed_at_[index(event.agent)] = event.time;
+    if (executed->sequence > costs.executed) costs.progressed_at = event.time;
+    costs.executed = std::max(costs.executed, executed->sequence);
+  } else if (record.as<RequestCompleted>()) {
+    costs.progressed_at = event.time;
+  } else if (const auto* timeout = record.as<PhaseTimedOut>(); timeout && timeout->phase != "fetch") {
+    charge(cost_of(costs, option_of_phase(estimate_, *costs.group, timeout->phase)), costs, event.time);
+  }
+}
+
+TimerCosts::Cost& TimerCosts::cost_of(GroupCosts& costs, std::string_view option) const {
+  if (const auto known = costs.by_option.find(option); known != costs.by_option.end()) return known->second;
+  const Duration length = configured_option<Duration>(estimate_, *costs.group, option).value_or(Duration{});
+  return costs.by_option[std::string(option)] = {.length = length};
+}
+
+void TimerCosts::charge(Cost& cost, const GroupCosts& costs, Time now) const {
+  cost.expiries++;
+  const Time stalled_since = std::max(costs.progressed_at, open_since_);
+  if (!open_ || now == stalled_since || now - stalled_since < cost.length / 2) return;
+  cost.stalls += cost.charged_until <= stalled_since ? 1 : 0;
+  cost.waited += now - std::max(stalled_since, cost.charged_until);
+  cost.charged_until = now;
+}
+
+nlohmann::ordered_json TimerCosts::value() const {
+  nlohmann::ordered_json all = nlohmann::ordered_json::array();
+  for (const auto& [first, costs] : groups_)
+    for (const auto& [option, cost] : costs.by_option) {
+      if (cost.expiries == 0) continue;
+      nlohmann::ordered_json entry{{"option", timer_path(*costs.group, option)}};
+      if (cost.length > Duration::zero()) entry["value_ns"] = cost.length.count();
+      entry["expiries"] = cost.expiries;
+      entry["stalls"] = cost.stalls;
+      entry["waited_ns"] = cost.waited.count();
+      all.push_back(std::move(entry));
+    }
+  return all;
+}
+
+std::optional<Advisory> TimerCosts::note(Time end) const {
+  const Duration busy = busy_ + (open_ ? end - open_since_ : Duration::zero());
+  // Agents retransmit in vain while they wait for a leader's timeout, so that one is named first.
+  for (const bool of_retries : {false, true})
+    for (const auto& [first, costs] : groups_)
+      for (const auto& [option, cost] : costs.by_option) {
+        if (of_retries != (costs.retry && option == costs.retry->option) || cost.stalls < kStallsForNote) continue;
+        const double percent = 100 * static_cast<double>(cost.waited.count()) / static_cast<double>(busy.count());
+        if (percent < kStalledPercentForNote) continue;
+        const std::string path = timer_path(*costs.group, option);
+        return Advisory("costly_timer",
+                        fmt::format("requests waited {} times for `{}`, {} in all, which is {:.0f}% of the time in "
+                                    "which any was open; the results depend on this timer",
+                                    cost.stalls, path, rounded(cost.waited), percent),
+                        {{"option", path}, {"stalls", cost.stalls}, {"waited_ns", cost.waited}, {"busy_ns", busy}});
+      }
+  return std::nullopt;
+}
+
+}  // namespace conclave

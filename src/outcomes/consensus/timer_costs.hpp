@@ -1,0 +1,68 @@
+// What the timers of replicas and clients have cost: how often each expired, and how long requests waited for it.
+//
+// A group stalls while requests are open and it makes no progress: replicas execute no new slot, or clients get no
+// result. A timer is charged with a stall up to its last expiry in it, if the stall had lasted for half the timer by
+// then. Shorter gaps show that only some agent was waiting. Several timers can be charged with the same stall.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/advisory.hpp"
+#include "core/checker.hpp"
+#include "core/event.hpp"
+
+namespace conclave {
+
+struct RetryTimer;
+
+class TimerCosts {
+ public:
+  explicit TimerCosts(const RunFacts& facts);
+
+  /// False if no group has a timer that it could count, so that timer events need not be built.
+  bool needs_timer_events() const;
+  /// Takes the timer events and the emitted ones of all agents.
+  void observe(const Event& event);
+  /// Whether any request is open from now on.
+  void set_open(bool open, Time now);
+  /// One entry for each timer that has expired at an honest agent.
+  nlohmann::ordered_json value() const;
+  /// A note if a timer has repeatedly held up the requests.
+  std::optional<Advisory> note(Time end) const;
+
+ private:
+  struct Cost {
+    Duration length{};  ///< of the timer before any backoff
+    std::uint64_t expiries = 0;
+    std::uint64_t stalls = 0;
+    Duration waited{};
+    Time charged_until{};
+  };
+  struct GroupCosts {
+    const Group* group = nullptr;
+    const RetryTimer* retry = nullptr;
+    std::uint64_t executed = 0;  ///< the highest slot
+    Time progressed_at{};
+    std::map<std::string, Cost, std::less<>> by_option{};
+  };
+
+  void on_emitted(const Event& event, GroupCosts& costs);
+  Cost& cost_of(GroupCosts& costs, std::string_view option) const;
+  void charge(Cost& cost, const GroupCosts& costs, Time now) const;
+
+  const Roster& roster_;
+  const NetworkEstimate& estimate_;
+  std::map<AgentId, GroupCosts> groups_;  ///< by their first agent
+  std::vector<Time> executed_at_;         ///< by agent
+  bool open_ = false;
+  Time open_since_{};
+  Duration busy_{};  ///< the time with open requests before `open_since_`
+};
+
+}  // namespace conclave
