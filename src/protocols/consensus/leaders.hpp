@@ -1,14 +1,17 @@
 // Orders of leaders: those that a scenario gives to a protocol, and what others may know of them before the run.
+// Also which leaders a replica has stopped waiting for.
 #pragma once
 
 #include <fmt/core.h>
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "core/catalog.hpp"
 #include "core/leader_order.hpp"
+#include "core/record.hpp"
 
 namespace conclave {
 
@@ -45,5 +48,47 @@ Options resolved_options(const Value& written) {
   Options::params().read(written, &options, judged);
   return options;
 }
+
+/// A replica has ended its wait for an absent leader without a timeout.
+struct LeaderSkipped : RecordOf<LeaderSkipped> {
+  static constexpr std::string_view kName = "leader_skipped";
+  std::uint64_t view = 0;
+  std::uint64_t sequence = 0;
+  AgentId leader = kNobody;
+  static void fields(auto& self, auto& field) {
+    field("view", self.view);
+    field("sequence", self.sequence);
+    field("leader", self.leader);
+  }
+};
+
+/// The option `skip_absent_leaders`. A leader is absent at a replica from a timeout until the replica hears from it
+/// again. The replica does not wait in the turn of an absent leader.
+///
+/// The order of leaders does not change, and replicas need not agree on who is absent. Skipping is only a timeout that
+/// expires at once, so it cannot violate safety. A correct leader that is skipped still sends messages in that turn,
+/// and is waited for in its next one.
+///
+/// All functions require a member of `replicas`. Nobody is ever absent unless `enabled`.
+class AbsentLeaders {
+ public:
+  AbsentLeaders(bool enabled, AgentRange replicas, AgentId self)
+      : replicas_(replicas), self_(self), absent_(enabled ? replicas.count : 0) {}
+
+  bool contains(AgentId replica) const { return !absent_.empty() && absent_[replicas_.rank(replica)]; }
+  /// The wait for this replica has expired.
+  void on_timeout(AgentId replica) { mark(replica, replica != self_); }
+  /// To be called for batched votes too.
+  void on_message(AgentId from) { mark(from, false); }
+
+ private:
+  void mark(AgentId replica, bool absent) {
+    if (!absent_.empty()) absent_[replicas_.rank(replica)] = absent;
+  }
+
+  AgentRange replicas_;
+  AgentId self_;
+  std::vector<bool> absent_;  ///< by rank
+};
 
 }  // namespace conclave
