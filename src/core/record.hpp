@@ -80,6 +80,7 @@ struct RecordType {
   Meaning (*meaning)(const Record&);
   const Record* (*enclosed)(const Record&) = nullptr;  ///< set for envelopes; see Record::enclosed()
   bool datagram = false;                               ///< see is_datagram()
+  const Record* (*forwarded)(const Record&, std::size_t) = nullptr;  ///< see Record::forwarded_message()
 };
 
 /// Base of every record. Not polymorphic: the type pointer stands in for a virtual table, which leaves derived records
@@ -111,6 +112,11 @@ struct Record {
   Meaning meaning() const { return type->meaning(*this); }
   /// The message inside this envelope, or nullptr. A kind is an envelope if it has a member `RecordPtr body`.
   const Record* enclosed() const { return type->enclosed ? type->enclosed(*this) : nullptr; }
+  /// The message at this index among several that this one forwards, or nullptr after the last. A kind forwards
+  /// messages if it has a function `const Record* forwarded_at(std::size_t) const`.
+  const Record* forwarded_message(std::size_t at) const {
+    return type->forwarded ? type->forwarded(*this, at) : nullptr;
+  }
   /// The message inside all envelopes; this record if it is no envelope.
   const Record& innermost() const {
     const Record* inner = enclosed();
@@ -170,6 +176,12 @@ constexpr auto enclosed() -> const Record* (*)(const Record&) {
     return [](const Record& record) { return static_cast<const Kind&>(record).body.get(); };
   return nullptr;
 }
+template <class Kind>
+constexpr auto forwarded() -> const Record* (*)(const Record&, std::size_t) {
+  if constexpr (requires { &Kind::forwarded_at; })
+    return [](const Record& record, std::size_t at) { return static_cast<const Kind&>(record).forwarded_at(at); };
+  return nullptr;
+}
 }  // namespace codec
 
 template <class Kind>
@@ -196,6 +208,7 @@ template <class Kind>
 inline constexpr RecordType kRecordType{
     Kind::kName,        kRecordTag<Kind>,      is_decision<Kind>(),     &codec::write<Kind>, &codec::show<Kind>,
     &codec::make<Kind>, &codec::meaning<Kind>, codec::enclosed<Kind>(), is_datagram<Kind>(),
+    codec::forwarded<Kind>(),
 };
 
 /// Derive records from RecordOf<Self>.

@@ -50,6 +50,7 @@ void check_stake_keys(const StakeSection& stake, Diagnostics& diagnostics) {
   only_with("shape", shaped, "the distributions `pareto`, `lognormal` and `zipf`");
   only_with("seed", law != StakeLaw::equal && law != StakeLaw::zipf, "random distributions");
   only_with("column", stake.file.has_value(), "`file`");
+  only_with("host_column", stake.file.has_value(), "`file`");
   only_with("rows", stake.file.has_value(), "`file`");
 }
 
@@ -79,30 +80,56 @@ std::vector<std::uint64_t> sampled_weights(const StakeSection& stake, const Grou
   return weights;
 }
 
-std::vector<StakeAmount> amounts_in_table(const StakeSection& stake, std::uint32_t count, Draft& draft) {
+/// The engine judges the names on other platforms, whose hosts the loader does not know.
+void check_stake_place(const StakeRow& row, const Scenario& scenario, const TableMessages& messages) {
+  if (row.place.find('*') != std::string::npos)
+    return messages.error(
+        {row.place_at, fmt::format("`{}` is a pattern", row.place), "expected the name of one host or region"});
+  const auto* regions = std::get_if<RegionsPlatform>(&scenario.platform);
+  if (!regions || regions->names.empty() || contains(regions->names, row.place)) return;
+  const std::size_t dash = row.place.find_last_not_of("0123456789");
+  if (dash != std::string::npos && row.place[dash] == '-' && contains(regions->names, row.place.substr(0, dash)))
+    return;
+  messages.error(
+      {row.place_at, fmt::format("the platform has no region `{}`", row.place), suggestion(row.place, regions->names)});
+}
+
+/// Also gives the group the hosts that the table names.
+std::vector<StakeAmount> amounts_in_table(const StakeSection& stake, GroupSection& group, Draft& draft) {
   const Location at = place_of(stake.written, "file");
   const std::filesystem::path path = find_named_file(draft.files.folder(at), *stake.file, at, draft.diagnostics);
   const auto lines_before = path.empty() ? std::nullopt : draft.files.add(*stake.file, path, at, draft.diagnostics);
   if (!lines_before) return {};
   FileReport report;
-  std::vector<StakeAmount> amounts;
+  const TableMessages messages{draft.diagnostics, report, *lines_before};
+  std::vector<StakeRow> rows;
   try {
-    amounts = read_stake_table(text_of_file(path), stake.column, {draft.diagnostics, report, *lines_before});
+    rows = read_stake_table(text_of_file(path), stake.column, stake.host_column, messages);
   } catch (const TableError& error) {
     draft.diagnostics.error(at, fmt::format("{}: {}", *stake.file, error.what()));
   }
   report_file(*stake.file, report, draft.scenario);
   if (stake.rows == StakeRows::largest)
-    std::ranges::stable_sort(amounts, [](const StakeAmount& a, const StakeAmount& b) { return b < a; });
-  if (stake.rows != StakeRows::all && amounts.size() > count) amounts.resize(count);
+    std::ranges::stable_sort(rows, [](const StakeRow& a, const StakeRow& b) { return b.amount < a.amount; });
+  if (stake.rows != StakeRows::all && rows.size() > group.count) rows.resize(group.count);
+  if (stake.host_column && !group.hosts.empty())
+    draft.diagnostics.error(place_of(stake.written, "host_column"), "`host_column` and `hosts` both place the members",
+                            "remove one of them");
+  std::vector<StakeAmount> amounts;
+  for (const StakeRow& row : rows) {
+    amounts.push_back(row.amount);
+    if (!stake.host_column) continue;
+    check_stake_place(row, draft.scenario, messages);
+    group.hosts.push_back(row.place);
+  }
   return amounts;
 }
 
 /// Of a list or a table. Empty after an error.
-std::vector<std::uint64_t> written_weights(const StakeSection& stake, const GroupSection& group, Draft& draft) {
+std::vector<std::uint64_t> written_weights(const StakeSection& stake, GroupSection& group, Draft& draft) {
   const std::size_t errors_before = draft.diagnostics.count();
   const std::vector<StakeAmount> amounts =
-      stake.file ? amounts_in_table(stake, group.count, draft) : read_stake_list(stake.written, draft.diagnostics);
+      stake.file ? amounts_in_table(stake, group, draft) : read_stake_list(stake.written, draft.diagnostics);
   if (draft.diagnostics.count() > errors_before) return {};
   if (amounts.size() != group.count) {
     draft.diagnostics.error(stake.written.at,
@@ -165,6 +192,8 @@ const ParamTable& StakeSection::params() {
           .add("column", &StakeSection::column,
                "title of the column with the amounts, or its number from 1; by default the one called `stake`, "
                "`weight`, `power` or `voting power`, or else the only column of numbers")
+          .add("host_column", &StakeSection::host_column,
+               "title or number of the column with each member's host or region; it replaces the group's `hosts`")
           .add("rows", &StakeSection::rows,
                "all: the table has exactly `count` rows; first: the first `count` rows; largest: the `count` largest "
                "amounts, in descending order");

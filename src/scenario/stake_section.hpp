@@ -23,6 +23,7 @@ struct StakeSection {
   std::optional<std::uint64_t> seed;
   std::optional<std::string> file;
   std::optional<std::string> column;
+  std::optional<std::string> host_column;
   StakeRows rows = StakeRows::all;
   Value written;                       ///< the list, or the map of the keys above
   std::vector<std::uint64_t> weights;  ///< by rank; set by complete_stake()
@@ -30,6 +31,7 @@ struct StakeSection {
 };
 
 /// Computes the weights of the roster's last group and adds them to it. Reports a protocol that counts no stake.
+/// With `host_column`, it also sets the group's `hosts`.
 void complete_stake(GroupSection& group, Draft& draft);
 
 /// Writes the weights that were sampled for the scenario, and the members that its faults select by stake, into the

@@ -208,7 +208,9 @@ std::string meaning_as_graph(std::string_view text) {
 std::string meaning_as_stake(std::string_view text) {
   Diagnostics diagnostics;
   FileReport report;
-  const std::vector<StakeAmount> amounts = read_stake_table(text, std::nullopt, {diagnostics, report});
+  std::vector<StakeAmount> amounts;
+  for (const StakeRow& row : read_stake_table(text, std::nullopt, std::nullopt, {diagnostics, report}))
+    amounts.push_back(row.amount);
   const std::vector<std::uint64_t> weights = scaled_stake(amounts).weights;
   require_import(weights.size() == amounts.size(), "each amount of stake has a weight");
   std::string meaning;

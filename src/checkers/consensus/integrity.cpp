@@ -51,9 +51,9 @@ class Integrity final : public Checker {
       if (const auto found = decided.get(slot)) return found;
       return from_disk ? forgotten.get(slot) : std::nullopt;
     }
-    std::optional<std::uint64_t> slot_before_restart(const Executed& executed) const {
-      const auto client = replayable.find(executed.client);
-      return client == replayable.end() ? std::nullopt : client->second.get(executed.request);
+    std::optional<std::uint64_t> slot_before_restart(AgentId client, std::uint64_t request) const {
+      const auto slots = replayable.find(client);
+      return slots == replayable.end() ? std::nullopt : slots->second.get(request);
     }
   };
 
@@ -93,9 +93,19 @@ class Integrity final : public Checker {
                      decided.sequence, before->text(), replica.from_disk ? "restarted" : "lost its memory"));
   }
 
+  /// A Byzantine client can give different requests one number, in different sessions. Its requests are therefore told
+  /// apart by their digests, and get keys above all numbers of a workload.
+  std::uint64_t key_of(const Executed& executed) {
+    constexpr std::uint64_t kFirstKey = std::uint64_t{1} << 48;
+    if (roster_.truthful(executed.client)) return executed.request;
+    return byzantine_keys_.try_emplace({executed.request, executed.request_digest}, kFirstKey + byzantine_keys_.size())
+        .first->second;
+  }
+
   void on_executed(const Event& event, const Executed& executed) {
+    const std::uint64_t request = key_of(executed);
     Replica& replica = replicas_[index(event.agent)];
-    const std::optional<std::uint64_t> before = replica.slot_before_restart(executed);
+    const std::optional<std::uint64_t> before = replica.slot_before_restart(executed.client, request);
     executions_ += !before;
     const std::optional<ShortDigest> decided = replica.decision(executed.sequence);
     if (!decided) {
@@ -107,7 +117,7 @@ class Integrity final : public Checker {
     } else if (executed.sequence < replica.last_executed) {
       fail(event, executed.sequence,
            fmt::format("executed slot {} after slot {}", executed.sequence, replica.last_executed));
-    } else if (!replica.requests[executed.client].insert(executed.request, executed.sequence).second ||
+    } else if (!replica.requests[executed.client].insert(request, executed.sequence).second ||
                (before && *before != executed.sequence)) {
       fail(event, executed.sequence,
            fmt::format("executed request {} of {} twice", executed.request, roster_.name(executed.client)));
@@ -122,6 +132,7 @@ class Integrity final : public Checker {
   const Roster& roster_;
   const SafetyScope scope_{roster_};
   std::vector<Replica> replicas_;
+  std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> byzantine_keys_;
   std::uint64_t executions_ = 0;
   Violation violation_;
 };

@@ -18,7 +18,8 @@ std::vector<std::uint32_t> hosts_called(std::string_view pattern, const std::vec
                                         std::string_view who_asks);
 
 /// The host of every agent, as indices into `hosts`. A group that names its hosts takes them in turn; the others take
-/// all hosts in turn, one group after the other. Throws PlatformError if a pattern matches no host.
+/// all hosts in turn, one group after the other. The name of a region stands for its next host in turn, over all
+/// groups. Throws PlatformError if a pattern matches no host.
 std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vector<std::string>& hosts);
 
 /// A note for each entry of `outages` whose hosts have no agent. `hosts` are the names that place_agents() got.

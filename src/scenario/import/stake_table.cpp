@@ -54,8 +54,8 @@ std::string only_numeric_column(const TableRows& rows) {
                   rows.header.cells.empty() ? "the table has no header" : suggestion("stake", rows.header.cells)));
 }
 
-std::vector<StakeAmount> read_amounts(std::string_view text, const std::optional<std::string>& chosen,
-                                      const TableMessages& messages) {
+std::vector<StakeRow> read_stake_rows(std::string_view text, const std::optional<std::string>& chosen,
+                                      const std::optional<std::string>& place_column, const TableMessages& messages) {
   std::vector<Column> columns{{.name = "stake",
                                .kind = QuantityKind::amount,
                                .titles = {"stake", "weight", "power", "voting_power"},
@@ -64,17 +64,23 @@ std::vector<StakeAmount> read_amounts(std::string_view text, const std::optional
                                .option = "column: {}",
                                .nested = true,
                                .number_first = true}};
+  if (place_column)
+    columns.push_back(
+        {.name = "host", .chosen = place_column, .option = "host_column: {}", .nested = true, .number_first = true});
   const TableRows rows = read_rows(decoded_text(text), columns, messages.report);
   if (rows.rows.empty()) throw TableError("there is no row with a number");
   if (!chosen && rows.is_sheet() && !rows.has(columns[0])) columns[0].chosen = only_numeric_column(rows);
   Table table(rows, columns, messages.report);
-  table.require(0);
+  for (std::size_t column = 0; column < columns.size(); column++) table.require(column);
   AmountReader reader;
-  std::vector<StakeAmount> amounts;
+  std::vector<StakeRow> members;
   for (std::size_t row = 0; row < table.size(); row++) {
     const Table::Cell cell = table.cell(row, 0);
     try {
-      amounts.push_back(cell.text ? reader.read(*cell.text, table.quantity(cell)) : reader.read("", ""));
+      const StakeAmount amount = cell.text ? reader.read(*cell.text, table.quantity(cell)) : reader.read("", "");
+      const Table::Cell place = place_column ? table.cell(row, 1) : Table::Cell{};
+      if (place_column && (!place.text || place.text->empty())) throw table.missing(row, 1, "the member");
+      members.push_back({amount, place.text ? *place.text : "", place.at});
     } catch (const CellError& error) {
       messages.error(error);
     } catch (const TableError& error) {
@@ -82,7 +88,7 @@ std::vector<StakeAmount> read_amounts(std::string_view text, const std::optional
     }
   }
   table.report_columns();
-  return amounts;
+  return members;
 }
 
 /// The amount times ten to the power, rounded. Requires a result below 10^18.
@@ -124,9 +130,9 @@ std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnos
   return amounts;
 }
 
-std::vector<StakeAmount> read_stake_table(std::string_view text, const std::optional<std::string>& column,
-                                          const TableMessages& messages) {
-  return reporting_position(messages, [&] { return read_amounts(text, column, messages); });
+std::vector<StakeRow> read_stake_table(std::string_view text, const std::optional<std::string>& column,
+                                       const std::optional<std::string>& place_column, const TableMessages& messages) {
+  return reporting_position(messages, [&] { return read_stake_rows(text, column, place_column, messages); });
 }
 
 ScaledStake scaled_stake(const std::vector<StakeAmount>& amounts) {

@@ -25,10 +25,16 @@ struct StakeAmount {
 /// Reports items that are no amounts, and leaves them out.
 std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnostics);
 
-/// One amount for each row. `column` is a title or a number from 1. Without it, the table must have one column with a
-/// title such as `stake`, or only one column of numbers. Reports cells that are no amounts. Throws TableError.
-std::vector<StakeAmount> read_stake_table(std::string_view text, const std::optional<std::string>& column,
-                                          const TableMessages& messages);
+struct StakeRow {
+  StakeAmount amount;
+  std::string place;  ///< a host or a region; empty without `place_column`
+  Location place_at;  ///< in the file
+};
+
+/// A column is a title or a number from 1. Without `column`, the table must have one column with a title such as
+/// `stake`, or only one column of numbers. Reports cells that are no amounts or places. Throws TableError.
+std::vector<StakeRow> read_stake_table(std::string_view text, const std::optional<std::string>& column,
+                                       const std::optional<std::string>& place_column, const TableMessages& messages);
 
 struct ScaledStake {
   std::vector<std::uint64_t> weights;

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/estimate.hpp"
 #include "core/hash.hpp"
 
 namespace conclave {
@@ -15,24 +16,31 @@ namespace {
 constexpr std::size_t kBlocksPerAnswerMax = 4096;
 
 /// Returns false if the peer has not reached the stored rounds, so that it could accept none of their blocks.
-bool add_newer_blocks(const MysticetiDag& dag, const std::vector<std::uint64_t>& above,
+bool add_newer_blocks(const MysticetiDag& dag, const MysticetiFetch& fetch,
                       std::vector<const MysticetiDag::Vertex*>& found) {
-  const auto [lowest, highest] = std::ranges::minmax(above);
-  if (highest < dag.discarded()) return false;
-  for (std::uint64_t round = dag.highest(); round > std::max(lowest, dag.discarded()); round--)
+  if (fetch.reached < dag.discarded()) return false;
+  const std::uint64_t floor = std::max(std::ranges::min(fetch.above), dag.discarded());
+  for (std::uint64_t round = dag.highest(); round > floor; round--)
     for (const MysticetiDag::Vertex& vertex : dag.round(round))
-      if (vertex.block && round > above[vertex.block->author]) found.push_back(&vertex);
+      if (vertex.block && fetch.spans(round, vertex.block->author)) found.push_back(&vertex);
   return true;
+}
+
+/// Equal for a fetch and its repetitions.
+std::uint64_t subject_of(MysticetiFetch fetch) {
+  fetch.asked_ns = 0;
+  return hash64(fetch.encode().bytes, 0);
 }
 
 }  // namespace
 
 bool MysticetiBlockServer::answer(const View& view, const MysticetiDag& dag, AgentId peer, const MysticetiFetch& fetch,
                                   Outbox& out) {
-  const std::uint64_t request = hash64(fetch.encode().bytes, 0);
-  if (pacing_.congested(view) || answers_.covers(view, peer, request)) return true;
+  const std::uint64_t request = subject_of(fetch);
+  if (answers_.withholds(view, peer, request, pacing_)) return true;
   std::vector<const MysticetiDag::Vertex*> found;
-  bool kept = fetch.above.size() != view.peers.count || add_newer_blocks(dag, fetch.above, found);
+  const bool ranges = fetch.above.size() == view.peers.count && fetch.below.size() == view.peers.count;
+  bool kept = !ranges || add_newer_blocks(dag, fetch, found);
   for (const MysticetiRef& ref : fetch.blocks) {
     kept = kept && ref.round > dag.discarded();
     if (const auto* vertex = ref.author < view.peers.count ? dag.find(ref) : nullptr) found.push_back(vertex);
@@ -41,6 +49,7 @@ bool MysticetiBlockServer::answer(const View& view, const MysticetiDag& dag, Age
   std::ranges::sort(found, {}, &MysticetiDag::Vertex::arrival);
   found.erase(std::unique(found.begin(), found.end()), found.end());
   MysticetiBlocks answer;
+  answer.asked_ns = fetch.asked_ns;
   ByteBudget budget(pacing_.answer_bytes());
   for (const MysticetiDag::Vertex* vertex : found) {
     answer.more = answer.blocks.size() == kBlocksPerAnswerMax || !budget.take(vertex->block->bytes());
@@ -52,8 +61,12 @@ bool MysticetiBlockServer::answer(const View& view, const MysticetiDag& dag, Age
   return kept;
 }
 
-void MysticetiBlockServer::repeat(const View& view, AgentId peer, const MysticetiBlockPtr& block, Outbox& out) {
-  if (pacing_.congested(view) || repetitions_.covers(view, peer, block->round)) return;
+void MysticetiBlockServer::repeat(const View& view, AgentId peer, const MysticetiBlockPtr& block, Time sent_at,
+                                  Outbox& out) {
+  // The status of a peer can cross the block, and says nothing about it then.
+  const Duration crossing = round_trip_ + repeated(pacing_.transmission(block->bytes()), view.peers.count - 1);
+  if (pacing_.paced() && view.now >= sent_at && view.now - sent_at < crossing) return;
+  if (pacing_.queued(view, peer, sent_at) || repetitions_.withholds(view, peer, block->round, pacing_)) return;
   out.send(peer, block);
   repetitions_.note(view, peer, block->round, block->bytes(), pacing_);
 }

@@ -9,15 +9,18 @@ namespace conclave {
 
 class MysticetiBlockServer {
  public:
-  explicit MysticetiBlockServer(const RetransmitPacing& pacing) : pacing_(pacing) {}
+  /// `pacing` is borrowed. `round_trip` is that of the two most distant validators.
+  MysticetiBlockServer(const RetransmitPacing& pacing, Duration round_trip)
+      : pacing_(pacing), round_trip_(round_trip) {}
 
   /// Sends the requested blocks that the DAG has. Returns false if the peer needs discarded ones.
   bool answer(const View& view, const MysticetiDag& dag, AgentId peer, const MysticetiFetch& fetch, Outbox& out);
-  /// Sends the validator's own latest block again.
-  void repeat(const View& view, AgentId peer, const MysticetiBlockPtr& block, Outbox& out);
+  /// Sends the validator's own latest block again, unless the first copy can still be under way.
+  void repeat(const View& view, AgentId peer, const MysticetiBlockPtr& block, Time sent_at, Outbox& out);
 
  private:
-  RetransmitPacing pacing_;
+  const RetransmitPacing& pacing_;
+  Duration round_trip_;
   RecentAnswers answers_;
   RecentAnswers repetitions_;
 };

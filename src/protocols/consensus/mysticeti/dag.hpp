@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <limits>
 #include <span>
 #include <vector>
@@ -81,7 +82,7 @@ class MysticetiDag {
   }
 
   Stake stake_;
-  std::vector<Round> rounds_;  ///< from discarded_ + 1 on
+  std::deque<Round> rounds_;  ///< from discarded_ + 1 on
   std::vector<std::uint64_t> latest_;
   std::uint64_t discarded_ = 0;
   std::uint64_t collected_ = 0;

@@ -18,6 +18,12 @@ constexpr std::uint32_t kRetriesAfterRestart = 2;
 constexpr std::uint64_t kRetryPeriodsMax = 4;
 /// The blocks that one fetch names at most, per validator of the group.
 constexpr std::uint64_t kRequestsPerValidator = 2;
+/// A query is overdue after at most this many periods, however late a Byzantine peer has answered.
+constexpr std::uint64_t kQueryPeriodsMax = 8;
+
+std::uint64_t fetch_stamp(Time time) {
+  return static_cast<std::uint64_t>(time.time_since_epoch().count());
+}
 
 }  // namespace
 
@@ -27,10 +33,12 @@ MysticetiFetcher::MysticetiFetcher(const MysticetiOptions& options, const Retran
       timers_(timers),
       fetch_delay_(options.fetch_delay),
       n_(n),
-      suspended_max_(std::uint64_t{2} * options.gc_depth),
+      suspended_max_(std::uint64_t{2} * options.gc_depth + options.history),
       rotation_(n - 1),
       suspended_of_(n),
-      received_(n) {}
+      received_(n),
+      streams_(n),
+      patience_(pacing.period()) {}
 
 // Suspended blocks.
 
@@ -41,6 +49,10 @@ void MysticetiFetcher::add_versions(std::uint64_t round, std::uint32_t author,
     blocks.push_back(entry->second.block);
 }
 
+void MysticetiFetcher::on_direct_block(const View& view, const MysticetiBlock& block) {
+  if (DirectBlock& stream = streams_[block.author]; block.round > stream.round) stream = {block.round, view.now};
+}
+
 void MysticetiFetcher::offer(const MysticetiDag& dag, const MysticetiBlockPtr& block, std::uint32_t source,
                              bool fetched, Outbox& out) {
   received_[block->author] = std::max(received_[block->author], block->round);
@@ -48,12 +60,13 @@ void MysticetiFetcher::offer(const MysticetiDag& dag, const MysticetiBlockPtr& b
   if (missing == block->parents.size()) return ready_.push_back(block);
   const MysticetiRef ref = block->ref();
   if (suspended_of_[block->author] >= suspended_max_ && !awaits(ref)) evict_oldest(block->author);
-  const Stage stage = fetched ? Stage::due : fetch_timer_set_ ? Stage::young : Stage::delayed;
-  if (!suspended_.emplace(ref, Suspended{block, missing, source, stage}).second) return;
+  if (!suspended_.emplace(ref, Suspended{block, missing, source}).second) return;
   suspended_of_[block->author]++;
   children_.emplace(block->parents[missing], ref);
   retries_for_suspended_ = kIdleRetriesMax;
-  if (stage != Stage::delayed) return;
+  if (fetched) return make_due(ref);
+  if (fetch_timer_set_) return young_.push_back(ref);
+  delayed_.push_back(ref);
   fetch_timer_set_ = true;
   out.set_timer(timers_.fetch, fetch_delay_);
 }
@@ -63,8 +76,7 @@ bool MysticetiFetcher::offer_again(const MysticetiRef& ref, std::uint32_t source
   if (entry == suspended_.end()) return false;
   if (fetched && entry->second.source != source) {
     entry->second.source = source;
-    // Otherwise each answer with blocks that are far ahead would cause another request for the same blocks.
-    if (entry->second.stage != Stage::far_ahead) entry->second.stage = Stage::due;
+    make_due(ref);
   }
   return true;
 }
@@ -112,69 +124,142 @@ void MysticetiFetcher::collect(const MysticetiDag& dag) {
   while (!children_.empty() && children_.begin()->first < first_kept)
     wait_or_release(dag, suspended_.find(children_.extract(children_.begin()).mapped()));
   requested_.erase(requested_.begin(), requested_.lower_bound(first_kept));
+  for (auto* stage : {&due_, &served_}) stage->erase(stage->begin(), stage->lower_bound(first_kept));
 }
 
-// Requests.
+// What is expected without a further query.
+
+bool MysticetiFetcher::Query::answered_by(std::uint32_t source, const MysticetiBlocks& answer) const {
+  return source == peer && answer.asked_ns == fetch_stamp(sent_at);
+}
+
+/// A connection delivers in order. While it brings ever later blocks of its author, it will bring the next ones too.
+bool MysticetiFetcher::streaming(const View& view, std::uint32_t author) const {
+  const DirectBlock& stream = streams_[author];
+  return pacing_.paced() && view.has_connections() && stream.round > 0 && view.now >= stream.arrived &&
+         view.now - stream.arrived < patience_;
+}
+
+bool MysticetiFetcher::under_way(const View& view, const MysticetiRef& ref) const {
+  return suspended_.contains(ref) || (ref.round > streams_[ref.author].round && streaming(view, ref.author));
+}
+
+bool MysticetiFetcher::requested(const View& view, const MysticetiRef& ref) const {
+  const auto query = requested_.find(ref);
+  return query != requested_.end() && query->second.open(view.now);
+}
+
+// Queries.
+
+MysticetiFetcher::Query MysticetiFetcher::new_query(const View& view, std::uint32_t peer) const {
+  const Duration leaving = pacing_.paced() ? view.backlog_to(view.peers[peer]) : Duration::zero();
+  return {peer, view.now, view.now + std::min(leaving, patience_) + patience_};
+}
+
+std::uint32_t MysticetiFetcher::next_peer(const View& view) {
+  return (view.peers.rank(view.self) + 1 + rotation_.at(peers_asked_++)) % n_;
+}
+
+/// Peers take turns, so that catching up slows none of them down much.
+std::uint32_t MysticetiFetcher::next_peer_ahead(const View& view, const MysticetiDag& dag, std::uint32_t otherwise) {
+  for (std::uint32_t tried = 1; tried < n_; tried++)
+    if (const std::uint32_t peer = next_peer(view); received_[peer] > dag.highest() + kRoundsFetchedByParents)
+      return peer;
+  return otherwise;
+}
+
+void MysticetiFetcher::make_due(const MysticetiRef& ref) {
+  if (suspended_.contains(ref) && due_.insert(ref).second) newly_due_ = std::max(newly_due_.value_or(ref), ref);
+}
 
 void MysticetiFetcher::on_fetch_timer(const View& view, const MysticetiDag& dag, Outbox& out) {
-  fetch_timer_set_ = false;
-  for (auto& [ref, child] : suspended_) {
-    if (child.stage == Stage::delayed) child.stage = Stage::due;
-    if (child.stage != Stage::young) continue;
-    child.stage = Stage::delayed;
-    fetch_timer_set_ = true;
-  }
+  for (const MysticetiRef& ref : delayed_) make_due(ref);
+  delayed_ = std::exchange(young_, {});
+  std::erase_if(delayed_, [&](const MysticetiRef& ref) { return !suspended_.contains(ref); });
+  fetch_timer_set_ = !delayed_.empty();
   if (fetch_timer_set_) out.set_timer(timers_.fetch, fetch_delay_);
-  fetch_due(view, dag, false, out);
+  fetch_due(view, dag, out);
 }
 
-void MysticetiFetcher::on_answer(const View& view, const MysticetiDag& dag, std::uint32_t source, bool continued,
-                                 Outbox& out) {
-  fetching_newer_ = false;
-  if (continued) fetch_newer(view, dag, source, out);
-  fetch_due(view, dag, false, out);
+void MysticetiFetcher::on_answer(const View& view, const MysticetiDag& dag, std::uint32_t source,
+                                 const MysticetiBlocks& answer, bool useful, Outbox& out) {
+  if (pacing_.paced() && answer.asked_ns <= fetch_stamp(view.now)) {
+    const Duration took(static_cast<std::int64_t>(fetch_stamp(view.now) - answer.asked_ns));
+    patience_ = std::clamp(std::max(repeated(took, 2), patience_ - patience_ / 4), pacing_.period(),
+                           repeated(pacing_.period(), kQueryPeriodsMax));
+  }
+  if (gaps_query_ && gaps_query_->answered_by(source, answer)) gaps_query_.reset();
+  if (answer.more && useful) {
+    std::erase_if(requested_, [&](const auto& entry) { return entry.second.answered_by(source, answer); });
+    if (!gaps_query_) fetch_newer(view, dag, next_peer_ahead(view, dag, source), out);
+  }
+  fetch_due(view, dag, out);
+}
+
+/// For each author, the first gap between the blocks that the validator has or expects.
+void MysticetiFetcher::add_ranges(const View& view, const MysticetiDag& dag, MysticetiFetch& fetch) const {
+  for (std::uint32_t author = 0; author < n_; author++) {
+    fetch.above.push_back(std::max(dag.latest(author), dag.collected()));
+    fetch.below.push_back(streaming(view, author) ? streams_[author].round + 1 : 0);
+  }
+  const auto exclude = [&](const MysticetiRef& ref) {
+    if (!fetch.spans(ref.round, ref.author)) return;
+    (ref.round == fetch.above[ref.author] + 1 ? fetch.above : fetch.below)[ref.author] = ref.round;
+  };
+  for (const auto& [ref, child] : suspended_) exclude(ref);
+  for (const auto& [ref, query] : requested_)
+    if (query.open(view.now) && !dag.find(ref)) exclude(ref);
 }
 
 void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out) {
   if (view.peers[source] == view.self) return;
-  MysticetiFetch fetch;
-  for (std::uint32_t author = 0; author < n_; author++)
-    fetch.above.push_back(std::max(dag.latest(author), dag.collected()));
-  // A parent below these rounds is a further version of an equivocator. Its child can be one too, whose sender and
-  // author are both faulty, so that they are asked in vain.
-  for (auto child = children_.begin(); child != children_.end(); child = children_.upper_bound(child->first))
-    if (const MysticetiRef& parent = child->first; parent.round <= fetch.above[parent.author])
-      if (!suspended_.contains(parent)) fetch.blocks.push_back(parent);
-  out.send(view.peers[source], share(std::move(fetch)));
-  fetching_newer_ = true;
-}
-
-void MysticetiFetcher::fetch_due(const View& view, const MysticetiDag& dag, bool from_authors, Outbox& out) {
-  std::map<std::uint32_t, MysticetiFetch> fetches;
-  for (auto& [ref, child] : suspended_) {
-    if (child.stage != Stage::due && child.stage != Stage::far_ahead) continue;
-    if (ref.round <= dag.highest() + kRoundsFetchedByParents) {
-      const std::uint32_t source = from_authors ? ref.author : child.source;
-      if (view.peers[source] != view.self) request_parents(dag, child, source, fetches[source]);
-      child.stage = Stage::requested;
-    } else if (std::exchange(child.stage, Stage::far_ahead) == Stage::due && !fetching_newer_) {
-      fetch_newer(view, dag, child.source, out);
-    }
+  MysticetiFetch fetch{.reached = dag.highest(), .asked_ns = fetch_stamp(view.now)};
+  add_ranges(view, dag, fetch);
+  // Awaited parents are named too. They can lie in later gaps, or be further versions of an equivocator's blocks. A
+  // name also tells the peer if the validator needs a block that has been discarded.
+  for (auto child = children_.begin(); child != children_.end(); child = children_.upper_bound(child->first)) {
+    if (fetch.blocks.size() == kRequestsPerValidator * n_) break;
+    if (!under_way(view, child->first) && !requested(view, child->first)) fetch.blocks.push_back(child->first);
   }
-  for (auto& [source, fetch] : fetches)
-    if (!fetch.blocks.empty()) out.send(view.peers[source], share(std::move(fetch)));
+  out.send(view.peers[source], share(std::move(fetch)));
+  gaps_query_ = new_query(view, source);
+  newly_due_.reset();
 }
 
-void MysticetiFetcher::request_parents(const MysticetiDag& dag, const Suspended& child, std::uint32_t source,
+void MysticetiFetcher::fetch_due(const View& view, const MysticetiDag& dag, Outbox& out) {
+  if (gaps_query_ && gaps_query_->open(view.now)) return;
+  const std::uint64_t near = dag.highest() + kRoundsFetchedByParents;
+  const auto ahead = newly_due_ && newly_due_->round > near ? suspended_.find(*newly_due_) : suspended_.end();
+  // Only a retry replaces an overdue query. Otherwise a peer that never answers could attract one after the other.
+  if (ahead != suspended_.end() && !gaps_query_) fetch_newer(view, dag, ahead->second.source, out);
+  if (gaps_query_ && gaps_query_->open(view.now)) return;
+  newly_due_.reset();
+  std::map<std::uint32_t, MysticetiFetch> fetches;
+  for (; !due_.empty() && due_.begin()->round <= near; due_.erase(due_.begin())) {
+    const auto child = suspended_.find(*due_.begin());
+    if (child == suspended_.end()) continue;
+    served_.insert(child->first);
+    if (view.peers[child->second.source] != view.self)
+      request_parents(view, dag, child->second, fetches[child->second.source]);
+  }
+  for (auto& [source, fetch] : fetches) {
+    fetch.asked_ns = fetch_stamp(view.now);
+    if (!fetch.blocks.empty()) out.send(view.peers[source], share(std::move(fetch)));
+  }
+}
+
+void MysticetiFetcher::request_parents(const View& view, const MysticetiDag& dag, const Suspended& child,
                                        MysticetiFetch& fetch) {
   const MysticetiBlock& block = *child.block;
   for (std::size_t at = child.missing; at < block.parents.size(); at = dag.first_missing(block, at + 1)) {
     if (fetch.blocks.size() >= kRequestsPerValidator * n_) return;
     const MysticetiRef& parent = block.parents[at];
-    if (suspended_.contains(parent)) continue;
-    const bool from_other = source != parent.author;
-    const auto [request, first] = requested_.try_emplace(parent, from_other);
-    if (first || (from_other && !std::exchange(request->second, true))) fetch.blocks.push_back(parent);
+    if (under_way(view, parent)) continue;
+    // An author that has been asked for its own block may be withholding it, so a query to it holds no other back.
+    if (requested(view, parent) && (requested_.at(parent).peer != parent.author || child.source == parent.author))
+      continue;
+    requested_.insert_or_assign(parent, new_query(view, child.source));
+    fetch.blocks.push_back(parent);
   }
 }
 
@@ -189,14 +274,21 @@ void MysticetiFetcher::on_retry_timer(const View& view, const MysticetiDag& dag,
   attempts_++;
   retries_for_suspended_ -= retries_for_suspended_ > 0;
   retries_after_restart_ -= retries_after_restart_ > 0;
-  const std::uint32_t self = view.peers.rank(view.self);
   for (std::uint32_t peer = 0; peer < n_; peer++)
-    if (peer != self) out.send(view.peers[peer], share(MysticetiStatus{.made = made, .received = received_[peer]}));
-  fetch_newer(view, dag, (self + 1 + rotation_.at(retries_++)) % n_, out);
-  requested_.clear();
-  for (auto& [ref, child] : suspended_)
-    if (child.stage == Stage::requested) child.stage = Stage::due;
-  fetch_due(view, dag, retries_ % 2 == 0, out);
+    if (view.peers[peer] != view.self && !pacing_.congested_to(view, view.peers[peer]))
+      out.send(view.peers[peer], share(MysticetiStatus{.made = made, .received = received_[peer]}));
+  std::erase_if(requested_, [&](const auto& entry) { return !pacing_.paced() || !entry.second.open(view.now); });
+  due_.merge(served_);
+  served_.clear();
+  if (pacing_.paced() && gaps_query_ && gaps_query_->open(view.now)) return;
+  // The sender of a block has its history, unless it is faulty. So it is asked alternately with the other peers.
+  const std::uint32_t self = view.peers.rank(view.self);
+  const std::uint32_t sender = suspended_.empty() ? self : suspended_.begin()->second.source;
+  const bool fails = sender == self || (gaps_query_ && gaps_query_->peer == sender);
+  for (std::uint32_t tried = 0; tried < n_; tried++) {
+    const std::uint32_t peer = tried == 0 && attempts_ % 2 == 1 && !fails ? sender : next_peer(view);
+    if (!pacing_.congested_to(view, view.peers[peer])) return fetch_newer(view, dag, peer, out);
+  }
 }
 
 void MysticetiFetcher::on_progress() {
@@ -220,11 +312,15 @@ void MysticetiFetcher::keep_retrying(bool busy, Outbox& out) {
 }
 
 void MysticetiFetcher::restart() {
-  fetch_timer_set_ = retry_timer_set_ = fetching_newer_ = false;
+  fetch_timer_set_ = retry_timer_set_ = false;
+  gaps_query_.reset();
+  patience_ = pacing_.period();
   attempts_ = 0;
   retries_after_restart_ = kRetriesAfterRestart;
   requested_.clear();
-  for (auto& [ref, child] : suspended_) child.stage = Stage::due;
+  young_.clear();
+  delayed_.clear();
+  for (const auto& [ref, child] : suspended_) make_due(ref);
 }
 
 }  // namespace conclave

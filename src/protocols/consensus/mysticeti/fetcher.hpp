@@ -1,13 +1,18 @@
 // How a validator of Mysticeti gets the blocks that it lacks. A block with a missing parent is suspended.
 //
 //   after `fetch_delay`      its sender is asked for the missing parents; if the block is several rounds ahead, for
-//                            all blocks above those that the validator has
-//   after each `resend`      all peers get a status, one peer in turn is asked for all newer blocks, and missing
-//   without a new own block  parents are requested again, alternately from the sender and the author of the child
+//                            the gaps between the accepted and the suspended blocks
+//   after each `resend`      all peers get a status, and one peer is asked for the gaps and all newer blocks
+//   without a new own block
+//
+// No block is asked for twice at once. A query stays open until it is answered or overdue, and an open query for gaps
+// holds all others back. Under TCP, a block is not fetched while its author's connection is working towards it.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
 #include <vector>
 
 #include "protocols/consensus/mysticeti/dag.hpp"
@@ -24,6 +29,7 @@ class MysticetiFetcher {
     TimerKey fetch;
     TimerKey retry;
   };
+  /// `pacing` is borrowed.
   MysticetiFetcher(const MysticetiOptions& options, const RetransmitPacing& pacing, std::uint32_t n, Timers timers);
 
   /// The highest round in which a valid block of the author has arrived.
@@ -33,6 +39,8 @@ class MysticetiFetcher {
   /// True if a suspended block is known to need this one.
   bool awaits(const MysticetiRef& ref) const { return requested_.contains(ref) || children_.contains(ref); }
 
+  /// To be called for each block that comes from its author, outside an answer.
+  void on_direct_block(const View& view, const MysticetiBlock& block);
   /// Takes a valid block above the collected rounds that is not in the DAG. `source` is the rank of its sender.
   void offer(const MysticetiDag& dag, const MysticetiBlockPtr& block, std::uint32_t source, bool fetched, Outbox& out);
   /// True if the block is suspended. A peer that has sent it in an answer is then asked for its parents.
@@ -42,8 +50,10 @@ class MysticetiFetcher {
   /// To be called when the DAG has collected rounds.
   void collect(const MysticetiDag& dag);
 
-  /// To be called after the blocks of an answer. `continued` asks the same peer for the rest.
-  void on_answer(const View& view, const MysticetiDag& dag, std::uint32_t source, bool continued, Outbox& out);
+  /// To be called after the blocks of an answer. It is `useful` if the DAG has grown.
+  void on_answer(const View& view, const MysticetiDag& dag, std::uint32_t source, const MysticetiBlocks& answer,
+                 bool useful, Outbox& out);
+  /// Asks for the gaps and all newer blocks. It replaces an open query for them.
   void fetch_newer(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out);
   /// A peer cannot go on, perhaps for lack of this validator's next block.
   void on_stalled_peer();
@@ -58,28 +68,41 @@ class MysticetiFetcher {
   void restart();
 
  private:
-  enum class Stage : std::uint8_t {
-    young,      ///< suspended while the fetch timer was running
-    delayed,    ///< due when that timer fires
-    due,        ///< its parents are to be requested
-    far_ahead,  ///< the same, once the DAG has come near it
-    requested,
-  };
   struct Suspended {
     MysticetiBlockPtr block;
     std::size_t missing;  ///< the index of the parent that it waits for
     std::uint32_t source;
-    Stage stage;
+  };
+  struct Query {
+    std::uint32_t peer;
+    Time sent_at;
+    Time overdue_at;
+    /// A clock can be set back.
+    bool open(Time now) const { return now >= sent_at && now < overdue_at; }
+    bool answered_by(std::uint32_t source, const MysticetiBlocks& answer) const;
+  };
+  /// The highest block that an author has sent directly.
+  struct DirectBlock {
+    std::uint64_t round = 0;
+    Time arrived{};
   };
   using SuspendedBlocks = std::map<MysticetiRef, Suspended>;
 
   void wait_or_release(const MysticetiDag& dag, SuspendedBlocks::iterator entry);
   void evict_oldest(std::uint32_t author);
   SuspendedBlocks::iterator erase(SuspendedBlocks::iterator entry);
-  void fetch_due(const View& view, const MysticetiDag& dag, bool from_authors, Outbox& out);
-  void request_parents(const MysticetiDag& dag, const Suspended& child, std::uint32_t source, MysticetiFetch& fetch);
+  void make_due(const MysticetiRef& ref);
+  bool streaming(const View& view, std::uint32_t author) const;
+  bool under_way(const View& view, const MysticetiRef& ref) const;
+  bool requested(const View& view, const MysticetiRef& ref) const;
+  Query new_query(const View& view, std::uint32_t peer) const;
+  std::uint32_t next_peer(const View& view);
+  std::uint32_t next_peer_ahead(const View& view, const MysticetiDag& dag, std::uint32_t otherwise);
+  void fetch_due(const View& view, const MysticetiDag& dag, Outbox& out);
+  void request_parents(const View& view, const MysticetiDag& dag, const Suspended& child, MysticetiFetch& fetch);
+  void add_ranges(const View& view, const MysticetiDag& dag, MysticetiFetch& fetch) const;
 
-  RetransmitPacing pacing_;
+  const RetransmitPacing& pacing_;
   Timers timers_;
   Duration fetch_delay_;
   std::uint32_t n_;
@@ -92,15 +115,26 @@ class MysticetiFetcher {
   std::vector<MysticetiBlockPtr> ready_;
   MysticetiBlockPtr taken_;  ///< its children have not been released yet
   std::vector<std::uint64_t> received_;
-  /// Since the last retry. The value is false while only the block's author was asked, who may be withholding it.
-  std::map<MysticetiRef, bool> requested_;
-  bool fetching_newer_ = false;
+  std::vector<DirectBlock> streams_;  ///< by author
+
+  // The stages of a suspended block. They may also list blocks that are no longer suspended.
+  std::vector<MysticetiRef> young_;    ///< suspended while the fetch timer was running
+  std::vector<MysticetiRef> delayed_;  ///< due when that timer fires
+  std::set<MysticetiRef> due_;         ///< its parents are to be requested, once the DAG has come near it
+  std::set<MysticetiRef> served_;      ///< due again at the next retry
+  /// The highest block that has become due since the last query for gaps. Without this limit, each answer with blocks
+  /// that are far ahead would cause another query.
+  std::optional<MysticetiRef> newly_due_;
+
+  std::map<MysticetiRef, Query> requested_;
+  std::optional<Query> gaps_query_;  ///< until it is answered or replaced
+  Duration patience_;                ///< until a query is overdue; it follows the time that answers take
+  std::uint64_t peers_asked_ = 0;
 
   bool fetch_timer_set_ = false;
   bool retry_timer_set_ = false;
   bool progressed_ = false;
-  std::uint64_t attempts_ = 0;  ///< retries since the last progress
-  std::uint64_t retries_ = 0;
+  std::uint64_t attempts_ = 0;               ///< retries since the last progress
   std::uint32_t retries_for_suspended_ = 0;  ///< left to a validator that is not busy
   std::uint32_t retries_after_restart_ = 0;
 };

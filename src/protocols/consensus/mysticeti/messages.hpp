@@ -1,6 +1,7 @@
 // The messages by which validators of Mysticeti get the blocks that they lack.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string_view>
 #include <vector>
@@ -25,11 +26,22 @@ struct MysticetiStatus : RecordOf<MysticetiStatus> {
 struct MysticetiFetch : RecordOf<MysticetiFetch> {
   static constexpr std::string_view kName = "mysticeti_fetch";
   std::vector<MysticetiRef> blocks;
-  /// Empty, or a round for each author: the sender also wants all blocks of that author in later rounds.
+  /// Both empty, or two rounds for each author: the sender also wants all blocks of that author between them. In
+  /// `below`, 0 sets no limit.
   std::vector<std::uint64_t> above;
+  std::vector<std::uint64_t> below;
+  std::uint64_t reached = 0;   ///< the highest round in the sender's DAG
+  std::uint64_t asked_ns = 0;  ///< by the sender's clock
   static void fields(auto& self, auto& field) {
     field("blocks", self.blocks);
     field("above", self.above);
+    field("below", self.below);
+    field("reached", self.reached);
+    field("asked_ns", self.asked_ns);
+  }
+  /// Requires a range for this author.
+  bool spans(std::uint64_t round, std::uint32_t author) const {
+    return round > above[author] && (below[author] == 0 || round < below[author]);
   }
 };
 
@@ -37,11 +49,14 @@ struct MysticetiFetch : RecordOf<MysticetiFetch> {
 struct MysticetiBlocks : RecordOf<MysticetiBlocks> {
   static constexpr std::string_view kName = "mysticeti_blocks";
   std::vector<MysticetiBlockPtr> blocks;
-  bool more = false;  ///< the limit of an answer has left blocks out
+  bool more = false;           ///< the limit of an answer has left blocks out
+  std::uint64_t asked_ns = 0;  ///< of the fetch
   static void fields(auto& self, auto& field) {
     field("blocks", self.blocks);
     field("more", self.more);
+    field("asked_ns", self.asked_ns);
   }
+  const Record* forwarded_at(std::size_t at) const { return at < blocks.size() ? blocks[at].get() : nullptr; }
 };
 
 }  // namespace conclave

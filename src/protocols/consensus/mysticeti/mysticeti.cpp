@@ -63,10 +63,10 @@ Mysticeti::Mysticeti(const Options& options, const Deployment& deployment)
       dag_(schedule_.stake()),
       committer_(schedule_),
       fetcher_(options, pacing_, validators_.count, {{kFetch}, {kRetry}}),
-      server_(pacing_),
+      server_(pacing_, deployment.estimate.between(validators_, validators_).round_trip()),
       service_(options.reply),
       transfer_({most_faulty(validators_.count), options.history, options.state, {kTransfer}}, pacing_, deployment),
-      absent_(validators_.count) {}
+      absent_(options.skip_absent_leaders, validators_, deployment.self) {}
 
 void Mysticeti::step(const View& view, const Input& input, Outbox& out) {
   match(
@@ -81,6 +81,7 @@ void Mysticeti::step(const View& view, const Input& input, Outbox& out) {
       [&](const WorkFinished& sync) { on_synced(view, sync, out); }, [&](const Restarted&) { on_restart(view, out); });
   while (try_new_block(view, out)) continue;
   fetcher_.keep_retrying(busy(), out);
+  pacing_.record(view, out);
 }
 
 void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
@@ -137,7 +138,7 @@ void Mysticeti::on_restart(const View& view, Outbox& out) {
 }
 
 void Mysticeti::on_status(const View& view, AgentId from, const MysticetiStatus& status, Outbox& out) {
-  if (status.received < own_round_ && !unsynced_) server_.repeat(view, from, own_, out);
+  if (status.received < own_round_ && !unsynced_) server_.repeat(view, from, own_, own_sent_at_, out);
   if (status.made > own_round_) fetcher_.on_stalled_peer();
   const std::uint64_t received = fetcher_.received(validators_.rank(from));
   if (!status.reply && status.made > std::max(received, dag_.collected()))
@@ -150,14 +151,16 @@ void Mysticeti::on_blocks(const View& view, AgentId from, const MysticetiBlocks&
   const std::uint64_t before = dag_.arrivals();
   for (const MysticetiBlockPtr& block : answer.blocks)
     if (block) on_block(view, block, from, true, out);
-  fetcher_.on_answer(view, dag_, validators_.rank(from), answer.more && dag_.arrivals() > before, out);
+  fetcher_.on_answer(view, dag_, validators_.rank(from), answer, dag_.arrivals() > before, out);
 }
 
 void Mysticeti::on_block(const View& view, const MysticetiBlockPtr& block, AgentId from, bool fetched, Outbox& out) {
-  if (block->author >= validators_.count || block->round <= dag_.collected()) return;
+  if (block->author >= validators_.count) return;
+  const AgentId author = validators_[block->author];
+  if (!fetched && from == author) fetcher_.on_direct_block(view, *block);
+  if (block->round <= dag_.collected()) return;
   const MysticetiRef ref = block->ref();
   if (dag_.find(ref) || fetcher_.offer_again(ref, validators_.rank(from), fetched)) return;
-  const AgentId author = validators_[block->author];
   if (!view.crypto.verify(*block, author) || !valid(view, block, out)) return;
   std::vector<MysticetiBlockPtr> versions = dag_.versions(block->round, block->author);
   fetcher_.add_versions(block->round, block->author, versions);
@@ -210,7 +213,7 @@ void Mysticeti::accept_and_decide(const View& view, Outbox& out) {
 }
 
 void Mysticeti::accept(const MysticetiBlockPtr& block) {
-  if (block->round > dag_.latest(block->author)) absent_[block->author] = false;
+  if (block->round > dag_.latest(block->author)) absent_.on_message(validators_[block->author]);
   dag_.add(block);
   committer_.count(dag_, *block);
   if (block->author == self_ && block->round > own_round_ && !unsynced_) {  // made before it lost its state
@@ -316,7 +319,8 @@ const bool registered =
                                     return std::make_unique<MysticetiLeaders>(
                                         resolved_options<MysticetiOptions>(written), group);
                                   }) &&
-    add_phrases({{"dag_block_made", "makes block {digest} of round {round} with {requests} requests"},
+    add_phrases({{"leader_skipped", "does not wait for {@leader}, the absent leader of view {view}"},
+                 {"dag_block_made", "makes block {digest} of round {round} with {requests} requests"},
                  {"dag_equivocation_seen", "has two blocks of {@author} for round {round}"},
                  {"dag_leader_decided", "outputs slot {sequence} of {@leader} (round {round}, {blocks} blocks)"}});
 

@@ -5,20 +5,61 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <limits>
-#include <string>
+#include <cmath>
+#include <utility>
+#include <vector>
 
 #include "protocols/consensus/client_load.hpp"
+#include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/mysticeti/validator.hpp"
 
 namespace conclave {
 
+namespace {
+
+/// It bounds the memory if a quorum shares a host.
+constexpr std::uint32_t kDerivedGcDepthMax = 10'000;
+
+/// The shortest latency within which some validator hears from a quorum, and from at least one other validator.
+Duration closest_quorum(const Deployment& deployment) {
+  const AgentRange validators = deployment.group.agents;
+  const Stake stake(deployment.group);
+  Duration closest = kLongestDuration;
+  for (std::uint32_t rank = 0; rank < validators.count; rank++) {
+    std::vector<std::pair<Duration, std::uint64_t>> others;
+    for (std::uint32_t other = 0; other < validators.count; other++)
+      if (other != rank)
+        others.emplace_back(deployment.estimate.latency(validators[other], validators[rank]), stake.weight(other));
+    std::ranges::sort(others);
+    std::uint64_t heard = stake.weight(rank);
+    for (const auto& [latency, weight] : others)
+      if (heard += weight; heard >= stake.quorum()) closest = std::min(closest, latency);
+  }
+  return closest;
+}
+
+/// `lag` is the time from a round's start at a quorum until the last validator's block of that round has reached it.
+void derive_gc_depth(MysticetiOptions& options, const Deployment& deployment, Duration lag, Derivation& derivation) {
+  const Duration shortest_round = std::max({closest_quorum(deployment), options.round_delay, Duration(1)});
+  const auto rounds = static_cast<std::uint64_t>(lag / shortest_round);
+  if (!derivation.given("gc_depth"))
+    options.gc_depth =
+        static_cast<std::uint32_t>(std::clamp<std::uint64_t>(2 * rounds, options.gc_depth, kDerivedGcDepthMax));
+  if (rounds <= options.gc_depth) return;
+  derivation.note("shallow_garbage_collection", "gc_depth",
+                  fmt::format("is {}, but a quorum can be {} rounds ahead of the slowest validator, whose blocks are "
+                              "then never ordered. Set a larger `gc_depth`, or a `round_delay`",
+                              options.gc_depth, rounds),
+                  {{"value", options.gc_depth}, {"rounds", rounds}});
+}
+
+}  // namespace
+
 const ParamTable& MysticetiOptions::params() {
   using Options = MysticetiOptions;
   constexpr Duration kLeast = std::chrono::nanoseconds(1);
-  constexpr ByteCount kFillerMost{std::numeric_limits<std::uint32_t>::max()};
-  static const auto table =
+  static const auto table = with_common_params(
       Params<Options>()
           .add("timeout", &Options::timeout,
                "wait for the leaders' blocks and their votes, once a round has a quorum. If not set, at least twice "
@@ -34,11 +75,6 @@ const ParamTable& MysticetiOptions::params() {
                "time without a new block of its own after which a validator with open requests asks its peers for "
                "blocks. If not set, at least twice the estimated time of a round",
                {.least = kLeast})
-          .add("retransmit", &Options::retransmit,
-               "`paced`: `resend` starts when the link is idle and grows with each retry; answers have a byte limit, "
-               "and a congested validator gives none. `eager`: retries at a fixed rate, which can cause a retry storm")
-          .add_switch<RetransmitMode::paced, RetransmitMode::eager>("pace", &Options::retransmit,
-                                                                    "false is the same as `retransmit: eager`")
           .add("leaders_per_round", &Options::leaders_per_round,
                "number of leader slots in each round. By default 2, or 1 in a group of one", {.least = 1})
           .add("first_leader", &Options::first_leader,
@@ -48,19 +84,16 @@ const ParamTable& MysticetiOptions::params() {
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests and transactions in a block; a larger one is proposed alone. If not set, "
                "the size that a validator can send to all others in a quarter of `timeout` or half of `resend`, "
-               "whichever is less",
+               "whichever is less, and under an open loop in at least 125ms and one round",
                {.least = ByteCount{1}})
           .add("gc_depth", &Options::gc_depth,
                "number of rounds that a committed leader orders, its own included. An older block is never ordered, "
-               "and its author proposes its requests again",
+               "and its author proposes its requests again. If not set, at least twice the rounds that the closest "
+               "quorum can make while the most distant validator takes part in one",
                {.least = 3})
           .add("history", &Options::history,
                "number of decided slots whose blocks are kept for validators that have fallen behind; one that lacks "
-               "more gets a snapshot of the state")
-          .add("state", &Options::state, std::string(kStateSizeMeaning), {.most = kFillerMost})
-          .add("context", &Options::context,
-               "external validity predicate that every request must satisfy: a component of kind context")
-          .add("reply", &Options::reply, "size of the payload of each reply to a client", {.most = kFillerMost});
+               "more gets a snapshot of the state"));
   return table;
 }
 
@@ -85,15 +118,21 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
       .signatures = 1};
   // All validators send such a block at once, and in the worst case one of them has all the requests of clients.
   const Duration exchange = without_latency(peers).all_to_all(usual);
-  const Duration round =
+  const Duration idle_round =
       peers.senders.sync + exchange + peers.broadcast(load.batch(options.batch, options.batch_bytes)) + load.burst;
+  // A block holds the arrivals of the previous round, so rounds grow until they carry the load.
+  const std::int64_t percent = std::lround(100 * load.utilisation);
+  const Duration round = idle_round + repeated(idle_round, static_cast<std::uint64_t>(percent)) / (100 - percent);
 
   // A leader can enter a round one round after the others, and may have to fetch a parent first.
   derivation.at_least("timeout", options.timeout, repeated(round, 2) + peers.round_trip() + options.round_delay);
   derivation.at_least("resend", options.resend, repeated(round, 2) + options.round_delay);
   const Duration one_request = without_latency(peers).broadcast({.bytes = load.request_bytes, .signatures = 1});
   derivation.at_least("fetch_delay", options.fetch_delay, exchange + one_request + peers.worst / 4);
-  derive_batch_bytes(options.batch_bytes, peers, std::min(options.timeout / 4, options.resend / 2));
+  const auto sending = [](const Options& timers) { return std::min(timers.timeout / 4, timers.resend / 2); };
+  derive_batch_bytes(options.batch_bytes, peers,
+                     load.open_loop ? std::max({sending(options), sending({}), round}) : sending(options));
+  derive_gc_depth(options, deployment, peers.round_trip() + exchange + one_request, derivation);
 }
 
 }  // namespace conclave

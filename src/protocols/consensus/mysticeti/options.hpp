@@ -19,6 +19,7 @@ struct MysticetiOptions {
   RetransmitMode retransmit = RetransmitMode::paced;
   std::optional<std::uint32_t> leaders_per_round;
   std::optional<std::uint32_t> first_leader;
+  bool skip_absent_leaders = true;
   std::uint32_t batch = 400;
   std::optional<ByteCount> batch_bytes;
   std::uint32_t gc_depth = 50;

@@ -63,6 +63,7 @@ void Mysticeti::on_synced(const View& view, const WorkFinished& sync, Outbox& ou
   if (!unsynced_ || sync.key.id != own_round_) return;
   if (!sync.completed) return publish(view, out);
   unsynced_ = false;
+  own_sent_at_ = view.now;
   admit(view, MysticetiBlockPtr(own_), view.self, false, out);
 }
 

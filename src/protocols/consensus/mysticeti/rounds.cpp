@@ -38,7 +38,7 @@ bool Mysticeti::far_behind(std::uint64_t round) const {
 std::optional<std::uint64_t> Mysticeti::awaited_slot(std::uint64_t round) const {
   if (round == 1) return std::nullopt;
   const auto expected = [&](std::uint32_t rank) {
-    return rank != self_ && !absent_[rank] && dag_.latest(rank) < round - 1;
+    return rank != self_ && !absent_.contains(validators_[rank]) && dag_.latest(rank) < round - 1;
   };
   for (std::uint64_t slot = schedule_.first_slot(round - 1); slot <= schedule_.last_slot(round - 1); slot++)
     if (expected(schedule_.leader(slot))) return slot;
@@ -72,7 +72,8 @@ bool Mysticeti::try_new_block(const View& view, Outbox& out) {
   return true;
 }
 
-/// The authors' validators do not wait for a leader without a connection. Here a timeout stands for that.
+/// The authors' validators do not wait for a leader without a connection. With `skip_absent_leaders`, a timeout
+/// stands for that.
 void Mysticeti::on_leader_timeout(Outbox& out) {
   wait_ = LeaderWait::expired;
   const std::uint64_t round = next_round();
@@ -80,7 +81,8 @@ void Mysticeti::on_leader_timeout(Outbox& out) {
   if (!slot) return;
   const std::uint64_t of_round = schedule_.round_of(*slot);
   out.emit(PhaseTimedOut{.phase = of_round + 1 == round ? "leader" : "vote", .view = of_round, .sequence = *slot});
-  for (std::uint32_t rank = 0; rank < validators_.count; rank++) absent_[rank] = dag_.latest(rank) < round - 1;
+  for (std::uint32_t rank = 0; rank < validators_.count; rank++)
+    if (dag_.latest(rank) < round - 1) absent_.on_timeout(validators_[rank]);
 }
 
 void Mysticeti::make_block(const View& view, std::uint64_t round, Outbox& out) {
@@ -112,6 +114,7 @@ void Mysticeti::publish(const View& view, Outbox& out) {
   emit_when_durable(view, std::move(made), out);
   report_votes(view, *block, out);
   out.broadcast(validators_, block);
+  own_sent_at_ = view.now;
   if (!view.disk) admit(view, block, view.self, false, out);
 }
 

@@ -41,15 +41,15 @@ const MysticetiBundle* MysticetiTransactions::bundle(const View& view, ByteBudge
   // The workload's numbers also grow across a restart.
   const std::uint64_t number = ClientSession{view.self, rank}.number(fresh.transactions.back());
   fresh.request = view.crypto.sign(ClientRequest{.client = view.self, .number = number, .operation = {bytes}});
-  reopen(fresh, service);
-  return &sessions_[rank].bundle;
+  return reopen(fresh, service) ? &sessions_[rank].bundle : nullptr;
 }
 
-void MysticetiTransactions::reopen(const MysticetiBundle& bundle, Service& service) {
+bool MysticetiTransactions::reopen(const MysticetiBundle& bundle, Service& service) {
   const std::uint32_t rank = bundle.request->session().rank;
-  if (!service.keep(bundle.request)) return;
+  if (!service.keep(bundle.request)) return false;
   if (rank >= sessions_.size()) sessions_.resize(std::size_t{rank} + 1);
   sessions_[rank] = {bundle};
+  return true;
 }
 
 void MysticetiTransactions::issue(const View& view, const std::vector<ClientRequestPtr>& requests, Outbox& out) {

@@ -39,8 +39,8 @@ class MysticetiTransactions {
   void complete(const Service& service, Outbox& out);
 
   std::vector<MysticetiBundle> open_bundles() const;
-  /// Continues with a bundle from the disk.
-  void reopen(const MysticetiBundle& bundle, Service& service);
+  /// Continues with a bundle from the disk. False if the service has executed it, or a later one of its session.
+  bool reopen(const MysticetiBundle& bundle, Service& service);
 
  private:
   struct Transaction {

@@ -10,6 +10,7 @@
 #include "core/derivation.hpp"
 #include "core/protocol.hpp"
 #include "protocols/consensus/accusations.hpp"
+#include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/mysticeti/block_server.hpp"
 #include "protocols/consensus/mysticeti/committer.hpp"
 #include "protocols/consensus/mysticeti/fetcher.hpp"
@@ -74,7 +75,7 @@ class Mysticeti final : public Protocol {
   const std::uint32_t self_;  ///< its rank
   const MysticetiSchedule schedule_;
   const std::shared_ptr<const DataContext> context_;
-  const RetransmitPacing pacing_;
+  RetransmitPacing pacing_;
 
   MysticetiDag dag_;
   MysticetiCommitter committer_;
@@ -87,10 +88,11 @@ class Mysticeti final : public Protocol {
 
   MysticetiBlockPtr own_;  ///< its latest block
   std::uint64_t own_round_ = 0;
+  Time own_sent_at_{};
   std::set<RequestName> in_blocks_;  ///< requests that recent blocks carry, and that need no further one
   LeaderWait wait_ = LeaderWait::not_begun;
-  bool delaying_ = false;     ///< `round_delay` has not passed since its latest block
-  std::vector<bool> absent_;  ///< by rank: silent at the last timeout and since then, so not waited for
+  bool delaying_ = false;  ///< `round_delay` has not passed since its latest block
+  AbsentLeaders absent_;   ///< only a new block shows that a validator is back
 
   // With a disk.
   bool unsynced_ = false;                    ///< its latest block is not durable, and not in the DAG
