@@ -339,6 +339,12 @@ TEST_CASE("chaos: simplex with disks") {
   play_all("disk{sync=8ms}, simplex{timeout=50ms, timeout_max=2s, history=4}");
 }
 
+TEST_CASE("chaos: skipping absent leaders") {
+  play_all("hotstuff{timeout=50ms, timeout_max=2s, skip_absent_leaders=true}");
+  play_all("tendermint{timeout=50ms, timeout_step=20ms, gossip=50ms, skip_absent_leaders=true}");
+  play_all("simplex{timeout=50ms, timeout_max=2s, skip_absent_leaders=true}");
+}
+
 TEST_CASE("chaos: mysticeti") {
   play_all(kMysticeti);
 }
