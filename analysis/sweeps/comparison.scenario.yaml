@@ -1,23 +1,27 @@
-# The base of the comparison: 10 replicas in 5 regions over TCP, and one client with Poisson arrivals in each region.
-# No timer is set. The clients have enough sessions never to hold a request back. The first 10 s are left out as warm-up.
+# The base of the comparison: 10 replicas in 5 regions over TCP, and 10 clients with Poisson arrivals beside them. Narrow links and
+# large requests keep saturation cheap to simulate. Connections stay warm, and the first 5 s are left out as warm-up. The clients
+# have enough sessions never to hold a request back.
 title: Byzantine consensus on a WAN over TCP
 seed: 1
-platform: { file: platforms/wan_5_regions.xml }
-network: { transport: tcp }
+platform:
+  regions:
+    file: ../../platforms/data/aws_21_regions.csv
+    hosts: 4
+    bandwidth: 50Mbps
+network: { transport: tcp, idle_restart: false }
 crypto: { signatures: modelled, sign: 20us, verify: 50us }
 agents:
   - group: replica
     count: 10
     stack: [pbft]
     handling: 5us
-    hosts: [us-east-1-0, eu-north-1-0, ap-southeast-2-0, us-west-1-0, ap-northeast-1-0,
-            us-east-1-1, eu-north-1-1, ap-southeast-2-1, us-west-1-1, ap-northeast-1-1]
+    hosts: [us-east-1, eu-north-1, ap-southeast-2, us-west-1, ap-northeast-1]
   - group: client
-    count: 5
+    count: 10
     stack: [consensus_client]
-    consensus_client: { outstanding: 4000 }
-    hosts: [us-east-1-2, eu-north-1-2, ap-southeast-2-2, us-west-1-2, ap-northeast-1-2]
-    workload: { arrivals: poisson, every: 100ms, duration: 70s, payload: 512B }
-over_time: { every: 1s, after: 10s }
-stop_at: 70s
+    consensus_client: { outstanding: 1000, retry: 2s }
+    hosts: [us-east-1, eu-north-1, ap-southeast-2, us-west-1, ap-northeast-1]
+    workload: { arrivals: poisson, every: 1s, duration: 45s, payload: 8kB }
+over_time: { every: 1s, after: 5s }
+stop_at: 2min
 checks: [agreement]

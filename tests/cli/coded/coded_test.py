@@ -122,6 +122,13 @@ class Stake(CodedTest):
         self.assertEqual([0, 1, 0], reached)
         self.assertEqual(0, outcome["repair"]["requests"], "the default `needed` allows for two faulty members here")
 
+    def test_redundancy_that_skewed_stake_adds_gets_a_note(self):
+        skewed = {"stake": [50, 30, 13] + [1] * 7}
+        notes = self.simulate(peers(keys=skewed))["notes"]
+        self.assertRegex(" ".join(notes), "is 1 instead of 4.* 10.0 times a broadcast instead of 2.5 times.*`relays: by_stake`")
+        for content in (peers(keys=skewed, relays="by_stake"), peers(keys=skewed, needed=1), peers(keys={"stake": [5] * 10})):
+            self.assertNotIn("instead of", " ".join(self.simulate(content)["notes"]))
+
 
 class Repair(CodedTest):
     def test_n_minus_1_minus_k_silent_relays_need_no_repair(self):

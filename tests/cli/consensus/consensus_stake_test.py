@@ -164,6 +164,31 @@ class Forms(StakeTest):
         self.assertEqual([100, 30], self.weights({"file": "v.csv", "column": "Bonded", "rows": "largest"}, 2))
         self.assertEqual([1, 2, 3], self.weights({"file": "v.csv", "column": 2, "rows": "first"}, 3))
 
+    def placed(self, table, n, **keys):
+        self.write("v.csv", table)
+        content = staked("tendermint", {"file": "v.csv", "host_column": "region", **keys}, 1, n)
+        content["platform"] = {"regions": {"names": ["asia", "eu-1"], "hosts": 3, "round_trips": [["2ms", "80ms"], ["80ms", "2ms"]]}}
+        content["agents"][1]["hosts"] = ["eu-1"]
+        return content
+
+    def test_a_column_places_the_members(self):
+        content = self.placed("stake,region\n1,asia\n30,eu-1\n20,asia-2\n40,eu-1\n10,asia\n", 4, rows="largest")
+        fingerprint = self.complete(content)["fingerprint"]
+        self.assertEqual(fingerprint, self.run_json(self.out / "scenario.yaml", "--no-trace")["fingerprint"])
+        content["agents"][0] |= {"stake": [40, 30, 20, 10], "hosts": ["eu-1-0", "eu-1-1", "asia-2", "asia-0"]}
+        content["agents"][1]["hosts"] = ["eu-1-2"]
+        self.assertEqual(fingerprint, self.complete(content)["fingerprint"])
+
+    def test_bad_places(self):
+        for table, message in (("stake,region\n1,asia\n2,asai\n", r"v.csv:3:3: error: the platform has no region `asai`.*`asia`"),
+                               ("stake,region\n1,asia\n2,eu*\n", "v.csv:3:3: .*is a pattern"),
+                               ("stake,region\n1,\n2,asia\n", "v.csv:2:.*region"), ("stake,regio\n1,asia\n2,asia\n", "`regio`")):
+            with self.subTest(table):
+                self.assertRegex(self.rejected(self.placed(table, 2)).replace("\n", " "), message)
+        content = self.placed("stake,region\n1,asia\n", 1)
+        content["agents"][0]["hosts"] = ["asia-0"]
+        self.assertIn("both place the members", self.rejected(content))
+
     def test_bad_tables(self):
         for table, message in (("a,b\n1,2\n3,4\n", "several columns hold numbers"), ("stake\n1\n2\n3\n", "`rows: largest`"),
                                ("name,stake\na,\nb,2\n", "is missing"), ("stake\n1.2M\n900K\n", "different units"),

@@ -145,7 +145,53 @@ class Faults(MysticetiTest):
             self.assertEqual(completed, self.simulate(content)["consensus"]["requests_completed"])
 
 
+class CatchingUp(MysticetiTest):
+    def loaded(self, faults, network, duration_s):
+        """Seven validators whose transactions use 30% of each link."""
+        workload = {"arrivals": "poisson", "every": "100ms", "duration": f"{duration_s}s", "payload": "12500B"}
+        result = self.simulate(generating(7, workload, star={"latency": "20ms", "bandwidth": "20Mbps"}, network=network,
+                                          faults=faults, stop_at=f"{duration_s + 5}s"))
+        self.assertEqual(0, result["work"]["transactions"]["open"])
+        return result
+
+    def test_the_blocks_missed_in_a_partition_are_sent_at_most_twice_more(self):
+        missed_bytes = 2 * 5 * 6 * 125_000  # in both directions, for 5 s
+        for network in ({}, {"transport": "tcp"}):
+            with self.subTest(**network):
+                cut = [{"link": "partition", "agents": "replica[2]", "at": "2s", "lasts": "5s"}]
+                usual, extra = (self.loaded(faults, network, 15)["bytes"] for faults in ([], cut))
+                self.assertLess(extra - usual, 2 * missed_bytes)
+
+    def test_what_tcp_retransmits_is_not_fetched_as_well(self):
+        tcp = {"transport": "tcp"}
+        usual, lossy = (self.loaded(faults, tcp, 20) for faults in ([], [{"link": "loss", "probability": "1%"}]))
+        self.assertLess(lossy["bytes"], 1.1 * usual["bytes"])
+
+    def test_a_fault_on_the_blocks_of_leaders_also_strikes_fetched_ones(self):
+        content = generating(7, {"requests": 4, "every": "500ms"}, faults=[{"link": "loss", "when": {"role": "proposal"}}],
+                             stop_at="5s")
+        self.assertEqual(0, self.simulate({**content, "checks": []})["work"]["transactions"]["completed"])
+
+
 class Transactions(MysticetiTest):
+    def test_twins_may_give_two_bundles_one_number(self):
+        workload = {"arrivals": "poisson", "every": "20ms", "duration": "2s", "payload": "512B"}
+        records = self.traced(generating(4, workload, star={"latency": "20ms"}, seed=1, stop_at="10s",
+                                         faults=[{"behaviour": "twins", "agents": "replica[1]"}]))
+        numbers = [each["request"] for each in records["executed"] if (each["agent"], each["client"]) == (0, 1)]
+        self.assertGreater(len(numbers), len(set(numbers)))
+
+    def test_those_of_a_distant_validator_are_not_collected(self):
+        content = generating(7, {"requests": 10, "every": "50ms"}, stop_at="2s")
+        content["platform"] = {"regions": {"names": ["east", "west"], "sizes": [6, 1],
+                                           "round_trips": [["2ms", "200ms"], ["200ms", "2ms"]]}}
+        content["agents"][0]["stake"] = [1] * 6 + [0]
+        result = self.simulate(content)
+        self.assertEqual(70, result["work"]["transactions"]["completed"])
+        self.assertLess(result["work_timing"]["transactions"]["latency_ns"]["max"], 450e6)  # two round trips
+        content["agents"][0]["mysticeti"] = {"gc_depth": 50}
+        self.assertIn("a quorum can be 200 rounds ahead", " ".join(self.simulate(content)["notes"]))
+
     def test_each_is_carried_and_counted(self):
         result = self.simulate(generating(4, {"requests": 1000, "every": "100us", "payload": "1kB"}))
         self.assertEqual((4000, 4000), tuple(result["work"]["transactions"][key] for key in ("offered", "completed")))

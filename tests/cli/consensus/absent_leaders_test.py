@@ -1,0 +1,64 @@
+"""What a crashed leader costs the rotating protocols, with and without `skip_absent_leaders`."""
+
+import csv
+import json
+import unittest
+
+from consensus_protocols import ROTATING, for_each
+from consensus_support import ConsensusTest, scenario
+
+# The table in docs/consensus.md.
+TIMEOUTS_PER_TURN = for_each(ROTATING, hotstuff=3, tendermint=2, simplex=1, mysticeti=1)
+CRASH = {"behaviour": "crash", "agents": "replica[2]", "at": "0s"}
+
+
+def with_fault(protocol, fault, skip, n=4, requests=40, **sections):
+    """The timeout is 1 s, and a view takes a few ms."""
+    return scenario(protocol, n, {"requests": requests, "every": "1us"}, options={"timeout": "1s", "skip_absent_leaders": skip},
+                    client={"ask": "all"}, faults=[fault], **{"stop_at": "200s", **sections})
+
+
+class AbsentLeaders(ConsensusTest):
+    def waits(self, content):
+        """The whole seconds that each request took, if any."""
+        self.run_json(self.write("s.yaml", json.dumps(content)), "--no-trace", "--tables", "--out", self.folder / "out")
+        with open(self.folder / "out/work_units.csv", newline="") as file:
+            units = list(csv.DictReader(file))
+        self.assertEqual(["completed"] * 40, [unit["state"] for unit in units])
+        seconds = [round(int(unit["latency_ns"]) / 1e9) for unit in units]
+        return [each for each in seconds if each > 0]
+
+    def test_each_turn_of_a_crashed_leader_costs_its_timeouts(self):
+        for protocol, timeouts in TIMEOUTS_PER_TURN.items():
+            with self.subTest(protocol):
+                waits = self.waits(with_fault(protocol, CRASH, False, n=7))
+                self.assertGreater(len(waits), 3)
+                self.assertEqual(timeouts, min(waits))
+
+    def test_with_skipping_it_costs_one_timeout_in_all(self):
+        for protocol in ROTATING:
+            with self.subTest(protocol):
+                self.assertEqual([1], self.waits(with_fault(protocol, CRASH, True)))
+
+    def test_a_leader_that_comes_back_leads_again(self):
+        for protocol in ROTATING:
+            with self.subTest(protocol):
+                content = with_fault(protocol, {"behaviour": "silent", "agents": "replica[2]", "until": "3s"}, True)
+                content["agents"][1]["workload"]["every"] = "150ms"
+                rounds = self.complete(content)["consensus"]["rounds"]
+                self.assertIn("replica[2]", [each["proposer"] for each in rounds[-16:]])
+
+    def test_batched_votes_show_that_a_leader_is_back(self):
+        for protocol in ("tendermint", "simplex"):
+            with self.subTest(protocol):
+                late = {"behaviour": "withhold", "agents": "replica[1]", "until": "1500ms"}
+                runs = []
+                for executor in ("exact", "windowed"):
+                    content = with_fault(protocol, late, True, n=70, requests=75, executor=executor, star={"spread": "1us"})
+                    content["agents"][1]["workload"]["every"] = "25ms"
+                    runs.append(self.complete(content)["fingerprint"])
+                self.assertEqual(*runs)
+
+
+if __name__ == "__main__":
+    unittest.main()
