@@ -167,7 +167,8 @@ class Forms(StakeTest):
     def placed(self, table, n, **keys):
         self.write("v.csv", table)
         content = staked("tendermint", {"file": "v.csv", "host_column": "region", **keys}, 1, n)
-        content["platform"] = {"regions": {"names": ["asia", "eu-1"], "hosts": 3, "round_trips": [["2ms", "80ms"], ["80ms", "2ms"]]}}
+        content["platform"] = {"regions": {"names": ["asia", "eu-1"], "hosts": 3,
+                                           "round_trips": [["2ms", "80ms"], ["80ms", "2ms"]]}}
         content["agents"][1]["hosts"] = ["eu-1"]
         return content
 
