@@ -182,12 +182,12 @@ class Transactions(MysticetiTest):
         self.assertGreater(len(numbers), len(set(numbers)))
 
     def test_those_of_a_distant_validator_are_not_collected(self):
-        content = generating(7, {"requests": 10, "every": "50ms"}, stop_at="2s")
+        content = generating(7, {"requests": 200, "every": "5ms"}, stop_at="3s")
         content["platform"] = {"regions": {"names": ["east", "west"], "sizes": [6, 1],
                                            "round_trips": [["2ms", "200ms"], ["200ms", "2ms"]]}}
         content["agents"][0]["stake"] = [1] * 6 + [0]
         result = self.simulate(content)
-        self.assertEqual(70, result["work"]["transactions"]["completed"])
+        self.assertEqual(1400, result["work"]["transactions"]["completed"])
         self.assertLess(result["work_timing"]["transactions"]["latency_ns"]["max"], 450e6)  # two round trips
         content["agents"][0]["mysticeti"] = {"gc_depth": 50}
         self.assertIn("a quorum can be 200 rounds ahead", " ".join(self.simulate(content)["notes"]))
