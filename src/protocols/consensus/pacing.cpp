@@ -123,7 +123,8 @@ bool RecentAnswers::withholds(const View& view, AgentId peer, std::uint64_t posi
 Duration retry_period(Duration timeout, std::optional<Duration> resend, const Deployment& deployment) {
   constexpr Duration kPlainPeriod = std::chrono::seconds(1);
   if (!resend || *resend >= timeout / 2) return timeout;
-  const Duration round_trip = deployment.estimate.between(deployment.group.agents, deployment.group.agents).round_trip();
+  const AgentRange replicas = deployment.group.agents;
+  const Duration round_trip = deployment.estimate.between(replicas, replicas).round_trip();
   return std::min(timeout, std::max({2 * *resend, kPlainPeriod, repeated(round_trip, 2)}));
 }
 

@@ -2,7 +2,7 @@
 //
 //   - A message is not repeated while the transport still holds it for that peer.
 //   - A retry timer starts when the messages sent before it have left the link.
-//   - A replica whose link or connection is congested does not answer requests for retransmission; the requester asks again.
+//   - A replica whose link or connection is congested gives no answer; the requester asks again.
 //   - An answer is limited in bytes, and is not repeated for requests that arrive together.
 //   - Small messages are repeated freely. Large ones come from few senders and back off.
 //

@@ -1,8 +1,8 @@
 # A replica takes its own timer for a nullification. It has promised nothing, so it can still finalize the slow view.
 set(source src/protocols/consensus/simplex/simplex.cpp)
-replace([[finalized_.height + 1});
+replace([[absent_.on_timeout(leader(view_));
   nullify(view, out);]]
-        [[finalized_.height + 1});
+        [[absent_.on_timeout(leader(view_));
   static_cast<void>(view);
   round.nullify.certificate = share(SimplexNullification{.block = {.view = view_}});
   enter(view_ + 1, out);]])

@@ -9,8 +9,8 @@
 //   view    1  2  3  4 | 5  6        | 9  10 11 12 |
 //   leader  0  0  0  0 | 1  1        | 2  2  2  2  |        reign = 4; view 6 is given up
 //
-// A view lasts `timeout`, times `backoff` for each view given up since the last commit, to `timeout_max` at most: so the
-// waits outgrow any message delay, which is all that liveness needs, and stay bounded.
+// A view lasts `timeout`, times `backoff` for each view given up since the last commit, to `timeout_max` at most: so
+// the waits outgrow any message delay, which is all that liveness needs, and stay bounded.
 #pragma once
 
 #include <algorithm>
