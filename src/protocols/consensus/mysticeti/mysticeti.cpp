@@ -43,6 +43,7 @@
 #include "protocols/consensus/mysticeti/validator.hpp"
 #include "protocols/consensus/persistence.hpp"
 #include "words/consensus/dag_events.hpp"
+#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -319,6 +320,7 @@ const bool registered =
                                     return std::make_unique<MysticetiLeaders>(
                                         resolved_options<MysticetiOptions>(written), group);
                                   }) &&
+    declare_retry_timer("mysticeti", {"resend", Mysticeti::kRetry}) &&
     add_phrases({{"leader_skipped", "does not wait for {@leader}, the absent leader of view {view}"},
                  {"dag_block_made", "makes block {digest} of round {round} with {requests} requests"},
                  {"dag_equivocation_seen", "has two blocks of {@author} for round {round}"},

@@ -23,6 +23,7 @@ namespace conclave {
 class Mysticeti final : public Protocol {
  public:
   using Options = MysticetiOptions;
+  enum Timer : std::uint32_t { kLeader, kRoundDelay, kFetch, kRetry, kTransfer };
 
   Mysticeti(const Options& options, const Deployment& deployment);
   static void check(const Options& options, const Deployment& deployment, const Value& written,
@@ -31,7 +32,6 @@ class Mysticeti final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
-  enum Timer : std::uint32_t { kLeader, kRoundDelay, kFetch, kRetry, kTransfer };
   enum class LeaderWait : std::uint8_t { not_begun, running, expired };
 
   // mysticeti.cpp
