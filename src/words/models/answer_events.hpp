@@ -33,6 +33,12 @@ struct TaskAnswer {
   }
 };
 
+/// A task or a job for which an agent has emitted ResultWanted.
+struct OwnedTask {
+  AgentId owner = kNobody;
+  TaskKey task = 0;
+};
+
 /// A model has answered a task.
 struct AnswerGiven : RecordOf<AnswerGiven> {
   static constexpr std::string_view kName = "answer_given";
@@ -69,7 +75,8 @@ struct ReviewGiven : RecordOf<ReviewGiven> {
   }
 };
 
-/// The agent needs a result for a task or a job.
+/// The agent needs a result for a task or a job. This begins the task in the results, and ResultAccepted,
+/// ResultAbandoned or TaskCompleted ends it. It serves the agent's request n if its key is task_key(rank, n).
 struct ResultWanted : RecordOf<ResultWanted> {
   static constexpr std::string_view kName = "result_wanted";
   TaskKey task = 0;
@@ -90,6 +97,13 @@ struct ResultAccepted : RecordOf<ResultAccepted> {
     field("parts", self.parts);
     field("reviewed", self.reviewed);
   }
+};
+
+/// The agent has completed a task without an answer that could be judged. The task does not count towards accuracy.
+struct TaskCompleted : RecordOf<TaskCompleted> {
+  static constexpr std::string_view kName = "task_completed";
+  TaskKey task = 0;
+  static void fields(auto& self, auto& field) { field("task", self.task); }
 };
 
 /// The agent gives up a task or a job without a result.

@@ -14,10 +14,64 @@ namespace conclave {
 
 inline constexpr std::uint32_t kTurnsMax = 100'000;
 
+/// `400ms`, which is constant and may be zero, or a distribution as in core/random_duration.hpp.
+struct ModelTime {
+  Duration constant{};
+  std::optional<RandomDuration> random{};
+
+  Duration mean() const { return random ? random->keys().mean : constant; }
+  Duration sample(const Stream& draws) const { return random ? random->sample(draws) : constant; }
+};
+
+template <>
+struct ParamType<ModelTime> {
+  static std::string name() { return ParamType<RandomDuration>::name(); }
+  static std::string schema() { return ParamType<RandomDuration>::schema(); }
+  static std::optional<ModelTime> read(const Value& value, Diagnostics& diagnostics);
+  static Value write(const ModelTime& time);
+};
+
+template <>
+struct SectionOf<ModelTime> : SectionOf<RandomDuration> {};
+
+/// `6`, or `{ mean: 4.5, distribution: exponential, cap: 20 }`. The distribution is that of the turns after the first.
+struct TurnCount {
+  /// A constant.
+  TurnCount(std::uint32_t turns = 1) : mean{turns * Factor::kOne}, distribution(DurationLaw::fixed) {}
+  /// The mean, rounded up.
+  operator std::uint32_t() const {
+    return static_cast<std::uint32_t>((mean.millionths + Factor::kOne - 1) / Factor::kOne);
+  }
+
+  /// From 1 to kTurnsMax. It is rounded up or down at random, so that the mean is exact.
+  std::uint32_t sample(const Stream& draws) const;
+  static const ParamTable& keys();
+
+  Factor mean;
+  DurationLaw distribution;
+  std::optional<Factor> shape{};
+  std::optional<Factor> alpha{};
+  std::optional<Factor> deviation{};
+  std::optional<std::uint32_t> cap{};
+};
+
+template <>
+struct ParamType<TurnCount> {
+  static std::string name() { return "integer, or distribution"; }
+  static std::string schema();
+  static std::optional<TurnCount> read(const Value& value, Diagnostics& diagnostics);
+  static Value write(const TurnCount& count);
+};
+
+template <>
+struct SectionOf<TurnCount> {
+  static const ParamTable* table() { return &TurnCount::keys(); }
+};
+
 /// The shape of a conversation, as users write it under the key `calls`. Token counts that are not given come from
 /// `recording`, or else from the model's recording.
 struct CallPlan {
-  std::uint32_t turns = 1;
+  TurnCount turns = 1;
   std::optional<TokenCount> input_tokens{};   ///< of the first turn
   std::optional<TokenCount> output_tokens{};  ///< of each turn
   std::optional<TokenCount> growth{};         ///< of the input per turn; by default the previous turn's output
@@ -26,15 +80,29 @@ struct CallPlan {
   TokenRecording recording{};
   std::string kind{};
   std::optional<Money> budget{};
+  std::optional<std::uint64_t> max_tokens{};  ///< of each turn's output
+  std::optional<ModelTime> tool_time{};       ///< between a reply and the next turn
   static const ParamTable& params();
 };
 
 /// The random words from which a turn draws its row of a recording, its output tokens and its duration.
 Stream turn_draws(std::uint64_t seed, const CallSubject& subject, std::uint32_t turn);
 
-/// The tokens of each turn, without `cache_context`. `model_recording` may be empty; a count that has no source is 0.
+/// The tokens of each turn, without `cache_context`, and with the output that the model would give without
+/// `max_tokens`. `model_recording` may be empty; a count that has no source is 0.
 std::vector<TokenUsage> draw_turns(const CallPlan& plan, const CallRecording& model_recording, std::uint64_t seed,
                                    const CallSubject& subject);
+/// The time after each of `turns` turns but the last. Empty if the plan has no `tool_time`.
+std::vector<Duration> draw_tool_times(const CallPlan& plan, std::size_t turns, std::uint64_t seed,
+                                      const CallSubject& subject);
+
+/// The input of a conversation's latest answered call, and where it is cached.
+struct CachedContext {
+  std::uint64_t key = 0;  ///< of its CachePrefix; 0 before the first call
+  AgentId provider = kNobody;
+  std::string model{};
+  std::uint64_t tokens = 0;
+};
 
 struct Conversation {
   CallPlan plan{};
@@ -46,9 +114,19 @@ struct Conversation {
   std::string purpose = "work";             ///< results give the cost of each purpose
   std::uint64_t context_tokens = 0;         ///< added to the first turn's input, such as context from delegation
   std::string model{};                      ///< of the first provider, instead of the caller's `model`
-  BudgetAccount account{};                  ///< each provider of the run keeps an equal share of its limit
+  BudgetAccount account{};                  ///< see `account_keeper`
   std::uint64_t request = 0;                ///< see ConversationBegan
   std::string replay_key{};                 ///< asks for the recorded reply with this key
+  /// Keeps the whole account: the only provider that all its callers use, or an agent with a BudgetKeeper. Without
+  /// one, each provider of the run keeps an equal share of the limit.
+  AgentId account_keeper = kNobody;
+  /// The task to whose cost it adds. Its key is `task` if it is 0. Its owner is by default the caller, or else the
+  /// agent that has last wanted a result with that key.
+  OwnedTask part_of{};
+  std::vector<Duration> tool_times{};   ///< if not empty, they replace the plan's `tool_time`
+  CachedContext context{};              ///< of the earlier conversation that this one continues, for `cache_context`
+  std::vector<CachePrefix> prefixes{};  ///< if not empty, they replace those of `cached_tokens` and `cache_context`
+  std::uint32_t first_choice = 0;       ///< a result of ModelCaller::add_choice(), instead of the caller's `model`
 };
 
 struct ConversationResult {
@@ -62,7 +140,11 @@ struct ConversationResult {
   TokenUsage last_turn{};     ///< its input plus its output is the final context
   /// Of all replies, and of all calls that were abandoned. Providers bill at most this.
   Money cost{};
-  std::uint32_t calls = 0;  ///< including retries
+  std::uint32_t calls = 0;                ///< including retries
+  std::uint64_t cache_written = 0;        ///< input tokens of all replies
+  bool truncated = false;                 ///< `max_tokens` has ended the last reply
+  std::optional<Duration> retry_after{};  ///< as stated by the refusal that has ended it
+  CachedContext context{};                ///< for a conversation that continues this one
 
   bool ok() const { return result == CallResult::replied; }
 };

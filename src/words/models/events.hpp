@@ -22,6 +22,9 @@ struct ConversationBegan : RecordOf<ConversationBegan> {
   std::optional<std::uint64_t> budget{};
   std::uint32_t caller = 0;  ///< tells the callers of one agent apart, each of which has its own budget
   std::optional<std::uint64_t> caller_budget{};
+  std::optional<AgentId> account_keeper{};  ///< if that is no provider
+  /// The task to whose cost it adds; see Conversation. It is for observers, and is not encoded.
+  OwnedTask part_of{};
 
   static void fields(auto& self, auto& field) {
     field("session", self.session);
@@ -33,6 +36,7 @@ struct ConversationBegan : RecordOf<ConversationBegan> {
     field("budget", self.budget);
     field("caller", self.caller);
     field("caller_budget", self.caller_budget);
+    optional_part(field, "account_keeper", self.account_keeper);
   }
 };
 
@@ -46,6 +50,39 @@ struct ConversationEnded : RecordOf<ConversationEnded> {
     field("session", self.session);
     field("conversation", self.conversation);
     field("result", self.result);
+  }
+};
+
+inline constexpr std::string_view kPausedForTool = "tool";
+inline constexpr std::string_view kPausedForPace = "pace";
+
+/// The next call of a conversation waits for a tool, or for the caller's `pace`.
+struct ConversationPaused : RecordOf<ConversationPaused> {
+  static constexpr std::string_view kName = "conversation_paused";
+  std::uint64_t session = 0;
+  std::uint64_t conversation = 0;
+  std::string reason{};
+  Duration duration{};
+
+  static void fields(auto& self, auto& field) {
+    field("session", self.session);
+    field("conversation", self.conversation);
+    field("reason", self.reason);
+    field("duration", self.duration);
+  }
+};
+
+/// The caller begins the `cooldown` of a model at a provider.
+struct ProviderAvoided : RecordOf<ProviderAvoided> {
+  static constexpr std::string_view kName = "provider_avoided";
+  AgentId provider = kNobody;
+  std::string model{};
+  Duration duration{};
+
+  static void fields(auto& self, auto& field) {
+    field("provider", self.provider);
+    field("model", self.model);
+    field("duration", self.duration);
   }
 };
 
@@ -96,13 +133,16 @@ struct CallAdmitted : RecordOf<CallAdmitted> {
   std::string model{};
   TokenUsage tokens{};
   Time clock{};  ///< the provider's own clock, by which its limits are measured
+  std::optional<AppliedTerms> terms{};
 
+  CallUsage usage() const { return {tokens, terms.value_or(AppliedTerms{})}; }
   static void fields(auto& self, auto& field) {
     field("caller", self.caller);
     field("id", self.id);
     field("model", self.model);
     field("tokens", self.tokens);
     field("clock", self.clock);
+    optional_part(field, "terms", self.terms);
   }
 };
 
@@ -130,7 +170,9 @@ struct CallClosed : RecordOf<CallClosed> {
   std::string result{};  ///< `replied`, `cancelled`, or `error` after a restart
   TokenUsage tokens{};   ///< that are billed
   std::uint64_t cost = 0;
+  std::optional<AppliedTerms> terms{};  ///< of a billed call that had terms
 
+  CallUsage usage() const { return {tokens, terms.value_or(AppliedTerms{})}; }
   static void fields(auto& self, auto& field) {
     field("caller", self.caller);
     field("id", self.id);
@@ -138,6 +180,7 @@ struct CallClosed : RecordOf<CallClosed> {
     field("result", self.result);
     field("tokens", self.tokens);
     field("cost", self.cost);
+    optional_part(field, "terms", self.terms);
   }
 };
 

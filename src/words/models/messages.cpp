@@ -7,8 +7,8 @@ namespace conclave {
 namespace {
 
 constexpr std::array<std::string_view, kCallResults> kCallResultNames{
-    "replied",        "requests", "input_tokens", "output_tokens", "concurrency", "error",    "too_large",
-    "spending_limit", "invalid",  "unknown_key",  "budget",        "timeout",     "cancelled"};
+    "replied",        "requests", "input_tokens", "output_tokens", "concurrency", "error",     "too_large",
+    "spending_limit", "invalid",  "unknown_key",  "budget",        "timeout",     "cancelled", "tokens"};
 
 }  // namespace
 

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/optional_part.hpp"
 #include "core/record.hpp"
 #include "words/models/answer_events.hpp"
 #include "words/models/tokens.hpp"
@@ -43,7 +44,7 @@ struct CallSubject {
   }
 };
 
-/// A budget that providers keep, so that it holds for the calls of several agents, such as those of one job.
+/// A budget for the calls of several agents, such as those of one job. A provider or another agent keeps it.
 struct BudgetAccount {
   std::uint64_t key = 0;    ///< 0 for no account
   std::uint64_t limit = 0;  ///< as Money::picos
@@ -54,7 +55,7 @@ struct BudgetAccount {
   }
 };
 
-/// How a call or a conversation has ended. The provider gives the reasons from `requests` to `budget`.
+/// How a call or a conversation has ended. The values travel in messages.
 enum class CallResult : std::uint8_t {
   replied,
   requests,        ///< the limit on requests
@@ -69,16 +70,78 @@ enum class CallResult : std::uint8_t {
   budget,          ///< of the conversation, the caller or the account
   timeout,
   cancelled,  ///< by the protocol
+  tokens,     ///< the limit on input and output tokens together
 };
-inline constexpr std::size_t kCallResults = 13;
+inline constexpr std::size_t kCallResults = 14;
 /// The enumerator's name; `invalid` for a value that is none.
 std::string_view name(CallResult result);
 /// `invalid` for a text that is no name.
 CallResult call_result_named(std::string_view text);
+/// True for the reasons that a provider gives.
+constexpr bool is_refusal(CallResult result) {
+  return (result >= CallResult::requests && result <= CallResult::budget) || result == CallResult::tokens;
+}
+/// True for a refusal by a limit on a rate or on concurrency, for which a service has the status 429.
+constexpr bool is_rate_limit(CallResult result) {
+  return (result >= CallResult::requests && result <= CallResult::concurrency) || result == CallResult::tokens;
+}
 /// True if the same call to the same provider can succeed later.
 constexpr bool is_transient(CallResult result) {
-  return (result >= CallResult::requests && result <= CallResult::error) || result == CallResult::timeout;
+  return is_rate_limit(result) || result == CallResult::error || result == CallResult::timeout;
 }
+
+/// The first `tokens` of a call's input. Of two prefixes with the same key, the shorter begins the longer.
+struct CachePrefix {
+  std::uint64_t key = 0;
+  std::uint64_t tokens = 0;
+
+  static void fields(auto& self, auto& field) {
+    field("key", self.key);
+    field("tokens", self.tokens);
+  }
+};
+
+/// What a call asks for besides its tokens.
+struct CallTerms {
+  std::optional<std::uint64_t> max_tokens{};  ///< the provider ends the output there
+  std::vector<CachePrefix> prefixes{};        ///< that a model with a `cache` reads or writes
+
+  static void fields(auto& self, auto& field) {
+    field("max_tokens", self.max_tokens);
+    field("prefixes", self.prefixes);
+  }
+};
+
+/// What the provider has made of a call's terms.
+struct AppliedTerms {
+  std::optional<std::uint64_t> max_tokens{};
+  std::uint64_t cache_written = 0;  ///< input tokens, none of which are cached ones
+  bool truncated = false;           ///< the output would have exceeded `max_tokens`
+
+  bool operator==(const AppliedTerms&) const = default;
+  static void fields(auto& self, auto& field) {
+    field("max_tokens", self.max_tokens);
+    field("cache_written", self.cache_written);
+    field("truncated", self.truncated);
+  }
+};
+
+/// What a call is billed for.
+struct CallUsage {
+  TokenUsage tokens{};
+  AppliedTerms terms{};
+
+  /// True if the counts are possible, so that they have a price.
+  bool valid() const {
+    return tokens.input <= kCallTokensMax && tokens.output <= kCallTokensMax && tokens.cached <= tokens.input &&
+           terms.cache_written <= tokens.input - tokens.cached && terms.max_tokens.value_or(0) <= kCallTokensMax;
+  }
+  bool operator==(const CallUsage&) const = default;
+  static void fields(auto& self, auto& field) {
+    field("tokens", self.tokens);
+    field("terms", self.terms);
+  }
+};
 
 struct ModelCall : RecordOf<ModelCall> {
   static constexpr std::string_view kName = "model_call";
@@ -91,6 +154,7 @@ struct ModelCall : RecordOf<ModelCall> {
   bool last_turn = true;      ///< only the last turn gets an answer
   std::string replay_key{};   ///< of the recorded reply that is wanted; empty for none
   BudgetAccount account{};    ///< with this provider's share of the limit
+  std::optional<CallTerms> terms{};
 
   Meaning meaning() const { return {MessageRole::request}; }
   static void fields(auto& self, auto& field) {
@@ -103,6 +167,7 @@ struct ModelCall : RecordOf<ModelCall> {
     field("last_turn", self.last_turn);
     field("replay_key", self.replay_key);
     field("account", self.account);
+    optional_part(field, "terms", self.terms);
   }
 };
 
@@ -110,9 +175,10 @@ struct ModelReply : RecordOf<ModelReply> {
   static constexpr std::string_view kName = "model_reply";
   CallId id{};
   TaskKey task = 0;
-  Answer answer = kNoAnswer;  ///< only in the last turn, unless it is a review
-  bool accepted = false;      ///< by a review
-  std::string text{};         ///< of a recorded reply
+  Answer answer = kNoAnswer;         ///< only in the last turn, unless it is a review
+  bool accepted = false;             ///< by a review
+  std::string text{};                ///< of a recorded reply
+  std::optional<CallUsage> usage{};  ///< if the call had terms; otherwise it has used the tokens that it named
 
   Meaning meaning() const { return {MessageRole::reply}; }
   static void fields(auto& self, auto& field) {
@@ -121,6 +187,7 @@ struct ModelReply : RecordOf<ModelReply> {
     field("answer", self.answer);
     field("accepted", self.accepted);
     field("text", self.text);
+    optional_part(field, "usage", self.usage);
   }
 };
 
@@ -145,6 +212,38 @@ struct ModelCancel : RecordOf<ModelCancel> {
   CallId id{};
 
   static void fields(auto& self, auto& field) { field("id", self.id); }
+};
+
+/// Asks the keeper of an account to hold `total` for one conversation, in place of what it has held for it so far.
+struct BudgetClaim : RecordOf<BudgetClaim> {
+  static constexpr std::string_view kName = "budget_claim";
+  CallId conversation{};
+  std::uint64_t serial = 0;  ///< grows with each new claim of the caller
+  BudgetAccount account{};
+  std::uint64_t total = 0;  ///< as Money::picos
+
+  Meaning meaning() const { return {MessageRole::request}; }
+  static void fields(auto& self, auto& field) {
+    field("conversation", self.conversation);
+    field("serial", self.serial);
+    field("account", self.account);
+    field("total", self.total);
+  }
+};
+
+/// The answer to a claim. It holds less than the claim's total if the account does not cover that.
+struct BudgetHeld : RecordOf<BudgetHeld> {
+  static constexpr std::string_view kName = "budget_held";
+  CallId conversation{};
+  std::uint64_t serial = 0;
+  std::uint64_t total = 0;
+
+  Meaning meaning() const { return {MessageRole::reply}; }
+  static void fields(auto& self, auto& field) {
+    field("conversation", self.conversation);
+    field("serial", self.serial);
+    field("total", self.total);
+  }
 };
 
 }  // namespace conclave

@@ -11,25 +11,27 @@ namespace {
 
 bool has_rate_limit(const SettingScope& scope) {
   for (const std::string limits : {"limits.", "models.limits."})
-    for (const char* rate : {"requests", "input_tokens", "output_tokens"})
-      if (!scope.values(limits + rate).empty()) return true;
+    for (const CallResult rate : kRateLimits)
+      if (!scope.values(limits + std::string(name(rate))).empty()) return true;
   return false;
 }
 
+constexpr std::string_view kHasRate =
+    "requests is given or input_tokens is given or output_tokens is given or tokens is given";
+
+template <class Options>
+Params<Options> rate_params() {
+  const Limits<std::optional<std::uint64_t>> limits{.least = 1, .most = 1'000'000'000'000};
+  return Params<Options>()
+      .add("requests", &Options::requests, "calls per period", limits)
+      .add("input_tokens", &Options::input_tokens, "input tokens per period", limits)
+      .add("output_tokens", &Options::output_tokens, "output tokens per period", limits)
+      .add("tokens", &Options::tokens, "input and output tokens together per period", limits)
+      .add("per", &Options::per, "the period", {.least = Duration(1)})
+      .only_if(kHasRate);
+}
+
 }  // namespace
-
-std::optional<ModelTime> ParamType<ModelTime>::read(const Value& value, Diagnostics& diagnostics) {
-  if (value.is_scalar()) {
-    const std::optional<Duration> constant = ParamType<Duration>::read(value, diagnostics);
-    return constant ? std::optional(ModelTime{.constant = *constant}) : std::nullopt;
-  }
-  const std::optional<RandomDuration> random = ParamType<RandomDuration>::read(value, diagnostics);
-  return random ? std::optional(ModelTime{.random = random}) : std::nullopt;
-}
-
-Value ParamType<ModelTime>::write(const ModelTime& time) {
-  return time.random ? ParamType<RandomDuration>::write(*time.random) : ParamType<Duration>::write(time.constant);
-}
 
 const ParamTable& ModelPrices::params() {
   // With kCallTokensMax, the cost of a call then fits into Money.
@@ -39,33 +41,63 @@ const ParamTable& ModelPrices::params() {
           .require("input", &ModelPrices::input, "price of a million input tokens", limits)
           .add("cached_input", &ModelPrices::cached_input,
                "price of a million cached input tokens; that of `input` if not given", {.most = limits.most})
+          .add("cache_write", &ModelPrices::cache_write,
+               "price of a million input tokens that are written to the cache; that of `input` if not given",
+               {.most = limits.most})
+          .only_if("cache is given")
           .require("output", &ModelPrices::output, "price of a million output tokens", limits);
   return table;
 }
 
-Money ModelPrices::cost(const TokenUsage& tokens) const {
-  return {(tokens.input - tokens.cached) * input.millionths + tokens.cached * cached_input.value_or(input).millionths +
+Money ModelPrices::cost(const CallUsage& usage) const {
+  const TokenUsage& tokens = usage.tokens;
+  const std::uint64_t written = usage.terms.cache_written;
+  return {(tokens.input - tokens.cached - written) * input.millionths +
+          tokens.cached * cached_input.value_or(input).millionths + written * cache_write.value_or(input).millionths +
           tokens.output * output.millionths};
 }
 
-const ParamTable& ModelLimits::params() {
-  constexpr std::uint64_t kMost = 1'000'000'000'000;
-  constexpr std::string_view kHasRate = "requests is given or input_tokens is given or output_tokens is given";
+const ParamTable& CacheOptions::params() {
   static const auto table =
-      Params<ModelLimits>()
-          .add("requests", &ModelLimits::requests, "calls per period", {.least = 1, .most = kMost})
-          .add("input_tokens", &ModelLimits::input_tokens, "input tokens per period", {.least = 1, .most = kMost})
-          .add("output_tokens", &ModelLimits::output_tokens, "output tokens per period", {.least = 1, .most = kMost})
-          .add("per", &ModelLimits::per, "the period", {.least = Duration(1)})
-          .only_if(kHasRate)
+      Params<CacheOptions>()
+          .add("lifetime", &CacheOptions::lifetime,
+               "time for which a prefix stays cached, from the start of the last call that has read or written it",
+               {.least = Duration(1)})
+          .add("min_tokens", &CacheOptions::min_tokens, "length of the shortest prefix that is cached");
+  return table;
+}
+
+const ParamTable& ModelRates::params() {
+  static const auto table = rate_params<ModelRates>();
+  return table;
+}
+
+const ParamTable& ModelLimits::params() {
+  static const auto table =
+      rate_params<ModelLimits>()
           .add("window", &ModelLimits::window,
                "a `bucket` holds one period's allowance and refills continuously; a `fixed` window is renewed at "
                "each multiple of the period")
           .only_if(kHasRate)
-          .add("count_cached", &ModelLimits::count_cached, "whether cached tokens count towards `input_tokens`")
-          .only_if("input_tokens is given")
+          .add("count_cached", &ModelLimits::count_cached,
+               "whether cached tokens count towards `input_tokens` and `tokens`")
+          .only_if("input_tokens is given or tokens is given")
+          .add("count_max_tokens", &ModelLimits::count_max_tokens,
+               "`if_larger`: a call takes at least its `max_tokens` from `tokens`. `as_output`: its `max_tokens` "
+               "replaces its output in both limits. `never`: only the actual output counts")
+          .only_if("output_tokens is given or tokens is given")
+          .add("count_refused", &ModelLimits::count_refused,
+               "whether a refused call also takes a request, or what is left of one")
+          .only_if("requests is given")
           .add("concurrency", &ModelLimits::concurrency, "calls in progress at one time", {.least = 1});
   return table;
+}
+
+PerRateLimit<std::uint64_t> ModelLimits::amounts(const CallUsage& usage) const {
+  const std::uint64_t most = count_max_tokens == MaxTokensRule::never ? 0 : usage.terms.max_tokens.value_or(0);
+  const std::uint64_t input = usage.tokens.input - (count_cached ? 0 : usage.tokens.cached);
+  const std::uint64_t output = std::max(usage.tokens.output, count_max_tokens == MaxTokensRule::as_output ? most : 0);
+  return {1, input, output, std::max(input + output, most)};
 }
 
 const ParamTable& ModelOptions::params() {
@@ -76,8 +108,11 @@ const ParamTable& ModelOptions::params() {
           .add("per_token", &ModelOptions::per_token,
                "time per output token, drawn once for each call; a plain duration is constant")
           .add("recording", &ModelOptions::recording,
-               "measured calls, of which each call samples one; instead of `first_token` and `per_token`")
+               "measured calls, to which the durations are fitted; instead of `first_token` and `per_token`")
           .add("prices", &ModelOptions::prices, "per million tokens, in any one currency; without them calls are free")
+          .add("cache", &ModelOptions::cache,
+               "the provider keeps a prompt cache whose entries are written and expire; without this section, the "
+               "tokens that a caller declares as cached always are")
           .add("limits", &ModelOptions::limits, "of this model alone, in addition to the provider's")
           .add("context_window", &ModelOptions::context_window, "most input and output tokens of one call together",
                {.least = 1})
@@ -98,7 +133,7 @@ Duration ModelOptions::mean_duration(std::uint64_t output_tokens) const {
   for (std::size_t i = 0; i < rows; i++) {
     const RecordedCall& row = calls[i * calls.size() / rows];
     if (row.status != RecordedCall::Status::answered) continue;
-    sum += std::min(kLongestDuration, recording.scale ? row.duration_with(output_tokens) : row.duration);
+    sum += std::min(kLongestDuration, recording.duration_of(row, output_tokens, mix(i + 1)));
     answered++;
   }
   return answered > 0 ? sum / answered : sum;

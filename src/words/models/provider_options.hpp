@@ -1,6 +1,7 @@
 // The options of `model_provider`. Callers read its models and prices from them, and checkers its limits.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -11,6 +12,7 @@
 #include "core/recording.hpp"
 #include "core/roster.hpp"
 #include "words/models/answers.hpp"
+#include "words/models/conversation.hpp"
 #include "words/models/messages.hpp"
 #include "words/models/money.hpp"
 #include "words/models/tokens.hpp"
@@ -20,35 +22,30 @@ namespace conclave {
 inline constexpr std::string_view kModelProvider = "model_provider";
 inline constexpr std::string_view kModelClient = "model_client";
 
-/// `400ms`, which is constant and may be zero, or a distribution as in core/random_duration.hpp.
-struct ModelTime {
-  Duration constant{};
-  std::optional<RandomDuration> random{};
-
-  Duration mean() const { return random ? random->keys().mean : constant; }
-  Duration sample(const Stream& draws) const { return random ? random->sample(draws) : constant; }
-};
-
-template <>
-struct ParamType<ModelTime> {
-  static std::string name() { return ParamType<RandomDuration>::name(); }
-  static std::string schema() { return ParamType<RandomDuration>::schema(); }
-  static std::optional<ModelTime> read(const Value& value, Diagnostics& diagnostics);
-  static Value write(const ModelTime& time);
-};
-
-template <>
-struct SectionOf<ModelTime> : SectionOf<RandomDuration> {};
-
 /// Per million tokens.
 struct ModelPrices {
   Factor input{};
   std::optional<Factor> cached_input{};
+  std::optional<Factor> cache_write{};
   Factor output{};
   static const ParamTable& params();
 
-  /// Requires counts of at most kCallTokensMax, and no more cached tokens than input tokens.
-  Money cost(const TokenUsage& tokens) const;
+  /// Requires valid counts.
+  Money cost(const CallUsage& usage) const;
+};
+
+struct CacheOptions {
+  Duration lifetime = std::chrono::minutes(5);
+  std::uint64_t min_tokens = 0;
+  static const ParamTable& params();
+};
+
+enum class MaxTokensRule : std::uint8_t { if_larger, as_output, never };
+template <>
+struct Choices<MaxTokensRule> {
+  static constexpr std::pair<MaxTokensRule, std::string_view> kNames[] = {{MaxTokensRule::if_larger, "if_larger"},
+                                                                          {MaxTokensRule::as_output, "as_output"},
+                                                                          {MaxTokensRule::never, "never"}};
 };
 
 enum class LimitWindow : std::uint8_t { bucket, fixed };
@@ -58,19 +55,36 @@ struct Choices<LimitWindow> {
                                                                         {LimitWindow::fixed, "fixed"}};
 };
 
-struct ModelLimits {
+/// The rate limits, by the reason of their refusals.
+inline constexpr std::array kRateLimits{CallResult::requests, CallResult::input_tokens, CallResult::output_tokens,
+                                        CallResult::tokens};
+/// In the order of kRateLimits.
+template <class T>
+using PerRateLimit = std::array<T, kRateLimits.size()>;
+
+/// Amounts per period: a provider's limits, or the pace of a caller.
+struct ModelRates {
   std::optional<std::uint64_t> requests{};
   std::optional<std::uint64_t> input_tokens{};
   std::optional<std::uint64_t> output_tokens{};
+  std::optional<std::uint64_t> tokens{};
   Duration per = std::chrono::minutes(1);
+  static const ParamTable& params();
+
+  PerRateLimit<std::optional<std::uint64_t>> rates() const { return {requests, input_tokens, output_tokens, tokens}; }
+  bool has_rate() const { return requests || input_tokens || output_tokens || tokens; }
+};
+
+struct ModelLimits : ModelRates {
   LimitWindow window = LimitWindow::bucket;
   bool count_cached = true;
+  MaxTokensRule count_max_tokens = MaxTokensRule::if_larger;
+  bool count_refused = false;
   std::optional<std::uint64_t> concurrency{};
   static const ParamTable& params();
 
-  std::uint64_t counted_input(const TokenUsage& tokens) const {
-    return count_cached ? tokens.input : tokens.input - tokens.cached;
-  }
+  /// What a call takes from each rate limit. Requires valid counts.
+  PerRateLimit<std::uint64_t> amounts(const CallUsage& usage) const;
 };
 
 struct ModelOptions : AnswerOptions {
@@ -79,13 +93,14 @@ struct ModelOptions : AnswerOptions {
   std::optional<ModelTime> per_token{};
   TimingRecording recording{};
   std::optional<ModelPrices> prices{};
+  std::optional<CacheOptions> cache{};
   ModelLimits limits{};
   std::optional<std::uint64_t> context_window{};
   Probability errors{};
   static const ParamTable& params();
 
   /// Zero without prices.
-  Money cost(const TokenUsage& tokens) const { return prices ? prices->cost(tokens) : Money{}; }
+  Money cost(const CallUsage& usage) const { return prices ? prices->cost(usage) : Money{}; }
   /// The mean time from admission to the reply.
   Duration mean_duration(std::uint64_t output_tokens) const;
 };
