@@ -4,6 +4,7 @@
 #include <mutex>
 #include <utility>
 
+#include "core/duration_fit.hpp"
 #include "core/time.hpp"
 
 namespace conclave {
@@ -77,10 +78,10 @@ Params<CallRecording> make_recording_params(RecordingUse use) {
   if (use == RecordingUse::replies) return table;
   table
       .add("first_token", &CallRecording::first_token,
-           "time to the first token of the calls for which the file lacks it")
+           "time to the first token of the calls for which the file lacks it, if their lengths are too similar for a "
+           "fit")
       .add("scale", &CallRecording::scale,
-           "whether the time after the first token grows with a call's output tokens; otherwise a call takes the "
-           "recorded duration")
+           "whether a call's duration is fitted to its output tokens; otherwise it takes the recorded duration")
       .add("failures", &CallRecording::failures,
            "`skip` leaves out the refused and failed calls, and `replay` samples them like the others");
   return table;
@@ -138,6 +139,13 @@ Duration RecordedCall::duration_with(std::uint64_t output_tokens) const {
 
 const RecordedCall& CallRecording::sample(std::uint64_t word) const {
   return rows->calls[static_cast<std::size_t>((RecordingProduct{word} * rows->calls.size()) >> 64)];
+}
+
+Duration CallRecording::duration_of(const RecordedCall& row, std::uint64_t output_tokens, std::uint64_t word) const {
+  if (!scale || row.tokens.output == 0 || row.tokens.output == output_tokens) return row.duration;
+  if (!rows->fit) return row.duration_with(output_tokens);
+  const Duration fixed = rows->has_first_tokens ? row.first_token : Duration();
+  return rows->fit->duration({row.tokens.output, fixed, row.duration}, output_tokens, word);
 }
 
 std::optional<std::size_t> CallRecording::find(std::string_view key) const {

@@ -14,6 +14,8 @@
 
 namespace conclave {
 
+class DurationFit;
+
 /// The most calls in one recording.
 inline constexpr std::size_t kRecordedCallsMax = 2'000'000;
 /// The most input or output tokens of one call.
@@ -47,6 +49,9 @@ struct RecordedCalls {
   /// Of a recording of replies: the text of each call, and the position of the call with each key.
   std::vector<std::string> texts;
   std::map<std::string, std::size_t, std::less<>> keys;
+  /// Of a recording of durations. Null if a call's time after the first token is in proportion to its output tokens.
+  std::shared_ptr<const DurationFit> fit{};
+  bool has_first_tokens = true;  ///< if false, the fit is of whole durations
 };
 
 /// The purpose of a recording decides which fields its file must have.
@@ -78,6 +83,9 @@ struct CallRecording {
   explicit operator bool() const { return rows != nullptr; }
   /// The call that a uniformly random word selects. Requires rows.
   const RecordedCall& sample(std::uint64_t word) const;
+  /// The duration of a call with these output tokens that has sampled this answered row. `word` is another random one.
+  /// It is the row's own duration if the row has the same output tokens or none. Requires rows.
+  Duration duration_of(const RecordedCall& row, std::uint64_t output_tokens, std::uint64_t word) const;
   /// The position of the reply with this key in `rows->calls` and `rows->texts`. Requires rows.
   std::optional<std::size_t> find(std::string_view key) const;
 };

@@ -7,14 +7,14 @@
 namespace conclave {
 
 void ServedRequests::add(AgentId id, std::uint64_t number) {
-  std::vector<bool>& numbers = numbers_[id];
+  if (index(id) >= numbers_.size()) numbers_.resize(index(id) + std::size_t{1});
+  std::vector<bool>& numbers = numbers_[index(id)];
   while (numbers.size() < number) numbers.push_back(false);
   numbers[number - 1] = true;
 }
 
 bool ServedRequests::contains(AgentId id, std::uint64_t number) const {
-  const auto known = numbers_.find(id);
-  return known != numbers_.end() && number <= known->second.size() && known->second[number - 1];
+  return index(id) < numbers_.size() && number <= numbers_[index(id)].size() && numbers_[index(id)][number - 1];
 }
 
 void OfferLog::observe(const Event& event) {

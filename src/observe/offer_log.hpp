@@ -20,7 +20,7 @@ class ServedRequests {
   bool contains(AgentId id, std::uint64_t number) const;
 
  private:
-  std::map<AgentId, std::vector<bool>> numbers_;
+  std::vector<std::vector<bool>> numbers_;  ///< by agent
 };
 
 class OfferLog {

@@ -5,6 +5,7 @@
 
 #include "core/estimate.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/workload/section.hpp"
 
 namespace conclave {
 
@@ -13,12 +14,13 @@ class ConfiguredOptions final : public NetworkEstimate {
   /// Borrows the draft, whose groups must all have been read.
   explicit ConfiguredOptions(const Draft& draft) : draft_(draft) {}
 
-  /// Also gives a group's resolved section `workload`.
+  /// Also gives a group's section `workload` under the name `workload.tokens`, if it replays token counts.
   const Value* options(std::string_view group, std::string_view component) const override {
     for (std::size_t i = 0; i < draft_.scenario.groups.size(); i++) {
       const GroupSection& section = draft_.scenario.groups[i];
       if (section.name != group) continue;
-      if (component == "workload") return draft_.section.agents.written.items[i].find(component);
+      if (component == "workload.tokens")
+        return replays_tokens(section) ? draft_.section.agents.written.items[i].find("workload") : nullptr;
       if (section.protocol.name == component) return &section.protocol.options;
       for (const LayerCatalog::Chosen& layer : section.layers)
         if (layer.name == component) return &layer.options;
@@ -27,6 +29,12 @@ class ConfiguredOptions final : public NetworkEstimate {
   }
 
  private:
+  /// A table without rows counts, because its error has been reported.
+  static bool replays_tokens(const GroupSection& group) {
+    const ReplaySection* replay = group.workload ? group.workload->replay.get() : nullptr;
+    return replay && (replay->table.times.empty() || !replay->table.tokens.empty());
+  }
+
   const Draft& draft_;
 };
 

@@ -3,15 +3,14 @@
 
 #include <fmt/core.h>
 
-#include <map>
-#include <set>
-#include <utility>
+#include <vector>
 
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/models/call_tracker.hpp"
 #include "observe/models/providers.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 namespace {
@@ -19,26 +18,25 @@ namespace {
 class ModelAccounting final : public Checker {
  public:
   ModelAccounting(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), providers_(facts), tracker_(facts.roster.size()), faults_(facts) {}
+      : roster_(facts.roster), providers_(facts), tracker_(facts), faults_(facts), starts_(facts.roster.size()) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
-    if (faults_.observe(event) || event.kind != EventKind::emitted) return;
-    const CallChange change = tracker_.observe(event);
-    if (!roster_.truthful(event.agent)) return;
+    tracker_.observe(event);
+    if (faults_.observe(event) || event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
     dispatch<CallSent, CallEnded, CallAdmitted, CallRefused, CallClosed, ConversationEnded, ProviderStarted>(
-        *event.record, [&](const auto& record) { on(event, record, change); });
+        *event.record, [&](const auto& record) { on(event, record, tracker_->change()); });
   }
 
   Verdict conclude(const RunEnd& end) override {
     std::uint64_t open = 0, lost = 0;
-    tracker_.each_call([&](AgentId caller, CallId id, const TrackedCall& call) {
+    tracker_->each_call([&](AgentId caller, CallId id, const TrackedCall& call) {
       if (call.ended || !roster_.truthful(caller)) return;
       (faults_.lost_state(caller, {call.sent_at, kNever}) ? lost : open)++;
       if (end.interrupted || !is_overdue(caller, call, end.at)) return;
       violation_.note(fmt::format("{} sent call {} at {:.6f} s, and had not ended it long after its timeout of {}",
-                                  roster_.name(caller), id.number, seconds(call.sent_at), text(call.sent->timeout)),
+                                  roster_.name(caller), id.number, seconds(call.sent_at), text(call.timeout)),
                       {{caller, call.provider}, {{"call", id.number}}, {}});
     });
     if (violation_) return violation_.verdict(sent_);
@@ -52,10 +50,11 @@ class ModelAccounting final : public Checker {
 
  private:
   using Stage = TrackedCall::Stage;
+  using InProgress = FlatMap<4, CallUsage>;
 
   /// The margin covers a busy caller and a drifting clock.
   bool is_overdue(AgentId caller, const TrackedCall& call, Time end) const {
-    return end - call.sent_at > 2 * call.sent->timeout + std::chrono::minutes(1) &&
+    return end - call.sent_at > 2 * call.timeout + std::chrono::minutes(1) &&
            !faults_.was_down(caller, {call.sent_at, end}) && faults_.impairments(caller).empty();
   }
 
@@ -88,8 +87,7 @@ class ModelAccounting final : public Checker {
   }
 
   void on(const Event& event, const CallAdmitted& admitted, const CallChange& change) {
-    const bool fresh =
-        in_progress_[event.agent].emplace(std::pair(admitted.caller, admitted.id), admitted.tokens).second;
+    const bool fresh = in_progress_.insert(key_of(event, admitted.caller, admitted.id), admitted.usage()).second;
     if (!fresh || !is_undecided(event.agent, admitted.caller, change))
       fail(event, "admitted", admitted.caller, admitted.id, ", which it had decided before or was never sent,");
   }
@@ -100,25 +98,31 @@ class ModelAccounting final : public Checker {
   }
 
   void on(const Event& event, const CallClosed& closed, const CallChange&) {
-    const auto admitted = in_progress_[event.agent].extract({closed.caller, closed.id});
-    if (!admitted) return fail(event, "billed", closed.caller, closed.id, ", which was not in progress,");
+    const InProgress::Key key = key_of(event, closed.caller, closed.id);
+    const CallUsage* found = in_progress_.find(key);
+    if (!found) return fail(event, "billed", closed.caller, closed.id, ", which was not in progress,");
+    const CallUsage admitted = *found;
+    in_progress_.erase(key);
     const ProviderGroups::Entry* provider = providers_.of(event.agent);
     const ModelOptions* model = provider ? provider->options.find(closed.model) : nullptr;
     if (!model) return;
     const bool billed = provider->options.bills(call_result_named(closed.result));
-    const TokenUsage tokens = billed ? admitted.mapped() : TokenUsage{};
-    if (closed.cost != model->cost(tokens).picos || closed.tokens != tokens)
+    const CallUsage usage = billed ? admitted : CallUsage{};
+    if (closed.cost != model->cost(usage).picos || closed.usage() != usage)
       fail(event, "billed", closed.caller, closed.id,
-           fmt::format(" with {} instead of {}", text(Money{closed.cost}), text(model->cost(tokens))));
+           fmt::format(" with {} instead of {}", text(Money{closed.cost}), text(model->cost(usage))));
   }
 
-  void on(const Event& event, const ProviderStarted&, const CallChange&) {
-    in_progress_.erase(event.agent);
-    if (!started_.insert(event.agent).second) restarted_.insert(event.agent);
+  void on(const Event& event, const ProviderStarted&, const CallChange&) { starts_[index(event.agent)]++; }
+
+  /// A provider that starts again without its state has no call in progress.
+  InProgress::Key key_of(const Event& event, AgentId caller, CallId id) const {
+    return {std::uint64_t{index(event.agent)} << 32 | starts_[index(event.agent)], index(caller), id.session,
+            id.number};
   }
 
   /// A provider that has lost its state cannot recognise a duplicate.
-  bool remembers(AgentId provider) const { return roster_.truthful(provider) && !restarted_.contains(provider); }
+  bool remembers(AgentId provider) const { return roster_.truthful(provider) && starts_[index(provider)] <= 1; }
 
   bool is_undecided(AgentId provider, AgentId caller, const CallChange& change) const {
     return (change.call && change.call->stage == Stage::sent) || !roster_.truthful(caller) || !remembers(provider);
@@ -126,11 +130,10 @@ class ModelAccounting final : public Checker {
 
   const Roster& roster_;
   const ProviderGroups providers_;
-  CallTracker tracker_;
+  WorkView<CallTracker> tracker_;
   FaultTimeline faults_;
-  std::map<AgentId, std::map<std::pair<AgentId, CallId>, TokenUsage>> in_progress_;  ///< by provider
-  std::set<AgentId> started_;
-  std::set<AgentId> restarted_;  ///< without state
+  InProgress in_progress_;
+  std::vector<std::uint32_t> starts_;  ///< of each provider, without state
   std::uint64_t sent_ = 0;
   std::uint64_t replied_ = 0;
   std::uint64_t ended_conversations_ = 0;

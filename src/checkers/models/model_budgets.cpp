@@ -10,6 +10,7 @@
 #include "observe/fault_timeline.hpp"
 #include "observe/models/call_tracker.hpp"
 #include "observe/models/providers.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 namespace {
@@ -17,10 +18,11 @@ namespace {
 class ModelBudgetsHold final : public Checker {
  public:
   ModelBudgetsHold(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), providers_(facts), tracker_(facts.roster.size()) {}
+      : roster_(facts.roster), providers_(facts), tracker_(facts) {}
 
   void observe(const Event& event) override {
-    const CallChange change = tracker_.observe(event);
+    tracker_.observe(event);
+    const CallChange& change = tracker_->change();
     any_conversation_ = any_conversation_ || change.conversation;
     if (FaultTimeline::loses_state(event)) lost_state_[event.agent] = event;
     const auto* closed = event.record->as<CallClosed>();
@@ -41,10 +43,11 @@ class ModelBudgetsHold final : public Checker {
         judge(change.conversation->billed, {*began.budget}, event.agent,
               [&] { return fmt::format("the budget of conversation {} of {}", began.conversation, caller()); });
       if (began.caller_budget)
-        judge(by_caller_[{closed->caller, began.caller}] += cost, {*began.caller_budget}, closed->caller,
+        judge(by_caller_[{index(closed->caller), began.caller}] += cost, {*began.caller_budget}, closed->caller,
               [&] { return fmt::format("the budget of {}", caller()); });
-      if (began.account.key != 0)
-        judge(by_account_[began.account.key] += cost, {began.account.limit}, event.agent,
+      if (const AgentId keeper = began.account_keeper.value_or(event.agent);
+          began.account.key != 0 && roster_.truthful(keeper))
+        judge(by_account_[{began.account.key}] += cost, {began.account.limit}, keeper,
               [&] { return fmt::format("the budget of the job for which {} called", caller()); });
     }
     judged_ += limited;
@@ -75,11 +78,11 @@ class ModelBudgetsHold final : public Checker {
 
   const Roster& roster_;
   const ProviderGroups providers_;
-  CallTracker tracker_;
+  WorkView<CallTracker> tracker_;
   std::map<AgentId, EventPlace> lost_state_;  ///< the latest such restart
   std::map<AgentId, Money> by_provider_;
-  std::map<std::pair<AgentId, std::uint32_t>, Money> by_caller_;
-  std::map<std::uint64_t, Money> by_account_;
+  FlatMap<2, Money> by_caller_;  ///< by agent and caller
+  FlatMap<1, Money> by_account_;
   bool any_conversation_ = false;
   std::uint64_t judged_ = 0;
   Violation violation_;

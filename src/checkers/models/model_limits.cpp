@@ -7,7 +7,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 
 #include "checkers/violation.hpp"
@@ -70,7 +69,7 @@ class ModelLimitsHold final : public Checker {
 
  private:
   struct Scope {
-    std::array<AdmittedAmount, 3> amounts{};
+    PerRateLimit<AdmittedAmount> amounts{};
     std::uint64_t in_progress = 0;
   };
 
@@ -84,16 +83,16 @@ class ModelLimitsHold final : public Checker {
                       {{call.caller}, {{"call", call.id.number}}, {}});
     };
     Scope& scope = scopes_[event.agent][model];
-    const std::array allowed{limits.requests, limits.input_tokens, limits.output_tokens};
-    const std::array<std::uint64_t, 3> amounts{1, limits.counted_input(call.tokens), call.tokens.output};
-    constexpr std::array kUnits{"requests", "input tokens", "output tokens"};
+    const PerRateLimit<std::optional<std::uint64_t>> allowed = limits.rates();
+    const PerRateLimit<std::uint64_t> amounts = limits.amounts(call.usage());
+    constexpr PerRateLimit<const char*> kUnits{"requests", "input tokens", "output tokens", "tokens"};
     for (std::size_t i = 0; i < allowed.size(); i++)
       if (allowed[i] && !scope.amounts[i].add(amounts[i], *allowed[i], limits, call.clock))
         exceeds(fmt::format("{} {} per {}", *allowed[i], kUnits[i], text(limits.per)));
     scope.in_progress++;
     if (limits.concurrency && scope.in_progress > *limits.concurrency)
       exceeds(fmt::format("{} concurrent calls", *limits.concurrency));
-    return limits.requests || limits.input_tokens || limits.output_tokens || limits.concurrency;
+    return limits.has_rate() || limits.concurrency;
   }
 
   const Roster& roster_;

@@ -1,5 +1,5 @@
-// Model progress: every request of an honest model client ends within a bound, by its last reply or by a failure that
-// the client reports. The bound counts from the offer, so it includes the wait for a free conversation, refusals and
+// Model progress: every task of an honest agent that calls models ends within a bound, by a result or by a failure that
+// the agent reports. The bound counts from the offer, so it includes the wait for a free conversation, refusals and
 // backoff. It starts again at heal_at and after the client's downtime. A request that the client has lost is excused.
 
 #include <fmt/core.h>
@@ -101,7 +101,7 @@ class ModelProgress final : public Checker {
 const bool registered = CheckerCatalog::add<ModelProgress>(
     {.name = "model_progress",
      .family = "models",
-     .summary = "requests of honest model clients end within a bound",
+     .summary = "tasks of honest model clients and Python agents end within a bound",
      .about = "It judges the units of `work.model_requests` from their offer, so the wait for a free conversation, "
               "refusals and backoff count. A failure that the client reports ends a request too, unless `complete` is "
               "set. A search leaves it out, because one lost reply costs the caller's whole `timeout`.",

@@ -63,7 +63,7 @@ class ResultAccuracy final : public Checker {
     return Probability::of(static_cast<double>(count) / static_cast<double>(results_.total())).value();
   }
   bool is_close(std::uint64_t count, Probability target) const {
-    const ShareInterval interval = wilson_interval(count, results_.total());
+    const ShareInterval interval = results_.interval(count);
     return interval.low < target.value() && target.value() < interval.high;
   }
   std::string describe(std::uint64_t count, std::string_view what) const {

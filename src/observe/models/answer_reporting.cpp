@@ -53,6 +53,7 @@ const bool answers_registered =
         {"result_wanted", "needs a result for task {task}"},
         {"review_given", "reviews the answer {answer} to task {task} (accepted: {accepted})"},
         {"review_inverted", "inverts the review of the answer {answer} to task {task} (accepted: {accepted})"},
+        {TaskCompleted().type->name, "completes task {task}"},  // only Python emits it, and finds it by name
         {"vote_cast", "votes for {answer} on task {task} of {@requester}"},
     });
 

@@ -14,6 +14,8 @@ const bool registered = add_phrases({
     {"call_sent", "sends call {id.number} of conversation {conversation} to {model} at {@provider} (retry {retry})"},
     {"conversation_began", "begins conversation {conversation} ({purpose})"},
     {"conversation_ended", "ends conversation {conversation} ({result})"},
+    {"conversation_paused", "pauses conversation {conversation} for {~duration} ({reason})"},
+    {"provider_avoided", "avoids {model} at {@provider} for {~duration}"},
     {"provider_started", "starts with its full allowances, and has billed nothing"},
 });
 

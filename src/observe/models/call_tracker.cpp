@@ -1,78 +1,118 @@
 #include "observe/models/call_tracker.hpp"
 
+#include <algorithm>
+
 namespace conclave {
 
-CallChange CallTracker::observe(const Event& event) {
+void CallTracker::observe(const Event& event) {
   using Stage = TrackedCall::Stage;
-  const Record& record = *event.record;
-  if (const auto* sent = record.as<CallSent>()) return on_sent(event, *sent);
-  if (const auto* ended = record.as<CallEnded>()) return on_ended(event, *ended);
-  if (const auto* admitted = record.as<CallAdmitted>())
-    return at_provider(event, admitted->caller, admitted->id, Stage::admitted, {});
-  if (const auto* refused = record.as<CallRefused>())
-    return at_provider(event, refused->caller, refused->id, Stage::refused, {});
-  if (const auto* closed = record.as<CallClosed>()) {
-    const Stage stage = closed->result == name(CallResult::replied) ? Stage::replied : Stage::dropped;
-    return at_provider(event, closed->caller, closed->id, stage, {closed->cost});
-  }
-  if (const auto* began = record.as<ConversationBegan>()) {
-    auto conversation = std::make_shared<TrackedConversation>(TrackedConversation{
-        event.agent, std::static_pointer_cast<const ConversationBegan>(event.record), event.time, event.number});
-    callers_[index(event.agent)].conversations[{began->session, began->conversation}] = conversation;
-    return {.conversation = std::move(conversation)};
-  }
-  if (const auto* ended = record.as<ConversationEnded>())
-    if (auto node = callers_[index(event.agent)].conversations.extract({ended->session, ended->conversation}))
-      return {.conversation = std::move(node.mapped())};
-  return {};
+  change_.call.reset();
+  change_.conversation = nullptr;
+  const auto key_of = [](const auto& call) { return Key{index(call.caller), call.id.session, call.id.number}; };
+  dispatch<CallSent, CallEnded, CallAdmitted, CallClosed, CallRefused, ConversationBegan, ConversationEnded,
+           ConversationPaused>(
+      *event.record,
+      Overload{[&](const CallSent& sent) { on_sent(event, sent); },
+               [&](const CallEnded& ended) { on_ended(event, ended); },
+               [&](const CallAdmitted& admitted) { at_provider(event, key_of(admitted), Stage::admitted, {}); },
+               [&](const CallRefused& refused) { at_provider(event, key_of(refused), Stage::refused, {}); },
+               [&](const CallClosed& closed) {
+                 const bool replied = closed.result == name(CallResult::replied);
+                 at_provider(event, key_of(closed), replied ? Stage::replied : Stage::dropped, {closed.cost});
+               },
+               [&](const ConversationBegan& began) { on_began(event, began); },
+               [&](const ConversationEnded& ended) {
+                 close({index(event.agent), ended.session, ended.conversation});
+               },
+               [&](const ConversationPaused& paused) { on_paused(event, paused); }});
 }
 
-CallChange CallTracker::on_sent(const Event& event, const CallSent& sent) {
-  Caller& caller = callers_[index(event.agent)];
-  TrackedCall call{.conversation = nullptr,
-                   .sent = std::static_pointer_cast<const CallSent>(event.record),
-                   .provider = sent.provider,
-                   .sent_at = event.time};
-  if (const auto open = caller.conversations.find({sent.id.session, sent.conversation});
-      open != caller.conversations.end()) {
-    call.conversation = open->second;
-    call.conversation->calls_open++;
+void CallTracker::on_began(const Event& event, const ConversationBegan& began) {
+  const Key key{index(event.agent), began.session, began.conversation};
+  close(key);
+  if (free_slots_.empty()) {
+    free_slots_.push_back(static_cast<std::uint32_t>(conversations_.size()));
+    conversations_.emplace_back();
   }
-  const auto [at, fresh] = caller.calls.try_emplace(sent.id, call);
-  return {fresh ? std::nullopt : std::optional(at->second), std::move(call.conversation)};
+  const std::uint32_t slot = free_slots_.back();
+  free_slots_.pop_back();
+  conversations_[slot] = {.caller = event.agent,
+                          .slot = slot,
+                          .began = std::static_pointer_cast<const ConversationBegan>(event.record),
+                          .began_at = event.time,
+                          .began_in = event.number};
+  change_.conversation = open_[key] = &conversations_[slot];
 }
 
-CallChange CallTracker::on_ended(const Event& event, const CallEnded& ended) {
-  auto& calls = callers_[index(event.agent)].calls;
-  const auto at = calls.find(ended.id);
-  if (at == calls.end()) return {};
-  TrackedCall& call = at->second;
-  CallChange change{call, call.conversation};
-  if (!std::exchange(call.ended, true) && call.conversation) {
-    TrackedConversation& conversation = *call.conversation;
+void CallTracker::on_paused(const Event& event, const ConversationPaused& paused) {
+  TrackedConversation** open = open_.find({index(event.agent), paused.session, paused.conversation});
+  if (!open) return;
+  TrackedConversation& conversation = **open;
+  const bool tool = paused.reason == kPausedForTool;
+  (tool ? conversation.tool_until : conversation.paced_until) = event.time + paused.duration;
+  if (tool) conversation.served += paused.duration;
+  change_.conversation = &conversation;
+}
+
+void CallTracker::on_sent(const Event& event, const CallSent& sent) {
+  auto model = std::ranges::find(models_, sent.model);
+  if (model == models_.end()) model = models_.insert(model, sent.model);
+  TrackedConversation** open = open_.find({index(event.agent), sent.id.session, sent.conversation});
+  TrackedConversation* conversation = open ? *open : nullptr;
+  const auto [call, fresh] = calls_.insert({index(event.agent), sent.id.session, sent.id.number},
+                                           {.conversation = conversation,
+                                            .sent_at = event.time,
+                                            .timeout = sent.timeout,
+                                            .provider = sent.provider,
+                                            .model = static_cast<std::uint32_t>(model - models_.begin())});
+  if (!fresh) change_.call = *call;
+  if (!conversation) return;
+  conversation->calls_open++;
+  conversation->references += fresh ? 1 : 0;
+  change_.conversation = conversation;
+}
+
+void CallTracker::on_ended(const Event& event, const CallEnded& ended) {
+  const Key key{index(event.agent), ended.id.session, ended.id.number};
+  TrackedCall* call = calls_.find(key);
+  if (!call) return;
+  change_ = {*call, call->conversation};
+  if (!std::exchange(call->ended, true) && call->conversation) {
+    TrackedConversation& conversation = *call->conversation;
     conversation.calls_open--;
     if (ended.result == name(CallResult::replied)) {
-      conversation.served += event.time - call.sent_at;
-      conversation.first_served = std::min(conversation.first_served, call.sent_at);
+      conversation.served += event.time - call->sent_at;
+      conversation.first_served = std::min(conversation.first_served, call->sent_at);
     }
   }
-  if (call.provider_done()) calls.erase(at);
-  return change;
+  if (call->provider_done()) forget(key, *call);
 }
 
-CallChange CallTracker::at_provider(const Event& event, AgentId caller, CallId id, TrackedCall::Stage stage,
-                                    Money billed) {
-  if (index(caller) >= callers_.size()) return {};
-  auto& calls = callers_[index(caller)].calls;
-  const auto at = calls.find(id);
-  if (at == calls.end() || at->second.provider != event.agent) return {};
-  TrackedCall& call = at->second;
-  CallChange change{call, call.conversation};
-  call.stage = stage;
-  call.billed += billed;
-  if (call.conversation) call.conversation->billed += billed;
-  if (call.ended && call.provider_done()) calls.erase(at);
-  return change;
+void CallTracker::at_provider(const Event& event, const Key& key, TrackedCall::Stage stage, Money billed) {
+  TrackedCall* call = calls_.find(key);
+  if (!call || call->provider != event.agent) return;
+  change_ = {*call, call->conversation};
+  call->stage = stage;
+  call->billed += billed;
+  if (call->conversation) call->conversation->billed += billed;
+  if (call->ended && call->provider_done()) forget(key, *call);
+}
+
+void CallTracker::close(const Key& conversation) {
+  TrackedConversation** open = open_.find(conversation);
+  if (!open) return;
+  change_.conversation = *open;
+  release(*open);
+  open_.erase(conversation);
+}
+
+void CallTracker::forget(const Key& key, const TrackedCall& call) {
+  release(call.conversation);
+  calls_.erase(key);
+}
+
+void CallTracker::release(TrackedConversation* conversation) {
+  if (conversation && --conversation->references == 0) free_slots_.push_back(conversation->slot);
 }
 
 }  // namespace conclave

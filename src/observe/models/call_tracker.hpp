@@ -1,84 +1,101 @@
 // Joins the events of callers and providers into calls and conversations. It keeps a call until both sides are done
-// with it, because a provider can bill a call long after its caller has given up.
+// with it, because a provider can bill a call long after its caller has given up. The checkers and the outcome of a run
+// share one instance, through a WorkView.
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <deque>
 #include <memory>
 #include <optional>
-#include <utility>
+#include <string>
 #include <vector>
 
-#include "core/event.hpp"
+#include "core/checker.hpp"
 #include "words/models/events.hpp"
+#include "words/models/flat_map.hpp"
 #include "words/models/money.hpp"
 
 namespace conclave {
 
 struct TrackedConversation {
   AgentId caller = kNobody;
-  std::shared_ptr<const ConversationBegan> began;
+  /// A small number, for tables of readers. It is used again once this conversation and all its calls are done.
+  std::uint32_t slot = 0;
+  std::shared_ptr<const ConversationBegan> began{};
   Time began_at{};
   std::uint64_t began_in = 0;  ///< the number of the caller's event
   Time first_served = kNever;  ///< when the first call that got a reply was sent
-  Duration served{};           ///< from sending to the reply, of all calls that got one
+  Duration served{};           ///< in tools, and from sending to the reply of all calls that got one
   Money billed{};
   std::uint32_t calls_open = 0;
+  std::uint32_t references = 1;  ///< itself while it is open, and its tracked calls
+  Time tool_until{};             ///< the end of its latest pause of each kind
+  Time paced_until{};
 };
 
 struct TrackedCall {
   enum class Stage : std::uint8_t { sent, admitted, refused, replied, dropped };
 
-  std::shared_ptr<TrackedConversation> conversation;  ///< null if none has begun
-  std::shared_ptr<const CallSent> sent;
-  AgentId provider = kNobody;
+  TrackedConversation* conversation = nullptr;  ///< null if none has begun
   Time sent_at{};
+  Duration timeout{};
   Money billed{};
+  AgentId provider = kNobody;
+  std::uint32_t model = 0;    ///< see CallTracker::model_of()
   Stage stage = Stage::sent;  ///< at the provider
   bool ended = false;         ///< at the caller
 
   bool provider_done() const { return stage != Stage::sent && stage != Stage::admitted; }
 };
 
-/// What an event was about.
+/// What an event was about. Its pointers are valid until the next event.
 struct CallChange {
   /// The call as it was before the event. Nothing if it is not known, or if another provider reports on it.
   std::optional<TrackedCall> call{};
   /// The conversation after the event; null if it is not known.
-  std::shared_ptr<const TrackedConversation> conversation{};
+  const TrackedConversation* conversation = nullptr;
 };
 
-class CallTracker {
+class CallTracker final : public Observer {
  public:
-  explicit CallTracker(std::uint32_t agents) : callers_(agents) {}
+  explicit CallTracker(const RunFacts&) {}
 
-  /// Takes every emitted event.
-  CallChange observe(const Event& event);
+  EventKinds interests() const override { return {EventKind::emitted}; }
+  void observe(const Event& event) override;
 
-  /// Calls visit(caller, id, call) for each call that one side is not done with.
+  /// What the latest emitted event was about.
+  const CallChange& change() const { return change_; }
+  const std::string& model_of(const TrackedCall& call) const { return models_[call.model]; }
+
+  /// Calls visit(caller, id, call) for each call that one side is not done with, in ascending order.
   template <class Visit>
   void each_call(Visit&& visit) const {
-    for (std::size_t caller = 0; caller < callers_.size(); caller++)
-      for (const auto& [id, call] : callers_[caller].calls) visit(agent(caller), id, call);
+    for (const Key& key : calls_.keys()) visit(agent(key[0]), CallId{key[1], key[2]}, *calls_.find(key));
   }
-  /// Visits the conversations that have not ended.
+  /// Visits the conversations that have not ended, in ascending order.
   template <class Visit>
   void each_conversation(Visit&& visit) const {
-    for (const Caller& caller : callers_)
-      for (const auto& [id, conversation] : caller.conversations) visit(*conversation);
+    for (const Key& key : open_.keys()) visit(std::as_const(**open_.find(key)));
   }
 
  private:
-  struct Caller {
-    std::map<CallId, TrackedCall> calls;
-    std::map<CallId, std::shared_ptr<TrackedConversation>> conversations;  ///< by session and number
-  };
+  using Key = FlatMap<3, TrackedCall>::Key;  ///< the caller, the session, and the number of a call or a conversation
 
-  CallChange on_sent(const Event& event, const CallSent& sent);
-  CallChange on_ended(const Event& event, const CallEnded& ended);
-  CallChange at_provider(const Event& event, AgentId caller, CallId id, TrackedCall::Stage stage, Money billed);
+  void on_began(const Event& event, const ConversationBegan& began);
+  void on_paused(const Event& event, const ConversationPaused& paused);
+  void on_sent(const Event& event, const CallSent& sent);
+  void on_ended(const Event& event, const CallEnded& ended);
+  void at_provider(const Event& event, const Key& key, TrackedCall::Stage stage, Money billed);
+  void close(const Key& conversation);
+  void forget(const Key& key, const TrackedCall& call);
+  void release(TrackedConversation* conversation);
 
-  std::vector<Caller> callers_;
+  FlatMap<3, TrackedCall> calls_;
+  FlatMap<3, TrackedConversation*> open_;
+  std::deque<TrackedConversation> conversations_;  ///< by slot
+  std::vector<std::uint32_t> free_slots_;
+  std::vector<std::string> models_;
+  CallChange change_;
 };
 
 }  // namespace conclave

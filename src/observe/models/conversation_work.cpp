@@ -5,32 +5,37 @@
 namespace conclave {
 
 ConversationWork::ConversationWork(const RunFacts& facts)
-    : clients_(facts.roster, kModelRequestsWork),
+    : facts_(facts),
       faults_(facts),
-      tracker_(facts.roster.size()),
+      tracker_(facts),
       offers_(facts, faults_),
+      tasks_(facts, offers_),
       request_account_({.name = std::string(kModelRequestsWork),
-                        .definition = "a request of a model client, started when its first call that gets a reply "
-                                      "is sent, and completed by the reply to its last turn",
+                        .definition = "a task of an agent that calls models, started when its first call that gets a "
+                                      "reply is sent, and completed when the agent takes its result",
                         .declared = declared_period(facts, kModelRequestsWork),
-                        .limits = "the providers' `limits` or the clients' `outstanding`"},
+                        .limits = "the providers' `limits`, or the clients' `pace` or `outstanding`"},
                        faults_, [this](Time end, const WorkAccount::Visit& visit) { list_requests(end, visit); }),
       conversation_account_(
           {.name = "conversations",
            .definition = "a sequence of model calls by any agent, completed by the reply to its last turn",
            .role = WorkRole::auxiliary},
-          faults_, [this](Time, const WorkAccount::Visit& visit) {
-            each_row([&](const Row& row) { visit(unit_of(row, row.number)); });
-          }) {}
+          faults_,
+          [this](Time, const WorkAccount::Visit& visit) { each_row([&](const Row& row) { visit(unit_of(row)); }); }) {}
 
 void ConversationWork::observe(const Event& event) {
   faults_.observe(event);
   offers_.observe(event);
+  if (event.kind == EventKind::requested) tasks_.on_requested(event);
   if (event.kind != EventKind::emitted) return;
-  change_ = tracker_.observe(event);
-  const auto* ended = change_.conversation ? event.record->as<ConversationEnded>() : nullptr;
+  tracker_.observe(event);
+  const CallChange& change = tracker_->change();
+  tasks_.observe(event, change);
+  for (; declared_ < tasks_.serving_groups().size(); declared_++)
+    request_account_.declare(declared_period(facts_, *tasks_.serving_groups()[declared_]));
+  const auto* ended = change.conversation ? event.record->as<ConversationEnded>() : nullptr;
   if (!ended) return;
-  Row row = row_of(*change_.conversation);
+  Row row = row_of(*change.conversation);
   row.ended = event.time;
   row.completed = call_result_named(ended->result) == CallResult::replied;
   ended_.push_back(row);
@@ -38,13 +43,11 @@ void ConversationWork::observe(const Event& event) {
 
 ConversationWork::Row ConversationWork::row_of(const TrackedConversation& conversation) const {
   const AgentId caller = conversation.caller;
-  const std::uint64_t named = conversation.began->request;
-  const std::uint64_t request = named != 0 && offers_.has(caller, named) ? named : 0;
+  const std::uint64_t request = conversation.began->request;
   return {.caller = index(caller),
           .number = conversation.began->conversation,
-          .request = request,
           .event = conversation.began_in,
-          .offered = request != 0 ? offers_.offered(caller, request) : conversation.began_at,
+          .offered = offers_.has(caller, request) ? offers_.offered(caller, request) : conversation.began_at,
           .began = conversation.began_at,
           .started = conversation.first_served,
           .ended = kNever,
@@ -54,11 +57,11 @@ ConversationWork::Row ConversationWork::row_of(const TrackedConversation& conver
 
 void ConversationWork::each_row(const std::function<void(const Row&)>& visit) const {
   ended_.each([&](std::uint64_t, const Row& row) { visit(row); });
-  tracker_.each_conversation([&](const TrackedConversation& open) { visit(row_of(open)); });
+  tracker_->each_conversation([&](const TrackedConversation& open) { visit(row_of(open)); });
 }
 
-WorkUnit ConversationWork::unit_of(const Row& row, std::uint64_t number) {
-  WorkUnit unit{.owner = agent(row.caller), .number = number, .offered = row.offered, .started = row.started};
+WorkUnit ConversationWork::unit_of(const Row& row) {
+  WorkUnit unit{.owner = agent(row.caller), .number = row.number, .offered = row.offered, .started = row.started};
   unit.started_in(row.event);
   unit.event.time = row.began;
   if (row.ended != kNever) unit.end(row.ended, row.completed != 0);
@@ -66,14 +69,21 @@ WorkUnit ConversationWork::unit_of(const Row& row, std::uint64_t number) {
 }
 
 void ConversationWork::list_requests(Time end, const WorkAccount::Visit& visit) const {
-  ServedRequests served;
-  each_row([&](const Row& row) {
-    if (row.request == 0 || !clients_.contains(agent(row.caller))) return;
-    if (served.contains(agent(row.caller), row.request)) return;  // a twin has served it too
-    served.add(agent(row.caller), row.request);
-    visit(unit_of(row, row.request));
+  tasks_.rows().each([&](std::uint64_t, const TaskLog::Row& row) {
+    if (!tasks_.in_ledger(agent(row.owner))) return;
+    WorkUnit unit{.owner = agent(row.owner),
+                  .number = row.request,
+                  .part = row.part,
+                  .offered = row.offered,
+                  .started = row.started};
+    unit.event.time = row.began;
+    unit.event.agent = agent(row.caller);
+    unit.event.number = row.event;
+    if (row.ended != kNever) unit.end(row.ended, row.completed != 0);
+    visit(unit);
   });
-  for (const AgentId client : clients_.all()) offers_.each_unserved(client, served, 1, end, visit);
+  for (const Group* group : tasks_.serving_groups())
+    for (const AgentId id : group->agents) offers_.each_unserved(id, tasks_.served(), 1, end, visit);
 }
 
 }  // namespace conclave

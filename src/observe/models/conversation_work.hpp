@@ -6,9 +6,11 @@
 
 #include "core/packed_table.hpp"
 #include "observe/models/call_tracker.hpp"
+#include "observe/models/task_log.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 
@@ -17,13 +19,12 @@ class ConversationWork final : public Observer {
   struct Row {
     std::uint64_t caller;
     std::uint64_t number;
-    std::uint64_t request;  ///< of the caller's workload; 0 if it serves none
-    std::uint64_t event;    ///< the caller's, in which it began
+    std::uint64_t event;  ///< the caller's, in which it began
     Time offered;
     Time began;
     Time started;  ///< kNever if no call got a reply
     Time ended;
-    Duration served;  ///< in the calls that got a reply
+    Duration served;  ///< in tools, and in the calls that got a reply
     std::uint64_t completed;
   };
 
@@ -32,28 +33,28 @@ class ConversationWork final : public Observer {
   EventKinds interests() const override { return OfferLog::kInterests; }
   void observe(const Event& event) override;
 
-  /// The requests of all model clients.
+  /// The tasks that are no jobs, polls or auctioned tasks, and the requests that should have become such tasks.
   const WorkAccount& requests() const { return request_account_; }
   /// All conversations, whoever has them.
   const WorkAccount& conversations() const { return conversation_account_; }
   const FaultTimeline& timeline() const { return faults_; }
-  const CallTracker& tracker() const { return tracker_; }
-  /// What the latest emitted event was about.
-  const CallChange& change() const { return change_; }
+  const CallTracker& tracker() const { return *tracker_; }
+  const TaskLog& tasks() const { return tasks_; }
   std::uint64_t ended() const { return ended_.size(); }
   /// The conversations that have ended, then the others.
   void each_row(const std::function<void(const Row&)>& visit) const;
 
  private:
   Row row_of(const TrackedConversation& conversation) const;
-  static WorkUnit unit_of(const Row& row, std::uint64_t number);
+  static WorkUnit unit_of(const Row& row);
   void list_requests(Time end, const WorkAccount::Visit& visit) const;
 
-  const ServingAgents clients_;
+  const RunFacts facts_;
   FaultTimeline faults_;
-  CallTracker tracker_;
-  CallChange change_;
+  WorkView<CallTracker> tracker_;
   OfferLog offers_;
+  TaskLog tasks_;
+  std::size_t declared_ = 0;  ///< how many of its serving groups the account knows
   PackedTable<Row> ended_;
   WorkAccount request_account_, conversation_account_;
 };

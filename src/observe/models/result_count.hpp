@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
-#include <set>
+#include <vector>
 
 #include "core/checker.hpp"
 #include "words/models/answers.hpp"
+#include "words/models/flat_map.hpp"
 
 namespace conclave {
 
@@ -15,16 +15,17 @@ struct ShareInterval {
   double high = 1;
 };
 
-/// Wilson's 95% score interval for a share of independent trials. Requires 0 < trials and successes <= trials.
-ShareInterval wilson_interval(std::uint64_t successes, std::uint64_t trials);
+/// Wilson's 95% score interval for a share of trials, each of which counts as `weight` independent ones. Requires
+/// 0 < trials and successes <= trials.
+ShareInterval wilson_interval(std::uint64_t successes, std::uint64_t trials, double weight = 1);
 
 class ResultCount {
  public:
   /// Borrows the roster.
-  explicit ResultCount(const RunFacts& facts) : roster_(facts.roster), key_(facts.seed) {}
+  explicit ResultCount(const RunFacts& facts) : roster_(facts.roster), key_(facts.seed), announces_(roster_.size()) {}
 
-  /// Takes emitted events, and returns true if this one ends a result. An agent that announces its results with
-  /// ResultWanted ends each at most once.
+  /// Takes emitted events, and returns true if this one accepts or abandons a result. An agent that announces its
+  /// results with ResultWanted ends each at most once.
   bool observe(const Event& event);
 
   std::uint64_t total() const { return correct_ + wrong_ + undecided(); }
@@ -35,13 +36,25 @@ class ResultCount {
   std::uint64_t unfinished() const { return unfinished_; }
   /// The share of all results that is correct. Requires total() > 0.
   double accuracy() const { return static_cast<double>(correct_) / static_cast<double>(total()); }
+  /// Groups with the same workload have the same tasks.
+  std::uint64_t distinct_tasks() const { return results_of_task_.size(); }
+  /// The 95% interval of the share that `count` results have. The results of one task may all be equal, so it has
+  /// Kish's effective sample size, which is distinct_tasks() if all tasks have equally many. Requires total() > 0.
+  ShareInterval interval(std::uint64_t count) const {
+    return wilson_interval(count, total(), static_cast<double>(total()) / static_cast<double>(sum_of_squares_));
+  }
 
  private:
+  void add_result(TaskKey task);
+  void remove_result(TaskKey task);
   bool close(AgentId owner, TaskKey task);
 
   const Roster& roster_;
   AnswerKey key_;
-  std::map<AgentId, std::set<TaskKey>> open_;
+  std::vector<bool> announces_;  ///< by agent
+  FlatMap<2, bool> open_;        ///< by agent and task
+  FlatMap<1, std::uint32_t> results_of_task_;
+  std::uint64_t sum_of_squares_ = 0;  ///< of those numbers
   std::uint64_t correct_ = 0;
   std::uint64_t wrong_ = 0;
   std::uint64_t abandoned_ = 0;

@@ -21,25 +21,32 @@ void CallResultCounts::add(const CallResultCounts& other) {
   for (std::size_t i = 0; i < kCallResults; i++) counts_[i] += other.counts_[i];
 }
 
-std::uint64_t CallResultCounts::up_to(CallResult last) const {
+std::uint64_t CallResultCounts::refusals() const {
   std::uint64_t sum = 0;
-  for (std::size_t i = 1; i <= static_cast<std::size_t>(last); i++) sum += counts_[i];
+  for (std::size_t i = 0; i < kCallResults; i++) sum += is_refusal(static_cast<CallResult>(i)) ? counts_[i] : 0;
   return sum;
 }
 
-OrderedJson CallResultCounts::value(CallResult last) const {
-  OrderedJson out{{"total", up_to(last)}};
-  for (std::size_t i = 1; i <= static_cast<std::size_t>(last); i++)
-    out[std::string(name(static_cast<CallResult>(i)))] = counts_[i];
+OrderedJson CallResultCounts::value(bool with_timeouts) const {
+  OrderedJson out{{"total", refusals() + (with_timeouts ? (*this)[CallResult::timeout] : 0)}};
+  for (std::size_t i = 0; i < kCallResults; i++)
+    if (const auto result = static_cast<CallResult>(i);
+        is_refusal(result) || (with_timeouts && result == CallResult::timeout))
+      out[std::string(name(result))] = counts_[i];
   return out;
 }
 
-std::string CallResultCounts::text(CallResult last) const {
+std::string CallResultCounts::text() const {
   std::string all;
-  for (std::size_t i = 1; i <= static_cast<std::size_t>(last); i++)
-    if (counts_[i] > 0)
-      all += fmt::format("{}{} {}", all.empty() ? "" : ", ", name(static_cast<CallResult>(i)), counts_[i]);
+  for (std::size_t i = 0; i < kCallResults; i++)
+    if (const auto result = static_cast<CallResult>(i); counts_[i] > 0 && is_refusal(result))
+      all += fmt::format("{}{} {}", all.empty() ? "" : ", ", name(result), counts_[i]);
   return all;
+}
+
+std::uint64_t CallTotals::open() const {
+  return sent - ended[CallResult::replied] - ended.refusals() - ended[CallResult::timeout] -
+         ended[CallResult::cancelled];
 }
 
 void CallTotals::add(const CallTotals& other) {
@@ -51,6 +58,8 @@ void CallTotals::add(const CallTotals& other) {
   refusals.add(other.refusals);
   billed += other.billed;
   tokens += other.tokens;
+  cache_written += other.cache_written;
+  truncated += other.truncated;
   cost.add(other.cost);
   abandoned += other.abandoned;
   abandoned_cost.add(other.abandoned_cost);
@@ -61,19 +70,21 @@ OrderedJson CallTotals::value(bool priced) const {
   return {{"cost", amount(cost)},
           {"abandoned_cost", amount(abandoned_cost)},
           {"tokens", tokens_value(tokens)},
+          {"cache_written_tokens", cache_written},
           {"calls",
            {{"sent", sent},
             {"replied", ended[CallResult::replied]},
-            {"failed", ended.up_to(CallResult::budget)},
+            {"failed", ended.refusals()},
             {"timed_out", ended[CallResult::timeout]},
             {"cancelled", ended[CallResult::cancelled]},
-            {"open", sent - ended[CallResult::replied] - ended.up_to(CallResult::cancelled)},
+            {"open", open()},
             {"retries", retries},
             {"fallbacks", fallbacks},
             {"admitted", admitted},
             {"billed", billed},
+            {"truncated", truncated},
             {"abandoned", abandoned}}},
-          {"refusals", refusals.value(CallResult::budget)}};
+          {"refusals", refusals.value(false)}};
 }
 
 }  // namespace conclave

@@ -16,6 +16,12 @@ class TotalCost {
  public:
   void add(Money amount) { picos_ += amount.picos; }
   void add(const TotalCost& other) { picos_ += other.picos_; }
+  /// Saturates at zero.
+  TotalCost without(const TotalCost& part) const {
+    TotalCost rest;
+    rest.picos_ = picos_ > part.picos_ ? picos_ - part.picos_ : 0;
+    return rest;
+  }
   double value() const { return static_cast<double>(picos_) / static_cast<double>(Money::kUnit); }
 
  private:
@@ -31,12 +37,12 @@ class CallResultCounts {
   void add(CallResult result) { counts_[static_cast<std::size_t>(result)]++; }
   void add(const CallResultCounts& other);
   std::uint64_t operator[](CallResult result) const { return counts_[static_cast<std::size_t>(result)]; }
-  /// Of the results from `requests` to `last`.
-  std::uint64_t up_to(CallResult last) const;
-  /// `total`, and the count of each result from `requests` to `last`.
-  nlohmann::ordered_json value(CallResult last) const;
-  /// "requests 12, error 1", without the counts that are zero.
-  std::string text(CallResult last) const;
+  /// Of the results that providers give.
+  std::uint64_t refusals() const;
+  /// `total`, and the count of each refusal; of timeouts too if that is wanted.
+  nlohmann::ordered_json value(bool with_timeouts) const;
+  /// "requests 12, error 1", without the refusals whose counts are zero.
+  std::string text() const;
 
  private:
   std::array<std::uint64_t, kCallResults> counts_{};
@@ -53,11 +59,15 @@ struct CallTotals {
   CallResultCounts refusals{};
   std::uint64_t billed = 0;
   TokenUsage tokens{};
+  std::uint64_t cache_written = 0;  ///< input tokens
+  std::uint64_t truncated = 0;      ///< calls
   TotalCost cost{};
   /// Billed, although the caller has ended the call without its reply.
   std::uint64_t abandoned = 0;
   TotalCost abandoned_cost{};
 
+  /// At their callers.
+  std::uint64_t open() const;
   void add(const CallTotals& other);
   /// Costs are null unless `priced`.
   nlohmann::ordered_json value(bool priced) const;

@@ -1,12 +1,14 @@
 #include "outcomes/models/conversation_log.hpp"
 
+#include <algorithm>
+
 #include "outcomes/values.hpp"
 #include "words/models/provider_options.hpp"
 
 namespace conclave {
 
 void ConversationLog::observe(const Event& event) {
-  const CallChange& change = work_.change();
+  const CallChange& change = work_.tracker().change();
   if (!change.conversation) return;
   if (const auto* began = event.record->as<ConversationBegan>()) {
     begun_++;
@@ -31,7 +33,7 @@ DurationSummary ConversationLog::latency() const {
 DurationSummary ConversationLog::waiting() const {
   std::vector<Duration> all;
   work_.each_row([&](const ConversationWork::Row& row) {
-    if (row.completed != 0) all.push_back(row.ended - row.offered - row.served);
+    if (row.completed != 0) all.push_back(std::max(Duration::zero(), row.ended - row.offered - row.served));
   });
   return DurationSummary(std::move(all));
 }
@@ -39,7 +41,7 @@ DurationSummary ConversationLog::waiting() const {
 OrderedJson ConversationLog::counts_value() const {
   return {{"begun", begun_},
           {"completed", results_[CallResult::replied]},
-          {"failed", results_.up_to(CallResult::timeout)},
+          {"failed", results_.refusals() + results_[CallResult::timeout]},
           {"cancelled", results_[CallResult::cancelled]},
           {"open", open()}};
 }

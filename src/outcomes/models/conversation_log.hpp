@@ -25,7 +25,7 @@ class ConversationLog {
   std::uint64_t open() const { return begun_ - work_.ended(); }
   /// Of the completed conversations, from their offer to their end.
   DurationSummary latency() const;
-  /// The part of that latency that was not spent in the calls that got a reply.
+  /// The part of that latency that was spent neither in tools nor in the calls that got a reply.
   DurationSummary waiting() const;
   nlohmann::ordered_json counts_value() const;
   nlohmann::ordered_json purposes_value(bool priced) const;

@@ -45,7 +45,7 @@ void Correctness::on_answer(const AnswerGiven& given) {
   answers.count++;
   answers.accuracy += (given.accuracy - answers.accuracy) / static_cast<double>(answers.count);
   if (key_.is_right(TaskAnswer{given.task, given.answer})) answers.right++;
-  inputs_[given.task].add(given.accuracy);
+  inputs_[{given.task}].add(given.accuracy);
 }
 
 void Correctness::on_accepted(const ResultAccepted& result) {
@@ -62,8 +62,8 @@ void Correctness::on_accepted(const ResultAccepted& result) {
 }
 
 std::optional<double> Correctness::single_accuracy(TaskKey task) const {
-  const auto found = inputs_.find(task);
-  return found == inputs_.end() ? std::nullopt : std::optional(found->second.value());
+  const Mean* found = inputs_.find({task});
+  return found ? std::optional(found->value()) : std::nullopt;
 }
 
 std::optional<double> Correctness::single_agent_accuracy() const {
@@ -77,7 +77,7 @@ std::optional<double> Correctness::single_agent_accuracy() const {
 OrderedJson Correctness::value(double cost) const {
   const std::uint64_t total = results_.total();
   const auto right = static_cast<double>(correct());
-  const ShareInterval interval = total > 0 ? wilson_interval(correct(), total) : ShareInterval{};
+  const ShareInterval interval = total > 0 ? results_.interval(correct()) : ShareInterval{};
   const std::optional<double> single = single_agent_accuracy();
   auto by_model = OrderedJson::array();
   for (const auto& [name, answers] : answers_)
@@ -87,6 +87,7 @@ OrderedJson Correctness::value(double cost) const {
                         {"right", answers.right},
                         {"input_accuracy", in_option_steps(answers.accuracy)}});
   return {{"results", total},
+          {"distinct_tasks", results_.distinct_tasks()},
           {"correct", correct()},
           {"accepted_wrong", results_.wrong()},
           {"undecided", results_.undecided()},
@@ -105,8 +106,8 @@ OrderedJson Correctness::value(double cost) const {
           {"by_model", std::move(by_model)},
           {"definitions",
            {{"accuracy",
-             "correct results divided by all results, with a 95% Wilson interval. It follows from each model's "
-             "`accuracy`, which is an input and is not predicted"},
+             "correct results divided by all results, with a 95% Wilson interval that counts distinct tasks. It "
+             "follows from each model's `accuracy`, which is an input and is not predicted"},
             {"undecided", "results that were abandoned, or `unfinished` when the run ended"},
             {"single_agent_accuracy",
              "the expected accuracy of one attempt at each of the same tasks, without votes or reviews"}}}};
@@ -120,9 +121,11 @@ std::string Correctness::summary(double cost) const {
                      results_.undecided()));
     if (cost > 0 && correct() > 0)
       text += fmt::format(" · cost {:.4g} per correct result", cost / static_cast<double>(correct()));
-    const ShareInterval interval = wilson_interval(correct(), total);
-    line(fmt::format("accuracy {:.1f}% (95% interval {:.1f}% to {:.1f}%)", 100 * results_.accuracy(),
-                     100 * interval.low, 100 * interval.high));
+    const ShareInterval interval = results_.interval(correct());
+    const std::uint64_t distinct = results_.distinct_tasks();
+    line(fmt::format("accuracy {:.1f}% (95% interval {:.1f}% to {:.1f}%{})", 100 * results_.accuracy(),
+                     100 * interval.low, 100 * interval.high,
+                     distinct < total ? fmt::format(", from {} distinct tasks", distinct) : ""));
     if (const auto single = single_agent_accuracy()) text += fmt::format(" · single agent {:.1f}%", 100 * *single);
     text += " · a model's accuracy is an input";
   }

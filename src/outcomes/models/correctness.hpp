@@ -56,7 +56,7 @@ class Correctness {
   ResultCount results_;
   AnswerKey key_;
   std::map<std::pair<std::string, std::string>, Answers> answers_;  ///< by model and kind
-  std::map<TaskKey, Mean> inputs_;                                  ///< the accuracies of the attempts at each task
+  FlatMap<1, Mean> inputs_;                                         ///< the accuracies of the attempts at each task
   Mean single_;                                                     ///< over the results that have ended
   Mean single_accepted_;
   bool has_jobs_ = false;  ///< an accepted result had parts

@@ -14,6 +14,7 @@
 #include "outcomes/models/conversation_log.hpp"
 #include "outcomes/models/correctness.hpp"
 #include "outcomes/models/provider_usage.hpp"
+#include "outcomes/models/task_totals.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {
@@ -22,18 +23,19 @@ namespace {
 /// Completes "12 of 100 conversations failed because ...", by CallResult.
 constexpr std::array<std::string_view, kCallResults> kFailureCauses{
     "",
-    "the limit on `requests` refused their last attempt (`retries`, `retry_after`)",
-    "the limit on `input_tokens` refused their last attempt (`retries`, `retry_after`)",
-    "the limit on `output_tokens` refused their last attempt (`retries`, `retry_after`)",
+    "the limit on `requests` refused their last attempt (`retries`, `retry_after`, `pace`)",
+    "the limit on `input_tokens` refused their last attempt (`retries`, `retry_after`, `pace`)",
+    "the limit on `output_tokens` refused their last attempt (`retries`, `retry_after`, `pace`)",
     "the limit on `concurrency` refused their last attempt (`retries`, `outstanding`)",
     "their last attempt met a server error or a restart (`retries`, `fallbacks`)",
-    "a call exceeded `context_window`, or a whole period's `input_tokens` or `output_tokens`",
+    "a call exceeded `context_window`, or a whole period's limit on tokens",
     "the provider had reached its `spending_limit`",
     "a call named an unknown model or impossible token counts",
     "the provider's `replies` lack their key",
     "the next call would have exceeded a `budget`",
     "their last attempt got no reply within `timeout`",
-    ""};
+    "",
+    "the limit on `tokens` refused their last attempt (`retries`, `retry_after`, `pace`)"};
 
 class ModelsOutcome final : public Outcome {
  public:
@@ -45,7 +47,7 @@ class ModelsOutcome final : public Outcome {
   void observe(const Event& event) override {
     work_.observe(event);
     if (event.kind != EventKind::emitted) return;
-    usage_.observe(event, work_->change());
+    usage_.observe(event, work_->tracker());
     conversations_.observe(event);
     correctness_.observe(event);
   }
@@ -56,8 +58,9 @@ class ModelsOutcome final : public Outcome {
     const std::optional<double> limit = usage_.spending_limit();
     OrderedJson out = totals.value(usage_.priced());
     out["spending_limit"] = limit ? OrderedJson(*limit) : OrderedJson();
+    out["tasks"] = ModelTaskTotals(work_->tasks()).value(totals.cost, usage_.priced());
     out["conversations"] = conversations_.counts_value();
-    out["failures"] = conversations_.results().value(CallResult::timeout);
+    out["failures"] = conversations_.results().value(true);
     out["latency_ns"] = conversations_.latency().value();
     out["waiting_ns"] = conversations_.waiting().value();
     out["call_latency_ns"] = usage_.latency().value();
@@ -70,10 +73,14 @@ class ModelsOutcome final : public Outcome {
   std::string summary(const RunEnd&) const override {
     if (usage_.empty()) return {};
     const CallTotals totals = usage_.totals();
+    const ModelTaskTotals tasks(work_->tasks());
     std::vector<std::string> lines{conversations_line(), calls_line(totals)};
-    if (totals.refusals.up_to(CallResult::budget) > 0)
-      lines.push_back("refusals: " + totals.refusals.text(CallResult::budget));
+    if (tasks.begun > 0 && tasks.begun != conversations_.begun()) lines.insert(lines.begin(), tasks_line(tasks));
+    if (totals.refusals.refusals() > 0) lines.push_back("refusals: " + totals.refusals.text());
     lines.push_back(cost_line(totals));
+    if (usage_.priced() && tasks.completed + tasks.failed > 0)
+      lines.push_back(fmt::format("cost per task: median {}, p99 {}", cost_text(tasks.cost_p50.value()),
+                                  cost_text(tasks.cost_p99.value())));
     constexpr std::size_t kModelLinesMax = 8;
     std::vector<std::string> models = usage_.model_lines();
     if (models.size() > kModelLinesMax) {
@@ -90,7 +97,7 @@ class ModelsOutcome final : public Outcome {
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
-    std::vector<std::string> found;
+    std::vector<std::string> found = model_task_causes(*work_, end.at);
     for (std::size_t i = 0; i < kCallResults; i++) {
       const std::uint64_t failed = conversations_.results()[static_cast<CallResult>(i)];
       if (failed > 0 && !kFailureCauses[i].empty())
@@ -102,6 +109,13 @@ class ModelsOutcome final : public Outcome {
   }
 
  private:
+  static std::string tasks_line(const ModelTaskTotals& tasks) {
+    std::string line = fmt::format("{} of {} tasks completed", tasks.completed, tasks.begun);
+    if (tasks.completed > 0)
+      line += fmt::format(" · latency median {}, p99 {}", rounded(tasks.latency.p50), rounded(tasks.latency.p99));
+    return line;
+  }
+
   std::string conversations_line() const {
     std::string line = fmt::format("{} of {} conversations completed", conversations_.results()[CallResult::replied],
                                    conversations_.begun());
@@ -113,7 +127,7 @@ class ModelsOutcome final : public Outcome {
 
   static std::string calls_line(const CallTotals& totals) {
     return fmt::format("{} of {} calls replied · {} refused, {} timed out · {} retries, {} fallbacks",
-                       totals.ended[CallResult::replied], totals.sent, totals.refusals.up_to(CallResult::budget),
+                       totals.ended[CallResult::replied], totals.sent, totals.refusals.refusals(),
                        totals.ended[CallResult::timeout], totals.retries, totals.fallbacks);
   }
 
@@ -123,7 +137,10 @@ class ModelsOutcome final : public Outcome {
     if (usage_.priced() && totals.abandoned > 0)
       line += fmt::format(" ({} for abandoned calls)", cost_text(totals.abandoned_cost.value()));
     line += fmt::format(" · tokens: {} input", totals.tokens.input);
-    if (totals.tokens.cached > 0) line += fmt::format(" ({} cached)", totals.tokens.cached);
+    if (totals.cache_written > 0)
+      line += fmt::format(" ({} cached, {} written)", totals.tokens.cached, totals.cache_written);
+    else if (totals.tokens.cached > 0)
+      line += fmt::format(" ({} cached)", totals.tokens.cached);
     return line + fmt::format(", {} output", totals.tokens.output);
   }
 
@@ -132,14 +149,15 @@ class ModelsOutcome final : public Outcome {
     const auto is_lost = [&](AgentId id, Time since) {
       return work_->timeline().down(id, end.at) || work_->timeline().lost_state(id, {since, kNever});
     };
-    std::uint64_t in_progress = 0, unanswered = 0, backing_off = 0;
+    std::uint64_t in_progress = 0, unanswered = 0, backing_off = 0, in_tool = 0, paced = 0;
     work_->tracker().each_call([&](AgentId caller, CallId, const TrackedCall& call) {
       if (call.ended || is_lost(caller, call.sent_at)) return;
       (call.stage == TrackedCall::Stage::admitted && !is_lost(call.provider, call.sent_at) ? in_progress
                                                                                            : unanswered)++;
     });
     work_->tracker().each_conversation([&](const TrackedConversation& open) {
-      backing_off += open.calls_open == 0 && !is_lost(open.caller, open.began_at);
+      if (open.calls_open > 0 || is_lost(open.caller, open.began_at)) return;
+      (open.tool_until >= end.at ? in_tool : open.paced_until >= end.at ? paced : backing_off)++;
     });
     const auto add = [&](std::uint64_t count, std::string_view state) {
       if (count > 0) found.push_back(fmt::format("{} of {} conversations {}", count, conversations_.begun(), state));
@@ -147,6 +165,8 @@ class ModelsOutcome final : public Outcome {
     add(in_progress, "had a call in progress at the end (`stop_at`)");
     add(unanswered, "awaited a lost or delayed message at the end (`timeout`, `stop_at`)");
     add(backing_off, "were waiting to retry at the end (`stop_at`)");
+    add(in_tool, "were waiting for a tool at the end (`tool_time`, `stop_at`)");
+    add(paced, "were held back by their caller at the end (`pace`, `stop_at`)");
   }
 
   WorkView<ConversationWork> work_;
@@ -158,8 +178,7 @@ class ModelsOutcome final : public Outcome {
 const bool registered = OutcomeCatalog::add<ModelsOutcome>(
     {.name = "models",
      .family = "models",
-     .summary =
-         "calls to language models: cost, tokens, refusals, retries, waiting time, latency and correct results"});
+     .summary = "tasks and calls to language models: cost, tokens, refusals, retries, latency and correct results"});
 
 }  // namespace
 }  // namespace conclave

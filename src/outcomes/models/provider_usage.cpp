@@ -22,7 +22,8 @@ ProviderUsage::Model* ProviderUsage::find(AgentId provider, std::string_view mod
   return found == models_.end() ? nullptr : &*found;
 }
 
-void ProviderUsage::observe(const Event& event, const CallChange& change) {
+void ProviderUsage::observe(const Event& event, const CallTracker& tracker) {
+  const CallChange& change = tracker.change();
   const Record& record = *event.record;
   if (const auto* sent = record.as<CallSent>()) {
     Model* model = find(sent->provider, sent->model);
@@ -31,7 +32,7 @@ void ProviderUsage::observe(const Event& event, const CallChange& change) {
     model->totals.retries += sent->retry > 0;
     model->totals.fallbacks += sent->retry == 0 && sent->fallback > 0;
   } else if (const auto* ended = record.as<CallEnded>()) {
-    if (change.call && !change.call->ended) on_ended(event, *ended, *change.call);
+    if (change.call && !change.call->ended) on_ended(event, *ended, *change.call, tracker.model_of(*change.call));
   } else if (const auto* admitted = record.as<CallAdmitted>()) {
     if (Model* model = find(event.agent, admitted->model)) model->totals.admitted++;
   } else if (const auto* refused = record.as<CallRefused>()) {
@@ -42,8 +43,9 @@ void ProviderUsage::observe(const Event& event, const CallChange& change) {
   }
 }
 
-void ProviderUsage::on_ended(const Event& event, const CallEnded& ended, const TrackedCall& call) {
-  Model* model = find(call.provider, call.sent->model);
+void ProviderUsage::on_ended(const Event& event, const CallEnded& ended, const TrackedCall& call,
+                             const std::string& name) {
+  Model* model = find(call.provider, name);
   if (!model) return;
   const CallResult result = call_result_named(ended.result);
   model->totals.ended.add(result);
@@ -63,6 +65,10 @@ void ProviderUsage::on_closed(const Event& event, const CallClosed& closed, cons
   model->totals.billed++;
   model->totals.tokens += closed.tokens;
   model->totals.cost.add(Money{closed.cost});
+  if (closed.terms) {
+    model->totals.cache_written += closed.terms->cache_written;
+    model->totals.truncated += closed.terms->truncated ? 1 : 0;
+  }
   if (result == CallResult::cancelled || (change.call && change.call->ended)) {
     model->totals.abandoned++;
     model->totals.abandoned_cost.add(Money{closed.cost});
@@ -121,7 +127,7 @@ std::vector<std::string> ProviderUsage::model_lines() const {
     const CallTotals& totals = model.totals;
     lines.push_back(fmt::format("{} at {}: {} of {} calls replied, {} refused{}", model.options->name,
                                 model.provider->group->name, totals.ended[CallResult::replied], totals.sent,
-                                totals.refusals.up_to(CallResult::budget),
+                                totals.refusals.refusals(),
                                 model.options->prices ? " · cost " + cost_text(totals.cost.value()) : ""));
   }
   if (lines.size() == 1) lines.clear();

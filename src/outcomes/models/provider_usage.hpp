@@ -19,8 +19,8 @@ class ProviderUsage {
   /// Borrows the roster.
   explicit ProviderUsage(const RunFacts& facts);
 
-  /// Takes every emitted event, with what the tracker made of it.
-  void observe(const Event& event, const CallChange& change);
+  /// Takes every emitted event, after the tracker has seen it.
+  void observe(const Event& event, const CallTracker& tracker);
 
   bool empty() const { return providers_.all().empty(); }
   /// True if any model has prices.
@@ -44,7 +44,7 @@ class ProviderUsage {
   };
 
   Model* find(AgentId provider, std::string_view model);
-  void on_ended(const Event& event, const CallEnded& ended, const TrackedCall& call);
+  void on_ended(const Event& event, const CallEnded& ended, const TrackedCall& call, const std::string& name);
   void on_closed(const Event& event, const CallClosed& closed, const CallChange& change);
 
   const ProviderGroups providers_;

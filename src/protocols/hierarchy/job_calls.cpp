@@ -9,6 +9,7 @@
 #include "core/group_stack.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/member/member_options.hpp"
+#include "protocols/models/caller/model_caller.hpp"
 
 namespace conclave {
 
@@ -112,7 +113,8 @@ class JobCallsCheck {
 
 }  // namespace
 
-Conversation conversation_of(const HierarchyDelegate& order, const std::string& model) {
+Conversation conversation_of(const HierarchyDelegate& order, const std::string& model, const ModelCaller& caller,
+                             const Roster& roster) {
   const TaskDetails& details = *order.task.details;
   const TaskCalls& calls = *details.calls;
   Conversation conversation{.plan = *calls.plan, .task = calls.key, .sample = calls.sample, .reviewed = calls.reviewed};
@@ -124,6 +126,10 @@ Conversation conversation_of(const HierarchyDelegate& order, const std::string& 
   conversation.context_tokens = std::min(calls.context_tokens, kCallTokensMax);
   conversation.model = model;
   if (calls.job_budget) conversation.account = {.key = order.name.job + 1, .limit = *calls.job_budget};
+  if (order.name.job >> 32 >= roster.size()) return conversation;  // a Byzantine manager can name any job
+  const AgentId owner = agent(order.name.job >> 32);
+  conversation.account_keeper = caller.sole_provider().value_or(owner);
+  conversation.part_of = {owner, task_key(roster.group_of(owner).agents.rank(owner), order.name.job & UINT32_MAX)};
   return conversation;
 }
 

@@ -10,10 +10,12 @@
 
 namespace conclave {
 
+class ModelCaller;
 struct MemberOptions;
 
 /// Requires an order whose task has calls with a plan. `model` is empty for the caller's.
-Conversation conversation_of(const HierarchyDelegate& order, const std::string& model);
+Conversation conversation_of(const HierarchyDelegate& order, const std::string& model, const ModelCaller& caller,
+                             const Roster& roster);
 CallsResult result_of(const TaskCalls& calls, const ConversationResult& conversation);
 
 /// The model in the profile of the member with that rank; empty if it has the group's.

@@ -22,6 +22,7 @@
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
+#include "protocols/models/caller/budget_keeper.hpp"
 
 namespace conclave {
 namespace {
@@ -121,6 +122,7 @@ class JobOwner final : public Protocol {
         [&](const Message& message) {
           if (const auto* report = message.body->as<HierarchyReport>()) hear(view, message.from, *report, out);
           if (const auto* query = message.body->as<HierarchyJobQuery>()) answer(view, message.from, *query, out);
+          if (const auto* claim = message.body->as<BudgetClaim>()) budgets_.on_claim(message.from, *claim, out);
         },
         [&](const Restarted&) {
           for (const auto& [id, job] : open_) offer(id, out);
@@ -216,6 +218,7 @@ class JobOwner final : public Protocol {
   std::map<std::uint64_t, HierarchyJobPtr> open_;
   std::uint64_t latest_ = 0;  ///< the last job that it has submitted
   Epoch known_;
+  BudgetKeeper budgets_;           ///< of its jobs, if their calls go to several providers
   Time refusing_since_ = kNever;  ///< earlier terms, without a message from the root of the known one
 };
 

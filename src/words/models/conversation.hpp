@@ -1,6 +1,7 @@
 // A conversation: a sequence of model calls with a growing context, of which the last gives the answer.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -33,6 +34,26 @@ struct ParamType<ModelTime> {
 
 template <>
 struct SectionOf<ModelTime> : SectionOf<RandomDuration> {};
+
+/// The rate limits, by the reason of their refusals.
+inline constexpr std::array kRateLimits{CallResult::requests, CallResult::input_tokens, CallResult::output_tokens,
+                                        CallResult::tokens};
+/// In the order of kRateLimits.
+template <class T>
+using PerRateLimit = std::array<T, kRateLimits.size()>;
+
+/// Amounts per period: a provider's limits, or the pace of a caller.
+struct ModelRates {
+  std::optional<std::uint64_t> requests{};
+  std::optional<std::uint64_t> input_tokens{};
+  std::optional<std::uint64_t> output_tokens{};
+  std::optional<std::uint64_t> tokens{};
+  Duration per = std::chrono::minutes(1);
+  static const ParamTable& params();
+
+  PerRateLimit<std::optional<std::uint64_t>> rates() const { return {requests, input_tokens, output_tokens, tokens}; }
+  bool has_rate() const { return requests || input_tokens || output_tokens || tokens; }
+};
 
 /// `6`, or `{ mean: 4.5, distribution: exponential, cap: 20 }`. The distribution is that of the turns after the first.
 struct TurnCount {

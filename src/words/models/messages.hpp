@@ -1,6 +1,7 @@
 // The messages between a caller and a model provider. Each attempt is a call of its own, and gets a reply or a refusal.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -156,6 +157,12 @@ struct ModelCall : RecordOf<ModelCall> {
   BudgetAccount account{};    ///< with this provider's share of the limit
   std::optional<CallTerms> terms{};
 
+  /// Its tokens, with the output ended at `max_tokens`.
+  CallUsage usage() const {
+    const std::optional<std::uint64_t> most = terms ? terms->max_tokens : std::nullopt;
+    const std::uint64_t output = std::min(tokens.output, most.value_or(tokens.output));
+    return {{tokens.input, tokens.cached, output}, {.max_tokens = most, .truncated = output < tokens.output}};
+  }
   Meaning meaning() const { return {MessageRole::request}; }
   static void fields(auto& self, auto& field) {
     field("id", self.id);

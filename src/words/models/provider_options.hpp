@@ -1,7 +1,6 @@
 // The options of `model_provider`. Callers read its models and prices from them, and checkers its limits.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -53,26 +52,6 @@ template <>
 struct Choices<LimitWindow> {
   static constexpr std::pair<LimitWindow, std::string_view> kNames[] = {{LimitWindow::bucket, "bucket"},
                                                                         {LimitWindow::fixed, "fixed"}};
-};
-
-/// The rate limits, by the reason of their refusals.
-inline constexpr std::array kRateLimits{CallResult::requests, CallResult::input_tokens, CallResult::output_tokens,
-                                        CallResult::tokens};
-/// In the order of kRateLimits.
-template <class T>
-using PerRateLimit = std::array<T, kRateLimits.size()>;
-
-/// Amounts per period: a provider's limits, or the pace of a caller.
-struct ModelRates {
-  std::optional<std::uint64_t> requests{};
-  std::optional<std::uint64_t> input_tokens{};
-  std::optional<std::uint64_t> output_tokens{};
-  std::optional<std::uint64_t> tokens{};
-  Duration per = std::chrono::minutes(1);
-  static const ParamTable& params();
-
-  PerRateLimit<std::optional<std::uint64_t>> rates() const { return {requests, input_tokens, output_tokens, tokens}; }
-  bool has_rate() const { return requests || input_tokens || output_tokens || tokens; }
 };
 
 struct ModelLimits : ModelRates {

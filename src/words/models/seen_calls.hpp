@@ -1,4 +1,4 @@
-// The calls that have arrived at a provider, so that a duplicate is not decided twice. It takes about one byte per call.
+// The calls that have arrived at a provider, so that it decides no duplicate. It takes about one byte per call.
 #pragma once
 
 #include <cstdint>

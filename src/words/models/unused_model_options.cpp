@@ -40,6 +40,7 @@ class UnusedModelOptions final : public WarningSource {
     if (const auto* closed = event.record->as<CallClosed>()) {
       served_.insert(closed->model);
       any_cached_ = any_cached_ || closed->tokens.cached > 0;
+      any_written_ = any_written_ || closed->usage().terms.cache_written > 0;
     }
   }
 
@@ -62,6 +63,8 @@ class UnusedModelOptions final : public WarningSource {
         if (!served_.contains(model.name)) continue;
         if (!any_review_ && is_ever_positive(model.false_acceptance)) note(".false_acceptance", "no call was a review");
         if (!any_review_ && is_ever_positive(model.false_rejection)) note(".false_rejection", "no call was a review");
+        if (!any_written_ && model.cache)
+          note(".cache", "no call had `cache_context` or `cached_tokens` with at least `min_tokens`");
         if (!any_cached_ && model.prices && model.prices->cached_input)
           note(".prices.cached_input", "no call had cached tokens");
       }
@@ -74,6 +77,7 @@ class UnusedModelOptions final : public WarningSource {
   std::set<std::string> served_;
   bool any_review_ = false;
   bool any_cached_ = false;
+  bool any_written_ = false;
 };
 
 const bool registered = add_warning_source<UnusedModelOptions>("unused options of models", "models");

@@ -89,7 +89,8 @@ void Labour::begin(const View& view, Item& item, Outbox& out) {
                               .task = order.name.task,
                               .fallback = order.kind == OrderKind::by_manager ? "manager" : "generalist"});
   if (item.details().calls)
-    return caller_->begin(view, item.computation = ++computations_, conversation_of(order, model_), out);
+    return caller_->begin(view, item.computation = ++computations_,
+                          conversation_of(order, model_, *caller_, view.roster), out);
   item.left = flops_of(order);
   compute(item, out);
 }

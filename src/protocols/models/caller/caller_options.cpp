@@ -102,8 +102,10 @@ const ParamTable& FallbackOptions::params() {
 const ParamTable& CallerOptions::params() {
   static const auto table =
       Params<CallerOptions>()
-          .add("provider", &CallerOptions::provider,
-               "name of a group with `model_provider`; of its n agents, the caller with rank i uses number i mod n")
+          .add("provider", &CallerOptions::provider, "name of a group with `model_provider`")
+          .add("balance", &CallerOptions::balance,
+               "among the n agents of a group of providers, such as API keys: with `by_rank` the caller with rank i "
+               "uses number i mod n, and with `round_robin` all in turn")
           .add("model", &CallerOptions::model, "by default the provider's first model")
           .add("fallbacks", &CallerOptions::fallbacks,
                "providers and models that are tried in this order when a call has failed after its retries")
@@ -112,7 +114,8 @@ const ParamTable& CallerOptions::params() {
           .add("backoff", &CallerOptions::backoff, "wait before the first retry; it doubles for each further one",
                {.least = Duration(1)})
           .only_if("retries exceeds 0")
-          .add("backoff_cap", &CallerOptions::backoff_cap, "longest backoff", {.least = Duration(1)})
+          .add("backoff_cap", &CallerOptions::backoff_cap, "longest backoff; the default is raised to `backoff`",
+               {.least = Duration(1)})
           .only_if("retries exceeds 0")
           .add("jitter", &CallerOptions::jitter, "largest share by which a backoff is randomly shortened")
           .only_if("retries exceeds 0")
@@ -121,8 +124,45 @@ const ParamTable& CallerOptions::params() {
           .only_if("retries exceeds 0 and model_provider.retry_after is true")
           .add("timeout", &CallerOptions::timeout, "time without a reply after which a call is abandoned",
                {.least = Duration(1)})
+          .add("pace", &CallerOptions::pace,
+               "rates to which the caller keeps at each agent of `provider`, by spacing its calls evenly")
+          .add("cooldown", &CallerOptions::cooldown,
+               "time for which a failing model of a provider is avoided, if another provider or a fallback is not",
+               {.least = Duration(1)})
+          .add("cooldown_after", &CallerOptions::cooldown_after,
+               "consecutive rate limits, errors or timeouts after which it is avoided", {.least = 1})
+          .only_if("cooldown is given")
           .add("budget", &CallerOptions::budget, "most that all calls of one agent may cost");
   return table;
+}
+
+std::optional<CallerOptions> ParamType<CallerOptions>::read(const Value& value, Diagnostics& diagnostics) {
+  if (value.kind == Value::Kind::null) {
+    params_detail::wrong_type(value, "a map of options", diagnostics);
+    return std::nullopt;
+  }
+  CallerOptions options;
+  CallerOptions::params().read(value, &options, diagnostics);
+  if (value.is_map() && !value.find("backoff_cap"))
+    options.backoff_cap = std::max(options.backoff_cap, options.backoff);
+  return options;
+}
+
+CallerOptions CallerOptions::with_first(const FallbackOptions& choice) const {
+  CallerOptions changed = *this;
+  for (FallbackOptions& fallback : changed.fallbacks) fallback.provider = fallback.provider.value_or(provider);
+  changed.provider = choice.provider.value_or(provider);
+  changed.model = choice.model;
+  return changed;
+}
+
+void CallerOptions::check_choice(const FallbackOptions& choice, const Deployment& deployment, const Value& written,
+                                 Diagnostics& diagnostics) const {
+  if (choice.provider)
+    check_provider(*choice.provider, deployment, written_or_map(written, "provider").at, diagnostics);
+  const CallerOptions alone{.provider = choice.provider.value_or(provider), .model = choice.model};
+  alone.check_model(choice.model.value_or(""), deployment, written_or_map(written, "model").at, diagnostics);
+  if (budget) check_prices(alone, deployment, written.at, diagnostics);
 }
 
 std::vector<FallbackOptions> CallerOptions::choices() const {

@@ -6,18 +6,18 @@
 //     while (const auto ended = caller_.take_result()) on_result(view, *ended, out);
 //   }
 //
-// A call's whole cost is reserved before it is sent, and only a refusal releases it. So budgets hold with concurrent
-// conversations, and if calls are abandoned or replies are lost.
+// The most that a call can cost is reserved before it is sent, and only the provider's answer releases any of it. So
+// budgets hold with concurrent conversations, and if calls are abandoned or replies are lost.
 #pragma once
 
 #include <cstdint>
 #include <deque>
 #include <map>
-#include <memory>
 #include <optional>
 #include <vector>
 
 #include "core/protocol.hpp"
+#include "protocols/models/caller/call_router.hpp"
 #include "protocols/models/caller/caller_options.hpp"
 #include "words/models/provider_options.hpp"
 
@@ -38,13 +38,16 @@ class ModelCaller {
   /// callers of one agent.
   ModelCaller(const CallerOptions& options, const Deployment& deployment, std::uint32_t timer_name = kTimerName);
 
+  /// Returns the value of Conversation::first_choice for another model or provider. Requires check_choice().
+  std::uint32_t add_choice(const FallbackOptions& choice, const Deployment& deployment);
+
   /// `key` is the protocol's name for the conversation. One that is still open under this key is cancelled. The result
   /// can be ready at once, if the budget does not cover the first call.
   void begin(const View& view, std::uint64_t key, Conversation conversation, Outbox& out);
   /// Abandons a conversation, which then has no result. Returns its cost; zero if it is not open.
   Money cancel(const View& view, std::uint64_t key, Outbox& out);
-  /// Returns true if the input was a timer of this caller or a provider's message to it. It also needs Restarted, for
-  /// which it returns false.
+  /// Returns true if the input was a timer of this caller or a message to it. It also needs Restarted, for which it
+  /// returns false.
   bool handle(const View& view, const Input& input, Outbox& out);
   /// The next conversation that has ended.
   std::optional<ConversationResult> take_result();
@@ -53,56 +56,83 @@ class ModelCaller {
   std::size_t open() const { return numbers_.size(); }
   /// The first choice of model, or the model of that name at the first provider; null if there is none.
   const ModelOptions* model(std::string_view name = {}) const;
-  /// For the token counts that the conversation would have, and the mean speed of the first choice of model.
-  ConversationEstimate estimate(const Conversation& conversation) const;
+  /// For the token counts that the conversation would have, its mean number of turns, a warm cache, and the mean speed
+  /// of the first choice of model.
+  ConversationEstimate estimate(Conversation conversation) const;
+  /// The agent that gets the calls of all callers with these options; nothing if there are several.
+  std::optional<AgentId> sole_provider() const { return router_.sole_provider(); }
 
  private:
-  struct Route {
-    AgentId provider;
-    std::shared_ptr<const ProviderOptions> offer;
-    const ModelOptions* model;  ///< points into `offer`
-  };
+  /// What a conversation waits for.
+  enum class Wait : std::uint8_t { next_attempt, budget, pace, reply };
   struct Open {
-    Conversation conversation;  ///< with its `turns`
+    Conversation conversation;  ///< with its `turns` and `tool_times`
     ConversationResult result{};
     std::uint32_t turn = 0;
     std::uint32_t attempt = 0;  ///< of this turn
     std::uint32_t retry = 0;    ///< of this turn on this route
-    std::uint32_t route = 0;
-    std::uint32_t cached_at = 0;  ///< the route of the previous turn
-    std::uint64_t call = 0;       ///< the number of the call in flight; 0 during a backoff
-    Money reserved{};             ///< for that call
-    Time due{};                   ///< of its timer
+    std::uint32_t route = 0;    ///< 0 for the first choice, then the fallbacks
+    Wait wait = Wait::next_attempt;
+    Time due{};  ///< of its timer
+    // Of the current attempt.
+    AgentId provider = kNobody;
+    std::uint64_t call = 0;  ///< the number of the call or of the claim that is in flight
+    CallUsage usage{};       ///< unless the reply states it
+    Money reserved{};
+    // With a keeper of its account that is no provider.
+    Money claimed{};  ///< the largest claim
+    Money held{};
+    Time claiming_since{};
   };
   using OpenMap = std::map<std::uint64_t, Open>;
 
-  const ModelOptions* model_of(const Open& open) const;
+  static std::uint32_t choice_of(const Open& open, std::uint32_t route) {
+    return route == 0 ? open.conversation.first_choice : route;
+  }
+  const ModelOptions* first_model(const Conversation& conversation) const;
+  const ModelOptions* model_of(const Open& open, std::uint32_t route) const;
+  /// Of the recorded reply that the last turn asks for; null if there are none.
+  const RecordedTokens* recorded_tokens(const Conversation& conversation) const;
   std::vector<TokenUsage> turns_of(const Conversation& conversation) const;
-  TokenUsage billed_tokens(const Open& open) const;
+  /// The first route from `route` on that is not in a cooldown.
+  std::optional<std::uint32_t> ready_route(const Open& open, std::uint32_t route, Time now) const;
+  ModelCall call_of(const Open& open) const;
+  bool has_keeper(const Conversation& conversation) const;
 
-  void send_call(const View& view, OpenMap::iterator at, Outbox& out);
+  void begin_attempt(const View& view, OpenMap::iterator at, Outbox& out);
+  void continue_attempt(const View& view, OpenMap::iterator at, Outbox& out);
+  void send_call(const View& view, OpenMap::iterator at, ModelCall call, Outbox& out);
+  void send_claim(OpenMap::iterator at, Money total, Outbox& out);
+  void repeat_claim(const View& view, OpenMap::iterator at, Outbox& out);
+  void pause(const View& view, OpenMap::iterator at, Wait wait, Duration duration, Outbox& out);
   void set_timer(const View& view, OpenMap::iterator at, Duration after, Outbox& out);
   OpenMap::iterator awaiting(AgentId from, CallId id);
   void end_call(Open& open, CallResult result, Outbox& out);
   void abandon_call(Open& open, CallResult why, Outbox& out);
+  void release(Open& open, Money amount);
+  void on_held(const View& view, AgentId from, const BudgetHeld& held, Outbox& out);
   void on_reply(const View& view, OpenMap::iterator at, const ModelReply& reply, Outbox& out);
   void on_refusal(const View& view, OpenMap::iterator at, const ModelRefusal& refusal, Outbox& out);
   void on_timer(const View& view, OpenMap::iterator at, Outbox& out);
   void on_restart(const View& view, Outbox& out);
+  void note_failure(const View& view, const Open& open, Outbox& out);
   void after_failure(const View& view, OpenMap::iterator at, CallResult why, std::optional<Duration> stated,
                      Outbox& out);
   Duration backoff(const Open& open, std::uint64_t number) const;
   void finish(OpenMap::iterator at, CallResult result, Outbox& out);
 
   CallerOptions options_;
-  std::vector<Route> routes_;
+  CallRouter router_;
+  std::vector<AgentRange> providers_;  ///< of the run
   std::uint32_t providers_in_run_ = 0;
   std::uint32_t timer_name_;
   std::uint64_t session_;
   std::uint64_t seed_;
   Stream jitter_;
+  Stream contexts_;  ///< gives the keys of cached contexts
   std::uint64_t conversations_ = 0;
   std::uint64_t calls_ = 0;
+  std::uint64_t claims_ = 0;
   Money committed_{};                                 ///< billed or reserved
   OpenMap open_;                                      ///< by the conversation's number
   std::map<std::uint64_t, std::uint64_t> numbers_;    ///< of the open conversations, by key

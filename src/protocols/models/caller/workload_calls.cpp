@@ -8,7 +8,6 @@
 #include "core/join_text.hpp"
 #include "core/offered_tokens.hpp"
 #include "core/roster.hpp"
-#include "core/user_error.hpp"
 #include "words/models/provider_options.hpp"
 
 namespace conclave {
@@ -33,28 +32,23 @@ CallPlan with_tokens(CallPlan plan, const std::optional<TokenUsage>& replayed) {
 void check_workload_calls(const CallerOptions& caller, const CallPlan& calls, const Deployment& deployment,
                           const Value& written, Diagnostics& diagnostics) {
   caller.check(deployment, written, "caller", diagnostics);
+  check_workload_plan(caller, calls, deployment, written, diagnostics);
+}
+
+void check_workload_plan(const CallerOptions& caller, const CallPlan& calls, const Deployment& deployment,
+                         const Value& written, Diagnostics& diagnostics) {
   const Value* given = written.is_map() ? written.find("calls") : nullptr;
   CallPlan plan = calls;
-  // The loader tells only that a table is replayed. derive() finds out whether it has token counts.
-  const Value* workload = deployment.estimate.options(deployment.group.name, "workload");
-  if ((workload && workload->is_map() && workload->find("replay")) || !ReplayedTokens(deployment).empty())
+  if (deployment.estimate.options(deployment.group.name, "workload.tokens") || !ReplayedTokens(deployment).empty())
     plan.input_tokens = plan.output_tokens = TokenCount::fixed(kCallTokensMax);
   caller.check_plan(plan, deployment, given ? given->at : written.at, diagnostics);
 }
 
-void derive_workload_calls(const CallerOptions& caller, const CallPlan& calls, const Deployment& deployment,
-                           Derivation& derivation) {
-  if (!ReplayedTokens(deployment).empty()) {
-    for (const std::string_view option : {"calls.input_tokens", "calls.output_tokens"})
-      if (derivation.given(option))
-        derivation.no_effect(option, "has no effect, because the workload replays token counts");
-    return;
-  }
-  Diagnostics found;
-  caller.check_plan(calls, deployment, {}, found);
-  if (!found.empty())
-    throw UserError(fmt::format("`agents.{}`: {}, and the replayed table has no token counts; {}",
-                                deployment.group.name, found.all().front().message, found.all().front().hint));
+void derive_workload_calls(const Deployment& deployment, Derivation& derivation) {
+  if (ReplayedTokens(deployment).empty()) return;
+  for (const std::string_view option : {"calls.input_tokens", "calls.output_tokens"})
+    if (derivation.given(option))
+      derivation.no_effect(option, "has no effect, because the workload replays token counts");
 }
 
 void note_replayed_models(const CallerOptions& caller, const Deployment& deployment, Derivation& derivation) {

@@ -32,9 +32,11 @@ CallPlan with_tokens(CallPlan plan, const std::optional<TokenUsage>& replayed);
 /// For the protocol's check(). `written` is the map of its options.
 void check_workload_calls(const CallerOptions& caller, const CallPlan& calls, const Deployment& deployment,
                           const Value& written, Diagnostics& diagnostics);
-/// For its derive(). Throws UserError if neither the plan nor the replayed table has token counts.
-void derive_workload_calls(const CallerOptions& caller, const CallPlan& calls, const Deployment& deployment,
-                           Derivation& derivation);
+/// The part of it that concerns `calls`.
+void check_workload_plan(const CallerOptions& caller, const CallPlan& calls, const Deployment& deployment,
+                         const Value& written, Diagnostics& diagnostics);
+/// For its derive().
+void derive_workload_calls(const Deployment& deployment, Derivation& derivation);
 /// For the derive() of a protocol that calls the model of each row, unless `caller.model` is set or the provider lacks
 /// that model. Notes those cases.
 void note_replayed_models(const CallerOptions& caller, const Deployment& deployment, Derivation& derivation);

@@ -1,39 +1,25 @@
 // A provider of language models, which its callers share. It has no queue: a call is admitted or refused on arrival.
 //
 // Admission charges the rate limits and reserves the cost for the whole call, output included. Charging on completion
-// would let concurrent calls exceed every limit. A refusal takes nothing. The call is billed when it ends.
+// would let concurrent calls exceed every limit. The call is billed when it ends.
 
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <map>
 #include <set>
-#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "protocols/models/provider/prompt_cache.hpp"
 #include "protocols/models/provider/rate_limiter.hpp"
 #include "words/models/conversation.hpp"
 #include "words/models/events.hpp"
 #include "words/models/provider_options.hpp"
+#include "words/models/seen_calls.hpp"
 
 namespace conclave {
 namespace {
-
-/// The calls that have arrived, so that a duplicate is not served twice. It takes about one byte per call.
-class SeenCalls {
- public:
-  /// Returns true if the call is new.
-  bool add(AgentId caller, CallId id) {
-    const std::uint64_t bit = std::uint64_t{1} << id.number % 64;
-    std::uint64_t& word = words_[{caller, id.session, id.number / 64}];
-    return (std::exchange(word, word | bit) & bit) == 0;
-  }
-
- private:
-  std::map<std::tuple<AgentId, std::uint64_t, std::uint64_t>, std::uint64_t> words_;
-};
 
 class ModelProvider final : public Protocol {
  public:
@@ -46,7 +32,8 @@ class ModelProvider final : public Protocol {
         seed_(deployment.seed),
         errors_(Stream(seed_, "model errors").child(deployment.roster.name_key(deployment.self))) {
     for (const ModelOptions& model : options.models)
-      models_.push_back({RateLimiter(model.limits), AnswerModel(model, model.name, seed_)});
+      models_.push_back({RateLimiter(model.limits), AnswerModel(model, model.name, seed_),
+                         model.cache ? std::optional(PromptCache(*model.cache)) : std::nullopt});
   }
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
@@ -74,7 +61,7 @@ class ModelProvider final : public Protocol {
     match(
         input, [&](const Start&) { out.emit(ProviderStarted{}); }, [&](const Restarted&) { fail_all_calls(out); },
         [&](const TimerFired& fired) {
-          if (const auto at = calls_.find(fired.key.id); at != calls_.end()) complete(at, out);
+          if (calls_.find({fired.key.id})) complete(take(fired.key.id), out);
         },
         [&](const Message& message) {
           if (message.body->as<ModelCall>())
@@ -88,59 +75,67 @@ class ModelProvider final : public Protocol {
   struct Model {
     RateLimiter limiter;
     AnswerModel answers;
+    std::optional<PromptCache> cache;
   };
   struct Call {
-    AgentId caller;
-    std::shared_ptr<const ModelCall> body;
-    std::size_t model = 0;
+    AgentId caller = kNobody;
+    std::shared_ptr<const ModelCall> body{};
+    CallUsage usage{};
+    Model* model = nullptr;  ///< null if the call names none
+    Duration first_token{};
     Duration duration{};
     Money cost{};
     std::optional<CallResult> failure{};  ///< of a recorded call that failed; it is not admitted
     bool abandoned = false;
   };
-  using Calls = std::map<std::uint64_t, Call>;
+
+  const ModelOptions& options_of(const Call& call) const {
+    return options_.models[static_cast<std::size_t>(call.model - models_.data())];
+  }
+  static std::span<const CachePrefix> prefixes_of(const ModelCall& call) {
+    return call.terms ? std::span(call.terms->prefixes) : std::span<const CachePrefix>();
+  }
 
   void on_call(AgentId caller, const std::shared_ptr<const ModelCall>& body, Outbox& out) {
     if (!seen_.add(caller, body->id)) return;
-    Call call{caller, body};
+    Call call{caller, body, body->usage()};
     const ModelOptions* model = options_.find(body->model);
-    if (const std::optional<CallResult> reason = permanent_refusal(*body, model)) return refuse(call, {*reason}, out);
-    call.model = static_cast<std::size_t>(model - options_.models.data());
-    call.cost = model->cost(body->tokens);
-    if (const std::optional<LimitRefusal> refusal = limit_refusal(call)) return refuse(call, *refusal, out);
+    if (model) call.model = &models_[static_cast<std::size_t>(model - options_.models.data())];
+    if (!model || !call.usage.valid()) return refuse(call, CallResult::invalid, out);
+    if (call.model->cache) call.model->cache->look_up(prefixes_of(*body), now_, call.usage);
+    call.cost = model->cost(call.usage);
+    if (const std::optional<CallResult> reason = permanent_refusal(call)) return refuse(call, *reason, out);
+    if (const std::optional<LimitRefusal> refusal = limit_refusal(call)) return refuse(call, refusal->reason, out);
     if (model->errors.hits(errors_.child(roster_.random_key(caller)).child(body->id.session).at(body->id.number)))
-      return refuse(call, {CallResult::error}, out);
+      return refuse(call, CallResult::error, out);
     draw_duration(call, *model);
     if (!call.failure) admit(call, out);
     out.set_timer({.id = ++numbered_}, call.duration);
-    numbers_.emplace(std::pair(caller, body->id), numbered_);
-    calls_.emplace_hint(calls_.end(), numbered_, std::move(call));
+    numbers_.insert({index(caller), body->id.session, body->id.number}, numbered_);
+    calls_.insert({numbered_}, std::move(call));
   }
 
   /// A reason for which a retry would be useless.
-  std::optional<CallResult> permanent_refusal(const ModelCall& call, const ModelOptions* model) const {
-    const TokenUsage& tokens = call.tokens;
-    if (!model || tokens.cached > tokens.input || tokens.input > kCallTokensMax || tokens.output > kCallTokensMax)
-      return CallResult::invalid;
-    if (!call.replay_key.empty() && !recorded_reply(call)) return CallResult::unknown_key;
-    const RateLimiter& own = models_[static_cast<std::size_t>(model - options_.models.data())].limiter;
-    if (limiter_.never_admits(tokens) || own.never_admits(tokens) ||
-        (model->context_window && tokens.input + tokens.output > *model->context_window))
+  std::optional<CallResult> permanent_refusal(const Call& call) const {
+    const ModelCall& body = *call.body;
+    if (!body.replay_key.empty() && !recorded_reply(body)) return CallResult::unknown_key;
+    const std::optional<std::uint64_t>& window = options_of(call).context_window;
+    if (limiter_.never_admits(call.usage) || call.model->limiter.never_admits(call.usage) ||
+        (window && call.usage.tokens.input + call.usage.tokens.output > *window))
       return CallResult::too_large;
-    const Money cost = model->cost(tokens);
-    if (committed_ + cost > options_.spending_limit.value_or(Money::unlimited())) return CallResult::spending_limit;
-    const auto account = accounts_.find(call.account.key);
-    const Money spent = account == accounts_.end() ? Money{} : account->second;
-    if (call.account.key != 0 && spent + cost > Money{call.account.limit}) return CallResult::budget;
+    if (committed_ + call.cost > options_.spending_limit.value_or(Money::unlimited()))
+      return CallResult::spending_limit;
+    if (body.account.key == 0) return std::nullopt;
+    const Money* spent = accounts_.find({body.account.key});
+    if ((spent ? *spent : Money{}) + call.cost > Money{body.account.limit}) return CallResult::budget;
     return std::nullopt;
   }
 
   std::optional<LimitRefusal> limit_refusal(const Call& call) {
-    RateLimiter& own = models_[call.model].limiter;
+    RateLimiter& own = call.model->limiter;
     limiter_.advance(now_);
     own.advance(now_);
-    const std::optional<LimitRefusal> shared = limiter_.refusal(call.body->tokens),
-                                      of_model = own.refusal(call.body->tokens);
+    const std::optional<LimitRefusal> shared = limiter_.refusal(call.usage), of_model = own.refusal(call.usage);
     return !shared || (of_model && of_model->retry_after > shared->retry_after) ? of_model : shared;
   }
 
@@ -151,68 +146,81 @@ class ModelProvider final : public Protocol {
   void draw_duration(Call& call, const ModelOptions& model) const {
     const ModelCall& body = *call.body;
     const Stream draws = turn_draws(seed_, body.subject, body.turn);
+    const std::uint64_t output = call.usage.tokens.output;
     if (const auto reply = recorded_reply(body); reply && options_.replies.rows->has_durations) {
-      call.duration = options_.replies.rows->calls[*reply].duration;
+      const RecordedCall& row = options_.replies.rows->calls[*reply];
+      call.first_token = row.first_token;
+      call.duration = row.duration;
     } else if (model.recording) {
       // The first attempt gets the row from which the caller took its token counts.
       const RecordedCall& row = model.recording.sample(draws.at(body.attempt));
       if (row.status != RecordedCall::Status::answered)
         call.failure = row.status == RecordedCall::Status::refused ? CallResult::requests : CallResult::error;
-      call.duration = model.recording.scale && !call.failure ? row.duration_with(body.tokens.output) : row.duration;
+      call.first_token = row.first_token;
+      call.duration =
+          call.failure ? row.duration : model.recording.duration_of(row, output, mix(draws.at(body.attempt)));
     } else {
       constexpr std::uint64_t kTimeDraws = 100;  // beyond the children that give token counts
       const Stream times = draws.child(kTimeDraws).child(body.attempt);
-      call.duration = model.first_token.value_or(ModelTime{}).sample(times.child(0)) +
-                      repeated(model.per_token.value_or(ModelTime{}).sample(times.child(1)), body.tokens.output);
+      call.first_token = model.first_token.value_or(ModelTime{}).sample(times.child(0));
+      call.duration = call.first_token + repeated(model.per_token.value_or(ModelTime{}).sample(times.child(1)), output);
     }
     call.duration = std::min(call.duration, kLongestDuration);
   }
 
-  void admit(const Call& call, Outbox& out) {
-    const ModelCall& body = *call.body;
-    for (RateLimiter* limiter : {&limiter_, &models_[call.model].limiter}) {
-      limiter->charge(body.tokens);
-      limiter->open_call();
-    }
-    committed_ += call.cost;
-    if (body.account.key != 0) accounts_[body.account.key] += call.cost;
-    out.emit(CallAdmitted{.caller = call.caller,
-                          .id = body.id,
-                          .model = options_.models[call.model].name,
-                          .tokens = body.tokens,
-                          .clock = now_});
+  static std::optional<AppliedTerms> terms_of(const Call& call) {
+    return call.body->terms ? std::optional(call.usage.terms) : std::nullopt;
   }
 
-  void refuse(const Call& call, const LimitRefusal& refusal, Outbox& out) const {
+  void admit(const Call& call, Outbox& out) {
+    const ModelCall& body = *call.body;
+    for (RateLimiter* limiter : {&limiter_, &call.model->limiter}) {
+      limiter->charge(call.usage);
+      limiter->open_call();
+    }
+    if (call.model->cache)
+      call.model->cache->store(prefixes_of(body), body.tokens.input, now_,
+                               now_ + std::min(call.first_token, call.duration));
+    committed_ += call.cost;
+    if (body.account.key != 0) accounts_[{body.account.key}] += call.cost;
+    out.emit(CallAdmitted{.caller = call.caller,
+                          .id = body.id,
+                          .model = options_of(call).name,
+                          .tokens = call.usage.tokens,
+                          .clock = now_,
+                          .terms = terms_of(call)});
+  }
+
+  /// The stated retry time includes what this refusal takes from the limits.
+  void refuse(const Call& call, CallResult reason, Outbox& out) {
+    for (RateLimiter* limiter : {&limiter_, call.model ? &call.model->limiter : nullptr}) {
+      if (!limiter) continue;
+      limiter->advance(now_);
+      limiter->charge_refusal();
+    }
+    const bool states_time = options_.retry_after && is_rate_limit(reason) && !call.failure;
+    const std::optional<LimitRefusal> next = states_time ? limit_refusal(call) : std::nullopt;
     const CallId id = call.body->id;
-    out.emit(CallRefused{
-        .caller = call.caller, .id = id, .model = call.body->model, .reason = std::string(name(refusal.reason))});
+    out.emit(
+        CallRefused{.caller = call.caller, .id = id, .model = call.body->model, .reason = std::string(name(reason))});
     out.send(call.caller,
-             share(ModelRefusal{.id = id,
-                                .reason = refusal.reason,
-                                .retry_after = options_.retry_after ? refusal.retry_after : std::nullopt}));
+             share(ModelRefusal{.id = id, .reason = reason, .retry_after = next ? next->retry_after : std::nullopt}));
   }
 
   void on_cancel(AgentId caller, CallId id, Outbox& out) {
-    const auto number = numbers_.find({caller, id});
-    if (number == numbers_.end()) return;
-    const auto at = calls_.find(number->second);
-    at->second.abandoned = true;
-    if (options_.abandoned == AbandonedCalls::billed || at->second.failure) return;
-    out.cancel_timer({.id = at->first});
-    close(at->second, CallResult::cancelled, false, out);
-    forget(at);
+    const std::uint64_t* number = numbers_.find({index(caller), id.session, id.number});
+    if (!number) return;
+    Call& call = *calls_.find({*number});
+    call.abandoned = true;
+    if (options_.abandoned == AbandonedCalls::billed || call.failure) return;
+    out.cancel_timer({.id = *number});
+    close(take(*number), CallResult::cancelled, false, out);
   }
 
-  void complete(Calls::iterator at, Outbox& out) {
-    const Call& call = at->second;
-    if (call.failure) {
-      refuse(call, {*call.failure}, out);
-    } else {
-      close(call, call.abandoned ? CallResult::cancelled : CallResult::replied, true, out);
-      if (!call.abandoned) reply(call, out);
-    }
-    forget(at);
+  void complete(const Call& call, Outbox& out) {
+    if (call.failure) return refuse(call, *call.failure, out);
+    close(call, call.abandoned ? CallResult::cancelled : CallResult::replied, true, out);
+    if (!call.abandoned) reply(call, out);
   }
 
   void reply(const Call& call, Outbox& out) const {
@@ -221,64 +229,68 @@ class ModelProvider final : public Protocol {
     const AnswerQuery question{subject.task, subject.kind, subject.sample, subject.inputs};
     ModelReply sent{.id = body.id, .task = subject.task};
     if (body.last_turn && subject.reviewed) {
-      ReviewGiven given = models_[call.model].answers.review(question, *subject.reviewed);
+      ReviewGiven given = call.model->answers.review(question, *subject.reviewed);
       sent.accepted = given.accepted;
       out.emit(std::move(given));
     } else if (body.last_turn) {
-      AnswerGiven given = models_[call.model].answers.answer(question);
+      AnswerGiven given = call.model->answers.answer(question);
       sent.answer = given.answer;
       out.emit(std::move(given));
     }
     if (const auto recorded = recorded_reply(body)) sent.text = options_.replies.rows->texts[*recorded];
+    if (body.terms) sent.usage = call.usage;
     out.send(call.caller, share(std::move(sent)));
   }
 
   /// A restart breaks the connections of the calls in progress.
   void fail_all_calls(Outbox& out) {
-    for (const auto& [number, call] : calls_) {
+    for (const auto& [number] : calls_.keys()) {
+      const Call call = take(number);
       if (call.failure) {
-        refuse(call, {CallResult::error}, out);
+        refuse(call, CallResult::error, out);
         continue;
       }
       close(call, CallResult::error, false, out);
       out.send(call.caller, share(ModelRefusal{.id = call.body->id, .reason = CallResult::error}));
     }
-    calls_.clear();
-    numbers_.clear();
   }
 
   void close(const Call& call, CallResult result, bool billed, Outbox& out) {
     const ModelCall& body = *call.body;
-    for (RateLimiter* limiter : {&limiter_, &models_[call.model].limiter}) limiter->close_call();
+    for (RateLimiter* limiter : {&limiter_, &call.model->limiter}) limiter->close_call();
     if (!billed) {
       committed_ -= call.cost;
-      if (body.account.key != 0) accounts_[body.account.key] -= call.cost;
+      if (body.account.key != 0) accounts_[{body.account.key}] -= call.cost;
     }
     out.emit(CallClosed{.caller = call.caller,
                         .id = body.id,
-                        .model = options_.models[call.model].name,
+                        .model = options_of(call).name,
                         .result = std::string(name(result)),
-                        .tokens = billed ? body.tokens : TokenUsage{},
-                        .cost = billed ? call.cost.picos : 0});
+                        .tokens = billed ? call.usage.tokens : TokenUsage{},
+                        .cost = billed ? call.cost.picos : 0,
+                        .terms = billed ? terms_of(call) : std::nullopt});
   }
 
-  void forget(Calls::iterator at) {
-    numbers_.erase({at->second.caller, at->second.body->id});
-    calls_.erase(at);
+  /// Removes a call that is in progress.
+  Call take(std::uint64_t number) {
+    Call call = std::move(*calls_.find({number}));
+    calls_.erase({number});
+    numbers_.erase({index(call.caller), call.body->id.session, call.body->id.number});
+    return call;
   }
 
   const Options options_;
   const Roster& roster_;
   RateLimiter limiter_;
-  std::vector<Model> models_;  ///< in the order of the options
+  std::vector<Model> models_;  ///< in the order of the options; calls point into it
   const std::uint64_t seed_;
   const Stream errors_;
   Time now_{};
   SeenCalls seen_;
-  Money committed_{};                        ///< billed, or reserved for calls in progress
-  std::map<std::uint64_t, Money> accounts_;  ///< the same for each account
-  Calls calls_;                              ///< in progress, by the number of their timers
-  std::map<std::pair<AgentId, CallId>, std::uint64_t> numbers_;
+  Money committed_{};                  ///< billed, or reserved for calls in progress
+  FlatMap<1, Money> accounts_;         ///< the same for each account
+  FlatMap<1, Call> calls_;             ///< in progress, by the number of their timers
+  FlatMap<3, std::uint64_t> numbers_;  ///< of those timers, by caller and CallId
   std::uint64_t numbered_ = 0;
 };
 
@@ -286,7 +298,7 @@ const bool registered = ProtocolCatalog::add<ModelProvider>(
     {.name = kModelProvider,
      .family = "models",
      .summary = "serves calls to language models, with latencies, rate limits, errors and prices",
-     .about = "A call takes `first_token` plus `per_token` for each output token, or the time of a sampled row of a "
+     .about = "A call takes `first_token` plus `per_token` for each output token, or a time that is fitted to a "
               "`recording`. The provider admits or refuses a call when it arrives, and charges its `limits` for the "
               "whole call at once. Prices and accuracies are inputs. Each agent of the group has its own limits and "
               "its own `spending_limit`. It is an ordinary agent, so every fault applies to it. No real service is "

@@ -4,54 +4,52 @@
 
 namespace conclave {
 
-RateLimiter::RateLimiter(const ModelLimits& limits)
-    : limits_(limits),
-      allowances_{{{CallResult::requests, limits.requests},
-                   {CallResult::input_tokens, limits.input_tokens},
-                   {CallResult::output_tokens, limits.output_tokens}}} {}
-
-std::uint64_t RateLimiter::amount(const Allowance& allowance, const TokenUsage& tokens) const {
-  if (allowance.reason == CallResult::requests) return 1;
-  return allowance.reason == CallResult::input_tokens ? limits_.counted_input(tokens) : tokens.output;
+RateLimiter::RateLimiter(const ModelLimits& limits) : limits_(limits) {
+  for (std::size_t i = 0; i < allowed_.size(); i++) allowed_[i] = limits.rates()[i].value_or(0);
 }
 
-bool RateLimiter::never_admits(const TokenUsage& tokens) const {
-  return std::ranges::any_of(allowances_, [&](const Allowance& allowance) {
-    return allowance.limit && amount(allowance, tokens) > *allowance.limit;
-  });
+bool RateLimiter::never_admits(const CallUsage& usage) const {
+  const PerRateLimit<std::uint64_t> amounts = limits_.amounts(usage);
+  for (std::size_t i = 0; i < allowed_.size(); i++)
+    if (allowed_[i] > 0 && amounts[i] > allowed_[i]) return true;
+  return false;
 }
 
 void RateLimiter::advance(Time now) {
-  const bool new_window = now.time_since_epoch() / limits_.per != now_.time_since_epoch() / limits_.per;
-  const auto elapsed = static_cast<std::uint64_t>((now - now_).count());
-  now_ = now;
-  for (Allowance& allowance : allowances_) {
-    if (!allowance.limit) continue;
-    if (limits_.window == LimitWindow::bucket)
-      allowance.used -= std::min(allowance.used, Wide{elapsed} * *allowance.limit);
-    else if (new_window)
-      allowance.used = 0;
+  if (limits_.window == LimitWindow::bucket) {
+    const auto elapsed = static_cast<std::uint64_t>((now - now_).count());
+    for (std::size_t i = 0; i < allowed_.size(); i++) used_[i] -= std::min(used_[i], Wide{elapsed} * allowed_[i]);
+  } else if (now.time_since_epoch() / limits_.per != now_.time_since_epoch() / limits_.per) {
+    used_ = {};
   }
+  now_ = now;
 }
 
-std::optional<LimitRefusal> RateLimiter::refusal(const TokenUsage& tokens) const {
+std::optional<LimitRefusal> RateLimiter::refusal(const CallUsage& usage) const {
+  const PerRateLimit<std::uint64_t> amounts = limits_.amounts(usage);
   std::optional<LimitRefusal> longest;
-  for (const Allowance& allowance : allowances_) {
-    if (!allowance.limit) continue;
-    const Wide wanted = allowance.used + scaled(amount(allowance, tokens)), capacity = scaled(*allowance.limit);
+  for (std::size_t i = 0; i < allowed_.size(); i++) {
+    if (allowed_[i] == 0) continue;
+    const Wide wanted = used_[i] + scaled(amounts[i]), capacity = scaled(allowed_[i]);
     if (wanted <= capacity) continue;
     const Duration wait = limits_.window == LimitWindow::bucket
-                              ? Duration(static_cast<std::int64_t>((wanted - capacity - 1) / *allowance.limit + 1))
+                              ? Duration(static_cast<std::int64_t>((wanted - capacity - 1) / allowed_[i] + 1))
                               : limits_.per - now_.time_since_epoch() % limits_.per;
-    if (!longest || wait > longest->retry_after) longest = {allowance.reason, wait};
+    if (!longest || wait > longest->retry_after) longest = {kRateLimits[i], wait};
   }
   if (!longest && limits_.concurrency && in_progress_ >= *limits_.concurrency) longest = {CallResult::concurrency};
   return longest;
 }
 
-void RateLimiter::charge(const TokenUsage& tokens) {
-  for (Allowance& allowance : allowances_)
-    if (allowance.limit) allowance.used += scaled(amount(allowance, tokens));
+void RateLimiter::charge(const CallUsage& usage) {
+  const PerRateLimit<std::uint64_t> amounts = limits_.amounts(usage);
+  for (std::size_t i = 0; i < allowed_.size(); i++)
+    if (allowed_[i] > 0) used_[i] += scaled(amounts[i]);
+}
+
+void RateLimiter::charge_refusal() {
+  static_assert(kRateLimits[0] == CallResult::requests);
+  if (limits_.count_refused) used_[0] = std::min(used_[0] + scaled(1), scaled(allowed_[0]));
 }
 
 }  // namespace conclave

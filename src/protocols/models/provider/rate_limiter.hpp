@@ -1,7 +1,6 @@
 // The rate and concurrency limits of a provider or a model, in exact integer arithmetic.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <optional>
 
@@ -20,30 +19,26 @@ class RateLimiter {
   explicit RateLimiter(const ModelLimits& limits);
 
   /// True if the call exceeds the allowance of a whole period.
-  bool never_admits(const TokenUsage& tokens) const;
+  bool never_admits(const CallUsage& usage) const;
   /// Refills the allowances. `now` must not decrease.
   void advance(Time now);
   /// Nothing if the call can be admitted now. The reason is the rate limit with the longest wait.
-  std::optional<LimitRefusal> refusal(const TokenUsage& tokens) const;
+  std::optional<LimitRefusal> refusal(const CallUsage& usage) const;
   /// Charges the whole call, output included. Requires that there is no refusal.
-  void charge(const TokenUsage& tokens);
+  void charge(const CallUsage& usage);
+  /// With `count_refused`, takes a request or what is left of one.
+  void charge_refusal();
   void open_call() { in_progress_++; }
   void close_call() { in_progress_--; }
 
  private:
   __extension__ using Wide = unsigned __int128;
   /// A unit counts as the period in nanoseconds, so that a bucket gains `limit` per nanosecond.
-  struct Allowance {
-    CallResult reason;
-    std::optional<std::uint64_t> limit;
-    Wide used = 0;
-  };
-
-  std::uint64_t amount(const Allowance& allowance, const TokenUsage& tokens) const;
   Wide scaled(std::uint64_t units) const { return Wide{units} * static_cast<std::uint64_t>(limits_.per.count()); }
 
   ModelLimits limits_;
-  std::array<Allowance, 3> allowances_;
+  PerRateLimit<std::uint64_t> allowed_{};  ///< per period; 0 without a limit
+  PerRateLimit<Wide> used_{};              ///< scaled
   Time now_{};
   std::uint64_t in_progress_ = 0;
 };

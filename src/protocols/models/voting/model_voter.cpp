@@ -76,10 +76,13 @@ class ModelVoter final : public Protocol {
     const std::uint64_t key = ++conversations_;
     asked_.emplace(key, Asked{requester, request});
     keys_.emplace(PollName{requester, request.poll}, key);
-    caller_.begin(
-        view, key,
-        {.plan = with_tokens(plan_, request.tokens), .task = request.task, .sample = request.sample, .purpose = "vote"},
-        out);
+    caller_.begin(view, key,
+                  {.plan = with_tokens(plan_, request.tokens),
+                   .task = request.task,
+                   .sample = request.sample,
+                   .purpose = "vote",
+                   .part_of = {.owner = requester}},
+                  out);
   }
 
   void on_cancel(const View& view, const PollName& name, Outbox& out) {

@@ -99,7 +99,7 @@ void RequesterOptions::check(const Deployment& deployment, const Value& written,
 
 void RequesterOptions::derive(const Deployment& deployment, Derivation& derivation) {
   constexpr std::uint64_t kConversations = 10;
-  if (!voters) return derive_workload_calls(caller, calls, deployment, derivation);
+  if (!voters) return derive_workload_calls(deployment, derivation);
   Duration longest{};
   for (const std::string& name : voters->names)
     if (const std::optional<VoterOptions> voter = voter_options(deployment, name))

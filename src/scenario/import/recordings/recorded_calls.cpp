@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/duration_fit.hpp"
 #include "core/utf8.hpp"
 #include "scenario/import/recordings/call_selection.hpp"
 
@@ -23,7 +24,20 @@ RecordedCall timed_call(const CallSelection& selection, const MeasuredCall& call
   return {.first_token = call.first_token.value_or(std::min(assumed, *call.duration)), .duration = *call.duration};
 }
 
-void note_lacking_times(const std::vector<MeasuredCall>& calls, const CallRecording& option,
+/// The times to the first token count only if all calls have their own.
+void fit_durations(const std::vector<MeasuredCall>& calls, RecordedCalls& rows) {
+  rows.has_first_tokens = std::ranges::all_of(calls, [](const MeasuredCall& call) {
+    return call.status != RecordedCall::Status::answered || call.first_token;
+  });
+  std::vector<DurationFit::Point> points;
+  for (const RecordedCall& row : rows.calls)
+    if (row.tokens.output > 0)
+      points.push_back({row.tokens.output, rows.has_first_tokens ? row.first_token : Duration(), row.duration});
+  if (std::optional<DurationFit> fit = DurationFit::of(std::move(points)))
+    rows.fit = std::make_shared<const DurationFit>(std::move(*fit));
+}
+
+void note_lacking_times(const std::vector<MeasuredCall>& calls, const CallRecording& option, const DurationFit* fit,
                         std::vector<std::string>& notes) {
   std::size_t answered = 0, without_output = 0, without_first_token = 0;
   for (const MeasuredCall& call : calls) {
@@ -38,10 +52,16 @@ void note_lacking_times(const std::vector<MeasuredCall>& calls, const CallRecord
   if (without_output > 0)
     notes.push_back(fmt::format("{} of {} calls lack output tokens, so their durations do not follow a call's length",
                                 without_output, answered));
-  if (!option.first_token && without_first_token > 0 && without_output < answered)
+  if (fit && without_first_token > 0)
+    notes.push_back(fmt::format(
+        "{} of {} calls lack the time to the first token; the durations are fitted as {:.3f} s + {:.2f} ms per output "
+        "token{}",
+        without_first_token, answered, fit->intercept_ns() / 1e9, fit->slope_ns() / 1e6,
+        option.first_token ? ", which `first_token` does not change" : ""));
+  if (!fit && !option.first_token && without_first_token > 0 && without_output < answered)
     notes.push_back(
-        fmt::format("{} of {} calls lack the time to the first token, so their whole duration grows with the output "
-                    "tokens; set `first_token`, or `scale: false`",
+        fmt::format("{} of {} calls lack the time to the first token, and a fit finds none, so their whole duration "
+                    "grows with the output tokens; set `first_token`, or `scale: false`",
                     without_first_token, answered));
 }
 
@@ -60,7 +80,8 @@ RecordedCalls timings_of(CallSelection& selection, const CallRecording& option, 
     RecordedCall& row = rows.calls.emplace_back(timed_call(selection, call, option.first_token.value_or(Duration{})));
     row.tokens = rows.has_tokens ? selection.tokens(call) : RecordedTokens{.output = call.output.value_or(0)};
   }
-  note_lacking_times(selection.calls(), option, notes);
+  if (option.scale) fit_durations(selection.calls(), rows);
+  note_lacking_times(selection.calls(), option, rows.fit.get(), notes);
   return rows;
 }
 

@@ -1,0 +1,43 @@
+// The duration of a model call as a function of its output tokens, fitted to a recording.
+//
+//   duration = intercept + slope n + spread(n) z        spread(n) = sqrt(pivot^2 + n^2)
+//
+// n is the number of output tokens. The pivot says whether the noise belongs to each token (0), to the call (infinite),
+// or to both. z has no assumed distribution: it is the standardised residual of a recorded call, so the tail is the
+// recorded one.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "core/time.hpp"
+
+namespace conclave {
+
+class DurationFit {
+ public:
+  struct Point {
+    std::uint32_t output_tokens;  ///< above 0
+    Duration fixed;               ///< the part of the duration that is known not to depend on the output
+    Duration duration;
+  };
+
+  /// Nothing if the points do not determine the slope, or if their times per token fit as well as a line does.
+  static std::optional<DurationFit> of(std::vector<Point> points);
+
+  /// Both are of the time after `fixed`.
+  double intercept_ns() const { return intercept_ns_; }
+  double slope_ns() const { return slope_ns_; }
+  /// The duration of a call with the luck of `sampled`. If the noise has both parts, its shape depends on the length,
+  /// so the random word replaces `sampled` with a point of a similar length.
+  Duration duration(Point sampled, std::uint64_t output_tokens, std::uint64_t word) const;
+
+ private:
+  double intercept_ns_ = 0;
+  double slope_ns_ = 0;
+  double pivot_ = 0;
+  std::vector<Point> by_length_;  ///< empty unless the noise has both parts
+};
+
+}  // namespace conclave

@@ -1,0 +1,33 @@
+// What a run reports of its tasks: their ends, their latency, and the cost of each.
+#pragma once
+
+#include <cstdint>
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <vector>
+
+#include "observe/models/conversation_work.hpp"
+#include "outcomes/models/call_totals.hpp"
+
+namespace conclave {
+
+struct ModelTaskTotals {
+  explicit ModelTaskTotals(const TaskLog& tasks);
+
+  /// `all` is the cost of all calls. Costs are null unless `priced`.
+  nlohmann::ordered_json value(const TotalCost& all, bool priced) const;
+
+  std::uint64_t begun = 0;
+  std::uint64_t completed = 0;
+  std::uint64_t failed = 0;
+  DurationSummary latency;  ///< of the completed tasks
+  TotalCost cost;           ///< of all tasks
+  // Of the tasks that have ended.
+  TotalCost ended_cost;
+  Money cost_min, cost_p50, cost_p90, cost_p95, cost_p99, cost_max;
+};
+
+/// Why tasks in the work ledger are undone, apart from their conversations.
+std::vector<std::string> model_task_causes(const ConversationWork& work, Time end);
+
+}  // namespace conclave
