@@ -3,7 +3,7 @@
 import collections
 import math
 
-from model_support import client, model, outcome, provider, scenario
+from model_support import PRICES, client, model, outcome, provider, scenario, seeds
 
 Row = collections.namedtuple("Row", "quantity predicted simulated tolerance")
 STANDARD_ERRORS = 4
@@ -57,6 +57,42 @@ def retried_errors(calls=5000):
                STANDARD_ERRORS * math.sqrt(predicted * (1 - predicted) / calls))
 
 
+def total_tokens():
+    """The bucket holds 30,000 of the 600,000 tokens, and gains 500 per second. The last call then takes 1 s."""
+    result = outcome(scenario(provider(limits={"tokens": 30_000}, retry_after=True),
+                              client(300, outstanding=4, caller={"retries": 1000}, calls={"output_tokens": 1000})))
+    return Row("seconds until the last of 300 calls of 2,000 tokens is admitted, 30,000 tokens per minute",
+               (600_000 - 30_000) // 500, round(result["tasks"]["latency_ns"]["max"] / 1e9 - 1, 3), 0)
+
+
+def cached_conversation(minutes, written, read):
+    """The three turns have 10,000, 11,000 and 12,000 input tokens."""
+    calls = {"turns": 3, "input_tokens": 10_000, "growth": 1000, "output_tokens": 100, "cache_context": True,
+             "tool_time": f"{minutes}min"}
+    result = outcome(scenario(provider(model(prices={**PRICES, "cache_write": 3.75}, cache={})), client(calls=calls)))
+    return Row(f"cost of three turns, {minutes} min apart, with a cache of 5 min", (written * 3.75 + read * 0.3 + 300 * 15) / 1e6,
+               result["tasks"]["cost"]["max"], 0)
+
+
+def cascade(tasks=4000):
+    small, review, large = (1000 * 0.5 + 200 * 2) / 1e6, (500 * 0.5 + 20 * 2) / 1e6, (1000 * 3 + 200 * 15) / 1e6
+    rejected = 0.7 * 0.05 + 0.3 * 0.9
+    cheap = model("small", prices={"input": 0.5, "output": 2}, accuracy="70%", false_rejection="5%", false_acceptance="10%")
+    user = client(tasks, "1s", escalate_to=[{"model": "large"}], review={"calls": {"input_tokens": 300, "output_tokens": 20}})
+    return Row("mean cost of a task in a cascade whose reviewer rejects 30.5%", small + review + rejected * large,
+               outcome(scenario(provider(cheap, model()), user))["tasks"]["cost"]["mean"],
+               STANDARD_ERRORS * large * math.sqrt(rejected * (1 - rejected) / tasks))
+
+
+def interval_coverage(runs=200, accuracy=0.7):
+    groups = [client(25, "1s", name=f"team{number}") for number in range(6)]
+    intervals = seeds(scenario(provider(model(accuracy=f"{accuracy:.0%}")), *groups),
+                      {end: f"outcome.models.answers.accuracy_{end}" for end in ("low", "high")}, runs)
+    return Row(f"share of {runs} seeds whose 95% interval holds the accuracy, six groups with the same 25 tasks", 0.95,
+               sum(each["low"] <= accuracy <= each["high"] for each in intervals) / runs,
+               STANDARD_ERRORS * math.sqrt(0.95 * 0.05 / runs))
+
+
 def rows():
     yield simultaneous_calls()
     yield growing_context()
@@ -65,10 +101,15 @@ def rows():
     yield from map(erlang_loss, ("exponential", "fixed"))
     yield single_session()
     yield retried_errors()
+    yield total_tokens()
+    yield cached_conversation(1, written=12_000, read=21_000)
+    yield cached_conversation(6, written=33_000, read=0)
+    yield cascade()
+    yield interval_coverage()
 
 
 if __name__ == "__main__":
     print("| quantity | predicted | simulated | tolerance |\n|---|---:|---:|---:|")
     for row in rows():
-        form = ".3g" if row.tolerance else ","
+        form = ".3g" if row.tolerance else ",g"
         print(f"| {row.quantity} | {row.predicted:{form}} | {row.simulated:{form}} | {row.tolerance:.2g} |")

@@ -6,6 +6,7 @@ from model_support import client, model, provider, scenario
 
 LAWS = ("exponential", "pareto", "normal")
 RATES = {"requests": 3, "input_tokens": 2500, "per": "2s"}
+TOKENS = {"requests": 3, "tokens": 3000, "per": "2s"}
 
 
 def served(own=None, caller=None, calls=None, **options):
@@ -13,6 +14,12 @@ def served(own=None, caller=None, calls=None, **options):
     caller = {"model": "large", "fallbacks": [{}], **(caller or {})}
     return scenario(provider(model("other"), model(**(own or {})), **options), provider(name="other"),
                     client(6, "100ms", caller=caller, calls={"turns": 2, "cached_tokens": 500, **(calls or {})}), stop_at="1min")
+
+
+def cascade():
+    options = {"escalate_to": [{"model": "large"}], "review": {"calls": {"input_tokens": 10, "output_tokens": 5}}}
+    return scenario(provider(model("other", accuracy="0%"), model()), provider(model("other"), model(), name="other"),
+                    client(2, **options), stop_at="1min")
 
 
 def judged(**own):
@@ -24,16 +31,24 @@ def judged(**own):
 SCENARIOS = {
     "model_provider": [
         served(), served(limits=RATES), served({"limits": RATES}), served(caller={"timeout": "500ms"}), judged(),
-        *(served({key: {"mean": "20ms", "distribution": law} for key in ("first_token", "per_token")}) for law in LAWS)],
+        *(served({key: {"mean": "20ms", "distribution": law} for key in ("first_token", "per_token")}) for law in LAWS),
+        served({"cache": {}}, calls={"cache_context": True}),
+        served(limits=TOKENS, calls={"max_tokens": 2000}), served({"limits": TOKENS}, calls={"max_tokens": 2000})],
+    "server_errors": [{**served(), "faults": [{"behaviour": "server_errors", "agents": "provider", "from": "20ms"}]}],
     "model_client": [
         served(), served(limits=RATES, retry_after=True), served({"errors": "100%"}), served({"accuracy": {"other": "0%"}}),
         *(served(calls={key: {"mean": 600, "distribution": law} for key in ("input_tokens", "output_tokens", "growth")})
-          for law in LAWS)],
+          for law in LAWS),
+        *(served(calls={"turns": {"mean": 4, "distribution": law}, "tool_time": {"mean": "1s", "distribution": law}})
+          for law in LAWS),
+        served(count=2), served(caller={"pace": {"requests": 100}}), served({"errors": "100%"}, {"cooldown": "1s"}), cascade()],
 }
 VALUES = {
     "model_provider.spending_limit": [0.01], "model_client.caller.budget": [0.01], "model_client.calls.budget": [0.01],
     "model_client.caller.fallbacks.model": ["large"], "model_provider.models.accuracy": ["0%"],
     "model_provider.models.false_acceptance": ["100%"], "model_provider.models.false_rejection": ["100%"],
+    "model_provider.models.cache.min_tokens": [1100],
+    "model_client.escalate_to.model": ["other"], "model_client.review.model": ["large"],
 }
 NOT_SHOWN = {"model_provider.models.name": "callers refer to it, so it cannot change alone"}
 COLUMNS = [f"columns.{name}" for name in ("duration", "first_token", "input_tokens", "cached_tokens", "output_tokens", "model",

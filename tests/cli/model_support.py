@@ -1,5 +1,6 @@
 """Builds and runs scenarios with model providers and clients. Their network adds about a microsecond to a call."""
 
+import csv
 import json
 import pathlib
 import subprocess
@@ -51,6 +52,22 @@ def simulate(document, *arguments, records=()):
             report["events"] = [{**event["record"], "t": event["t"] / 1e9, "agent": event["agent"]} for event in emitted
                                 if event["record"]["name"] in records]
     return report
+
+
+def seeds(document, metrics, count):
+    """The values of the metrics in the runs of a sweep with that many seeds."""
+    with tempfile.TemporaryDirectory() as folder:
+        pathlib.Path(folder, "scenario.yaml").write_text(json.dumps(document), encoding="utf-8")
+        sweep = {"scenario": "scenario.yaml", "repetitions": count, "metrics": metrics}
+        pathlib.Path(folder, "sweep.yaml").write_text(json.dumps(sweep), encoding="utf-8")
+        for command in (["run", "--jobs", "1"], ["export"]):
+            finished = subprocess.run([PROGRAM, "sweep", *command, "sweep.yaml"], cwd=folder, capture_output=True, text=True,
+                                      timeout=TIME_LIMIT_S)
+            assert finished.returncode == 0, finished.stderr
+    runs = {}
+    for row in csv.DictReader(finished.stdout.splitlines()):
+        runs.setdefault(row["seed"], {})[row["metric"]] = float(row["value"])
+    return list(runs.values())
 
 
 def failed_checks(report):

@@ -362,6 +362,7 @@ OF_COMPONENT = {
     "maelstrom_kv": [store()],
     "model_provider": [*models.SCENARIOS["model_provider"], *(models.with_accuracy(CALLING[0], each) for each in ("0%", "100%"))],
     "model_client": models.SCENARIOS["model_client"],
+    "server_errors": models.SCENARIOS["server_errors"],
     "model_progress": models.SCENARIOS["model_client"],
     "maelstrom": [programs("echo")],
     "operations": [store(LOSS, timeout="20ms")],
@@ -503,7 +504,7 @@ VALUES = {
 
 # Sections that several components embed: the one in which all their options are changed, and the option that stands for the
 # section in the others.
-EMBEDDED = {"calls": ("model_client", "turns"), "caller": ("model_client", "model")}
+EMBEDDED = {"calls": ("model_client", "max_tokens"), "caller": ("model_client", "model")}
 
 # Options for which no scenario here shows an effect, with the reason.
 NOT_SHOWN = {

@@ -20,6 +20,14 @@ class Bidders(CliTest):
     def outcome(self, *settings, **options):
         return self.run_json(AUCTION, "--no-trace", *sets(*settings), **options)["outcome"]
 
+    def test_a_task_keeps_its_tools_and_max_tokens_and_has_its_own_cost(self):
+        calls = "{ turns: 2, input_tokens: 2000, output_tokens: 300, max_tokens: 100, tool_time: 1h }"
+        models = self.outcome(f"{BUYER}.tasks=[{{ reserve: 1, calls: {calls} }}]", "agents.buyer.workload.requests=1",
+                              "stop_at=3h")["models"]
+        tasks = models["tasks"]
+        self.assertEqual((200, 1, 0), (models["tokens"]["output"], tasks["completed"], tasks["unattributed_cost"]))
+        self.assertGreater(tasks["latency_ns"]["min"], 3600e9)
+
     def winners(self, outcome):
         return {(task["name"], task["winner"]) for auction in outcome["auction"]["auctions"] for task in auction["tasks"]}
 

@@ -172,6 +172,29 @@ class Budgets(ModelJobsTest):
         graph = [{"calls": {**CALLS, "turns": 3, "growth": 0}}, {"calls": CALLS}]
         self.assertEqual(1, answers(self.report(scenario({"graph": graph, "budget": 0.008})))["correct"])
 
+    def with_backup(self, job, caller, **rest):
+        document = scenario(job, member={**QUIET, "caller": caller}, **rest)
+        document["agents"].append({**document["agents"][-1], "group": "backup"})
+        return document
+
+    def test_other_providers_take_no_share_of_it(self):
+        for caller in ({}, {"fallbacks": [{"provider": "backup"}]}):
+            models = self.report(self.with_backup({"tasks": 4, "calls": CALLS, "budget": 0.008}, caller))["outcome"]["models"]
+            self.assertEqual((1, 0.008, 0), (models["tasks"]["completed"], models["tasks"]["cost"]["max"],
+                                             models["calls"]["fallbacks"]))
+
+    def test_several_providers_spend_it_together_and_no_more(self):
+        failing = fault("server_errors", "provider", probability="50%")
+        chaos = [{"link": "loss", "senders": "owner", "probability": "40%", "from": "100ms"},
+                 {"link": "duplicate", "probability": "50%", "within": "2s"},
+                 fault("crash_recover", "owner", at="1s", until="4s")]
+        caller = {"retries": 0, "fallbacks": [{"provider": "backup"}]}
+        for tasks, completed, faults in ((10, 1, [failing]), (12, 0, [failing]), (12, 0, [failing, *chaos])):
+            document = self.with_backup({"tasks": tasks, "calls": CALLS, "budget": 0.02}, caller, faults=faults)
+            models = self.report(document)["outcome"]["models"]
+            self.assertEqual((0.02, completed), (models["cost"], models["tasks"]["completed"]))
+            self.assertTrue(all(each["cost"] > 0 for each in models["providers"].values()))
+
     def test_it_holds_if_tasks_run_twice(self):
         job = {"tasks": 8, "calls": {**CALLS, "turns": 3, "growth": 0}, "budget": 0.048}
         cut = {"link": "partition", "agents": "member[0]", "from": "2s", "until": "6s"}

@@ -195,6 +195,14 @@ class Formats(RecordingTest):
         self.assertEqual({(1250 * MS, 10, 0, 100)}, self.served("duration_s\n1.25\n", client))
         self.assert_noted("1 of 1 calls lack output tokens")
 
+    def test_the_noise_of_a_short_reply_does_not_grow_with_the_output(self):
+        rows = [(start + 20 * tokens, tokens) for start in (300, 400, 600, 1100) for tokens in (6, 8, 40, 300)]
+        table = "duration_ms,output_tokens\n" + "".join(f"{duration},{tokens}\n" for duration, tokens in rows)
+        for options in ({}, {"first_token": "600ms"}):
+            served = self.served(table, {"calls": {"input_tokens": 10, "output_tokens": 500}}, **options)
+            self.assertEqual({10_300, 10_400, 10_600, 11_100}, {round(call[0] / MS) for call in served})
+            self.assert_noted("fitted as 0.600 s + 20.00 ms per output token")
+
     def test_refusals_and_errors_are_counted_or_replayed(self):
         nothing = {"ttft_s": 0, "end_to_end_latency_s": 0, "number_output_tokens": 1}
         responses = json.dumps([llmperf(CALLS[0]), *[llmperf(CALLS[0], error_code=code, **nothing) for code in (429, 429, -1)]])
