@@ -90,7 +90,7 @@ class Mechanics {
   void execute_timers(Agent& agent, Time done, std::span<const Effect> effects);
   static Duration bounded(Duration wait) { return std::clamp(wait, Duration::zero(), kLongestDuration); }
   void leave_behind(Agent& agent, Time died);
-  void fetch_destinations() const;
+  void fetch_destinations(const Agent& agent) const;
   void send(Agent& from, Time done, const Send& send);
   void launch_and_record(Agent& from, const Departure& departure, std::uint64_t payload);
   void encode(const Record& body);
@@ -526,7 +526,7 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
   if (done > simulation_.stop_at) return;  // nobody will see it
   last_event_ = std::max(last_event_, done);
   encoded_ = nullptr;
-  fetch_destinations();
+  fetch_destinations(agent);
   // A timer that waits for the link is set after all sends of the step. Later timer effects keep their order with it.
   const Effect* postponed = nullptr;
   for (const Effect& effect : out_.effects()) {
@@ -583,13 +583,15 @@ void Mechanics<Derived>::leave_behind(Agent& agent, Time died) {
     if (const auto* said = std::get_if<Emit>(&effect)) stream_.emitted(agent.log, agent.id, last, said->event);
 }
 
-/// Who sends to many, each for itself, looks all over the table of destinations.
+/// Who sends to many, each for itself, looks all over the table of destinations. Timers are as scattered.
+/// GCC 12 drops the call unless it is inlined.
 template <class Derived>
-[[gnu::always_inline]] inline void Mechanics<Derived>::fetch_destinations() const {  // GCC 12 drops a call otherwise
+[[gnu::always_inline]] inline void Mechanics<Derived>::fetch_destinations(const Agent& agent) const {
   if (out_.effects().size() == 1) return;
   for (const Effect& effect : out_.effects()) {
     const Send* send = std::get_if<Send>(&effect);
     if (send && send->to.is_one()) __builtin_prefetch(simulation_.destinations.data() + index(send->to.only()));
+    if (const auto* timer = std::get_if<SetTimer>(&effect)) agent.timers.fetch_ahead(timer->key);
   }
 }
 

@@ -13,7 +13,7 @@ namespace conclave {
 FaultTimeline::FaultTimeline(const RunFacts& facts)
     : roster_(&facts.roster), shared_(facts.faults ? &facts.faults->timeline() : nullptr) {}
 
-bool FaultTimeline::observe(const Event& event) {
+bool FaultTimeline::record(const Event& event) {
   using Cause = Downtime::Cause;
   const FaultEffect effect = fault_effect(event);
   if (effect == FaultEffect::none) return false;

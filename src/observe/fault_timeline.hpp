@@ -45,7 +45,10 @@ class FaultTimeline {
   explicit FaultTimeline(const Roster& roster) : roster_(&roster) {}
 
   /// Returns true if the event is a host going down or up, or an injected fault. Other events are ignored.
-  bool observe(const Event& event);
+  bool observe(const Event& event) {
+    if (event.kind == EventKind::emitted && !event.record->as<FaultInjected>()) return false;  // nearly all
+    return record(event);
+  }
 
   bool down(AgentId id, Time at) const { return was_down(id, {at, at + Duration{1}}); }
   /// Truthful and not down: liveness properties apply.
@@ -68,6 +71,7 @@ class FaultTimeline {
   static bool loses_state(const Event& event);
 
  private:
+  bool record(const Event& event);
   void begin_pause(const Event& event);
   void note_impairment(const Event& event);
   void end(AgentId id, Downtime::Cause cause, Time at, FaultEffect restart);

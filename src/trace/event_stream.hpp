@@ -37,7 +37,7 @@ class EventStream {
   void subscribe(Observer& observer);
 
   /// From now on observers are told on that thread, which must outlive the last call of settle().
-  void tell_on(TellerThread& thread) { thread_ = &thread; }
+  void tell_on(TellerThread& thread) { thread_ = &thread, batch_ = kWaitingMax; }
   Teller& teller() { return teller_; }
 
   // One function per kind of event. An agent's events are numbered in the order in which they come. Their times may lie
@@ -124,7 +124,7 @@ class EventStream {
   void collect();
 
   /// True when enough events wait that settle() is worth a call.
-  bool crowded() const { return waiting_.size() >= kWaitingMax; }
+  bool crowded() const { return waiting_.size() >= batch_; }
   /// Hands all events before `time` to the observers, in canonical order. Requires that no event before `time` will
   /// follow.
   void settle(Time time);
@@ -136,9 +136,10 @@ class EventStream {
   static Hash128 decisions_fingerprint(const std::vector<const EventLog*>& logs);
 
  private:
-  /// Events kept back at most before settle() is asked for: enough to amortise sorting, few enough to stay in the
-  /// cache.
+  /// New events before settle() is asked for, if they go to another thread: enough to amortise the handover.
   static constexpr std::size_t kWaitingMax = 4096;
+  /// The same on one thread: enough to amortise sorting, few enough that their records are still in the cache.
+  inline static const std::size_t kWaitingInCache = std::getenv("BATCH") ? static_cast<std::size_t>(std::atoi(std::getenv("BATCH"))) : 128;  // TEMPORARY
 
   static Hash128 extended(Hash128 state, EventKind kind, Time time, AgentId peer, std::uint64_t message,
                           std::uint64_t amount) {
@@ -186,6 +187,7 @@ class EventStream {
   Encoding encoding_;         ///< of the record that was emitted last
   std::array<Said, 8> said_;  ///< the last ones, by kind: who hears one thing often says one thing, in one record
   PackedEvents waiting_;
+  std::size_t batch_ = kWaitingInCache;
   Teller teller_;
   TellerThread* thread_ = nullptr;
   std::vector<std::unique_ptr<EventStream>> others_;

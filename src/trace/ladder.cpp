@@ -41,9 +41,16 @@ std::string Ladder::json() const {
   return fmt::format(R"({{"stride":{},"events":{},"rungs":[{}]}})", stride, events, out);
 }
 
+std::uint64_t LadderBuilder::content_of(const Record& record) {
+  const RecordType& kind = *record.type;
+  encoding_.bytes.assign(reinterpret_cast<const char*>(&kind.tag), sizeof kind.tag);
+  kind.encode(record, encoding_);
+  return hash64(encoding_.bytes);
+}
+
 void LadderBuilder::observe(const Event& event) {
   const std::uint64_t who = std::uint64_t{index(event.agent)} << 32 | index(event.peer);
-  const std::uint64_t content = event.record ? hash64(event.record->encode().bytes) : 0;
+  const std::uint64_t content = event.record ? content_of(*event.record) : 0;
   chain_ = chain(chain_, static_cast<std::uint64_t>(nanoseconds(event.time)), who,
                  event.message << 8 | static_cast<std::uint64_t>(event.kind), event.amount ^ content);
   ladder_.events++;

@@ -34,6 +34,10 @@ class LadderBuilder : public Observer {
   static constexpr std::size_t kRungsMax = 1024;
 
  private:
+  /// The hash of Record::encode().
+  std::uint64_t content_of(const Record& record);
+
+  Encoding encoding_;  ///< scratch, kept for its capacity
   Ladder ladder_;
   Hash128 chain_;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <span>
 #include <tuple>
 #include <utility>
 
@@ -39,9 +40,13 @@ void OrderedEvents::take(PackedEvents& events, PackedEvents& later, Time until) 
 
 void OrderedEvents::sort() {
   if (std::exchange(sorted_, true)) return;
-  sort_places();
+  // The exact executor gives them in order, unless steps take time.
+  if (!std::is_sorted(places_.begin(), places_.end())) sort_places();
   order_equals();
-  events_.arrange(places_.size(), [this](std::size_t rank) { return position(places_[rank]); });
+  std::size_t in_place = 0;
+  while (in_place < places_.size() && position(places_[in_place]) == in_place) in_place++;
+  if (in_place < places_.size())
+    events_.arrange(places_.size(), [this](std::size_t rank) { return position(places_[rank]); });
   prefetches_ = events_.has_many_records();
 }
 
@@ -50,14 +55,18 @@ void OrderedEvents::sort() {
 void OrderedEvents::sort_places() {
   constexpr int kDigitBitsMost = 11;
   static thread_local Room<std::uint64_t> sorted;  // room that is used again
-  const int digits = (bits_ + kDigitBitsMost - 1) / kDigitBitsMost;
+  // A digit has about as many values as there are places, so that counting costs no more than moving.
+  const int widest = std::clamp(static_cast<int>(std::bit_width(places_.size())), 1, kDigitBitsMost);
+  const int digits = (bits_ + widest - 1) / widest;
   if (digits == 0) return;
   const int digit_bits = (bits_ + digits - 1) / digits;
   const std::uint64_t mask = (std::uint64_t{1} << digit_bits) - 1;
   sorted.resize(places_.size());
   for (int digit = 0; digit < digits; digit++) {
     const int shift = 32 + digit * digit_bits;
-    std::array<std::uint32_t, std::size_t{1} << kDigitBitsMost> ends{};
+    std::array<std::uint32_t, std::size_t{1} << kDigitBitsMost> room;
+    const std::span ends(room.data(), mask + 1);
+    std::fill(ends.begin(), ends.end(), 0);
     for (const std::uint64_t place : places_) ends[place >> shift & mask]++;
     std::uint32_t sum = 0;
     for (std::uint32_t& end : ends) sum += std::exchange(end, sum);

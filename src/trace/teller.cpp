@@ -13,6 +13,7 @@ void Teller::subscribe(Observer& observer) {
 void Teller::tell(PackedEvents& events, Time until) {
   take(events, until, here_);
   tell(here_);
+  here_.clear();
 }
 
 void Teller::take(PackedEvents& events, Time until, OrderedEvents& taken) {
@@ -28,7 +29,6 @@ void Teller::tell(OrderedEvents& events) const {
     const Event& event = events.at(i, shortened);
     for (Observer* observer : interested_[static_cast<std::size_t>(event.kind)]) observer->observe(event);
   }
-  events.clear();
 }
 
 TellerThread::~TellerThread() {

@@ -22,9 +22,13 @@ class Teller {
   /// nothing told before came later.
   void tell(PackedEvents& events, Time until);
 
-  // The same in two steps. The second may be on another thread, in the order of the first ones.
+  // The same in two steps. The second may be on another thread, in the order of the first ones. The first frees what
+  // `taken` has held, so records are freed by the thread that has allocated them.
   void take(PackedEvents& events, Time until, OrderedEvents& taken);
   void tell(OrderedEvents& events) const;
+
+  /// The number of events that are kept for the next call.
+  std::size_t postponed() const { return later_.size(); }
 
  private:
   std::array<std::vector<Observer*>, kEventKinds> interested_;  ///< by kind of event

@@ -2,9 +2,11 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <array>
 #include <cstring>
 #include <stdexcept>
+#include <utility>
 #include <vector>
 
 #include "core/join_text.hpp"
@@ -170,6 +172,109 @@ std::string agents_json(const Roster& roster) {
   return faulty.empty() ? out : out + fmt::format(",\"byzantine\":[{}]", join_text(byzantine, ","));
 }
 
+/// Writes what Record::json() gives, straight into the output's buffer. Rare types of fields go through codec::Printer.
+class RecordWriter final : public codec::FieldVisitor {
+ public:
+  RecordWriter(Output& out, std::string& scratch) : out_(out), scratch_(scratch) {}
+
+  void write(const Record& record) {
+    const std::string_view kind = record.type->name;
+    out_.commit(put(put(put(out_.reserve(kFieldBytes + kind.size()), "{\"name\":\""), kind), "\""));
+    const bool named = std::exchange(named_, true);
+    first_ = false;
+    record.type->show(const_cast<Record&>(record), *this);  // a writer changes nothing
+    named_ = named;
+    out_.commit(put(out_.reserve(1), "}"));
+  }
+
+  void visit(std::string_view name, void* field, const codec::FieldType& type) override {
+    char* at = out_.reserve(kFieldBytes + name.size());
+    if (!std::exchange(first_, false)) *at++ = ',';
+    if (named_) at = put(put(put(at, "\""), name), "\":");
+    if (char* const end = put_simple(at, field, type.shape)) return out_.commit(end);
+    out_.commit(at);
+    switch (type.shape.kind) {
+      case codec::FieldKind::list: return write_parts(field, type.shape, false);
+      case codec::FieldKind::structure: return write_parts(field, type.shape, true);
+      case codec::FieldKind::record:
+        if (const RecordPtr inner = type.shape.get_record(field)) return write(*inner);
+        break;
+      default: break;
+    }
+    scratch_.clear();
+    codec::Printer printer(scratch_, false, true);
+    type.print(printer, field);
+    out_.write(scratch_);
+  }
+
+ private:
+  static constexpr std::size_t kTextBytes = 64;
+  /// Suffices for any value that put_simple() writes, and for the punctuation around a name.
+  static constexpr std::size_t kFieldBytes = 2 * kTextBytes;
+
+  void write_parts(void* field, const codec::FieldShape& shape, bool named) {
+    out_.commit(put(out_.reserve(1), named ? "{" : "["));
+    std::swap(named_, named);
+    first_ = true;
+    shape.show(field, *this);
+    first_ = false;
+    std::swap(named_, named);
+    out_.commit(put(out_.reserve(1), named ? "}" : "]"));
+  }
+
+  /// Returns nullptr for a value that it leaves to others.
+  static char* put_simple(char* at, const void* field, const codec::FieldShape& shape) {
+    using Kind = codec::FieldKind;
+    switch (shape.kind) {
+      case Kind::flag: return load<bool>(field) ? put(at, "true") : put(at, "false");
+      case Kind::agent:
+      case Kind::filler:
+      case Kind::unsigned_integer:
+        if (shape.size == sizeof(std::uint64_t)) return put(at, load<std::uint64_t>(field));
+        return shape.size == sizeof(std::uint32_t) ? put(at, std::uint64_t{load<std::uint32_t>(field)}) : nullptr;
+      case Kind::signed_integer:
+      case Kind::duration:
+      case Kind::time:
+        if (shape.size != sizeof(std::int64_t) || load<std::int64_t>(field) < 0) return nullptr;
+        return put(at, load<std::uint64_t>(field));
+      case Kind::digest: return put_shown(at, static_cast<const Digest*>(field)->bytes.data());
+      case Kind::signature: return put_signature(at, *static_cast<const Signature*>(field));
+      case Kind::text: return put_plain_text(at, *static_cast<const std::string*>(field));
+      default: return nullptr;
+    }
+  }
+
+  template <class T>
+  static T load(const void* field) {
+    T value;
+    std::memcpy(&value, field, sizeof value);
+    return value;
+  }
+
+  static char* put_shown(char* at, const std::uint8_t* bytes) {
+    constexpr std::string_view kDigits = "0123456789abcdef";
+    *at++ = '"';
+    for (std::size_t i = 0; i < kShownBytes; i++) *at++ = kDigits[bytes[i] >> 4], *at++ = kDigits[bytes[i] & 15];
+    return put(at, "\"");
+  }
+
+  static char* put_signature(char* at, const Signature& value) {
+    at = put(put(at, "{\"signer\":"), std::uint64_t{index(value.signer)});
+    return put(put_shown(put(at, ",\"bytes\":"), value.bytes.data()), "}");
+  }
+
+  static char* put_plain_text(char* at, std::string_view value) {
+    const auto plain = [](char c) { return c >= 0x20 && c < 0x7f && c != '"' && c != '\\'; };
+    if (value.size() > kTextBytes || !std::all_of(value.begin(), value.end(), plain)) return nullptr;
+    return put(put(put(at, "\""), value), "\"");
+  }
+
+  Output& out_;
+  std::string& scratch_;
+  bool named_ = true;   ///< false among the elements of a list
+  bool first_ = false;  ///< no comma is needed
+};
+
 }  // namespace
 
 TraceWriter::TraceWriter(Output& out, std::string_view header, const Roster& roster) : out_(out) {
@@ -201,20 +306,11 @@ void TraceWriter::observe(const Event& event) {
   at = put_details(put(at, ",\"event\":\""), event);
   const bool has_body = event.kind == EventKind::sent || event.kind == EventKind::emitted;
   if (has_body && event.record) {
-    out_.commit(at);
-    write_body(event.kind == EventKind::sent ? "body" : "record", event);
-    return out_.write("}\n");
+    out_.commit(event.kind == EventKind::sent ? put(at, ",\"body\":") : put(at, ",\"record\":"));
+    RecordWriter(out_, scratch_).write(*event.record);
+    at = out_.reserve(kLineBytes);
   }
   out_.commit(put(at, "}\n"));
-}
-
-void TraceWriter::write_body(std::string_view key, const Event& event) {
-  const Record& record = *event.record;
-  body_ = ",\"";
-  body_.append(key).append("\":{\"name\":\"").append(record.type->name).append("\"");
-  record.type->write_json(record, body_);
-  body_ += '}';
-  out_.write(body_);
 }
 
 }  // namespace conclave

@@ -30,13 +30,12 @@ class TraceWriter : public Observer {
 
  private:
   char* put_time(char* at, Time time);
-  void write_body(std::string_view key, const Event& event);
 
   Output& out_;
   std::array<char, 32> head_{};  ///< how lines of this millisecond begin
   std::size_t head_size_ = 0;
   std::uint64_t head_ns_ = std::uint64_t{1} << 63;  ///< when it begins; at first after all times
-  std::string body_;                                ///< scratch, kept for its capacity
+  std::string scratch_;                             ///< kept for its capacity
 };
 
 }  // namespace conclave

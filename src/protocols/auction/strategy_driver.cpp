@@ -19,6 +19,7 @@ std::optional<Millionths> StrategyDriver::price(const std::shared_ptr<const Call
   if (*asked > most || *asked < -most)
     throw UserError(fmt::format("a bidding strategy asked for {} for task {}; expected at most {} in either direction",
                                 units(*asked), request.task.number, units(most)));
+  if (!strategy_->learns()) return asked;
   const Key auction{request.auctioneer, request.auction};
   const auto [entry, first] = pending_.try_emplace(auction, Pending{call, published, {}});
   if (first) expiry_.emplace_back(call->valid_until, auction);

@@ -77,6 +77,8 @@ class BiddingStrategy {
   virtual std::optional<Millionths> price(const AuctionTerms& terms, const BidRequest& request, Random& random) = 0;
   /// Called at most once for each price, and not at all if the message with the result is lost.
   virtual void learn(const AuctionTerms&, const BidResult&) {}
+  /// If it is false, learn() is never called, and the bidder need not remember its bids.
+  virtual bool learns() const { return true; }
 };
 
 struct StrategyKind {

@@ -30,6 +30,8 @@ inline constexpr Millionths kMillionthsMax = kOne * kOne;
 constexpr Millionths scaled(Millionths a, Millionths b, Millionths c) {
   __extension__ using Wide = __int128;
   const Wide product = static_cast<Wide>(a) * b;
+  // Dividing 128 bits takes a call of the run-time library.
+  if (const auto narrow = static_cast<Millionths>(product); narrow == product && narrow >= 0) return narrow / c;
   const Wide quotient = product / c;
   return static_cast<Millionths>(quotient - (product % c != 0 && product < 0 ? 1 : 0));
 }

@@ -111,6 +111,21 @@ TEST_CASE("messages that an agent was given in a run are told as they were, howe
   }
 }
 
+TEST_CASE("many events of one instant ask for few calls of settle()") {
+  Listener listener;
+  EventStream stream;
+  stream.subscribe(listener);
+  EventLog log;
+  int calls = 0;
+  for (int i = 0; i < 100'000; i++) {
+    stream.requested(log, agent(0), kStartOfRun, 0);
+    if (stream.crowded()) stream.settle(kStartOfRun), calls++;
+  }
+  stream.settle(kNever);
+  CHECK(listener.told.size() == 100'000);
+  CHECK(calls <= 12);
+}
+
 TEST_CASE("what is told on a thread of its own is the same") {
   const auto here = told(1ns, 2000, 200us), aside = told(1ns, 2000, 200us, true);
   CHECK(here == aside);

@@ -26,6 +26,33 @@ constexpr std::string_view kGolden =
 {"t":9000000000000,"agent":2,"n":3,"event":"emitted","record":{"name":"trace_vote","view":18446744073709551615,"weight":-3,"final":true,"note":"done","seen":[4,5]}}
 )";
 
+struct TracePart {
+  std::int32_t small = 0;
+  std::vector<std::vector<Digest>> rows{};
+  static void fields(auto& self, auto& field) {
+    field("small", self.small);
+    field("rows", self.rows);
+  }
+};
+
+struct TraceOfEachType : RecordOf<TraceOfEachType> {
+  static constexpr std::string_view kName = "trace_of_each_type";
+  std::vector<TracePart> parts{};
+  std::vector<RecordPtr> records{};
+  std::vector<std::string> texts{};
+  std::optional<AgentId> peer{};
+  Duration wait{};
+  Signature signature{};
+  static void fields(auto& self, auto& field) {
+    field("parts", self.parts);
+    field("records", self.records);
+    field("texts", self.texts);
+    field("peer", self.peer);
+    field("wait", self.wait);
+    field("signature", self.signature);
+  }
+};
+
 /// Writes the golden trace with one piece of text replaced and returns what the reader says of it.
 std::string damage(const Scratch& scratch, std::string_view what, std::string_view with) {
   std::string text(kGolden);
@@ -50,6 +77,20 @@ TEST_CASE("trace: one line for each kind of event, exactly so") {
   Scratch scratch;
   write_trace(scratch / "trace", small_run(), small_roster());
   CHECK(read_file(scratch / "trace") == kGolden);
+}
+
+TEST_CASE("trace: a record is written as Record::json() gives it, also if it exceeds the buffer") {
+  const Digest digest = Digest::of("content");
+  const RecordPtr record = share(TraceOfEachType{
+      .parts = {{}, {-7, {{}, {digest, digest}}}, {7, {std::vector<Digest>(100'000, digest)}}},
+      .records = {vote("inner"), nullptr, share(TraceOfEachType{.peer = agent(3)}), vote("")},
+      .texts = {"", "plain", std::string(64, 'a'), std::string(2'000'000, 'b'), "\xff\"\\"},
+      .wait = Duration(-1),
+      .signature = {.signer = agent(2)}});
+  Scratch scratch;
+  write_trace(scratch / "trace", {{.kind = EventKind::emitted, .type = record->type, .record = record}}, small_roster());
+  const bool equal = read_file(scratch / "trace").ends_with(",\"record\":" + record->json() + "}\n");
+  CHECK(equal);
 }
 
 TEST_CASE("trace: the extremes of all numbers fit a line") {

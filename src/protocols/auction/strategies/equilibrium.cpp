@@ -17,6 +17,7 @@ class Equilibrium final : public BiddingStrategy {
     const std::optional<Priced> priced = conclave::price(Strategy::equilibrium, terms, request.task, type);
     return priced ? std::optional(priced->price) : std::nullopt;
   }
+  bool learns() const override { return false; }
 };
 
 const bool registered = StrategyCatalog::add<Equilibrium>(

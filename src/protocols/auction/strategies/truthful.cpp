@@ -10,6 +10,7 @@ class Truthful final : public BiddingStrategy {
   std::optional<Millionths> price(const AuctionTerms&, const BidRequest& request, Random&) override {
     return request.cost <= request.task.reserve ? std::optional(request.cost) : std::nullopt;
   }
+  bool learns() const override { return false; }
 };
 
 const bool registered =
