@@ -25,7 +25,8 @@ ANALYSIS := python3-pandas python3-matplotlib
 LINKER := mold
 
 # What the tests of the Python package need on top.
-PYTHON_TESTS := python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio libpython3.11-testsuite
+PYTHON_TESTS := python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio libpython3.11-testsuite \
+                python3-aiohttp python3-httpx
 
 # What only `make wheel` needs on top.
 WHEEL_TOOLS := python3-pip python3-wheel python3-setuptools patchelf dpkg-dev
@@ -96,7 +97,7 @@ wheel: build ## a Python wheel with the program and its libraries, in build/ (SI
 
 PYTHONS ?= 3.10 3.14
 interpreters: TARGET := --target conclave
-interpreters: build ## the Python tutorial, SciPy and NetworkX on other interpreters (PYTHONS="3.10 3.14"); needs micromamba
+interpreters: build ## the Python tutorial, SciPy, NetworkX and openai on other interpreters (PYTHONS="3.10 3.14"); needs micromamba
 	@tests/installed/interpreters_test.sh $(BUILD)/conclave $(BUILD)/interpreters $(PYTHONS)
 
 outside: package wheel ## install the packages and the wheel on an empty Debian and use them there (root only)
@@ -140,9 +141,9 @@ test-times: ## label slow tests from the times of the last test runs (tests/time
 
 bench: TARGET := --target conclave_bench conclave_unison_consensus
 bench: build ## measure speed and memory (ROWS=realistic/ selects rows by title); writes build/bench.json
+	$(call install,python3-simpy3)
 	@$(BUILD)/tests/conclave_bench --json $(BUILD)/bench.json $(ROWS)
 ifeq ($(ROWS),)
-	$(call install,python3-simpy3)
 	@/usr/bin/python3 tests/bench/python/compare.py $(BUILD)/conclave $(BUILD)/tests/installed/conclave_unison_consensus
 endif
 
@@ -150,10 +151,10 @@ scaling: TARGET := --target conclave
 scaling: build ## list the components whose time or memory grows faster than their events (CASES=delivery/ selects cases)
 	@/usr/bin/python3 -B tests/scaling/scaling.py $(BUILD)/conclave $(CASES)
 
-peer: ## the same voting in the event loop of ns-3, which this installs (libns3-dev), beside ours
-	$(call install,libns3-dev)
+peer: ## the rows of the benchmark that compare with ns-3, which this installs (libns3-dev)
+	$(call install,libns3-dev python3-simpy3)
 	@$(MAKE) --no-print-directory build TARGET="--target conclave_bench"
-	@$(BUILD)/tests/conclave_bench "broadcast rounds"
+	@$(BUILD)/tests/conclave_bench "broadcast rounds" peers/
 
 SCENARIOS ?= 10000
 SUSTAINED ?= 350

@@ -90,7 +90,8 @@ find_library(NS3_CORE ns3-core)
 if(NS3_CORE)
   target_link_libraries(conclave_bench PRIVATE ${NS3_CORE} ns3-network ns3-internet ns3-point-to-point ns3-applications
                                                ns3-traffic-control)
-  set_source_files_properties(bench/ns3_loop.cpp bench/ns3_tcp.cpp PROPERTIES COMPILE_DEFINITIONS CONCLAVE_NS3)
+  set_source_files_properties(bench/ns3_loop.cpp bench/ns3_tcp.cpp bench/three_phases_ns3.cpp
+                              PROPERTIES COMPILE_DEFINITIONS CONCLAVE_NS3)
 endif()
 
 # Tests of the program as its users meet it: from outside.

@@ -100,5 +100,6 @@ std::vector<Row> steady_rows();
 std::vector<Row> gossip_rows();
 std::vector<Row> model_rows();
 std::vector<Row> tcp_rows();
+std::vector<Row> peer_rows();
 
 }  // namespace conclave::bench

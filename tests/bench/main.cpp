@@ -95,7 +95,7 @@ std::vector<Row> all_rows() {
   std::vector<Row> rows;
   for (const auto& part :
        {voting_rows, queue_rows, consensus_rows, hierarchy_rows, scale_rows, program_rows, delivery_rows, auction_rows,
-        sweep_rows, thousands_rows, realistic_rows, steady_rows, gossip_rows, model_rows, tcp_rows})
+        sweep_rows, thousands_rows, realistic_rows, steady_rows, gossip_rows, model_rows, tcp_rows, peer_rows})
     for (Row& row : part()) rows.push_back(std::move(row));
   return rows;
 }
@@ -244,7 +244,7 @@ void print_head() {
   fmt::print(
       "Medians of 1 to 25 runs, the two sides in turn, each a process of its own; one thread. {} cores, load {:.1f}\n"
       "before the first. Times are those of the event loop unless the row says more; memory is the process's peak.\n"
-      "Times of the rows thousands/, realistic/ and steady/ are the CPU time of a whole `conclave` process.\n"
+      "Times of the rows thousands/, realistic/, steady/ and peers/ are the CPU time of a whole process.\n"
       "\n"
       "What is compared. Conclave: messages wait for both access links (1 Gbit/s unless the row says more), every "
       "event\n"

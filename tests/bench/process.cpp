@@ -53,9 +53,10 @@ std::string output_of(const std::vector<std::string>& arguments) {
   return run_to_end(arguments, unused);
 }
 
-Measurement cpu_time_of(const std::vector<std::string>& arguments) {
+Measurement cpu_time_of(const std::vector<std::string>& arguments, std::string* output) {
   rusage usage{};
-  run_to_end(arguments, usage);
+  std::string printed = run_to_end(arguments, usage);
+  if (output) *output = std::move(printed);
   const auto seconds_of = [](timeval time) {
     return static_cast<double>(time.tv_sec) + 1e-6 * static_cast<double>(time.tv_usec);
   };

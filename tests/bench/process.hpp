@@ -13,7 +13,8 @@ namespace conclave::bench {
 std::string output_of(const std::vector<std::string>& arguments);
 
 /// The CPU time and the peak memory of the program, with the processes that it starts. Throws as output_of() does.
-Measurement cpu_time_of(const std::vector<std::string>& arguments);
+/// Its standard output goes to `output`, unless that is null.
+Measurement cpu_time_of(const std::vector<std::string>& arguments, std::string* output = nullptr);
 
 /// A whole `conclave run` of a scenario in tests/bench/scenarios, on one thread and without a trace. The work is the
 /// number of delivered messages. A failed check fails the row.
