@@ -152,7 +152,8 @@ Component::Component(Library& owner, const Object& declared)
       source(declared["place"].as<std::string>()),
       flags(declared["flags"].as<std::vector<std::string>>()),
       uses_host(has_flag("uses_host")),
-      options(elements_of(declared["options"].get()), kind == BehaviourKind::kName, has_flag("calls_models")),
+      options(elements_of(declared["options"].get()), kind == BehaviourKind::kName, has_flag("calls_models"),
+              has_flag("relays_calls")),
       traits(declared["traits"], options) {}
 
 ComponentInfo Component::info() const {

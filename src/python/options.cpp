@@ -111,11 +111,12 @@ std::optional<double> declared_limit(const Object& declaration, const char* whic
 
 }  // namespace
 
-OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour, bool calls_models)
+OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour, bool calls_models, bool relays_calls)
     : ParamTable(behaviour ? static_cast<const ParamTable&>(message_params<MessageOptions>()) : ParamTable()),
       calls_models_(calls_models) {
   if (declarations.size() > kOptionsMax)
     throw UserError(fmt::format("a component has at most {} options", kOptionsMax));
+  if (relays_calls) defaults_.models.caller.retries = 0;
   if (calls_models) {
     put("caller", "provider, model, retries, fallbacks and the agent's budget", ParamKindOf<CallerOptions>::get(),
         &defaults_, &defaults_.models.caller);
@@ -157,6 +158,9 @@ void OptionTable::add(const Object& declaration) {
 OptionValues OptionTable::values(const Value& written, Diagnostics& diagnostics) const {
   Storage storage = defaults_;
   read(written, &storage, diagnostics);
+  // A section that is given starts from the defaults of its type.
+  if (const Value* caller = calls_models_ ? written.find("caller") : nullptr; caller && !caller->find("retries"))
+    storage.models.caller.retries = defaults_.models.caller.retries;
   const Object declared = Object::own(api.PyDict_New());
   for (std::size_t i = 0; i < options_.size(); i++) {
     Value& value = storage.declared[i];

@@ -35,8 +35,8 @@ struct OptionValues {
 class OptionTable : public ParamTable {
  public:
   /// A behaviour also has the options of MessageOptions, and an agent that calls models those of ModelAgentOptions.
-  /// Throws UserError.
-  OptionTable(const std::vector<Object>& declarations, bool behaviour, bool calls_models);
+  /// One that `relays_calls` leaves retries to its clients by default. Throws UserError.
+  OptionTable(const std::vector<Object>& declarations, bool behaviour, bool calls_models, bool relays_calls);
 
   OptionValues values(const Value& written, Diagnostics& diagnostics) const;
 

@@ -37,7 +37,7 @@ _DEFERRED = {
     "._program": ("ConclaveError", "ScenarioError"),
     "._results": ("Check", "Counterexample", "Exploration", "Run", "Sweep"),
 }
-_FAMILIES = ("auction", "consensus", "hierarchy", "models")
+_FAMILIES = ("auction", "consensus", "gateway", "hierarchy", "models")
 _OF_CONCLAVE_RESULTS = ("load_run", "load_sweep", "mean_ci", "number", "series", "short_names", "t95")
 
 

@@ -77,6 +77,10 @@ class Connection:
         """Those that the window has no room for."""
         return max(0, self._sent + len(self._unsent) - self._limit)
 
+    @property
+    def has_unread(self) -> bool:
+        return bool(self._unread)
+
     def read(self) -> bytes | None:
         """The next segment. It is empty at the end of the stream, and None if none has arrived."""
         if not self._unread:

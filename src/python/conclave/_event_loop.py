@@ -13,6 +13,7 @@ import weakref
 from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, Coroutine, Iterable, NamedTuple, NoReturn, TypeVar
 
 from ._component import AWAITED, next_number
+from ._http_clients import Destination
 from ._inbox import Inbox
 from ._native import native
 from ._warnings import is_collecting, unanswered_asks, waiting_asks
@@ -275,6 +276,9 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
                                "component, which cannot wake it: create it in the agent's __init__(), and communicate by messages")
         return True
 
+    def in_task(self) -> bool:
+        return asyncio.current_task(self) is not None
+
     def new_number(self) -> int:
         self._number = next_number(self._number)
         return self._number
@@ -471,6 +475,8 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
 
     async def create_connection(self, protocol_factory: Callable[[], Any], host: Any = None, port: Any = None, *,
                                 local_addr: Any = None, **options: Any) -> tuple[Any, Any]:
+        if isinstance(options.get("sock"), Destination):
+            (host, port, *_), local_addr = options.pop("sock")
         _check_socket_options(options)
         return await self.network.create_connection(protocol_factory, host, port, local_addr)
 

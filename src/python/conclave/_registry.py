@@ -125,6 +125,7 @@ def component(kind: str, base: type, name: str, family: str, traits: Traits | No
         own_traits = declared_traits
         if getattr(cls, "_conclave_calls_models", False):
             flagged |= {"calls_models"}
+            flagged |= {"relays_calls"} if getattr(cls, "_conclave_relays_calls", False) else set()
             own_traits = own_traits._with_token_counts()
         note(Component(kind, name, cls, caller_place(), family, flagged, own_traits))
         return cls

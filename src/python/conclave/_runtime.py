@@ -8,7 +8,7 @@ import os
 import sys
 from typing import Any, Iterable, Mapping, NamedTuple
 
-from . import _determinism, _guards, _imports, _warnings
+from . import _determinism, _guards, _http_clients, _imports, _warnings
 from ._library import Library
 from ._open_files import save as save_open_files
 from ._read_only import JsonArray, ReadOnlyDict
@@ -28,6 +28,7 @@ def start() -> None:
     sys.meta_path.insert(0, _imports.finder)
     _determinism.install()
     _guards.install()
+    _http_clients.install()
     _warnings.install()
     _guards.start_watchdog()
 

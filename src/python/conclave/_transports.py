@@ -25,6 +25,7 @@ class Socket(NamedTuple):
     peer: Address | None = None
     family: int = socket.AF_INET
     proto: int = 0
+    is_readable: Callable[[], bool] = bool  # what poll() would tell
 
     def getsockname(self) -> Address:
         return self.own
@@ -110,12 +111,13 @@ class DatagramTransport(_Transport, asyncio.DatagramTransport):
 
 class StreamTransport(_Transport, asyncio.Transport):
     def __init__(self, network: "Network", peer: int, stream: int, own_port: int, peer_port: int) -> None:
-        super().__init__(network, Socket(socket.SOCK_STREAM, (network.address, own_port), (address_of(peer), peer_port)))
+        super().__init__(network, Socket(socket.SOCK_STREAM, (network.address, own_port), (address_of(peer), peer_port),
+                                         is_readable=self._is_readable))
         self.connection = Connection(network, peer, stream, self)
         self.established: asyncio.Future[None] | None = None  # of the end that connects
         self.server: Server | None = None
         self._reading = True
-        self._end_written = self._writing_paused = False
+        self._end_read = self._end_written = self._writing_paused = False
         self._low_water, self._high_water = HIGH_WATER_BYTES // 4, HIGH_WATER_BYTES
         self._unread = b""  # of a segment that has not fitted the buffer of a BufferedProtocol
 
@@ -133,6 +135,7 @@ class StreamTransport(_Transport, asyncio.Transport):
     def on_readable(self) -> None:
         while self._protocol is not None and self.is_reading() and (data := self._unread or self.connection.read()) is not None:
             if not data:
+                self._end_read = True
                 if not self._protocol.eof_received():
                     self.close()
             elif isinstance(self._protocol, asyncio.BufferedProtocol):
@@ -152,6 +155,9 @@ class StreamTransport(_Transport, asyncio.Transport):
         if self.established and not self.established.done():
             self.established.set_exception(error)
         self._lose(error)
+
+    def _is_readable(self) -> bool:
+        return self._closing or self._end_read or bool(self._unread) or self.connection.has_unread
 
     def _fill_buffer(self, data: bytes) -> None:
         buffer = memoryview(self._protocol.get_buffer(len(data))).cast("B")

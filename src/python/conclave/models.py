@@ -3,10 +3,11 @@
 A `ModelAgent` has the options `caller` and `calls` of `model_client`, and the same retries, fallbacks, budgets and events.
 """
 
+import contextvars
 import functools
 import math
 import operator
-from typing import TYPE_CHECKING, Any, ClassVar, Iterable, NamedTuple, Protocol
+from typing import TYPE_CHECKING, Any, ClassVar, Iterable, NamedTuple, Protocol, Sequence
 
 from ._agent import Agent
 from ._native import native
@@ -21,8 +22,11 @@ BUDGET_MAX = 10_000_000
 _PICOS = 10**12  # in one unit of money
 _KEY_MAX = 2**64 - 1
 _KEYWORDS = frozenset(("input_tokens", "output_tokens", "cached_tokens", "turns", "growth", "kind", "budget", "context_tokens",
-                       "model", "key", "inputs", "sample", "account", "purpose"))
+                       "model", "key", "inputs", "sample", "account", "purpose", "max_tokens"))
 _UNNAMED = 2**32  # above every rank, so that tasks without a request have keys of their own
+# The task that the running coroutine or its creator has begun; _SEVERAL if it has begun one while another was open.
+_begun_task: contextvars.ContextVar[int | None] = contextvars.ContextVar("begun_task", default=None)
+_SEVERAL = -1
 
 
 class Tokens(NamedTuple):
@@ -51,6 +55,7 @@ class Reply(NamedTuple):
     context_tokens: int  # the input and the output of the last turn
     cost: float  # includes abandoned attempts
     calls: int  # includes retries
+    truncated: bool = False  # `max_tokens` has ended the output
 
 
 class Review(NamedTuple):
@@ -75,9 +80,10 @@ class Account(NamedTuple):
 class ModelError(Exception):
     """A call has failed after all its retries and fallbacks. `reason` is that of the last attempt, as in traces."""
 
-    def __init__(self, text: str, reason: str = "", cost: float = 0, calls: int = 0) -> None:
+    def __init__(self, text: str, reason: str = "", cost: float = 0, calls: int = 0, retry_after: float | None = None) -> None:
         super().__init__(text)
         self.reason, self.cost, self.calls = reason, cost, calls
+        self.retry_after = retry_after  # in seconds, if the provider has stated it
 
 
 class RateLimited(ModelError):
@@ -108,6 +114,7 @@ _FAILURES: dict[str, tuple[type[ModelError], str]] = {
     "requests": (RateLimited, "the provider's limit on requests is reached"),
     "input_tokens": (RateLimited, "the provider's limit on input tokens is reached"),
     "output_tokens": (RateLimited, "the provider's limit on output tokens is reached"),
+    "tokens": (RateLimited, "the provider's limit on tokens is reached"),
     "concurrency": (RateLimited, "the provider's limit on concurrent calls is reached"),
     "timeout": (CallTimeout, "the provider has not replied within the caller's `timeout`"),
     "too_large": (CallTooLarge, "the call exceeds the context window or a whole limit on tokens"),
@@ -132,6 +139,10 @@ class ResultAbandoned(BuiltIn, kind="result_abandoned"):
     reason: str
 
 
+class TaskCompleted(BuiltIn, kind="task_completed"):
+    task: int
+
+
 class _Request(NamedTuple):
     """As the simulator reads it. Money is in units of 10^-12."""
     task: int
@@ -152,6 +163,10 @@ class _Request(NamedTuple):
     key: str
     inputs: list[tuple[int, int]]
     purpose: str
+    max_tokens: int | None
+    part_of: tuple[int, int] | None = None  # the owner and the key of the task that bears the cost
+    context: tuple[Any, ...] | None = None  # that of the conversation's last reply
+    prefixes: Sequence[tuple[int, int]] = ()  # for the provider's cache: keys and token counts
 
 
 class _Ended(NamedTuple):
@@ -164,6 +179,20 @@ class _Ended(NamedTuple):
     last_turn: tuple[int, int, int]
     picos: int
     calls: int
+    truncated: bool
+    retry_after: float | None
+    context: tuple[Any, ...]  # where the last input is cached
+
+    def reply(self, task: int) -> Reply:
+        last_input, _, last_output = self.last_turn
+        return Reply(task, self.answer, self.text, self.model, Tokens(*self.tokens), last_input + last_output,
+                     self.picos / _PICOS, self.calls, self.truncated)
+
+
+class _OpenTask:
+    def __init__(self) -> None:
+        self.samples = [0, 0]  # its calls and its reviews so far
+        self.parts: set[int] = set()
 
 
 class _Calls:
@@ -173,7 +202,18 @@ class _Calls:
         self.count = 0
         self.picos = 0
         self.waiting: dict[int, tuple["asyncio.Future[_Ended]", "Conversation | None"]] = {}
-        self.samples: dict[int, list[int]] = {}  # of each task that the agent has begun: its calls and its reviews so far
+        self.open: dict[int, _OpenTask] = {}  # the tasks that the agent has begun
+        self.wholes: dict[int, int] = {}  # the open task of each part
+
+    def add_part(self, whole: int | None, part: int) -> None:
+        if whole in self.open and part != whole:
+            self.open[whole].parts.add(part)
+            self.wholes[part] = whole
+
+    def close(self, task: int) -> None:
+        if closed := self.open.pop(task, None):
+            for part in closed.parts:
+                self.wholes.pop(part, None)
 
     def end(self, number: int, picos: int) -> "asyncio.Future[_Ended] | None":
         """Counts the cost of a call, and returns its future if that is still known."""
@@ -199,7 +239,10 @@ class ModelAgent(Agent):
 
     def task_of(self, request: int, part: int = 0) -> int:
         """The key of a task of this agent's request. Compiled protocols use the same, so designs face the same tasks."""
-        return int(native.model_task_key(self.id - self.peers[0], _integer("request", request), _integer("part", part)))
+        rank, request = self.id - self.peers[0], _integer("request", request)
+        task: int = native.model_task_key(rank, request, _integer("part", part))
+        self._conclave_calls.add_part(native.model_task_key(rank, request, 0), task)
+        return task
 
     def tokens_of(self, request: int) -> Tokens | None:
         """The token counts that the workload replays for a request; None if it has none."""
@@ -207,16 +250,21 @@ class ModelAgent(Agent):
         return None if tokens is None else Tokens(*tokens)
 
     def begin_task(self, request: int) -> int:
-        """Records that the request needs a result, and returns its task. It is undecided until accept() or abandon()."""
-        task = self.task_of(request)
-        self._conclave_calls.samples.setdefault(task, [0, 0])
+        """Begins the work for a request, and returns its task. It is open until accept(), complete() or abandon().
+
+        The task's cost includes the calls for its parts, and the calls without a task that this coroutine makes or starts.
+        """
+        task, calls, earlier = self.task_of(request), self._conclave_calls, _begun_task.get()
+        if self._conclave_loop and self._conclave_loop.in_task():  # plain handlers share the agent's context
+            _begun_task.set(_SEVERAL if earlier == _SEVERAL or (earlier != task and earlier in calls.open) else task)
+        calls.open.setdefault(task, _OpenTask())
         self.emit(ResultWanted(task=task))
         return task
 
     def accept(self, result: Answered, *, reviewed: bool = False) -> None:
         """Takes an answer as final. With `reviewed`, a checker requires that a reviewer has accepted it."""
         task, answer = _task_and_answer("result", result)
-        self._conclave_calls.samples.pop(task, None)
+        self._conclave_calls.close(task)
         self.emit(ResultAccepted(task=task, answer=answer, reviewed=reviewed))
 
     def accept_parts(self, task: int, parts: Iterable[Answered], *, reviewed: bool = False) -> None:
@@ -224,12 +272,17 @@ class ModelAgent(Agent):
         listed = [dict(zip(("task", "answer"), _task_and_answer("parts", part))) for part in parts]
         if not listed:
             raise ValueError("parts is empty: expected at least one reply, or a call of abandon()")
-        self._conclave_calls.samples.pop(task, None)
+        self._conclave_calls.close(task)
         self.emit(ResultAccepted(task=task, parts=listed, reviewed=reviewed))
+
+    def complete(self, task: int) -> None:
+        """Ends a task that has no answer of a model as its result. It does not count towards the accuracy."""
+        self._conclave_calls.close(task)
+        self.emit(TaskCompleted(task=task))
 
     def abandon(self, task: int, reason: str) -> None:
         """Gives up a task without a result."""
-        self._conclave_calls.samples.pop(task, None)
+        self._conclave_calls.close(task)
         self.emit(ResultAbandoned(task=task, reason=reason))
 
     async def call(self, task: int | None = None, *, request: int | None = None, **arguments: Any) -> Reply:
@@ -238,7 +291,7 @@ class ModelAgent(Agent):
         `request` makes this call the whole work for that request of the workload: it has the request's task and token counts.
         Further keywords, for which None means absent:
 
-        input_tokens, output_tokens, cached_tokens, turns, growth, kind, budget: replace the value of the option `calls`.
+        input_tokens, output_tokens, cached_tokens, max_tokens, turns, growth, kind, budget: replace the value of the option `calls`.
         context_tokens: added to the input of every turn.
         model: another model of the first provider.
         key: that of a recorded reply, whose text becomes `Reply.text`.
@@ -253,7 +306,7 @@ class ModelAgent(Agent):
                 arguments = {"input_tokens": tokens.input, "cached_tokens": tokens.cached or None,
                              "output_tokens": tokens.output, **arguments}
         task = self._conclave_new_task() if task is None else _integer("task", task)
-        return _reply(task, await self._conclave_converse(self._conclave_request(task, None, request or 0, arguments)))
+        return (await self._conclave_converse(self._conclave_request(task, None, request or 0, arguments))).reply(task)
 
     async def review(self, result: Answered, **arguments: Any) -> Review:
         """Asks a model to accept or reject an answer. It takes the keywords of call(); give it the same `inputs`."""
@@ -266,10 +319,14 @@ class ModelAgent(Agent):
         return Conversation(self, task, budget)
 
     def _conclave_new_task(self) -> int:
-        return int(native.model_task_key(_UNNAMED + self.id, self._conclave_calls.count, 0))
+        task: int = native.model_task_key(_UNNAMED + self.id, self._conclave_calls.count, 0)
+        self._conclave_calls.add_part(_begun_task.get(), task)
+        return task
 
     def _conclave_request(self, task: int, reviewed: int | None, request: int, arguments: dict[str, Any]) -> _Request:
-        return _request(task, self._conclave_sample(task, reviewed is not None), reviewed, request, arguments)
+        made = _request(task, self._conclave_sample(task, reviewed is not None), reviewed, request, arguments)
+        whole = self._conclave_calls.wholes.get(task)
+        return made if whole is None else made._replace(part_of=(self.id, whole))
 
     async def _conclave_converse(self, request: _Request, conversation: "Conversation | None" = None) -> _Ended:
         loop, calls = self._conclave_own_loop(), self._conclave_calls
@@ -288,11 +345,11 @@ class ModelAgent(Agent):
 
     def _conclave_sample(self, task: int, is_review: bool) -> int:
         """Attempts at an own task count from 0, as in compiled protocols. Others differ from those of all other agents."""
-        counts = self._conclave_calls.samples.get(task)
-        if counts is None:
+        own = self._conclave_calls.open.get(task)
+        if own is None:
             return int(native.model_task_key(_UNNAMED + self.id, self._conclave_calls.count, 1))
-        counts[is_review] += 1
-        return counts[is_review] - 1
+        own.samples[is_review] += 1
+        return own.samples[is_review] - 1
 
     def _conclave_call_ended(self, number: int, *fields: Any) -> None:
         ended = _Ended(*fields)
@@ -310,7 +367,7 @@ class Conversation:
         self._agent = agent
         self._budget = _money("budget", budget)
         self._picos = 0
-        self._cached = 0
+        self._context: tuple[Any, ...] | None = None
         self._busy = False
 
     @property
@@ -326,16 +383,15 @@ class Conversation:
         request = self._agent._conclave_request(task, None, 0, {"turns": 1, **arguments})
         budgets = [] if request.budget is None else [request.budget]
         budgets += [] if self._budget is None else [max(self._budget - self._picos, 0)]
-        request = request._replace(context_tokens=request.context_tokens + self.context_tokens, budget=min(budgets, default=None))
-        if self._cached and native.model_caches_context():
-            request = request._replace(cached_tokens=max(request.cached_tokens or 0, self._cached))
+        request = request._replace(context_tokens=request.context_tokens + self.context_tokens, budget=min(budgets, default=None),
+                                   context=self._context)
         self._busy = True
         try:
             ended = await self._agent._conclave_converse(request, self)
         finally:
             self._busy = False
-        reply = _reply(task, ended)
-        self.context_tokens, self._cached = reply.context_tokens, ended.last_turn[0]
+        reply = ended.reply(task)
+        self.context_tokens, self._context = reply.context_tokens, ended.context
         return reply
 
 
@@ -389,13 +445,8 @@ def _request(task: int, sample: int, reviewed: int | None, request: int, argumen
                     count("turns", 1, TURNS_MAX), text("kind"), _money("budget", given.get("budget")),
                     _integer("account.key", account.key, least=1) if account else 0,
                     (_money("account.limit", account.limit) if account else None) or 0, text("model") or "", text("key") or "",
-                    [_task_and_answer("inputs", each) for each in given.get("inputs", ())], text("purpose") or "work")
-
-
-def _reply(task: int, ended: _Ended) -> Reply:
-    last_input, _, last_output = ended.last_turn
-    return Reply(task, ended.answer, ended.text, ended.model, Tokens(*ended.tokens), last_input + last_output,
-                 ended.picos / _PICOS, ended.calls)
+                    [_task_and_answer("inputs", each) for each in given.get("inputs", ())], text("purpose") or "work",
+                    count("max_tokens", 1))
 
 
 def _failure(ended: _Ended, key: str) -> ModelError:
@@ -403,4 +454,4 @@ def _failure(ended: _Ended, key: str) -> ModelError:
         return UnknownReplayKey(native.model_missing_key(key), ended.reason, ended.picos / _PICOS, ended.calls)
     kind, text = _FAILURES.get(ended.reason, (ProviderError, "the call has failed at the provider"))
     attempts = f" (after {ended.calls} calls)" if ended.calls > 1 else ""
-    return kind(text + attempts, ended.reason, ended.picos / _PICOS, ended.calls)
+    return kind(text + attempts, ended.reason, ended.picos / _PICOS, ended.calls, ended.retry_after)

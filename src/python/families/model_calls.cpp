@@ -25,6 +25,16 @@ Object tokens_to_python(const TokenUsage& tokens) {
   return to_python(std::vector{tokens.input, tokens.cached, tokens.output});
 }
 
+Object context_to_python(const CachedContext& context) {
+  return to_python(std::vector{to_python(context.key), to_python(context.provider), to_python(context.model),
+                               to_python(context.tokens)});
+}
+
+CachedContext context_from_python(const std::vector<Object>& fields) {
+  return {fields.at(0).as<std::uint64_t>(), fields.at(1).as<AgentId>(), fields.at(2).as<std::string>(),
+          fields.at(3).as<std::uint64_t>()};
+}
+
 ModelCalls& current_calls() {
   ModelCalls* calls = current_step().model_calls;
   return calls ? *calls : throw UserError("only a subclass of conclave.models.ModelAgent can call a model");
@@ -52,7 +62,7 @@ const bool registered =
                   [](Arguments given) { return tokens_of_request(as<std::uint64_t>(given[0])); }) &&
     add_native<1>("model_missing_key",
                   [](Arguments given) { return current_calls().missing_key_text(as<std::string>(given[0])); }) &&
-    add_native<0>("model_caches_context", [](Arguments) { return current_calls().caches_context(); }) &&
+    add_native<0>("model_setup", [](Arguments) { return current_calls().setup(); }) &&
     add_native<3>("model_task_key", [](Arguments given) {
       return task_key(as<std::uint64_t>(given[0]), as<std::uint64_t>(given[1]), as<std::uint64_t>(given[2]));
     });
@@ -79,7 +89,8 @@ CallPlan ModelCalls::plan_of(const Object& request) const {
   for (const auto& [name, count] : {std::pair{"input_tokens", &plan.input_tokens},
                                     std::pair{"output_tokens", &plan.output_tokens}, std::pair{"growth", &plan.growth}})
     if (const auto given = call_argument<std::uint64_t>(request, name)) *count = TokenCount::fixed(*given);
-  plan.turns = call_argument<std::uint32_t>(request, "turns").value_or(plan.turns);
+  if (const auto turns = call_argument<std::uint32_t>(request, "turns")) plan.turns = *turns;
+  if (const auto most = call_argument<std::uint64_t>(request, "max_tokens")) plan.max_tokens = most;
   plan.cached_tokens = call_argument<std::uint64_t>(request, "cached_tokens").value_or(plan.cached_tokens);
   plan.kind = call_argument<std::string>(request, "kind").value_or(plan.kind);
   if (const auto budget = call_argument<std::uint64_t>(request, "budget")) plan.budget = Money{*budget};
@@ -123,6 +134,12 @@ void ModelCalls::begin(const View& view, std::uint64_t key, const Object& reques
                             .replay_key = request["key"].as<std::string>()};
   for (const auto& input : request["inputs"].as<std::vector<std::vector<std::uint64_t>>>())
     conversation.inputs.push_back({input.at(0), input.at(1)});
+  for (const auto& prefix : request["prefixes"].as<std::vector<std::vector<std::uint64_t>>>())
+    conversation.prefixes.push_back({prefix.at(0), prefix.at(1)});
+  if (const auto whole = call_argument<std::vector<Object>>(request, "part_of"))
+    conversation.part_of = {whole->at(0).as<AgentId>(), whole->at(1).as<std::uint64_t>()};
+  if (const auto context = call_argument<std::vector<Object>>(request, "context"))
+    conversation.context = context_from_python(*context);
   check(conversation);
   caller_.begin(view, key, std::move(conversation), out);
 }
@@ -130,7 +147,18 @@ void ModelCalls::begin(const View& view, std::uint64_t key, const Object& reques
 void ModelCalls::deliver(const ConversationResult& result, const Object& agent) {
   agent["_conclave_call_ended"](result.key, name(result.result), result.answer, result.accepted, result.text,
                                 result.model, tokens_to_python(result.tokens), tokens_to_python(result.last_turn),
-                                result.cost.picos, result.calls);
+                                result.cost.picos, result.calls, result.truncated, result.retry_after,
+                                context_to_python(result.context));
+}
+
+Object ModelCalls::setup() const {
+  std::vector<std::string> models;
+  if (first_provider_)
+    for (const ModelOptions& model : first_provider_->models) models.push_back(model.name);
+  const CallPlan& plan = options_.calls;
+  return to_python(std::vector{
+      to_python(models), to_python(options_.caller.model.has_value()), to_python(plan.input_tokens || plan.recording),
+      to_python(plan.output_tokens || plan.recording), to_python(first_provider_ && first_provider_->replies)});
 }
 
 std::optional<RecordedTokens> ModelCalls::request_tokens(std::uint64_t number) const {

@@ -26,7 +26,8 @@ class ModelCalls {
   std::optional<RecordedTokens> request_tokens(std::uint64_t number) const;
   /// Why the first provider has no reply with this key.
   std::string missing_key_text(const std::string& key) const;
-  bool caches_context() const { return options_.calls.cache_context; }
+  /// The fields of a `conclave.gateway._Setup`.
+  Object setup() const;
 
  private:
   CallPlan plan_of(const Object& request) const;

@@ -1,0 +1,151 @@
+"""A small HTTP/1.1 server for an agent's streams. It answers the requests of a connection one after the other."""
+
+import asyncio
+import http
+import re
+from typing import Any, Callable, Coroutine, Mapping, NamedTuple
+
+HEAD_BYTES_MAX = 1 << 16
+BODY_BYTES_MAX = 1 << 29  # above the text of the largest call
+_LINE_END = b"\r\n"
+
+
+class Request(NamedTuple):
+    method: str
+    path: str  # without the query
+    headers: Mapping[str, str]  # names are in lower case
+    body: bytes = b""
+
+
+class Response(NamedTuple):
+    status: int
+    body: bytes
+    headers: Mapping[str, str]
+
+    def encode(self, closes: bool) -> bytes:
+        headers = {**self.headers, "Content-Length": str(len(self.body)), **({"Connection": "close"} if closes else {})}
+        lines = [f"HTTP/1.1 {self.status} {http.HTTPStatus(self.status).phrase}", *map(": ".join, headers.items()), "", ""]
+        return "\r\n".join(lines).encode() + self.body
+
+
+class MalformedRequest(Exception):
+    pass
+
+
+class RequestParser:
+    """Takes the bytes of a connection in pieces of any size."""
+
+    def __init__(self) -> None:
+        self.buffer = bytearray()
+        self._head: Request | None = None
+        self._chunks = bytearray()
+        self._in_trailer = False
+
+    def next(self) -> Request | None:
+        """Removes a request from the buffer, if it is complete. Raises MalformedRequest."""
+        if self._head is None and (text := self._take_until(2 * _LINE_END)) is not None:
+            self._head = _parse_head(text)
+        if self._head is None:
+            return None
+        chunked = self._head.headers.get("transfer-encoding", "").lower() == "chunked"
+        body = self._take_chunks() if chunked else self._take(_length(self._head.headers.get("content-length", "0"), 10))
+        if body is None:
+            return None
+        request, self._head = self._head._replace(body=body), None
+        return request
+
+    def _take(self, size: int) -> bytes | None:
+        if len(self.buffer) < size:
+            return None
+        taken = bytes(self.buffer[:size])
+        del self.buffer[:size]
+        return taken
+
+    def _find(self, end: bytes) -> int:
+        at = self.buffer.find(end, 0, HEAD_BYTES_MAX)
+        if at < 0 and len(self.buffer) >= HEAD_BYTES_MAX:
+            raise MalformedRequest(f"the headers exceed {HEAD_BYTES_MAX} bytes")
+        return at
+
+    def _take_until(self, end: bytes) -> str | None:
+        at = self._find(end)
+        taken = None if at < 0 else self._take(at + len(end))
+        return None if taken is None else taken[:at].decode("latin-1")
+
+    def _take_chunks(self) -> bytes | None:
+        while not self._in_trailer:
+            if (at := self._find(_LINE_END)) < 0:
+                return None
+            size, start = _length(self.buffer[:at].decode("latin-1").partition(";")[0], 16), at + len(_LINE_END)
+            if len(self._chunks) + size > BODY_BYTES_MAX:
+                raise MalformedRequest(f"the body exceeds {BODY_BYTES_MAX} bytes")
+            if (chunk := self._take(start + size + (len(_LINE_END) if size else 0))) is None:
+                return None
+            self._chunks += chunk[start:start + size]
+            self._in_trailer = size == 0
+        while line := self._take_until(_LINE_END):
+            pass
+        if line is None:
+            return None
+        body, self._chunks, self._in_trailer = bytes(self._chunks), bytearray(), False
+        return body
+
+
+def _parse_head(text: str) -> Request:
+    first, *lines = text.split("\r\n")
+    start = re.fullmatch(r"([A-Z]+) ([^ ?]+)\S* HTTP/1\.([01])", first)
+    if not start or not all(":" in line for line in lines):
+        raise MalformedRequest(f"expected a request of HTTP/1.1 and its headers, found {text[:80]!r}")
+    headers = {name.strip().lower(): value.strip() for name, _, value in (line.partition(":") for line in lines)}
+    return Request(start[1], start[2], headers | ({"connection": "close"} if start[3] == "0" else {}))
+
+
+def _length(text: str, base: int) -> int:
+    if not re.fullmatch(r"[0-9]{1,16}" if base == 10 else r"[0-9a-fA-F]{1,16}", text) or int(text, base) > BODY_BYTES_MAX:
+        raise MalformedRequest(f"expected a length of at most {BODY_BYTES_MAX} bytes, found {text[:80]!r}")
+    return int(text, base)
+
+
+class HttpConnection(asyncio.Protocol):
+    """The handler is cancelled if the client closes the connection, as clients do after their timeout."""
+
+    def __init__(self, handle: Callable[[Request], Coroutine[Any, Any, Response]],
+                 spawn: Callable[[Coroutine[Any, Any, None]], "asyncio.Task[None]"]) -> None:
+        self._handle, self._spawn = handle, spawn
+        self._parser = RequestParser()
+        self._transport: Any = None
+        self._task: asyncio.Task[None] | None = None
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self._transport = transport
+
+    def data_received(self, data: bytes) -> None:
+        self._parser.buffer += data
+        if self._task is None:
+            self._begin_next()
+
+    def connection_lost(self, error: Exception | None) -> None:
+        if self._task:
+            self._task.cancel()
+
+    def eof_received(self) -> None:
+        self.connection_lost(None)
+
+    def _begin_next(self) -> None:
+        try:
+            if request := self._parser.next():
+                self._task = self._spawn(self._answer(request))
+        except MalformedRequest as error:
+            self._send(Response(400, str(error).encode(), {"Content-Type": "text/plain"}), closes=True)
+
+    async def _answer(self, request: Request) -> None:
+        response = await self._handle(request)
+        self._task = None
+        self._send(response, closes=request.headers.get("connection", "").lower() == "close")
+        if not self._transport.is_closing():
+            self._begin_next()
+
+    def _send(self, response: Response, closes: bool) -> None:
+        self._transport.write(response.encode(closes))
+        if closes:
+            self._transport.close()
