@@ -97,10 +97,11 @@ class ChatGateway(ModelAgent):
         try:
             route = _PATH.fullmatch(request.path)
             if not route or request.method != _METHODS[route[3]]:
-                raise InvalidRequest(f"unknown request `{request.method} {request.path[:80]}`: expected `POST /v1/chat/completions` "
-                                     "or `GET /v1/models`", status=404, code="unknown_url")
+                raise InvalidRequest(f"unknown request `{request.method} {request.path[:80]}`: expected "
+                                     "`POST /v1/chat/completions` or `GET /v1/models`", status=404, code="unknown_url")
             if route[3] == "models":
-                listed = [{"id": name, "object": "model", "created": 0, "owned_by": "conclave"} for name in self._conclave_setup.models]
+                listed = [{"id": name, "object": "model", "created": 0, "owned_by": "conclave"}
+                          for name in self._conclave_setup.models]
                 return json_response(200, {"object": "list", "data": listed})
             part_of = (int(route[1]), int(route[2])) if route[1] else None
             return await self._conclave_complete(parse_request(request.body), part_of)

@@ -291,7 +291,7 @@ class ModelAgent(Agent):
         `request` makes this call the whole work for that request of the workload: it has the request's task and token counts.
         Further keywords, for which None means absent:
 
-        input_tokens, output_tokens, cached_tokens, max_tokens, turns, growth, kind, budget: replace the value of the option `calls`.
+        input_tokens, output_tokens, cached_tokens, max_tokens, turns, growth, kind, budget: replace the option in `calls`.
         context_tokens: added to the input of every turn.
         model: another model of the first provider.
         key: that of a recorded reply, whose text becomes `Reply.text`.

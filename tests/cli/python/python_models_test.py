@@ -5,6 +5,7 @@ import textwrap
 import unittest
 
 from python_support import PythonTest
+from support import CHECK_FAILED
 
 MODEL = {"name": "small", "first_token": "1s", "per_token": "10ms", "prices": {"input": 1, "cached_input": 0.1, "output": 10}}
 CALLS = {"input_tokens": 1000, "output_tokens": 100}  # 2 s, at a cost of 0.002
@@ -139,6 +140,53 @@ class Calls(ModelsTest):
                 self.note(*self.tokens_of(number), *(await self.call(request=number)).tokens)
             """, workload={"replay": "trace.csv"})
         self.assertEqual(["70 0 7 70 0 7"], self.notes())
+
+
+class Tasks(ModelsTest):
+    TOOL_LOOP = """
+        async def on_request(self, number, payload_bytes):
+            task = self.begin_task(number)
+            chat = self.conversation(task)
+            try:
+                await chat.call()
+                await asyncio.sleep(3)
+                self.accept(await chat.call(input_tokens=100))
+            except ModelError as error:
+                self.abandon(task, error.reason)
+        """
+
+    def test_the_latency_and_the_cost_are_those_of_the_whole_task(self):
+        self.agent(self.TOOL_LOOP, workload={"requests": 10, "every": "1s"})
+        outcome = self.simulate("--strict")["outcome"]
+        tasks = outcome["models"]["tasks"]
+        self.assertAlmostEqual(7.008, tasks["latency_ns"]["max"] / 1e9, delta=0.001)
+        self.assertEqual((10, 0.0042), (outcome["work"]["model_requests"]["completed"], tasks["cost"]["p99"]))
+
+    def test_abandoned_tasks_fail_a_strict_run(self):
+        self.agent(self.TOOL_LOOP, {"caller": {"retries": 0}}, workload={"requests": 10, "every": "1s"}, limits={"requests": 5})
+        work = self.simulate("--strict", code=CHECK_FAILED)["outcome"]["work"]["model_requests"]
+        self.assertEqual((0, 10), (work["completed"], work["failed"]))
+
+    def test_a_task_pays_for_its_parts_and_for_the_unnamed_calls_of_its_coroutine(self):
+        self.agent("""
+            async def on_request(self, number, payload_bytes):
+                task = self.begin_task(number)
+                await asyncio.gather(self.call(self.task_of(number, 1)), *(self.call() for _ in range(number)))
+                self.complete(task)
+
+            async def main(self):
+                await asyncio.sleep(1.5)
+                await self.call(input_tokens=0)
+            """, workload={"requests": 2, "every": "1s"})
+        tasks = self.simulate()["outcome"]["models"]["tasks"]
+        self.assertEqual((0.004, 0.006, 0.001), (tasks["cost"]["min"], tasks["cost"]["max"], tasks["unattributed_cost"]))
+
+    def test_another_model_does_not_read_the_cache_of_a_conversation(self):
+        self.main("""
+            chat = self.conversation()
+            self.note(*[(await chat.call(model=model)).tokens.cached for model in ("small", "large", "large")])
+            """, {"calls": {**CALLS, "cache_context": True}}, more_models=[{**MODEL, "name": "large"}])
+        self.assertEqual(["0 0 2100"], self.notes())
 
 
 class Replies(ModelsTest):
