@@ -111,6 +111,10 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
   if (is_drawing(command) && sources.size() > 1)
     throw UserError("an SVG drawing shows one run; to compare two, name an HTML file and omit --from and --until");
   const std::optional<TimeFrame> frame = frame_of(command);
+  // A run whose trace was switched off can be too long to repeat, and its page does without one.
+  const RunSource& only = sources.front();
+  if (sources.size() == 1 && !is_drawing(command) && only.is_folder() && !has_omitted_trace(only.path))
+    return write_page(report_of_run({only.path, arguments_of(only)}), out);
   const Scratch scratch;
   // Runs without a trace cost little beside the report, so their events are not limited.
   const CauseBudget budget = command.cause_runs.budget({.events = std::nullopt});

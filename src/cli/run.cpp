@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <charconv>
 #include <chrono>
@@ -20,6 +21,7 @@
 #include "cli/style.hpp"
 #include "core/hash.hpp"
 #include "core/join_text.hpp"
+#include "core/signature_count.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "engine/cores.hpp"
@@ -48,6 +50,8 @@ struct RunCommand {
   std::string out;
   std::vector<std::string> set;
   bool json = false;
+  bool verbose = false;
+  bool with_trace = false;
   bool no_trace = false;
   bool tables = false;
   bool compress = false;
@@ -59,12 +63,33 @@ struct RunCommand {
   std::uint64_t seeds = 1;
   unsigned jobs = 1;
   CauseRunsOption cause_runs;
-
-  Recording::Trace trace() const {
-    if (no_trace) return Recording::Trace::none;
-    return compress ? Recording::Trace::compressed : Recording::Trace::plain;
-  }
 };
+
+/// A run of external programs is not repeated for a report, so its trace is never too large.
+Recording::Trace trace_by_default(const Scenario& scenario, TraceKept kept) {
+  if (kept == TraceKept::never) return Recording::Trace::none;
+  const bool limited = kept == TraceKept::small && !has_external_programs(scenario);
+  return limited ? Recording::Trace::small : Recording::Trace::plain;
+}
+
+Recording::Trace trace_of(const RunCommand& command, const Scenario& scenario) {
+  if (command.no_trace) return Recording::Trace::none;
+  if (command.compress) return Recording::Trace::compressed;
+  if (command.with_trace) return Recording::Trace::plain;
+  return trace_by_default(scenario, scenario.results.trace.value_or(TraceKept::always));
+}
+
+/// These notes depend on the command's flags, so they are no part of the run folder.
+void add_cost_note(const RunCommand& command, Report& report) {
+  const Scenario& scenario = report.scenario;
+  const bool chosen = command.no_trace || command.compress || command.with_trace || scenario.results.trace;
+  const bool drops_trace = !chosen && !has_external_programs(scenario);
+  std::optional<Advisory> note = edition_note(report, ed25519_signatures_made(), drops_trace);
+  if (note && !scenario.signatures_given)
+    std::erase_if(report.notes, [](const Advisory& other) { return other.kind == kSigningCost; });
+  if (!note && !command.json) note = trace_size_note(report);
+  if (note) report.notes.push_back(std::move(*note));
+}
 
 std::string repeat_command(const RunCommand& command, const Scenario& scenario) {
   std::string text = fmt::format("{} run {} --seed {}", program_name(), shell_word(command.file), scenario.seed);
@@ -104,13 +129,14 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   hear_interrupts();  // not earlier: SimGrid installs a handler too
   Progress progress(std::chrono::seconds(1));
   RunOptions options{.threads = command.threads};
-  options.aside = !command.no_trace && usable_cores() > command.threads;
+  Recording recording{results_folder(command, scenario), trace_of(command, scenario)};
+  recording.finds_settled_point = !scenario.resolved.find("edition") && !scenario.resolved.find("stop_early");
+  options.aside = recording.trace != Recording::Trace::none && usable_cores() > command.threads;
   options.poll = [&](Time now) {
     progress.show(now, scenario.stop_at);
     return interrupt_asked.load();
   };
   if (!logs.empty()) options.observers.push_back(&logs);
-  Recording recording{results_folder(command, scenario), command.trace()};
   recording.amend = [&](Report& report) {
     if (second) check_determinism(report, *second);
     progress.clear();
@@ -123,6 +149,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   report.command = repeat_command(command, scenario);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
   report.wall_time_s -= causes.wall_time_s();
+  add_cost_note(command, report);
   if (command.json) {
     for (const Advisory& warning : report.result.warnings)
       fmt::print(stderr, "{}: warning: {}\n", command.file, warning.text);
@@ -130,8 +157,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
     print_streamed_report(report, outcome, out);
     out.close();
   } else {
-    if (auto note = trace_size_note(report)) report.notes.push_back(std::move(*note));  // no part of the results
-    print_or_throw(report_text(report, colour_allowed(stdout)));
+    print_or_throw(report_text(report, colour_allowed(stdout), command.verbose));
   }
   if (report.result.end.interrupted) return kExitInterrupted;
   if (second) print_determinism(report, *second, command.json);
@@ -164,6 +190,10 @@ int execute(const RunCommand& command) {
     throw UserError("`--seeds` writes no results: omit `--out`, or use `conclave sweep`");
   if (command.seeds > 1 && command.twice) throw UserError("`--twice` is for one seed: omit `--seeds`");
   if (command.seeds > 1 && command.tables) throw UserError("`--seeds` writes no results: omit `--tables`");
+  if (command.seeds > 1 && command.with_trace) throw UserError("`--seeds` writes no results: omit `--trace`");
+  if (command.no_trace && command.with_trace) throw UserError("give either `--trace` or `--no-trace`");
+  if (command.verbose && (command.json || command.seeds > 1))
+    fmt::print(stderr, "conclave: warning: --verbose has no effect with {}\n", command.json ? "--json" : "--seeds");
   if (command.no_trace && command.compress)
     fmt::print(stderr, "conclave: warning: --compress has no effect with --no-trace\n");
   if (command.seeds > 1 && (command.compress || command.threads > 1))
@@ -215,13 +245,15 @@ void add_run(const Command& app) {
   run.option("--out", command->out, "the run folder (default: results/NAME-SEED, plus a hash of any --set)").of("DIR");
   run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   run.flag("--json", command->json, "print one JSON object instead of the summary");
+  run.flag("--verbose", command->verbose, "print every line of the summary; the default without `edition: 2`");
+  run.flag("--trace", command->with_trace, "write the trace even if it is large; the default without `edition: 2`");
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
   run.flag("--tables", command->tables,
-           "keep every list in the results whole, and write work_units.csv even with --no-trace");
+           "keep every list in the results whole, and write work_units.csv even without a trace");
   run.flag("--strict", command->strict,
            "fail on any warning, such as for unfinished work; short for --set strict=true");
   run.flag("--swarm", command->swarm, "generate random faults for this seed from the scenario's `swarm` section");
-  run.flag("--compress", command->compress, "compress the trace with zstd");
+  run.flag("--compress", command->compress, "write the trace, compressed with zstd");
   run.option("--threads", command->threads, "threads for the windowed executor; the result does not depend on it")
       .between(1, kThreadsMax);
   run.flag("--twice", command->twice, "run again in a new process, and fail if the fingerprints differ");

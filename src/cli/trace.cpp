@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <chrono>
 #include <filesystem>
 #include <memory>
 #include <string>
@@ -9,7 +10,9 @@
 #include "cli/commands.hpp"
 #include "core/diagnostics.hpp"
 #include "core/join_text.hpp"
+#include "process/scratch.hpp"
 #include "run/output_guard.hpp"
+#include "run/recorded_runs.hpp"
 #include "trace/exporters.hpp"
 #include "trace/trace_reader.hpp"
 
@@ -23,6 +26,7 @@ struct TraceExport {
   std::string folder;
   std::string format;
   std::string output;  ///< empty for the format's own name in the folder, `-` for the standard output
+  Duration time_limit = std::chrono::minutes(10);
 };
 
 int export_trace(const TraceExport& options) {
@@ -30,7 +34,10 @@ int export_trace(const TraceExport& options) {
   if (!exporter)
     throw UserError(fmt::format("there is no trace format `{}`\n      = {}", options.format,
                                 suggestion(options.format, export_formats())));
-  const fs::path trace = find_trace(options.folder);
+  const RunSource source{options.folder, {}};
+  const Scratch scratch;
+  const fs::path trace = find_trace(
+      source.is_folder() ? recorded_runs({source}, scratch.path(), options.time_limit).front() : source.path);
   if (options.output == "-") {
     Output out = Output::to_standard_output();
     exporter->write(trace, out);
@@ -62,6 +69,7 @@ void add_trace(const Command& app) {
       .option("-o,--output,--out", options->output,
               "the file to write; `-` is standard output (default: a file in the run folder)")
       .of("FILE");
+  command.time_limit(options->time_limit);
   const std::string examples = R"(conclave trace export results/pbft_4-7 --format perfetto
 conclave trace export results/pbft_4-7 --format shiviz -o run.log)";
   trace.examples(examples);

@@ -1,5 +1,6 @@
 #include "core/result_detail.hpp"
 
+#include <algorithm>
 #include <limits>
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -16,7 +17,8 @@ void ResultDetail::cover(std::string_view path) {
 }
 
 std::size_t ResultDetail::entries_most(std::string_view key, std::size_t usual) const {
-  return all_ || covered_.contains(key) ? std::numeric_limits<std::size_t>::max() : usual;
+  if (all_ || covered_.contains(key)) return std::numeric_limits<std::size_t>::max();
+  return short_ ? std::min(usual, kShortListEntries) : usual;
 }
 
 void put_list(nlohmann::ordered_json& object, const std::string& key, nlohmann::ordered_json list,

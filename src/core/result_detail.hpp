@@ -14,6 +14,9 @@ namespace conclave {
 /// The member of an object that names its shortened lists: `"shortened": {"rounds": {"listed": 1000, "total": 3001}}`.
 inline constexpr std::string_view kShortenedKey = "shortened";
 
+/// Of a list with `results.lists: short`.
+inline constexpr std::size_t kShortListEntries = 100;
+
 class ResultDetail {
  public:
   /// Makes every list complete.
@@ -21,7 +24,9 @@ class ResultDetail {
   /// Makes the lists complete that a path into the results names, as `rounds` in
   /// `p99(outcome.consensus.rounds[].view)`.
   void cover(std::string_view path);
-  /// The most entries that the list with this key may have; `usual` unless it must be complete.
+  /// Limits the lists that need not be complete to kShortListEntries.
+  void shorten() { short_ = true; }
+  /// The most entries that the list with this key may have; `usual` unless it must be complete or short.
   std::size_t entries_most(std::string_view key, std::size_t usual) const;
 
   /// The run needs the auxiliary kinds of work (observe/work_account.hpp), for a time series or a table.
@@ -29,6 +34,7 @@ class ResultDetail {
 
  private:
   bool all_ = false;
+  bool short_ = false;
   std::set<std::string, std::less<>> covered_;
 };
 

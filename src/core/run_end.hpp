@@ -1,9 +1,11 @@
-// Two ways in which a run is over before `stop_at`: an agent in Python ends it, or nothing is left to happen.
+// The ways in which a run is over before `stop_at`: an agent in Python ends it, nothing is left to happen, or all work
+// has settled (run/settled_end.hpp).
 #pragma once
 
 #include <string_view>
 
 #include "core/record.hpp"
+#include "core/time.hpp"
 
 namespace conclave {
 
@@ -21,6 +23,16 @@ class IdleRunReader {
 
  protected:
   ~IdleRunReader() = default;
+};
+
+/// A checker or outcome that also derives from this class can keep a run going after all its work has ended.
+class TimeDemand {
+ public:
+  /// True if it waits for an event, or measures the periodic messages themselves. Called between events.
+  virtual bool needs_time(Time stop_at) const = 0;
+
+ protected:
+  ~TimeDemand() = default;
 };
 
 }  // namespace conclave

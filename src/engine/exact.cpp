@@ -24,6 +24,7 @@ void ExactExecutor::run_until(Time horizon) {
          queue_.top().time <= std::min(horizon, simulation_.last_instant())) {
     const QueueEntry entry = queue_.top();
     now_ = entry.time;
+    if (stream_.crowded()) stream_.settle(now_);
     if (entry.what == Occurrence::arrival && !entry.is_of_tcp()) {
       on_arrival(entry);
     } else {
@@ -33,7 +34,6 @@ void ExactExecutor::run_until(Time horizon) {
     }
     if (++handled_ % kPollEvery == 0) {
       interrupted_ = poll_ && poll_(now_);
-      if (stream_.crowded()) stream_.settle(now_);
       loads_.add(crossings());
       loads_.settle(now_);
     }

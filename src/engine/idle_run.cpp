@@ -1,7 +1,6 @@
 #include "engine/idle_run.hpp"
 
 #include <algorithm>
-#include <numeric>
 
 #include "core/run_end.hpp"
 #include "engine/simulation.hpp"
@@ -21,15 +20,16 @@ bool has_pending_input(const Simulation& simulation, const Agent& agent) {
 
 /// It does not look at the executors' queues, which differ in what they keep of the time after the end.
 bool is_idle(const Simulation& simulation) {
-  const Metrics& metrics = simulation.metrics;
-  const std::uint64_t ended =
-      std::accumulate(metrics.messages_dropped.begin(), metrics.messages_dropped.end(), metrics.messages_delivered);
-  return ended == metrics.messages_sent + metrics.messages_duplicated &&
+  return !has_messages_in_flight(simulation.metrics) &&
          std::ranges::none_of(simulation.agents,
                               [&](const Agent& each) { return has_pending_input(simulation, each); });
 }
 
 }  // namespace
+
+bool has_messages_in_flight(const Metrics& metrics) {
+  return metrics.messages_delivered + metrics.dropped() != metrics.messages_sent + metrics.messages_duplicated;
+}
 
 void report_idle_run(const Simulation& simulation, std::span<Observer* const> observers) {
   if (simulation.scenario.python.empty() || !is_idle(simulation)) return;

@@ -7,7 +7,11 @@
 
 namespace conclave {
 
+struct Metrics;
 struct Simulation;
+
+/// True if a copy of a message is neither delivered nor dropped.
+bool has_messages_in_flight(const Metrics& metrics);
 
 /// Calls each IdleRunReader among the observers if the run is idle. Requires that the run is over, and that SimGrid
 /// has no activity of an agent.

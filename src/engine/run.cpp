@@ -19,6 +19,7 @@
 #include "engine/memory.hpp"
 #include "engine/network/scheduled_cuts.hpp"
 #include "engine/network/usage.hpp"
+#include "engine/pausing_executor.hpp"
 #include "engine/platform/placement.hpp"
 #include "engine/platform/probe.hpp"
 #include "engine/platform/simgrid_engine.hpp"
@@ -77,9 +78,30 @@ std::string describe(const NetworkSection& network) {
 
 RunEnd end_of_run(const Simulation& simulation, const Executor& executor) {
   if (executor.interrupted()) return {.at = executor.now(), .interrupted = true};
+  if (simulation.early_end.by == kNobody) return {.at = simulation.stop_at, .interrupted = false};
   // Steps that have begun before an early end are completed.
   const Time completed = std::min(executor.last_event(), simulation.stop_at);
   return {.at = std::max(simulation.last_instant(), completed), .interrupted = false};
+}
+
+/// The caller's poll, which also passes shrunk interests on to the stream.
+Poll poll_of(const RunOptions& options, EventStream& stream) {
+  if (!options.interests_shrunk) return options.poll;
+  return [&options, &stream](Time now) {
+    if (std::exchange(*options.interests_shrunk, false)) {
+      EventKinds wanted{EventKind::started};  // for LateStarts
+      for (const Observer* observer : options.observers) wanted = wanted | observer->interests();
+      stream.build_only(wanted);
+    }
+    return options.poll && options.poll(now);
+  };
+}
+
+std::unique_ptr<Executor> with_pauses(std::unique_ptr<Executor> executor, Simulation& simulation,
+                                      const RunOptions& options, TellerThread* aside) {
+  if (!options.end_rule) return executor;
+  return std::make_unique<PausingExecutor>(std::move(executor), simulation, *options.end_rule, aside,
+                                           options.end_rule_ends);
 }
 
 }  // namespace
@@ -180,11 +202,13 @@ RunResult Run::start(const RunOptions& options) {
   std::optional<TellerThread> aside;  // ends here at the latest, before the observers do
   if (options.aside && !parts_->one_thread) simulation.stream.tell_on(aside.emplace(simulation.stream.teller()));
   std::unique_ptr<Executor> made;
+  const Poll poll = poll_of(options, simulation.stream);
   if (parts_->windowed) {
-    made = std::make_unique<WindowedExecutor>(simulation, options.poll, parts_->one_thread ? 1 : options.threads);
+    made = std::make_unique<WindowedExecutor>(simulation, poll, parts_->one_thread ? 1 : options.threads);
   } else {
-    made = std::make_unique<ExactExecutor>(simulation, options.poll);
+    made = std::make_unique<ExactExecutor>(simulation, poll);
   }
+  made = with_pauses(std::move(made), simulation, options, aside ? &*aside : nullptr);
   Executor& executor = *made;
   run_on_simgrid(*parts_->engine, parts_->hosts, simulation, executor);
   executor.conclude();
@@ -201,6 +225,8 @@ RunResult Run::start(const RunOptions& options) {
   } else if (!executor.interrupted() && !executor.has_activities()) {
     report_idle_run(simulation, options.observers);
   }
+  result.settled = simulation.settled;
+  if (options.end_rule_ends) result.settled_at = simulation.settled.at;
   result.last_event = executor.last_event();
   std::vector<const EventLog*> logs;
   for (const Agent& agent : simulation.agents) {
@@ -232,7 +258,9 @@ RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {
       rebuild_simulation(*parts_->simulation, variant, parts_->profiles, parts_->hosts);
   share_link_cuts(*simulation, options.observers);
   LateStarts subscribed(*simulation, options.observers);
-  ExactExecutor executor(*simulation, options.poll);
+  const std::unique_ptr<Executor> made =
+      with_pauses(std::make_unique<ExactExecutor>(*simulation, options.poll), *simulation, options, nullptr);
+  Executor& executor = *made;
   do {
     for (const WorldRequest& request : std::exchange(executor.requests(), {}))
       imagine(request, parts_->hosts, simulation->routes, executor);

@@ -13,6 +13,7 @@
 #include "core/crypto.hpp"
 #include "engine/agent.hpp"
 #include "engine/early_end.hpp"
+#include "engine/end_rule.hpp"
 #include "engine/leader_choice.hpp"
 #include "engine/network/changing_links.hpp"
 #include "engine/network/departure_log.hpp"
@@ -105,6 +106,8 @@ struct Simulation {
   Metrics metrics;
   Time stop_at;
   EarlyEnd early_end;
+  Time next_pause = kNever;  ///< for an EndRule: no input at or after it is handled ahead of time
+  SettledPoint settled;
 
   /// No later input is handled. It can become earlier during a step.
   Time last_instant() const { return std::min(stop_at, early_end.at); }

@@ -6,6 +6,7 @@
 #include <bit>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "core/ids.hpp"
@@ -61,6 +62,14 @@ class TimerTable {
 
   bool any_pending() const {
     return std::ranges::any_of(slots_, [](const PendingTimer& slot) { return slot.deadline != kNever; });
+  }
+
+  /// The latest deadline up to `limit`.
+  std::optional<Time> last_deadline(Time limit) const {
+    std::optional<Time> last;
+    for (const PendingTimer& slot : slots_)
+      if (slot.deadline <= limit) last = std::max(last.value_or(slot.deadline), slot.deadline);
+    return last;
   }
 
   /// Soon this timer will be looked for.

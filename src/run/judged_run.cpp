@@ -17,6 +17,7 @@
 #include "core/signature_count.hpp"
 #include "core/streamed_outcome.hpp"
 #include "observe/fault_recorder.hpp"
+#include "observe/served_work.hpp"
 #include "observe/user_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "run/cause_tester.hpp"
@@ -24,14 +25,14 @@
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
 #include "run/long_timers.hpp"
+#include "run/settled_end.hpp"
 #include "run/streamed_run.hpp"
+#include "run/trace_recorder.hpp"
 #include "run/work_ledger.hpp"
 #include "run/work_summary.hpp"
 #include "run/work_table.hpp"
-#include "trace/ladder.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
-#include "trace/trace_writer.hpp"
 
 namespace conclave {
 
@@ -135,6 +136,42 @@ WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work
   return ledger;
 }
 
+/// True if there was work, and all of it has ended. Auxiliary work is recorded only on demand, so it must not count.
+bool has_work_settled(const Scenario& scenario, const NamedOutcomes& outcomes, const UserWork& user_work) {
+  const RunEnd end{Time(scenario.stop_at), false};
+  std::vector<WorkCount> counts;
+  const auto add = [&](const std::vector<const WorkAccount*>& accounts) {
+    for (const WorkAccount* account : accounts)
+      if (account->kind().role != WorkRole::auxiliary) counts.push_back(account->count(end.at));
+  };
+  const auto offered = [](const WorkCount& count) { return count.offered > 0; };
+  add(user_work.accounts());
+  // Nothing shows when the requests of a workload end, if its protocol neither declares nor marks its work.
+  for (std::size_t i = 0; i < scenario.groups.size() && std::ranges::none_of(counts, offered); i++)
+    if (scenario.groups[i].workload && served_by(scenario.roster.groups()[i]).empty()) return false;
+  for (const auto& [name, outcome] : outcomes) {
+    add(outcome->work_accounts());
+    for (WorkCount& count : outcome->work(end)) counts.push_back(std::move(count));
+  }
+  return std::ranges::any_of(counts, offered) &&
+         std::ranges::none_of(counts, [](const WorkCount& count) { return count.open() > 0; });
+}
+
+/// A liveness check counts the time after an early end as silence, although a later event might have satisfied it.
+void add_early_end_note(Report& report) {
+  const auto missed = [](const CheckResult& check) {
+    const PropertyKind property = traits_of(CheckerKind::kName, check.name).checker.property;
+    return !check.verdict.holds && property == PropertyKind::liveness && check.verdict.kind != kLateWork &&
+           check.verdict.kind != kFailedWork;
+  };
+  if (report.result.settled_at == kNever || std::ranges::none_of(report.checks, missed)) return;
+  report.notes.push_back({"stopped_early",
+                          fmt::format("the run ended at {}, because all work had settled; `stop_early: false` shows "
+                                      "whether a later event satisfies the failed check",
+                                      rounded(report.result.settled_at - kStartOfRun)),
+                          {{"time_ns", report.result.settled_at}}});
+}
+
 /// Gives the sink the object of outcome.json.
 void write_outcomes(const NamedOutcomes& outcomes, const RunEnd& end, JsonSink& sink) {
   sink.begin_object();
@@ -168,8 +205,11 @@ struct OutcomeFiles {
   Output* outcome;
 };
 
-Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail detail, OutcomeFiles files) {
+/// `detail` and `files` are read again after the run, because an observer may give up the work table.
+Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
+                  const OutcomeFiles& files, bool finds_settled_point) {
   detail.auxiliary_work = scenario.over_time || files.work_table;
+  if (scenario.results.lists == ListLength::brief) detail.shorten();
   Roster roster = scenario.roster;
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty() || !scenario.link_faults.empty()) options.observers.push_back(&strikes);
@@ -194,6 +234,14 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   std::optional<DiskObserver> disks;
   if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
     options.observers.push_back(&disks.emplace());
+
+  SettledEnd settled(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); });
+  if (scenario.stop_early || finds_settled_point) {
+    for (const auto& [name, outcome] : outcomes) settled.consult(*outcome);
+    options.observers.push_back(&settled);
+    options.end_rule = &settled;
+    options.end_rule_ends = scenario.stop_early;
+  }
 
   const std::uint64_t signed_before = ed25519_signatures_made();
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
@@ -222,6 +270,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   summarise_work(ledger, observed, faults, report);
   add_long_timers(run, ledger, report);
+  add_early_end_note(report);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }
@@ -230,30 +279,36 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
 Report record_into(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
                    std::ifstream* streamed) {
   RunFolder folder(recording.folder);
-  std::optional<Output> trace_file;
-  std::optional<TraceWriter> trace;
-  LadderBuilder ladder;
-  if (recording.trace != Recording::Trace::none) {
-    const bool compressed = recording.trace == Recording::Trace::compressed;
-    trace_file.emplace(folder.path() / (compressed ? kCompressedTraceFile : kTraceFile),
-                       compressed ? Output::Compression::zstd : Output::Compression::none);
-    trace.emplace(*trace_file, trace_header(scenario, run.plan()), scenario.roster);
-    options.observers.push_back(&*trace);
-    options.observers.push_back(&ladder);
-  }
+  std::optional<TraceRecorder> trace;
+  if (recording.trace != Recording::Trace::none)
+    options.observers.push_back(&trace.emplace(folder.path(), recording.trace == Recording::Trace::compressed,
+                                               trace_header(scenario, run.plan()), scenario.roster));
   std::optional<Output> work_table;
   if (trace || recording.work_table) work_table.emplace(folder.path() / kWorkTableFile);
   std::optional<Output> outcome;
   if (streamed) outcome.emplace(folder.path() / kOutcomeFile);
-  Report report = judge_into(scenario, run, std::move(options), recording.detail,
-                             {work_table ? &*work_table : nullptr, outcome ? &*outcome : nullptr});
+  OutcomeFiles files{work_table ? &*work_table : nullptr, outcome ? &*outcome : nullptr};
+  ResultDetail detail = recording.detail;
+  bool omitted = false, interests_shrunk = false;
+  if (trace && recording.trace == Recording::Trace::small) {
+    options.aside = false;
+    options.interests_shrunk = &interests_shrunk;
+    trace->limit(kSmallTraceEventsMax, [&] {
+      omitted = interests_shrunk = true;
+      if (recording.work_table) return;
+      files.work_table = nullptr;
+      work_table.reset();
+      detail.auxiliary_work = scenario.over_time.has_value();
+    });
+  }
+  Report report = judge_into(scenario, run, std::move(options), detail, files, recording.finds_settled_point);
+  report.result.trace_omitted = omitted;
   if (outcome) outcome->close();
   if (streamed) streamed->open(folder.path() / kOutcomeFile, std::ios::binary);
   if (work_table) work_table->close();
   if (recording.amend) recording.amend(report);
-  if (trace_file) trace_file->close();
+  if (trace) trace->close();
   if (recording.causes) recording.causes->test(report, run.resolved());
-  if (trace_file) write_file(folder.path() / kLadderFile, ladder.ladder().json());
   (streamed ? write_results_but_outcome : write_results)(report, run.resolved(), folder);
   folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
   report.folder = folder.target().string();
@@ -263,7 +318,7 @@ Report record_into(const Scenario& scenario, Run& run, const Recording& recordin
 }  // namespace
 
 Report judge_run(const Scenario& scenario, Run& run, RunOptions options, ResultDetail detail, Output* work_table) {
-  return judge_into(scenario, run, std::move(options), std::move(detail), {work_table, nullptr});
+  return judge_into(scenario, run, std::move(options), detail, {work_table, nullptr}, false);
 }
 
 Report record_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options) {

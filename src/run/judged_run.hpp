@@ -21,13 +21,15 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options = {}, Re
 
 /// Where the results go, and whether with a trace.
 struct Recording {
-  enum class Trace { none, plain, compressed };
+  /// `small` is plain, and given up beyond kSmallTraceEventsMax (run/trace_recorder.hpp).
+  enum class Trace { none, plain, compressed, small };
   std::filesystem::path folder;
   Trace trace = Trace::plain;
   std::function<void(Report&)> amend{};  ///< adds what only the caller knows, before the report is written
   ResultDetail detail{};
   bool work_table = false;  ///< also without a trace
   CauseTester* causes = nullptr;  ///< borrowed; tests the causes of a failure
+  bool finds_settled_point = false;  ///< even without `stop_early`, for RunResult::settled
 
   /// As `conclave run --tables` does.
   void keep_tables() {

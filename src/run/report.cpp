@@ -96,6 +96,8 @@ Json verdict_value(const Report& report) {
   for (const ColumnReading& read : report.scenario.columns_read)
     out["columns_read"].push_back(
         {{"file", read.file}, {"column", read.column}, {"as", read.read_as}, {"unit", read.unit}});
+  if (report.result.settled_at != kNever) out["settled_at_ns"] = nanoseconds(report.result.settled_at);
+  if (report.result.trace_omitted) out["trace_omitted"] = true;
   if (!report.cause_test.is_null()) out["cause_test"] = report.cause_test;
   return out;
 }

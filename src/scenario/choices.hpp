@@ -58,6 +58,18 @@ struct Choices<SignatureScheme> {
 };
 
 template <>
+struct Choices<TraceKept> {
+  static constexpr std::pair<TraceKept, std::string_view> kNames[] = {
+      {TraceKept::always, "always"}, {TraceKept::small, "small"}, {TraceKept::never, "never"}};
+};
+
+template <>
+struct Choices<ListLength> {
+  static constexpr std::pair<ListLength, std::string_view> kNames[] = {{ListLength::brief, "short"},
+                                                                       {ListLength::extended, "long"}};
+};
+
+template <>
 struct Choices<ExpectedVerdict> {
   static constexpr std::pair<ExpectedVerdict, std::string_view> kNames[] = {{ExpectedVerdict::pass, "pass"},
                                                                             {ExpectedVerdict::fail, "fail"}};

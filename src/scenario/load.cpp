@@ -4,6 +4,7 @@
 
 #include "core/utf8.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/expect.hpp"
 #include "scenario/fault_period.hpp"
 #include "scenario/gossip_stacks.hpp"
@@ -62,6 +63,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   Draft draft{.document = document, .files = files, .diagnostics = diagnostics};
   if (!read_python(draft)) return {};  // or else every name that the files declare would be reported as unknown
   ScenarioSection::params().read(document, &draft.section, diagnostics);
+  apply_edition(draft);
   draft.scenario.roster.set_random_streams(draft.section.random_streams.value_or(RandomStreams::by_number));
   read_platform(draft);
   check_network(draft);

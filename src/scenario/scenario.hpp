@@ -222,6 +222,16 @@ struct OverTimeSection {
   static const ParamTable& params();
 };
 
+enum class TraceKept : std::uint8_t { always, small, never };
+enum class ListLength : std::uint8_t { brief, extended };
+
+/// How much a run keeps. A member without a value has the default of edition 1: `always` and `extended`.
+struct ResultsSection {
+  std::optional<TraceKept> trace;
+  std::optional<ListLength> lists;
+  static const ParamTable& params();
+};
+
 /// How the loader has read one column of a table, or one attribute of a graph, recording or workflow.
 struct ColumnReading {
   std::string file;     ///< as the scenario names it
@@ -258,6 +268,9 @@ struct Scenario {
   std::vector<Advisory> warnings;             ///< found while loading
   std::vector<Advisory> notes;                ///< found while loading; they do not fail `strict`
   int edition = 1;                            ///< selects the defaults of settings that the file leaves out
+  bool signatures_given = false;              ///< the file sets `crypto.signatures`, so the edition does not
+  bool stop_early = false;                    ///< see run/settled_end.hpp
+  ResultsSection results;
 
   Roster roster;  ///< the groups' agents, faulty ones marked
   /// Not marked: whom a fault may find at a moment of the protocol, such as whoever is elected. They are honest until
@@ -266,5 +279,12 @@ struct Scenario {
   Value resolved;  ///< everything as one could have written it, defaults included
   std::vector<ColumnReading> columns_read;
 };
+
+/// True if a group runs a process for each agent.
+inline bool has_external_programs(const Scenario& scenario) {
+  for (const GroupSection& group : scenario.groups)
+    if (traits_of(ProtocolKind::kName, group.protocol.name).external) return true;
+  return false;
+}
 
 }  // namespace conclave

@@ -8,6 +8,7 @@
 #include "scenario/access_link.hpp"
 #include "scenario/choices.hpp"
 #include "scenario/disk_settings.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/overlay_section.hpp"
 #include "scenario/stake_section.hpp"
 
@@ -181,7 +182,7 @@ const ParamTable& CryptoSection::params() {
   static const auto table = Params<CryptoSection>()
                                 .add("signatures", &CryptoSection::signatures,
                                      "ed25519: real signatures; modelled: placeholders with the same size and "
-                                     "simulated cost, which are faster to simulate")
+                                     "simulated cost, which are faster to simulate, and the default of edition 2")
                                 .add("sign", &CryptoSection::sign, "simulated time to create one signature")
                                 .add("verify", &CryptoSection::verify, "simulated time to verify one signature");
   return table;
@@ -202,7 +203,8 @@ const ParamTable& GroupSection::params() {
                "voting weights of the agents: a list with one amount per agent, a distribution, or a column of a table")
           .add("handling", &GroupSection::handling, "simulated processing time per input")
           .add("hosts", &GroupSection::hosts,
-               "hosts on which the agents are placed round-robin; `*` is a wildcard; all hosts if empty")
+               "hosts on which the agents are placed round-robin; `*` is a wildcard, and the name of a region stands "
+               "for its next host; all hosts if empty")
           .add("access_link", &GroupSection::access_link,
                "the access link of the group's hosts, where it differs from that of a generated platform or a graph")
           .add("workload", &GroupSection::workload, "requests that each agent of the group is given");
@@ -285,9 +287,25 @@ const ParamTable& OverTimeSection::params() {
   return table;
 }
 
+const ParamTable& ResultsSection::params() {
+  static const auto table =
+      Params<ResultsSection>()
+          .add("trace", &ResultsSection::trace,
+               "when `conclave run` keeps the trace; small: if it has at most 20,000 events, or the run has external "
+               "programs. By default small in edition 2, and always in edition 1")
+          .add("lists", &ResultsSection::lists,
+               "short: lists in the outcome end after 100 entries; long: most end after 1,000. Totals cover all "
+               "entries, and `--tables` lists them. By default short in edition 2, and long in edition 1");
+  return table;
+}
+
 const ParamTable& ScenarioSection::params() {
   static const auto table =
       Params<ScenarioSection>()
+          .add("edition", &ScenarioSection::edition,
+               "selects the defaults of `crypto.signatures`, `stop_early` and `results`; 2 is recommended and much "
+               "faster, and a scenario without this key has edition 1",
+               {.least = 1, .most = kLatestEdition})
           .add("include", &ScenarioSection::include,
                "base scenarios, which this file overrides; maps are merged by key and agent groups by name")
           .add("title", &ScenarioSection::title, "one-line description; the file name by default")
@@ -316,6 +334,10 @@ const ParamTable& ScenarioSection::params() {
           .add("heal_at", &ScenarioSection::heal_at,
                "global stabilisation time (GST): message loss ends, and liveness bounds start to apply")
           .require("stop_at", &ScenarioSection::stop_at, "simulated time limit of the run", {.least = Duration{1}})
+          .add("stop_early", &ScenarioSection::stop_early,
+               "end the run before `stop_at` once all work has ended, all faults are over, no check needs more time "
+               "and only periodic messages remain; by default true in edition 2, and false in edition 1")
+          .add("results", &ScenarioSection::results, "how much of the trace and of the outcome's lists a run keeps")
           .add("strict", &ScenarioSection::strict, "fail the run if it has any warning, such as for unfinished work")
           .add("over_time", &ScenarioSection::over_time,
                "time series to record: work started, completed and open per interval, and its latency")

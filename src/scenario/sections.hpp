@@ -123,6 +123,7 @@ struct Included {};
 
 /// The whole file.
 struct ScenarioSection {
+  std::optional<std::uint32_t> edition;
   std::optional<Included> include;
   std::string title;
   std::uint64_t seed = 0;
@@ -139,6 +140,8 @@ struct ScenarioSection {
   std::vector<OutageSection> outages;
   Duration heal_at{};
   Duration stop_at{};
+  std::optional<bool> stop_early;
+  std::optional<ResultsSection> results;
   std::optional<OverTimeSection> over_time;
   OpenList<CheckEntry> checks;
   std::optional<bool> strict;

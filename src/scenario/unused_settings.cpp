@@ -12,6 +12,7 @@
 #include "core/overlay.hpp"
 #include "core/setting_scope.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/sections.hpp"
 
 namespace conclave {
@@ -65,8 +66,11 @@ class UnusedSettings {
 
   void report() {
     const SettingScope* const root = &root_;
+    const CryptoSection crypto = default_crypto(scenario_.edition);
+    const std::string crypto_text = params_detail::inline_text(CryptoSection::params().write(&crypto));
     for (const ParamTable::Param& param : ScenarioSection::params().params())
-      if (param.name != "agents" && param.name != "faults") visit_option("", param, scenario_.resolved, {&root, 1});
+      if (param.name != "agents" && param.name != "faults")
+        visit_option("", param, scenario_.resolved, {&root, 1}, param.name == "crypto" ? &crypto_text : nullptr);
     for (std::size_t i = 0; i < groups_.size(); i++) visit_group(i);
     for (const BehaviourFault& fault : scenario_.faults) visit_behaviour(fault);
     for (const LinkFault& fault : scenario_.link_faults)
@@ -171,15 +175,17 @@ class UnusedSettings {
     for (const ParamTable::Param& param : table.params()) visit_option(prefix, param, options, scopes);
   }
 
-  void visit_option(const std::string& prefix, const ParamTable::Param& param, const Value& options,
-                    OuterScopes scopes) {
+  /// `by_edition` replaces the default that the table declares.
+  void visit_option(const std::string& prefix, const ParamTable::Param& param, const Value& options, OuterScopes scopes,
+                    const std::string* by_edition = nullptr) {
     const Value* value = options.find(param.name);
     if (!value) return;
     const ComponentInfo* embedded =
         param.section || !value->is_map() ? nullptr : find_component(ProtocolKind::kName, param.name);
     const ParamTable* section = embedded ? static_cast<const ParamTable*>(embedded->params) : param.section;
     const bool nested = section && has_conditions(*section);
-    if ((param.condition.empty() && !nested) || params_detail::inline_text(*value) == param.default_value) return;
+    if (param.condition.empty() && !nested) return;
+    if (params_detail::inline_text(*value) == (by_edition ? *by_edition : param.default_value)) return;
     const auto applies = [&param](const SettingScope* scope) {
       return param.applies ? param.applies(*scope) : scope->holds(param.condition);
     };

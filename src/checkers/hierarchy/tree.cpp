@@ -23,13 +23,14 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/estimate.hpp"
+#include "core/run_end.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
 namespace {
 
-class Tree final : public Checker, public TcpStalls {
+class Tree final : public Checker, public TcpStalls, public TimeDemand {
  public:
   struct Options {
     Duration orphaned = std::chrono::seconds(2);
@@ -75,7 +76,11 @@ class Tree final : public Checker, public TcpStalls {
     if (const auto* joined = event.record->as<MemberJoined>()) on_joined(event, *joined);
   }
 
-  Verdict conclude(const RunEnd& end) override {
+  bool needs_time(Time stop_at) const override { return !violation_ && !judge_end({stop_at, false}).holds; }
+  Verdict conclude(const RunEnd& end) override { return judge_end(end); }
+
+ private:
+  Verdict judge_end(const RunEnd& end) const {
     if (violation_) return violation_.verdict(places_.size());
     if (ready_since_ == kNever) return {false, "no organisation was ever in place", 0};
     repairable_since_ = std::max(heal_at_, root_possible_since(end.at));
@@ -94,7 +99,6 @@ class Tree final : public Checker, public TcpStalls {
             places_.size()};
   }
 
- private:
   struct Place {
     Epoch epoch;
     std::uint32_t position;
@@ -256,7 +260,7 @@ class Tree final : public Checker, public TcpStalls {
   std::map<AgentId, Outside> outside_;
   std::set<AgentId> unwanted_;  ///< a root has considered them and given them no role, or they were accused
   Time last_job_;
-  Time repairable_since_;  ///< the network has healed and a root can be elected; set by conclude()
+  mutable Time repairable_since_;  ///< the network has healed and a root can be elected; set by judge_end()
   bool truthful_root_ = true;
   std::uint32_t span_ = 0;
   std::uint32_t most_reports_ = 0;

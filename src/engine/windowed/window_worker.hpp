@@ -39,7 +39,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
         layered_(std::any_of(state.simulation.scenario.groups.begin(), state.simulation.scenario.groups.end(),
                              [](const GroupSection& group) { return !group.layers.empty(); })),
         counts_ahead_(!state.simulation.link_faults.any() && !state.simulation.outages.any() &&
-                      !stream.wants(EventKind::delivered) && state.simulation.scenario.python.empty()),
+                      state.simulation.scenario.python.empty()),
         agents_(agents),
         agenda_(agents),
         left_(agents.count),
@@ -414,7 +414,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
   /// between them. If no message can be lost and no observer waits for deliveries, they need not wait for their window,
   /// unless an agent in Python may end the run.
   Time counting_horizon() const {
-    return counts_ahead_ ? simulation_.stop_at + Duration(1) : horizon();
+    if (!counts_ahead_ || stream_.wants(EventKind::delivered)) return horizon();
+    return std::min(simulation_.stop_at + Duration(1), simulation_.next_pause);
   }
 
   /// Delivers or queues at least one pending broadcast. Requires that it is the next thing to happen at the agent.

@@ -15,12 +15,12 @@ bool same_kinds(const Record* a, const Record* b) {
   return a && b ? a->type == b->type && same_kinds(a->enclosed(), b->enclosed()) : a == b;
 }
 
+}  // namespace
+
 Duration lookahead_of(const Simulation& simulation) {
   const Duration most = simulation.scenario.python.empty() ? kLookaheadMax : EarlyEnd::kDelayMax;
   return std::min(simulation.routes.smallest_latency, most);
 }
-
-}  // namespace
 
 std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulation) {
   const Scenario& scenario = simulation.scenario;

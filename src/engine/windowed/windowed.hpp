@@ -31,6 +31,9 @@ inline constexpr Duration kLookaheadMin = std::chrono::microseconds(1);
 /// Offsets within a window fit 31 bits.
 inline constexpr Duration kLookaheadMax = std::chrono::seconds(2);
 
+/// The length of a window.
+Duration lookahead_of(const Simulation& simulation);
+
 class WindowCrew;
 
 class WindowedExecutor final : public Executor {

@@ -1,0 +1,96 @@
+#include "engine/pausing_executor.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/idle_run.hpp"
+#include "engine/windowed/windowed.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::optional<Time> last_platform_change(const Simulation& simulation) {
+  if (simulation.changing_links.any()) return kNever;
+  std::optional<Time> last;
+  const auto note = [&last](Time at) { last = std::max(last.value_or(at), at); };
+  for (const auto& [host, outages] : simulation.outages.hosts)
+    for (const Outage& outage : outages) note(outage.until == kNever ? outage.from : outage.until);
+  for (const auto& [link, outages] : simulation.outages.links)
+    for (const Outage& outage : outages) note(outage.until);
+  for (const auto& [host, cuts] : simulation.slow_times)
+    for (const BandwidthCut& cut : cuts) note(cut.until);
+  return last;
+}
+
+}  // namespace
+
+PausingExecutor::PausingExecutor(std::unique_ptr<Executor> inner, Simulation& simulation, EndRule& rule,
+                                 TellerThread* aside, bool ends)
+    : inner_(std::move(inner)),
+      simulation_(simulation),
+      rule_(rule),
+      aside_(aside),
+      ends_(ends),
+      window_(std::max(lookahead_of(simulation), Duration(1))),
+      platform_changes_(last_platform_change(simulation)) {
+  pause_at(rule.first_look());
+}
+
+void PausingExecutor::run_until(Time horizon) {
+  while (simulation_.next_pause != kNever && simulation_.next_pause <= std::min(horizon, simulation_.last_instant())) {
+    if (!advance(simulation_.next_pause - Duration(1))) return;
+    if (simulation_.next_pause <= simulation_.last_instant()) look();  // unless an agent has ended the run meanwhile
+  }
+  advance(horizon);
+}
+
+bool PausingExecutor::advance(Time horizon) {
+  if (!requests_.empty()) return false;
+  inner_->run_until(horizon);
+  requests_.swap(inner_->requests());
+  return requests_.empty() && !inner_->interrupted();
+}
+
+void PausingExecutor::look() {
+  const Time now = simulation_.next_pause;
+  simulation_.stream.settle(now);
+  if (aside_) aside_->finish();
+  const std::optional<Time> next = rule_.look(now, pending_inputs(now));
+  pause_at(next ? std::max(*next, now + Duration(1)) : kNever);
+  if (next) return;
+  simulation_.settled = {.at = now};
+  for (const Agent& agent : simulation_.agents) simulation_.settled.events += agent.log.events;
+  if (ends_) simulation_.early_end = {.at = now - Duration(1)};
+}
+
+void PausingExecutor::pause_at(Time wanted) {
+  if (wanted >= simulation_.stop_at) {
+    simulation_.next_pause = kNever;
+    return;
+  }
+  const Duration since_start = std::max(wanted - kStartOfRun, Duration(1));
+  simulation_.next_pause = kStartOfRun + (since_start + window_ - Duration(1)) / window_ * window_;
+}
+
+PendingInputs PausingExecutor::pending_inputs(Time now) const {
+  PendingInputs pending;
+  pending.messages = has_messages_in_flight(simulation_.metrics);
+  pending.activities = inner_->has_activities();
+  pending.platform_changes = platform_changes_;
+  Time until = kStartOfRun;
+  for (const Agent& agent : simulation_.agents) {
+    if (const std::optional<Time> due = agent.timers.last_deadline(simulation_.stop_at))
+      until = std::max({until, now, *due});
+    if (agent.running && std::max({agent.busy_until, agent.sent_until(), agent.downlink.free_at()}) >= now)
+      pending.busy.push_back(agent.id);
+  }
+  if (pending.messages) {
+    const AgentRange all{AgentId{0}, static_cast<std::uint32_t>(simulation_.agents.size())};
+    until = std::max(until, now + simulation_.estimate->between(all, all).message({simulation_.largest_message}));
+  }
+  if (until > kStartOfRun) pending.until = until;
+  return pending;
+}
+
+}  // namespace conclave
