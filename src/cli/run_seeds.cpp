@@ -99,11 +99,13 @@ class SeedsPrinter {
       if (*least == *most) continue;
       const MeanEstimate estimate = estimate_mean(values, kConfidence);
       const auto shown = [&name = path](double value) { return number_text(name, value); };
-      rows += fmt::format("  {:<52} {:>12} ± {:<10} {:>12} {:>12}\n", path, shown(estimate.mean),
-                          shown(estimate.half_width), shown(*least), shown(*most));
+      rows += fmt::format("  {:<52} {:>12} ± {:<10} {:>12} {:>12} {:>6}\n", path, shown(estimate.mean),
+                          shown(estimate.half_width), shown(*least), shown(*most), values.size());
     }
     if (rows.empty()) return rows;
-    return fmt::format("  {:<52} {:>12}   {:<10} {:>12} {:>12}\n", "", "mean", "95 %", "minimum", "maximum") + rows;
+    return fmt::format("  {:<52} {:>12}   {:<10} {:>12} {:>12} {:>6}\n", "", "mean", "95 %", "minimum", "maximum",
+                       "runs") +
+           rows;
   }
 
   const SeedsCommand& command_;

@@ -1,4 +1,4 @@
-// conclave run FILE --seeds N: one scenario for many seeds, each in a process of its own, and what they have in common.
+// conclave run FILE --seeds N: one scenario for many seeds, in child processes, and what they have in common.
 #pragma once
 
 #include <cstdint>

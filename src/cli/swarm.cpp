@@ -1,6 +1,5 @@
 // conclave swarm FILE…: many seeds of scenarios, each with faults of its own drawn from the scenario's section `swarm`.
-// Each run is a process, so a crash is a finding like any other; it is a fork of this one, which has loaded everything
-// already.
+// Runs are done in child processes, so a crash is a finding like any other.
 
 #include <fmt/format.h>
 

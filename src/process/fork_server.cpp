@@ -9,10 +9,13 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
+#include <limits>
 #include <stdexcept>
 #include <system_error>
+#include <utility>
 
 #include "process/child.hpp"
+#include "process/interrupt.hpp"
 
 namespace conclave {
 
@@ -23,6 +26,8 @@ constexpr double kAheadSeconds = 0.1;
 /// So many numbers fit into any pipe.
 constexpr double kAheadMost = 256;
 constexpr int kPatienceMs = 200;
+/// In the queue, it ends the server that takes it.
+constexpr std::size_t kNoMoreJobs = std::numeric_limits<std::size_t>::max();
 
 /// How a job ended, or why there is none. Its two texts follow.
 struct ReportHead {
@@ -30,17 +35,6 @@ struct ReportHead {
   double wall_time_s;
   bool started, timed_out, out_of_memory;
 };
-
-/// False if the file ends before.
-bool read_all(int file, void* to, std::size_t bytes) {
-  for (std::size_t done = 0; done < bytes;) {
-    const ssize_t got = ::read(file, static_cast<char*>(to) + done, bytes - done);
-    if (got < 0 && errno == EINTR) continue;
-    if (got <= 0) return false;
-    done += static_cast<std::size_t>(got);
-  }
-  return true;
-}
 
 void write_report(int file, const Workers::Ended& ended, bool started) {
   const ReportHead head{ended.tag, ended.output.size(), ended.crash.size(), ended.wall_time_s,
@@ -69,12 +63,9 @@ Workers::Ended read_report(int file) {
 [[noreturn]] void serve(const ForkServerPool::Work& work, int queue, int reports) {
   try {
     work.prepare();
-    Workers worker(1, work.time_limit, work.memory_limit_bytes);
-    for (std::size_t number = 0; read_all(queue, &number, sizeof number);) {
-      worker.start(number, [&] { return work.job(number); });
-      while (!worker.idle())
-        for (const Workers::Ended& ended : worker.wait()) write_report(reports, ended, true);
-    }
+    ReusedWorker worker(work.jobs);
+    for (std::size_t number = 0; read_all(queue, &number, sizeof number) && number != kNoMoreJobs;)
+      write_report(reports, worker.run(number), true);
   } catch (const std::exception& error) {
     write_report(reports, {.crash = error.what()}, false);
   }
@@ -118,7 +109,9 @@ void ForkServerPool::open(const Work& work) {
 }
 
 void ForkServerPool::end() {
-  for (const ForkServer& server : servers_) ::kill(server.process, SIGKILL);  // its job dies with it
+  // An idle server waits for its worker, whose CPU time then counts as this process's. A killed one takes it along.
+  const bool all_done = idle();
+  for (const ForkServer& server : servers_) all_done ? add(kNoMoreJobs) : void(::kill(server.process, SIGKILL));
   for (const ForkServer& server : servers_) {
     while (::waitpid(server.process, nullptr, 0) < 0 && errno == EINTR) {
     }
@@ -147,6 +140,16 @@ std::vector<Workers::Ended> ForkServerPool::wait() {
     ahead_ = static_cast<std::size_t>(std::min(jobs, kAheadMost));
   }
   return ended;
+}
+
+void run_in_pool(std::size_t count, unsigned parallel, const ForkServerPool::Work& work,
+                 const std::function<void(Workers::Ended&&)>& collect) {
+  ForkServerPool pool(std::min<std::size_t>(parallel, count), work);
+  for (std::size_t next = 0; !interrupt_asked;) {
+    for (; next < count && !pool.full(); next++) pool.add(next);
+    if (pool.idle()) return;
+    for (Workers::Ended& ended : pool.wait()) collect(std::move(ended));
+  }
 }
 
 }  // namespace conclave

@@ -1,29 +1,24 @@
-// Runs many short jobs, each in its own process. Each worker is a fork server: it takes a job number from a shared
-// queue, forks the job, supervises it and reports the result. So no core waits while the parent stores results. The
+// Runs many short jobs in child processes. Each fork server takes a job number from a shared queue, has its worker
+// process do the job, supervises it and reports the result. So no core waits while the parent stores results. The
 // servers are forked before the parent grows, which keeps each later fork cheap.
 #pragma once
 
 #include <sys/types.h>
 
 #include <array>
-#include <chrono>
 #include <cstddef>
-#include <cstdint>
 #include <functional>
-#include <string>
 #include <vector>
 
-#include "process/workers.hpp"
+#include "process/reused_worker.hpp"
 
 namespace conclave {
 
 class ForkServerPool {
  public:
   struct Work {
-    std::function<void()> prepare;                ///< what all jobs begin with
-    std::function<std::string(std::size_t)> job;  ///< makes the result of what has this number
-    std::chrono::nanoseconds time_limit;          ///< of one job, as in Workers
-    std::uint64_t memory_limit_bytes = 0;
+    std::function<void()> prepare;  ///< in each server, before it forks
+    NumberedJobs jobs;
   };
 
   /// Throws std::runtime_error when no process can be made.
@@ -55,5 +50,10 @@ class ForkServerPool {
   std::size_t under_way_ = 0;
   std::size_t ahead_ = 0;  ///< jobs that may wait in the queue
 };
+
+/// Does the jobs 0 to count - 1, `parallel` at a time, and calls `collect` as each one ends. Once `interrupt_asked` is
+/// set, running jobs are killed without a result.
+void run_in_pool(std::size_t count, unsigned parallel, const ForkServerPool::Work& work,
+                 const std::function<void(Workers::Ended&&)>& collect);
 
 }  // namespace conclave

@@ -114,11 +114,25 @@ void Workers::start(std::size_t tag, const Job& job) {
   children_.push_back(std::move(child));
 }
 
+void Workers::begin_again(std::size_t tag) {
+  Child& child = *children_.front();
+  child.tag = tag;
+  child.started = Clock::now();
+  child.channels[1].text.clear();
+}
+
 std::vector<Workers::Ended> Workers::wait() {
+  bool readable = false;
+  return wait(-1, readable);
+}
+
+std::vector<Workers::Ended> Workers::wait(int file, bool& readable) {
   std::vector<pollfd> waiting;
   for (const auto& child : children_)
     for (const auto& channel : child->channels) waiting.push_back({channel.file, POLLIN, 0});
+  waiting.push_back({file, POLLIN, 0});
   if (::poll(waiting.data(), waiting.size(), kLookMs) < 0 && errno != EINTR) fail("wait for a run");
+  readable = waiting.back().revents != 0;
   if (memory_limit_bytes_ > 0) look_at_memory();
   std::vector<Ended> ended;
   const Clock::time_point now = Clock::now();

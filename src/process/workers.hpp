@@ -39,6 +39,10 @@ class Workers {
   void start(std::size_t tag, const Job& job);
   /// Those that have ended; waits for one if there is none, but not for long.
   std::vector<Ended> wait();
+  /// The same, but also returns as soon as `file` can be read, and sets `readable` then.
+  std::vector<Ended> wait(int file, bool& readable);
+  /// Requires one running job. It goes on as a new one: with this tag, the whole time limit and nothing printed.
+  void begin_again(std::size_t tag);
   /// Passes on that somebody wants all this to end: Ctrl-C does not reach the jobs.
   void interrupt();
 

@@ -6,8 +6,8 @@
 
 #include "core/json.hpp"
 #include "core/units.hpp"
-#include "process/jobs.hpp"
 #include "run/judged_run.hpp"
+#include "run/pooled_runs.hpp"
 
 namespace conclave {
 
@@ -18,7 +18,7 @@ constexpr char kAdviceEnd = '\0';
 
 /// Runs in the child process.
 std::string output_of_run(const std::string& file, const Overrides& overrides) {
-  const Loaded loaded = load_scenario(file, overrides);
+  const Loaded loaded = admit_to_process(load_scenario(file, overrides));
   if (!loaded.scenario) return "the scenario is refused:\n" + loaded.errors;
   Run run(*loaded.scenario);
   const Report report = judge_run(*loaded.scenario, run);
@@ -55,7 +55,8 @@ void run_swarm(const SwarmOptions& options, const std::function<void(const Swarm
   const auto job = [&](std::size_t number) {
     return output_of_run(file(number), {.set = options.set, .seed = seed(number), .swarm = true});
   };
-  run_jobs(options.seeds * options.files.size(), {options.jobs, options.time_limit}, job, [&](JobResult&& run) {
+  const std::size_t count = options.seeds * options.files.size();
+  run_in_pool(count, options.jobs, pooled_runs(job, options.time_limit), [&](Workers::Ended&& run) {
     SwarmRun ended{file(run.tag), seed(run.tag), {}, run.wall_time_s};
     read_output(run.output, ended);
     if (run.timed_out) {

@@ -14,7 +14,9 @@
 #include "report/columns.hpp"
 #include "report/report_page.hpp"
 #include "sweep/axis.hpp"
+#include "sweep/equal_points.hpp"
 #include "sweep/precision_tally.hpp"
+#include "sweep/progress_tally.hpp"
 #include "sweep/store.hpp"
 #include "sweep/tally.hpp"
 
@@ -41,14 +43,17 @@ class SweepTable {
     }
   }
 
-  /// `60 runs at 12 points: 20 failed.`
-  std::string summary(std::size_t points) const {
+  /// `60 runs at 12 points: 20 failed.`, or `8 of 60 runs are done, at 12 points: all passed so far.`
+  std::string summary(std::size_t points, const RunProgress& progress) const {
     const auto counted = [](std::size_t count, std::string_view noun) {
       return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
     };
-    const std::string start = fmt::format("{} at {}", counted(points_.size(), "run"), counted(points, "point"));
+    const bool partial = !progress.complete() && !progress.unknown;
+    const std::string start = fmt::format("{} at {}", partial ? progress.text() + "," : counted(points_.size(), "run"),
+                                          counted(points, "point"));
     if (points_.empty()) return start + ".";
-    return fmt::format("{}: {}.", start, failures_ == 0 ? "all passed" : fmt::format("{} failed", failures_));
+    return fmt::format("{}: {}{}.", start, failures_ == 0 ? "all passed" : fmt::format("{} failed", failures_),
+                       partial ? " so far" : "");
   }
 
   std::string pack(Json about) {
@@ -116,11 +121,16 @@ class SweepPages {
   ReportPage page() {
     std::vector<std::string> titles, scenarios, notes;
     Json points = Json::array();
+    RunProgress progress;
     for (const Part& sweep : sweeps_) {
       add_once(titles, sweep.plan.title);
       for (const Point& point : sweep.plan.points) {
         add_once(scenarios, sweep.plan.scenario_of(point));
+        const RunProgress own = sweep.progress.of_point(sweep.plan, points.size() - sweep.first_point);
+        progress += own;
         points.push_back({{"values", values_of(sweep, point)}, {"command", reproduce_command(sweep.plan, point)}});
+        if (!own.complete() && !own.unknown)
+          points.back()["planned"] = fmt::format("{}{}", own.at_most ? "at most " : "", own.planned);
       }
       for (const PointPrecision& each : sweep.precision)
         points[sweep.first_point + each.point]["precision"] =
@@ -129,8 +139,9 @@ class SweepPages {
       if (!sweep.precision.empty()) notes.push_back(prefix + precision_summary(sweep.plan, sweep.precision));
       for (const std::string& note : sweep.plan.notes) notes.push_back(prefix + note);
     }
-    const std::string title = join_text(titles, ", "), sentence = table_.summary(points_);
+    const std::string title = join_text(titles, ", "), sentence = table_.summary(points_, progress);
     Json about{{"of", "sweep"}, {"title", title}, {"sentence", sentence}, {"paths", paths_}, {"notes", notes}};
+    about["progress"] = progress.text();
     about["points"] = std::move(points);
     about["scenario"] = join_text(scenarios, ", ");
     return {title, sentence, table_.pack(std::move(about))};
@@ -142,6 +153,7 @@ class SweepPages {
     SweepPlan plan;
     std::size_t first_point = 0;  ///< among the points of all sweeps
     std::vector<PointPrecision> precision{};
+    ProgressTally progress{};
   };
 
   static void add_once(std::vector<std::string>& texts, const std::string& text) {
@@ -155,6 +167,7 @@ class SweepPages {
     store.each_run([&](RunRecord&& run) {
       if (!sweep.plan.includes(run)) return;
       precision.add(sweep.plan, run);
+      sweep.progress.add(sweep.plan, run);
       run.point += sweep.first_point;
       table_.add(run);
     });
@@ -169,11 +182,17 @@ class SweepPages {
     return std::count_if(sweeps_.begin(), sweeps_.end(), same_name) == 1 ? sweep.plan.sweep : sweep.database.string();
   }
 
-  Json values_of(const Part& sweep, const Point& point) const {
+  /// Equal values of a parameter all get the spelling of the first, so that the page groups them.
+  const std::string& spelling_of(const std::string& path, const std::string& stored) {
+    const std::string value = unquoted_parameter(stored);
+    return spellings_.try_emplace({path, value_keys_.of(value)}, value).first->second;
+  }
+
+  Json values_of(const Part& sweep, const Point& point) {
     Json values = Json::array();
     for (const std::string& path : paths_) {
       const std::string* value = point.find(path);
-      values.push_back(value ? Json(unquoted_parameter(*value)) : Json());
+      values.push_back(value ? Json(spelling_of(path, *value)) : Json());
     }
     if (sweeps_.size() > 1) values[0] = label_of(sweep);
     return values;
@@ -183,6 +202,8 @@ class SweepPages {
   std::vector<std::string> paths_;
   std::size_t points_ = 0;
   SweepTable table_;
+  ValueKeys value_keys_;
+  std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< by path and key
 };
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "core/json.hpp"
 #include "process/jobs.hpp"
 #include "run/judged_run.hpp"
+#include "run/pooled_runs.hpp"
 #include "trace/result_path.hpp"
 
 namespace conclave {
@@ -50,11 +51,12 @@ SeedResults run_seed_range(const GivenScenario& given, const Overrides& first, s
                            const std::function<void(std::uint64_t)>& progress) {
   SeedResults results{.runs = std::vector<Json>(count)};
   const auto job = [&](std::size_t offset) {
-    const Loaded loaded = given.load({.set = first.set, .seed = *first.seed + offset, .swarm = first.swarm});
+    const Loaded loaded =
+        admit_to_process(given.load({.set = first.set, .seed = *first.seed + offset, .swarm = first.swarm}));
     if (!loaded.scenario) throw std::runtime_error(loaded.errors);
     return numbers_of_run(*loaded.scenario);
   };
-  run_jobs(count, {.parallel = jobs}, job, [&](JobResult&& run) {
+  run_in_pool(count, jobs, pooled_runs(job, kNoTimeLimit), [&](JobResult&& run) {
     Json result = run.crash.empty() ? parse_json<Json>(run.output)
                                     : Json{{"failed", {{{"name", "crash"}, {"detail", run.crash}}}}};
     if (!result["failed"].empty()) results.failed.insert(run.tag);

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "core/params.hpp"
 #include "sweep/axis.hpp"
@@ -216,11 +215,6 @@ PointSet read_block(const Value& block, Diagnostics& diagnostics) {
   return {};
 }
 
-void remove_doubles(std::vector<Point>& points) {
-  std::set<std::string> seen;
-  std::erase_if(points, [&](const Point& point) { return !seen.insert(point.text()).second; });
-}
-
 /// Whether the value is among those that an entry of `exclude` names: itself, in a list, or in a range. A value that
 /// is a list, such as a stack, is named by `[a, b]`, by `[[a, b], [c]]`, or by `c` if that is its only entry.
 bool matches(const std::string& value, const Value& written) {
@@ -279,7 +273,6 @@ PointSet read_blocks(const Value& written, Diagnostics& diagnostics) {
     if (too_many(all.points.size(), set.points.size(), block.at, diagnostics)) return {};
     if (!set.points.empty()) all.points = combine(all.points, set.points);  // what is empty has been reported
   }
-  remove_doubles(all.points);
   return all;
 }
 
@@ -307,7 +300,6 @@ void include_points(PointSet& set, const Value& written, Diagnostics& diagnostic
     set.places.push_back(more.places[i]);
   }
   for (Point& point : more.points) set.points.push_back(std::move(point));
-  remove_doubles(set.points);
 }
 
 }  // namespace conclave

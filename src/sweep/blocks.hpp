@@ -31,7 +31,7 @@ std::string blocks_schema();
 PointSet read_blocks(const Value& written, Diagnostics& diagnostics);
 /// Drops the points that an entry of `exclude` describes.
 void exclude_points(PointSet& set, const Value& written, Diagnostics& diagnostics);
-/// Adds the points of `include`. A point that is there already is not added again.
+/// Adds the points of `include`.
 void include_points(PointSet& set, const Value& written, Diagnostics& diagnostics);
 
 }  // namespace conclave

@@ -8,6 +8,7 @@
 #include "engine/platform/platform.hpp"
 #include "scenario/include.hpp"
 #include "sweep/axis.hpp"
+#include "sweep/equal_points.hpp"
 #include "sweep/named_inputs.hpp"
 #include "sweep/pairing.hpp"
 #include "sweep/stop_rule.hpp"
@@ -175,12 +176,12 @@ std::string load_scenario_of(Campaign& campaign) {
   return {};
 }
 
-/// Earlier versions stored the quotes of a value.
-bool same_points(const std::vector<Point>& wanted, const std::vector<Point>& stored) {
-  return std::equal(wanted.begin(), wanted.end(), stored.begin(), stored.end(), [](const Point& own, Point other) {
-    for (Point::Parameter& parameter : other.parameters) parameter.value = unquoted_parameter(parameter.value);
-    return own.key() == other.key();
-  });
+/// Earlier versions stored the quotes of a value, and each spelling of equal points.
+bool same_points(const std::vector<Point>& wanted, std::vector<Point> stored) {
+  for (Point& point : stored)
+    for (Point::Parameter& parameter : point.parameters) parameter.value = unquoted_parameter(parameter.value);
+  if (stored.size() > wanted.size()) remove_equal_points(stored);
+  return std::ranges::equal(wanted, stored, {}, &Point::key, &Point::key);
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "sweep/axis.hpp"
 #include "sweep/blocks.hpp"
 #include "sweep/derived.hpp"
+#include "sweep/equal_points.hpp"
 #include "sweep/units.hpp"
 
 namespace conclave {
@@ -239,6 +240,8 @@ void read_points(const SweepSection& section, Sweep& sweep, Diagnostics& diagnos
   include_points(set, section.include.value, diagnostics);
   if (diagnostics.count() == errors) derive_parameters(set, section.derive.value, section.set.value, diagnostics);
   if (diagnostics.count() == errors) check_seeds(set, diagnostics);
+  if (std::string warning = remove_equal_points(set.points); !warning.empty())
+    sweep.warnings.push_back(std::move(warning));
   if (set.points.empty() && diagnostics.count() == errors)
     diagnostics.error(section.exclude.value.at, "no points are left");
   sweep.paths = std::move(set.paths);

@@ -7,9 +7,13 @@
 namespace conclave {
 
 std::string PointPrecision::text() const {
-  if (precision.all_equal) return "all values are equal";
   const std::optional<double> relative = precision.relative();
-  return relative ? fmt::format("±{:.3g}%", *relative * 100) : "no estimate";
+  const std::string width = precision.all_equal ? "all values are equal"
+                            : relative          ? fmt::format("±{:.3g}%", *relative * 100)
+                                                : "no estimate";
+  if (precision.values == runs) return width;
+  return fmt::format("{} ({} of {} runs {} a value)", width, precision.values, runs,
+                     precision.values == 1 ? "has" : "have");
 }
 
 void PrecisionTally::add(const SweepPlan& plan, const RunRecord& run) {

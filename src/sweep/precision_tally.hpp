@@ -16,7 +16,7 @@ struct PointPrecision {
   std::size_t runs = 0;
   Precision precision;
 
-  /// `±4.2%`, `all values are equal` or `no estimate`.
+  /// `±4.2%`, `all values are equal` or `no estimate`, and the number of values if some runs have none.
   std::string text() const;
 };
 

@@ -12,6 +12,7 @@
 #include "engine/platform/platform.hpp"
 #include "run/advisory_json.hpp"
 #include "run/judged_run.hpp"
+#include "run/pooled_runs.hpp"
 #include "sweep/named_inputs.hpp"
 #include "sweep/program_files.hpp"
 #include "sweep/run_inputs.hpp"
@@ -41,9 +42,9 @@ RunReport refusal(const std::string& why) {
 /// The metrics that are kept, and hints for those that are not there.
 void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& results, RunReport& report) {
   std::vector<Metric>& metrics = report.run.metrics;
-  const std::vector<std::string> all = number_paths(results);
   if (specs.empty()) {
-    for (const std::string& path : all) metrics.push_back({path, unit_of_path(path), *find_number(results, path)});
+    for (const std::string& path : number_paths(results))
+      metrics.push_back({path, unit_of_path(path), *find_number(results, path)});
   }
   for (const MetricSpec& spec : specs) {
     if (const auto value = find_number(results, spec.path)) {
@@ -54,7 +55,7 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
     } else if (const auto found = find_result(results, spec.path); found && found->is_null()) {
       report.missing[spec.name] = fmt::format("`{}` exists, but is null: there was nothing to measure", spec.path);
     } else {
-      report.missing[spec.name] = suggestion(spec.path, all);
+      report.missing[spec.name] = suggestion(spec.path, number_paths(results));
     }
   }
 }
@@ -157,7 +158,7 @@ std::string resolved_key(const Campaign& campaign, SweepTask task) {
 
 std::string run_point(const Campaign& campaign, SweepTask task) {
   const InputRecord files;
-  const Loaded loaded = campaign.load(task.point, task.repetition);
+  const Loaded loaded = admit_to_process(campaign.load(task.point, task.repetition));
   std::map<std::filesystem::path, std::string> used;
   RunReport report = loaded.scenario ? simulate_point(campaign, *loaded.scenario, files, used) : refusal(loaded.errors);
   for (const InputFile& file : files.files()) used.try_emplace(file.path, file.hash);

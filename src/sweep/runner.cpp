@@ -5,9 +5,9 @@
 #include <chrono>
 #include <set>
 
-#include "engine/platform/simgrid_engine.hpp"
 #include "process/fork_server.hpp"
 #include "process/interrupt.hpp"
+#include "run/pooled_runs.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/known_runs.hpp"
 #include "sweep/run_point.hpp"
@@ -38,10 +38,8 @@ class SweepRunner {
         schedule_(campaign.sweep, points_, options.shard.value_or(Shard{})),
         inputs_(campaign.plan),
         workers_(std::min<std::uint64_t>(options.jobs, schedule_.left()),
-                 {.prepare = [] { prepare_engine(); },
-                  .job = [this](std::size_t number) { return run_point(campaign_, task_of(number)); },
-                  .time_limit = campaign.sweep.time_limit,
-                  .memory_limit_bytes = campaign.sweep.memory_limit.value_or(ByteCount{0}).bytes}) {}
+                 pooled_runs([this](std::size_t number) { return run_point(campaign_, task_of(number)); },
+                             campaign.sweep.time_limit, campaign.sweep.memory_limit.value_or(ByteCount{0}).bytes)) {}
 
   SweepRunState run() {
     state_.points = points_.size();
@@ -183,6 +181,7 @@ class SweepRunner {
   }
 
   void store_batch() {
+    if (batch_.empty() && store_) store_->require_file();
     if (batch_.empty()) return;
     if (const InputFile* file = campaign_.inputs->changed_file()) stop_for_change(file->name);
     write(batch_);

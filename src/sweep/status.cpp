@@ -10,8 +10,11 @@ namespace conclave {
 
 namespace {
 
-void count_run(const RunRecord& run, const SweepPlan& plan, const Where& where, SweepStatus& status) {
-  if (!plan.includes(run) || !where.has(plan.points[run.point], run)) return;
+void count_run(const RunRecord& run, const SweepPlan& plan, const Where& where, ProgressTally& progress,
+               SweepStatus& status) {
+  if (!plan.includes(run)) return;
+  progress.add(plan, run);
+  if (!where.has(plan.points[run.point], run)) return;
   status.tally.add(run);
   status.precision.add(plan, run);
   status.runs_of_point[run.point]++;
@@ -47,7 +50,9 @@ SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std:
 
 SweepStatus status_of_database(const Store& store, const SweepPlan& plan, const Where& where) {
   SweepStatus status{.runs_of_point = std::vector<std::size_t>(plan.points.size()), .other_runs = store.other_runs()};
-  store.each_run([&](RunRecord&& run) { count_run(run, plan, where, status); });
+  ProgressTally progress;
+  store.each_run([&](RunRecord&& run) { count_run(run, plan, where, progress, status); });
+  status.progress = progress.total(plan, where);
   return status;
 }
 
@@ -57,7 +62,9 @@ std::optional<SweepStatus> status_of_submission(const Campaign& campaign, const 
   KnownRuns known(campaign);
   known.read_database(database);
   known.read_journals(find_journals(submission.journals, campaign.sweep.name));
-  for (const auto& [place, run] : known.runs()) count_run(run, campaign.plan, where, status);
+  ProgressTally progress;
+  for (const auto& [place, run] : known.runs()) count_run(run, campaign.plan, where, progress, status);
+  status.progress = progress.total(campaign.plan, where);
   if (known.database_is_current()) status.other_runs = Store(database, Store::Access::read).other_runs();
 
   const std::string hash = campaign.plan.provenance.campaign();

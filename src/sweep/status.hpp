@@ -9,6 +9,7 @@
 #include "sweep/campaign.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/precision_tally.hpp"
+#include "sweep/progress_tally.hpp"
 #include "sweep/store.hpp"
 #include "sweep/tally.hpp"
 #include "sweep/where.hpp"
@@ -35,6 +36,7 @@ struct SweepStatus {
   std::vector<std::size_t> runs_of_point;
   std::size_t other_runs = 0;
   std::optional<PartsStatus> parts;
+  RunProgress progress{};  ///< of the selected points, with all their runs
 };
 
 SweepStatus status_of_database(const Store& store, const SweepPlan& plan, const Where& where);

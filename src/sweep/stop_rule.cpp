@@ -45,6 +45,9 @@ bool is_settled(const StopRule& rule, const std::vector<std::optional<double>>& 
   for (const auto& value : repetitions)
     if (value) values.push_back(*value);
   if (values.empty()) return repetitions.size() > 1;  // nothing to be known: more of it would help nobody
+  const Precision precision = precision_of(rule, values);
+  if (!precision.reached || precision.all_equal) return precision.reached;
+  values.resize(values.size() - std::min(values.size(), kConfirmingValues));
   return precision_of(rule, values).reached;
 }
 

@@ -34,6 +34,10 @@ struct Precision {
 /// and 95% that takes 59 values.
 Precision precision_of(const StopRule& rule, const std::vector<double>& values);
 
+/// A rule that stops at the first narrow interval selects samples whose variance is small by chance, and its 95%
+/// intervals hold the mean in only 90% of the points. So the interval must also be narrow without the last values.
+inline constexpr std::size_t kConfirmingValues = 10;
+
 /// Whether a point whose repetitions gave this (nothing where a run had no result) needs no more of them.
 bool is_settled(const StopRule& rule, const std::vector<std::optional<double>>& repetitions);
 

@@ -177,6 +177,28 @@ struct Store::Parts {
     return guarded([&] { return static_cast<std::size_t>(database->execAndGet(query).getInt64()); });
   }
 
+  bool has_moved() const {
+    int moved = 0;
+    return sqlite3_file_control(database->getHandle(), "main", SQLITE_FCNTL_HAS_MOVED, &moved) == SQLITE_OK && moved;
+  }
+
+  /// Never under the file's own name, beside which its log may still lie. Empty if the folder cannot take it.
+  fs::path copy_into(const fs::path& folder) const {
+    std::error_code failed;
+    if (!folder.empty()) fs::create_directories(folder, failed);
+    fs::path copy = folder / fmt::format("{}.recovered.sqlite", file.stem().string());
+    for (int number = 2; fs::exists(copy, failed); number++)
+      copy = folder / fmt::format("{}.recovered-{}.sqlite", file.stem().string(), number);
+    try {
+      SQLite::Statement vacuum(*database, "VACUUM INTO ?");
+      vacuum.bind(1, copy.string());
+      vacuum.exec();
+      return copy;
+    } catch (const SQLite::Exception&) {
+      return {};
+    }
+  }
+
   int pragma(const char* name) const { return database->execAndGet(fmt::format("PRAGMA {}", name)).getInt(); }
 
   void open(Access access) {
@@ -446,6 +468,8 @@ Store::Store(const fs::path& file, Access access) : parts_(std::make_unique<Part
 
 Store::~Store() {
   if (!parts_->lock || !parts_->database) return;
+  // The log is found by its name, and may now belong to the file that has replaced this one.
+  if (std::error_code failed; parts_->has_moved() && fs::exists(parts_->file, failed)) return;
   try {  // without the log, the file alone holds everything, and can be read where nothing can be written
     parts_->database->exec("PRAGMA journal_mode=DELETE");
   } catch (const SQLite::Exception&) {  // somebody is reading: it stays as it is, which is as good
@@ -524,8 +548,26 @@ SweepPlan Store::plan() const {
   });
 }
 
+void Store::require_file() {
+  if (parts_->has_moved()) save_copy_and_fail({});
+}
+
+void Store::save_copy_and_fail(const std::vector<RunRecord>& further_runs) {
+  const std::string problem =
+      fmt::format("{}: the database was removed or replaced while runs were written to it", parts_->file.string());
+  std::error_code failed;
+  fs::path copy = parts_->copy_into(parts_->file.parent_path());
+  if (copy.empty()) copy = parts_->copy_into(fs::temp_directory_path(failed));
+  if (copy.empty()) throw StoreError(problem + "\n      = no copy of the finished runs could be written");
+  Store saved(copy, Access::write);
+  saved.add(further_runs);
+  throw StoreError(fmt::format("{}\n      = the finished runs are saved in {}; name it as the database to continue",
+                               problem, copy.string()));
+}
+
 void Store::add(const std::vector<RunRecord>& runs) {
   if (runs.empty()) return;
+  if (parts_->has_moved()) save_copy_and_fail(runs);
   parts_->guarded([&] {
     const std::string campaign = parts_->meta("campaign");
     SQLite::Transaction transaction(*parts_->database);
@@ -578,6 +620,7 @@ void Store::hide_surplus() {
     if (current.until) parts_->hide_surplus(current);
     transaction.commit();
   });
+  require_file();
 }
 
 void Store::each_run(const std::function<void(RunRecord&&)>& visit, bool hidden) const {

@@ -41,8 +41,12 @@ class Store {
   /// The same as it was said last. Throws StoreError if nothing was.
   SweepPlan plan() const;
 
-  /// Adds runs, all or none; a run that is there is replaced, unless by one without results. Throws StoreError.
+  /// Adds runs, all or none; a run that is there is replaced, unless by one without results. Throws StoreError,
+  /// also as require_file() does; the copy then has these runs too.
   void add(const std::vector<RunRecord>& runs);
+  /// If the file was removed, renamed or replaced since it was opened, saves a copy of it under a new name, and throws
+  /// a StoreError that names the copy.
+  void require_file();
   /// Hides what the plan's stop rule would not have asked for: runs of an earlier version of it. To be called when runs
   /// have been added.
   void hide_surplus();
@@ -69,6 +73,8 @@ class Store {
 
  private:
   struct Parts;
+  [[noreturn]] void save_copy_and_fail(const std::vector<RunRecord>& further_runs);
+
   std::unique_ptr<Parts> parts_;
 };
 

@@ -68,6 +68,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepS
   if (!command.json) {
     fmt::print("{}: {} of {} points have runs, from {} to {} each\n", plan.title, touched, plan.points.size(), *least,
                *most);
+    fmt::print("{}\n", status.progress.text());
     for (const auto& [name, runs] : tally.by_status) fmt::print("  {:>8}  {}\n", runs, name);
     print_checks_and_warnings(tally, plan);
     if (status.other_runs > 0)
@@ -96,6 +97,10 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepS
                               {"runs_per_point_least", *least},
                               {"runs_per_point_most", *most},
                               {"other_runs", status.other_runs}};
+  const RunProgress& progress = status.progress;
+  json["runs_done"] = progress.done;
+  json["runs_planned"] = progress.unknown ? nlohmann::ordered_json() : nlohmann::ordered_json(progress.planned);
+  json["complete"] = progress.unknown ? nlohmann::ordered_json() : nlohmann::ordered_json(progress.complete());
   if (plan.until) json["precision"] = precision_json(status.precision.points(plan));
   if (const auto& parts = status.parts)
     json["parts"] = {{"count", parts->count},

@@ -185,6 +185,7 @@ std::vector<std::string> build_platform(sg::Engine& engine, const Platform& plat
                         [&](const auto& generated) { build(zones::outside(engine), generated); }},
                platform);
     engine.seal_platform();
+    if (sg::NetZone* root = engine.get_netzone_root()) root->seal();  // that seals only a process's first platform
     attach_stations(engine);
     return notes;
   } catch (const std::bad_alloc&) {

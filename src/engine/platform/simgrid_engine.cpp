@@ -3,8 +3,11 @@
 #include <xbt/log.h>
 
 #include <algorithm>
+#include <optional>
 #include <simgrid/s4u.hpp>
 #include <utility>
+
+#include "engine/process_reuse.hpp"
 
 namespace conclave {
 
@@ -13,10 +16,10 @@ namespace {
 namespace sg = simgrid::s4u;
 
 std::unique_ptr<sg::Engine> engine_ahead;
+/// SimGrid takes only the settings of a process's first engine.
+std::optional<std::vector<std::string>> first_engine_settings;
 
-}  // namespace
-
-std::unique_ptr<sg::Engine> make_engine(const char* log, const std::vector<std::string>& settings) {
+std::unique_ptr<sg::Engine> engine_with(const char* log, const std::vector<std::string>& settings) {
   if (engine_ahead) {
     xbt_log_control_set(log);
     for (const std::string& setting : settings) sg::Engine::set_config(setting);
@@ -31,8 +34,16 @@ std::unique_ptr<sg::Engine> make_engine(const char* log, const std::vector<std::
   return std::make_unique<sg::Engine>(&argc, argv.data());
 }
 
+}  // namespace
+
+std::unique_ptr<sg::Engine> make_engine(const char* log, const std::vector<std::string>& settings) {
+  if (!first_engine_settings) first_engine_settings = settings;
+  if (settings != *first_engine_settings) require_own_process();
+  return engine_with(log, settings);
+}
+
 void prepare_engine() {
-  engine_ahead = make_engine(kOnlyCritical);
+  engine_ahead = engine_with(kOnlyCritical, {});
 }
 
 }  // namespace conclave

@@ -10,6 +10,7 @@
 #include "engine/platform/flow_links.hpp"
 #include "engine/platform/graph_platform.hpp"
 #include "engine/platform/platform.hpp"
+#include "engine/process_reuse.hpp"
 
 namespace conclave {
 
@@ -177,6 +178,7 @@ class MessageModel final : public simgrid::kernel::resource::Model {
       executor_.run_until(next);
       if (executor_.interrupted() || (executor_.requests().empty() && next >= simulation_.last_instant()))
         throw RunIsOver();
+      require_own_process();  // SimGrid's clock is about to move
       if (!executor_.requests().empty()) return step_to(executor_.now());
       if (next == horizon) return delta;
       if (world_.links().look(next)) return step_to(next);
@@ -213,17 +215,19 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
   current = &world;
   const auto model = std::make_shared<MessageModel>(executor, world, simulation);
   engine.add_model(model);
-  on_completion<sg::Activity>([](const sg::Activity& activity) {
-    if (current) current->on_completion(activity);
-  });
-  sg::Engine::on_time_advance_cb([](double) {
-    if (!current) return;
-    current->links().tell();
-    current->carry_out_requests();
-  });
-  sg::Link::on_bandwidth_change_cb([](const sg::Link& link) {
-    if (current) current->links().note_bandwidth(link);
-  });
+  if (static bool subscribed = false; !std::exchange(subscribed, true)) {
+    on_completion<sg::Activity>([](const sg::Activity& activity) {
+      if (current) current->on_completion(activity);
+    });
+    sg::Engine::on_time_advance_cb([](double) {
+      if (!current) return;
+      current->links().tell();
+      current->carry_out_requests();
+    });
+    sg::Link::on_bandwidth_change_cb([](const sg::Link& link) {
+      if (current) current->links().note_bandwidth(link);
+    });
+  }
   try {
     engine.run();
   } catch (const RunIsOver&) {

@@ -47,6 +47,18 @@ TEST_CASE("blocks are combined each with each") {
         Texts{"n=4 f=1 loss=0%", "n=4 f=1 loss=1%", "n=7 f=2 loss=0%", "n=7 f=2 loss=1%"});
 }
 
+TEST_CASE("equal quantities are one point, however they are spelt") {
+  const auto grid = [](const std::string& values) { return "parameters: [ { grid: { a: " + values + " } } ]\n"; };
+  CHECK(points(grid("[1s, 1000ms, 2s]")) == Texts{"a=1s", "a=2s"});
+  CHECK(points(grid("[5%, 1/20, 2, 2.0, 1kB, 1000B]")) == Texts{"a=5%", "a=2", "a=1kB"});
+  CHECK(points(grid("[{ every: 1s }, { every: 1000ms }, { after: 1s }]")).size() == 2);
+  CHECK(points(grid("[1, 100%, 1ns, 1B, 0.0000001%, 0.0000002%]")).size() == 6);
+  CHECK(points("parameters: [ { list: [ { a: 1s, b: x } ] } ]\ninclude: [ { b: x, a: 1000ms } ]\n").size() == 1);
+  CHECK(load_sweep_text(kHead + grid("[1s, 1000ms]"), "x.yaml").sweep->warnings ==
+        Texts{"`a=1000ms` is the same point as `a=1s`, so it is left out"});
+  CHECK(load_sweep_text(kHead + grid("[1s, 1s]"), "x.yaml").sweep->warnings.empty());
+}
+
 TEST_CASE("a list is point by point") {
   CHECK(points("parameters: [ { list: [ { a: 1, b: 2 }, { a: 3 } ] } ]\n") == Texts{"a=1 b=2", "a=3"});
 }

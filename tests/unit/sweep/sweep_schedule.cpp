@@ -3,8 +3,10 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "core/random.hpp"
+#include "sweep/progress_tally.hpp"
 #include "sweep/schedule.hpp"
 #include "sweep/stop_rule.hpp"
 
@@ -118,6 +120,42 @@ TEST_CASE("equal values settle only when they rule out a rare event") {
   Sweep sweep = sweep_of(1, 2);
   sweep.until = StopRule{.metric = "x", .rel_ci = Factor::of(0.05), .max = 100, .every = 1};
   CHECK(play(sweep, 4, 1, 0).size() == 59);  // the first n with 0.95^n <= 0.05
+}
+
+TEST_CASE("the intervals at which a stop rule ends hold the true mean at their level") {
+  const StopRule rule{.metric = "x", .rel_ci = Factor::of(0.15), .max = 200};
+  constexpr int kPoints = 1500, kTerms = 12;
+  Random random{Stream(1, "coverage")};
+  int held = 0;
+  for (int point = 0; point < kPoints; point++) {
+    std::vector<double> values;
+    while (values.size() < 3 || !is_settled(rule, {values.begin(), values.end()})) {
+      double sum = 0;  // nearly normal, with the mean 6 and the variance 1
+      for (int i = 0; i < kTerms; i++) sum += (static_cast<double>(random.below(1000)) + 0.5) / 1000;
+      values.push_back(sum - 2);
+    }
+    const MeanEstimate estimate = estimate_mean(values, 0.95);
+    held += std::abs(estimate.mean - 4) <= estimate.half_width;
+  }
+  // 1,425 are expected, with a standard deviation of 8.4. Stopping at the first narrow interval gives 1,365.
+  CHECK(held >= 1400);
+  CHECK(held <= 1450);
+}
+
+TEST_CASE("a stop rule's progress is an upper bound until every point has settled") {
+  SweepPlan plan{.points = std::vector<Point>(2), .repetitions = 50, .repetitions_least = 3};
+  plan.until = StopRule{.metric = "x", .rel_ci = Factor::of(0.25), .max = 50};
+  ProgressTally tally;
+  const auto add = [&](std::size_t point, std::uint64_t from, std::uint64_t until) {
+    for (std::uint64_t seed = from; seed < until; seed++)
+      tally.add(plan, {.point = point, .seed = seed, .metrics = {{"x", "", 1}}});
+  };
+  add(0, 0, 11);  // 11 equal values settle
+  add(1, 0, 4);
+  CHECK(tally.total(plan).text() == "15 of at most 61 runs are done");
+  CHECK_FALSE(tally.total(plan).complete());
+  add(1, 4, 11);
+  CHECK(tally.total(plan).text() == "22 of 22 runs are done");
 }
 
 TEST_CASE("the confidence interval is Student's") {

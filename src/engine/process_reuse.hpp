@@ -1,0 +1,20 @@
+// Several runs in one process. SimGrid's engine can be destroyed and built again, but its clock and its settings belong
+// to the process. So runs can follow each other only until one of them moves the clock or leaves other state behind.
+#pragma once
+
+namespace conclave {
+
+/// Ends a run that needs a fresh process and does not have one. It is no std::exception, so that no handler takes it
+/// for the result of the run.
+struct ProcessIsUsed {};
+
+/// To be called before each run by a process that does several.
+void begin_run_in_process();
+
+/// The current run must be the only one of its process. Throws ProcessIsUsed if it is not the first.
+void require_own_process();
+
+/// Whether another run may follow.
+bool process_is_reusable();
+
+}  // namespace conclave

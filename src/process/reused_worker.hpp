@@ -1,0 +1,47 @@
+// Does numbered jobs one after the other in a child process, which stays for the next job while that is safe. A job
+// that crashes after another one is repeated in a fresh process, so a crash is always the job's own.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "process/workers.hpp"
+
+namespace conclave {
+
+struct NumberedJobs {
+  std::function<std::string(std::size_t)> job;  ///< in the child: returns the result of the job with this number
+  /// In the child, after a job: whether the process can do another. If this is empty, each job has its own process.
+  std::function<bool()> reusable;
+  std::chrono::nanoseconds time_limit{};  ///< of one job, as in Workers
+  std::uint64_t memory_limit_bytes = 0;
+};
+
+class ReusedWorker {
+ public:
+  /// Borrows the jobs.
+  explicit ReusedWorker(const NumberedJobs& jobs);
+  ~ReusedWorker();
+  ReusedWorker(const ReusedWorker&) = delete;
+  ReusedWorker& operator=(const ReusedWorker&) = delete;
+
+  /// Waits for the job to end. Its number is the result's tag. Throws std::runtime_error when no process can be made.
+  Workers::Ended run(std::size_t number);
+
+ private:
+  Workers::Ended attempt(std::size_t number);
+  void start(std::size_t number);
+  /// Nothing if the child has closed the socket instead.
+  std::optional<std::string> read_result();
+  void close_socket();
+
+  const NumberedJobs& jobs_;
+  Workers process_;
+  int socket_ = -1;  ///< carries numbers to the child, and back the results of all its jobs but the last
+};
+
+}  // namespace conclave
