@@ -1,4 +1,4 @@
-// Line and scatter plots with confidence bars and shaded fault intervals. Each can be saved as SVG and as CSV.
+// Line and scatter plots with shaded fault intervals. Each can be saved as SVG and as CSV.
 import uPlot from "uplot";
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
@@ -6,40 +6,20 @@ import { tickLabel, ticks } from "./units.js";
 
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
 const CHARACTER_WIDTH = 7.5; // of a 12 px font, at most
-const CAP = 4; // half the width of the ends of a confidence bar
 
-/** The y range: it includes zero, all values and all confidence bars. */
+/** The y range: it includes zero and all values. */
 function yRange(lines) {
   let [low, high] = [0, 0];
-  for (const { values, halves } of lines) {
-    values.forEach((value, i) => {
-      if (value == null) return;
-      low = Math.min(low, value - (halves?.[i] ?? 0));
-      high = Math.max(high, value + (halves?.[i] ?? 0));
-    });
-  }
+  for (const { values } of lines)
+    for (const value of values) if (value != null) [low, high] = [Math.min(low, value), Math.max(high, value)];
   const margin = 0.06 * (high - low);
   return margin > 0 ? [low < 0 ? low - margin : 0, high > 0 ? high + margin : 0] : [0, 1];
 }
 
-/** The x range. Labelled values get a margin, so that the outer bars and labels lie inside the plot. */
-function xRange({ values, labels }) {
+function xRange({ values }) {
   const [from, until] = [values[0], values[values.length - 1]];
-  const margin = from === until ? Math.abs(from) / 2 || 1 : labels ? 0.05 * (until - from) : 0;
+  const margin = from === until ? Math.abs(from) / 2 || 1 : 0;
   return [from - margin, until + margin];
-}
-
-/** The labelled x values whose labels do not overlap on an axis of `width` pixels. */
-function labelledTicks(x, width) {
-  const [from, until] = xRange(x);
-  let free = -Infinity;
-  return x.values.filter((value) => {
-    const middle = ((value - from) / (until - from)) * width;
-    const half = (x.labels.get(value).length * CHARACTER_WIDTH) / 2 + 4;
-    if (middle - half < free) return false;
-    free = middle + half;
-    return true;
-  });
 }
 
 const labelWidth = (labels) => Math.max(...labels.map((label) => label.length), 1) * CHARACTER_WIDTH;
@@ -60,21 +40,15 @@ function drawing({ title, x, y, lines, faults = [] }) {
   const curves = lines.map((line, i) => {
     const stroke = style.getPropertyValue(COLOURS[i % COLOURS.length]).trim();
     const points = x.values.flatMap((value, j) => (line.values[j] == null ? [] : [[across(value), up(line.values[j])]]));
-    const bar = (half, j) => {
-      const [px, a, b] = [across(x.values[j]), up(line.values[j] - half), up(line.values[j] + half)];
-      return svg("path", { d: `M${px - CAP} ${a}h${2 * CAP}M${px} ${a}V${b}M${px - CAP} ${b}h${2 * CAP}`, fill: "none", stroke });
-    };
     return [
       !line.dots && svg("polyline", { points: points.join(" "), fill: "none", stroke, "stroke-width": 1.6 }),
       (line.dots || points.length < 40) && points.map(([cx, cy]) => svg("circle", { cx, cy, r: 2.5, fill: stroke })),
-      (line.halves || []).map((half, j) => half > 0 && bar(half, j)),
       text(left, bottom + 52 + 16 * i, line.name, { fill: stroke }),
     ];
   });
   return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, "font-family": "sans-serif" },
     svg("rect", { width, height, fill: "white" }), text(left, 18, title, { "font-size": 14 }), shades,
-    (x.labels ? labelledTicks(x, right - left) : ticks(from, until, 6)).map((value) =>
-      text(across(value), bottom + 18, x.labels?.get(value) ?? tickLabel(value), { "text-anchor": "middle" })),
+    ticks(from, until, 6).map((value) => text(across(value), bottom + 18, tickLabel(value), { "text-anchor": "middle" })),
     yTicks.map((value) => [
       svg("line", { x1: left, x2: right, y1: up(value), y2: up(value), stroke: "#ddd" }),
       text(left - 6, up(value) + 4, tickLabel(value), { "text-anchor": "end" })]),
@@ -94,40 +68,8 @@ function paintFaults(plot, faults) {
   }
 }
 
-function paintBars(plot, x, lines) {
-  const { ctx, bbox } = plot;
-  const cap = CAP * uPlot.pxRatio;
-  ctx.save();
-  ctx.beginPath();
-  ctx.rect(bbox.left, bbox.top, bbox.width, bbox.height);
-  ctx.clip(); // for a zoomed plot
-  ctx.lineWidth = uPlot.pxRatio;
-  lines.forEach((line, i) => {
-    if (!line.halves || !plot.series[i + 1].show) return;
-    ctx.strokeStyle = colour(COLOURS[i % COLOURS.length]);
-    ctx.beginPath();
-    line.halves.forEach((half, j) => {
-      if (!(half > 0)) return;
-      const middle = plot.valToPos(x.values[j], "x", true);
-      const ends = [-half, half].map((offset) => plot.valToPos(line.values[j] + offset, "y", true));
-      ctx.moveTo(middle, ends[0]);
-      ctx.lineTo(middle, ends[1]);
-      for (const end of ends) {
-        ctx.moveTo(middle - cap, end);
-        ctx.lineTo(middle + cap, end);
-      }
-    });
-    ctx.stroke();
-  });
-  ctx.restore();
-}
-
 function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
   const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { stroke: colour("--line") }, labelSize: 20 };
-  const labelled = x.labels && {
-    splits: (plot) => labelledTicks(x, plot.bbox.width / uPlot.pxRatio),
-    values: (_, marks) => marks.map((mark) => x.labels.get(mark)),
-  };
   const whole = (from, until) => from <= x.values[0] && until >= x.values[x.values.length - 1];
   return {
     width,
@@ -137,26 +79,25 @@ function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
       y: { range: (plot) => yRange(lines.filter((_, i) => plot.series[i + 1].show)) },
     },
     axes: [
-      { ...axis, label: x.name, size: 34, ...labelled },
+      { ...axis, label: x.name, size: 34 },
       { ...axis, label: y, values: (_, marks) => marks.map(tickLabel), size: (_, labels) => labelWidth(labels ?? []) + 20 },
     ],
-    series: [{ label: x.name, ...(x.labels && { value: (_, value) => x.labels.get(value) ?? "--" }) }, ...lines.map((line, i) => ({
+    series: [{ label: x.name }, ...lines.map((line, i) => ({
       label: line.name,
       stroke: colour(COLOURS[i % COLOURS.length]),
       width: line.dots ? 0 : 1.6,
       spanGaps: true,
       points: line.dots ? { show: true, size: 5, fill: colour(COLOURS[i % COLOURS.length]) } : { show: x.values.length < 40 },
     }))],
-    hooks: { drawClear: [(plot) => paintFaults(plot, faults)], draw: [(plot) => paintBars(plot, x, lines)] },
+    hooks: { drawClear: [(plot) => paintFaults(plot, faults)] },
   };
 }
 
 /**
  * A figure.
- * - `x` is { name, values, labels? }: the values ascend, and `labels` maps each to its text.
+ * - `x` is { name, values }: the values ascend.
  * - `y` is the title of the y axis, with its unit.
- * - `lines` are { name, values, halves?, dots?, column? }: a value or null for each x, the half-widths of the confidence
- *   intervals, and the title in the CSV file if it differs from the name.
+ * - `lines` are { name, values, dots? }: a value or null for each x.
  * - `faults` are intervals [from, until] on the x axis.
  */
 export function curve(shown) {
@@ -174,8 +115,7 @@ export function curve(shown) {
     draw();
   }).observe(holder);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", draw);
-  const titles = ({ name, column = name, halves }) => (halves ? [column, `${column}, half-width of the 95% confidence interval`] : [column]);
-  const rows = () => [[x.name, ...lines.flatMap(titles)], ...x.values.map((value, i) =>
-    [x.labels?.get(value) ?? value, ...lines.flatMap((line) => (line.halves ? [line.values[i], line.halves[i]] : [line.values[i]]))])];
+  const rows = () => [[x.name, ...lines.map((line) => line.name)],
+    ...x.values.map((value, i) => [value, ...lines.map((line) => line.values[i])])];
   return figure(title, { drawing: () => drawing(shown), rows }, holder);
 }

@@ -1,13 +1,12 @@
-// The report of a sweep: its problems, each metric against each parameter, and a row for each point.
+// The report of a sweep: its figure, its problems, and a row for each point.
 import { commandButton } from "./command.js";
-import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
-import { meanOf } from "./statistics.js";
+import { estimateText, meanOf } from "./statistics.js";
+import { figureSection } from "./sweep_figure.js";
 import { failuresOf, problemSections } from "./sweep_problems.js";
 import { table } from "./table.js";
-import { count, displayUnit, quantity, rounded } from "./units.js";
+import { displayUnit, quantity } from "./units.js";
 
-const LINES_MAX = 7; // one for each colour
 const UNSET = "not set";
 
 const withUnit = (name, unit) => (unit ? `${name} [${unit}]` : name);
@@ -25,10 +24,12 @@ function metricOf({ name, unit }, values, runsByPoint) {
   const scaled = (value) => (value === null ? null : value / shown.factor);
   return {
     name,
-    unit: shown.name,
     title: withUnit(name, shown.name),
-    means: means.map(({ mean }) => scaled(mean)),
-    halves: means.map(({ half }) => scaled(half)),
+    numeric: true,
+    isTime: unit === "ns" || unit === "s",
+    isRate: unit === "1/s",
+    varies: new Set(means.map(({ mean }) => mean).filter((mean) => mean !== null)).size > 1,
+    estimates: means.map(({ mean, half, size }) => ({ mean: scaled(mean), half: scaled(half), size })),
   };
 }
 
@@ -40,9 +41,15 @@ function sweepOf(about) {
   for (const run of runs) runsByPoint[run.point].push(run);
   const names = namesOf(about.paths);
   const textOf = (point, parameter) => points[point].values[parameter] ?? UNSET;
+  const saturated = ({ result }) => result.note_topics.some(([, , kind]) => kind === "saturated");
+  const saturatedRuns = runsByPoint.map((own) => own.filter(saturated).length);
+  const finishedRuns = (point) => runsByPoint[point].filter(({ result }) => result.status === "ok").length;
   return {
     points,
+    paths: about.paths,
     names,
+    saturatedRuns,
+    isSaturated: (point) => saturatedRuns[point] > 0 && 2 * saturatedRuns[point] >= finishedRuns(point),
     runs,
     runsByPoint,
     textOf,
@@ -57,83 +64,26 @@ function sweepOf(about) {
   };
 }
 
-/** A metric against one parameter, with a line for each combination of the other parameters. */
-function plotOf(sweep, metric, parameter) {
-  const { points, names, textOf } = sweep;
-  const texts = [...new Set(points.map((_, point) => textOf(point, parameter)))];
-  const numeric = texts.every((text) => quantity(text) !== null);
-  const places = new Map(texts.map((text, i) => [text, numeric ? quantity(text) : i]));
-  const xs = [...new Set(places.values())].sort((a, b) => a - b);
-  const columns = new Map(xs.map((value, i) => [value, i]));
-  const combinations = new Set();
-  const lines = new Map();
-  points.forEach((_, point) => {
-    const name = names.flatMap((other, i) => (i === parameter ? [] : [`${other} ${textOf(point, i)}`])).join(", ") || metric.name;
-    combinations.add(name);
-    if (!lines.has(name) && lines.size < LINES_MAX)
-      lines.set(name, { name, column: withUnit(name, metric.unit), values: xs.map(() => null), halves: xs.map(() => null) });
-    if (!lines.has(name)) return;
-    const column = columns.get(places.get(textOf(point, parameter)));
-    lines.get(name).values[column] = metric.means[point];
-    lines.get(name).halves[column] = metric.halves[point];
-  });
-  return h("div", {},
-    combinations.size > LINES_MAX && h("p", { class: "note" },
-      `The plot shows the first ${LINES_MAX} of ${combinations.size} combinations of the other parameters. The table of points has all of them.`),
-    curve({
-      title: `${metric.name} against ${names[parameter]}`,
-      x: { name: names[parameter], values: xs, labels: new Map(texts.map((text) => [places.get(text), text])) },
-      y: metric.title,
-      lines: [...lines.values()],
-      height: 320,
-    }));
-}
-
-function metricsSection(sweep) {
-  const { metrics, names, points } = sweep;
-  const holder = h("div", {});
-  const draw = () => holder.replaceChildren(plotOf(sweep, metrics[metric.value], Number(parameter.value)));
-  const select = (options, selected) =>
-    h("select", { onchange: draw }, options.map((name, i) => h("option", { value: i, selected: i === selected }, name)));
-  // Begin with a metric that varies and with a numeric parameter.
-  const metric = select(metrics.map(({ name }) => name), metrics.findIndex(({ means }) => new Set(means.filter((mean) => mean !== null)).size > 1));
-  const parameter = select(names, names.findIndex((_, i) => points.every((point) => quantity(point.values[i]) !== null)));
-  draw();
-  return section("Metrics",
-    h("div", { class: "tools" }, h("label", {}, "metric ", metric), h("label", {}, "against ", parameter),
-      h("span", { class: "quiet" }, "Means with 95% confidence intervals. Failed runs count if they have the metric.")),
-    holder);
-}
-
 function pointsSection(sweep) {
-  const { runsByPoint, points } = sweep;
+  const { runsByPoint, points, saturatedRuns } = sweep;
   const command = h("div", {});
-  const commandOf = (point) => (runsByPoint[point].length ? sweep.commandOf(runsByPoint[point][0]) : points[point].command);
-  return section(
-      'Points', command,
-      table(
-          [
-            ...sweep.parameterColumns((point) => point),
-            {name: 'runs', value: (point) => runsByPoint[point].length},
-            {
-              name: 'failed',
-              value: (point) => runsByPoint[point].filter((run) => failuresOf(run.result).length).length
-            },
-            ...(points.some((point) => point.precision) ?
-                    [{name: 'stop rule', value: (point) => points[point].precision ?? ''}] :
-                    []),
-            ...sweep.metrics.map(({title, means, halves}) => ({
-                                   name: title,
-                                   value: (point) => means[point],
-                                   show:
-                                       (point) =>
-                                           (means[point] === null ? '–' :
-                                                                    rounded(means[point], 4) +
-                                                    (halves[point] ? ` ± ${rounded(halves[point], 3)}` : '')),
-                                 })),
-            {name: 'reproduce', value: commandOf, show: (point) => commandButton(commandOf(point), command)},
-          ],
-          points.map((_, i) => i), 'points'));
+  const runs = (point) => runsByPoint[point].length;
+  const commandOf = (point) => (runs(point) ? sweep.commandOf(runsByPoint[point][0]) : points[point].command);
+  const partial = ({ size }, point) => size > 0 && size < runs(point);
+  const metricColumns = ({ name, title, estimates }) => [
+    { name: title, value: (point) => estimates[point].mean, show: (point) => estimateText(estimates[point]) },
+    estimates.some(partial) && {
+      name: `runs with ${name}`, value: (point) => estimates[point].size, show: (point) => `${estimates[point].size} of ${runs(point)}` },
+  ];
+  return section("Points", command, table([
+    ...sweep.parameterColumns((point) => point),
+    { name: "runs", value: runs, show: (point) => (points[point].planned ? `${runs(point)} of ${points[point].planned}` : runs(point)) },
+    { name: "failed", value: (point) => runsByPoint[point].filter((run) => failuresOf(run.result).length).length },
+    saturatedRuns.some(Boolean) && { name: "saturated", value: (point) => saturatedRuns[point] },
+    points.some((point) => point.precision) && { name: "stop rule", value: (point) => points[point].precision ?? "" },
+    ...sweep.metrics.flatMap(metricColumns),
+    { name: "reproduce", value: commandOf, show: (point) => commandButton(commandOf(point), command) },
+  ].filter(Boolean), points.map((_, i) => i), "points"));
 }
 
 export function sweepReport(about) {
@@ -142,13 +92,13 @@ export function sweepReport(about) {
   return [
     h('p', {class: 'title'}, about.title),
     h('h1', {}, about.sentence),
+    sweep.metrics.length > 0 && sweep.names.length > 0 && figureSection(sweep),
     ...about.notes.map((note) => h('p', {class: 'note'}, note)),
     problems.failures,
     problems.warnings,
     problems.notes,
-    sweep.metrics.length > 0 && sweep.names.length > 0 && metricsSection(sweep),
     pointsSection(sweep),
     problems.runs,
-    h('p', {class: 'quiet'}, `${count(sweep.runs.length)} runs of ${about.scenario}`),
+    h('p', {class: 'quiet'}, `${about.scenario}: ${about.progress}.`),
   ];
 }

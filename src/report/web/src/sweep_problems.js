@@ -3,6 +3,8 @@ import { commandButton } from "./command.js";
 import { h, section } from "./dom.js";
 import { table } from "./table.js";
 
+const LABELS_MAX = 20;
+
 /** Why a run failed: [cause, detail] for each failed check, or for its status if it has no results. */
 export function failuresOf(result) {
   if (result.status !== "ok") return [[result.status, result.reason]];
@@ -10,19 +12,32 @@ export function failuresOf(result) {
   return result.failed_checks.length ? result.failed_checks : [["a check (its name was not recorded)", ""]];
 }
 
-/** A row for each cause. `causes(result)` lists [cause, detail, label, kind] for one run; the label is the cause by default. */
-function summary(sweep, title, causes, name) {
+/** The first label of a group, and the others folded away. */
+function labelsOf({ labels }) {
+  const [first, ...others] = labels.values();
+  return h("div", {}, first, others.length > 0 &&
+    h("details", {}, h("summary", {}, `${others.length} more of this kind`), others.slice(0, LABELS_MAX).map((label) => h("p", {}, label)),
+      others.length > LABELS_MAX && h("p", {}, "`conclave sweep export` has the others.")));
+}
+
+/**
+ * A row for each cause. `causesOf(result)` lists { cause, detail?, kind?, topic?, label? } for one run. A row has one label
+ * for each of its topics; the default is the cause.
+ */
+function summary(sweep, title, causesOf, name) {
   const groups = new Map();
   for (const run of sweep.runs) {
-    for (const [cause, detail, label = cause, kind] of new Map(causes(run.result).map((entry) => [entry[0], entry])).values()) {
-      if (!groups.has(cause)) groups.set(cause, { label, kind, detail, runs: [] });
-      groups.get(cause).runs.push(run);
+    for (const { cause, detail, kind, topic = cause, label = cause } of causesOf(run.result)) {
+      if (!groups.has(cause)) groups.set(cause, { kind, detail, labels: new Map(), runs: [] });
+      const { labels, runs } = groups.get(cause);
+      if (!labels.has(topic)) labels.set(topic, label);
+      if (runs[runs.length - 1] !== run) runs.push(run);
     }
   }
   const rows = [...groups.values()].sort((a, b) => b.runs.length - a.runs.length);
   const command = h("div", {});
   return rows.length > 0 && [command, table([
-    { name: title, value: (group) => group.label },
+    { name: title, value: (group) => [...group.labels.values()].join(" | "), show: labelsOf },
     ...(rows.some((group) => group.kind) ? [{ name: "kind", value: (group) => group.kind }] : []),
     { name: "runs", value: (group) => group.runs.length },
     { name: "points", value: (group) => new Set(group.runs.map((run) => run.point)).size },
@@ -56,12 +71,15 @@ function byRun(sweep) {
 
 /** The sections; each is false if it would be empty. */
 export function problemSections(sweep) {
-  const byTopic = (topics) => topics.map(([key, text, kind]) => [key, "", text, kind]);
+  // Texts without a kind, as earlier versions stored them, are alike if only their numbers differ.
+  const byKind = (topics) => topics.map(([topic, label, kind]) =>
+    ({ cause: kind === "other" ? label.replace(/\d+(\.\d+)?/g, "0") : kind, kind, topic, label }));
+  const byCheck = (result) => failuresOf(result).map(([cause, detail]) => ({ cause, detail }));
   const titled = (title, content) => content && section(title, content);
   return {
-    failures: titled('Failures', summary(sweep, 'failed check or status', failuresOf, 'failures')),
-    warnings: titled('Warnings', summary(sweep, 'warning', (result) => byTopic(result.warning_topics), 'warnings')),
-    notes: titled('Notes', summary(sweep, 'note', (result) => byTopic(result.note_topics), 'notes')),
+    failures: titled('Failures', summary(sweep, 'failed check or status', byCheck, 'failures')),
+    warnings: titled('Warnings', summary(sweep, 'warning', (result) => byKind(result.warning_topics), 'warnings')),
+    notes: titled('Notes', summary(sweep, 'note', (result) => byKind(result.note_topics), 'notes')),
     runs: titled('Runs with failures or warnings', byRun(sweep)),
   };
 }
