@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cerrno>
+#include <ctime>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -17,17 +18,23 @@ namespace {
 
 using WorkerClock = std::chrono::steady_clock;
 
-/// A process ends after a longer job. A new one costs little beside it, and the job's memory is returned.
+/// A process ends after a job of more CPU time. A new one costs little beside it, and the job's memory is returned.
 constexpr std::chrono::milliseconds kSharedJobLongest{250};
 /// Bounds the memory that jobs leak.
 constexpr std::size_t kJobsOfProcessMax = 1000;
 
+std::chrono::nanoseconds own_cpu_time() {
+  timespec used{};
+  ::clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
+  return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+}
+
 /// In the child. Returns the result of its last job.
 std::string do_numbered_jobs(const NumberedJobs& jobs, std::size_t number, int socket) {
   for (std::size_t done = 1;; done++) {
-    const WorkerClock::time_point started = WorkerClock::now();
+    const std::chrono::nanoseconds before = own_cpu_time();
     std::string result = jobs.job(number);
-    const bool was_short = WorkerClock::now() - started <= kSharedJobLongest;
+    const bool was_short = own_cpu_time() - before <= kSharedJobLongest;
     if (!was_short || done == kJobsOfProcessMax || !jobs.reusable || !jobs.reusable()) return result;
     const std::size_t size = result.size();
     write_all(socket, std::string(reinterpret_cast<const char*>(&size), sizeof size) + result);

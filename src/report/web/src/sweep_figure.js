@@ -117,7 +117,7 @@ class SweepFigure {
       logY: toggle("logY"),
     };
     const { x, y, along, logX, logY } = this.controls;
-    this.alongLabel = h("label", {}, "as this varies ", along);
+    this.alongLabel = h("label", {}, "for each value of ", along);
     this.switches = h("div", { class: "tools", role: "group", "aria-label": "lines" });
     this.tools = h("div", { class: "tools" },
       h("label", {}, "metric ", y), h("label", {}, "against ", x), this.alongLabel,

@@ -36,7 +36,9 @@ function summary(sweep, title, causesOf, name) {
   }
   const rows = [...groups.values()].sort((a, b) => b.runs.length - a.runs.length);
   const command = h("div", {});
-  return rows.length > 0 && [command, table([
+  const example = rows.some((group) => group.kind && group.runs.length > 1) &&
+    h("p", { class: "quiet" }, "One row for each kind, with the text of its first run.");
+  return rows.length > 0 && [example, command, table([
     { name: title, value: (group) => [...group.labels.values()].join(" | "), show: labelsOf },
     ...(rows.some((group) => group.kind) ? [{ name: "kind", value: (group) => group.kind }] : []),
     { name: "runs", value: (group) => group.runs.length },
